@@ -33,13 +33,14 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
       const client = clientIn(sighting.text);
       const named = namesIn(context, sighting, observer, client);
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
+      // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
       observations.push({
+        observer,
         ...sighting,
         templateId: context.finalId(sighting.templateId),
         timeMs: sighting.placedMs ?? firstMs ?? context.startMs,
         untimed: sighting.timeMs === undefined,
         tone: context.catalogue.signals.get(sighting.signal)?.tone ?? 'neutral',
-        observer,
         subjects: named.filter((node) => node !== observer),
         named,
         ...(caller && { caller }),

@@ -3,6 +3,7 @@ import type { Node } from '../nodes/node-directory.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { SpeakerScan } from '../scan/speaker-scan.ts';
 import type { BuiltCase } from './build-case.ts';
+import { finalOrigins } from './final-origins.ts';
 import type { Analysis, Finding, NodeSummary, TemplateRow } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -117,21 +118,4 @@ function nearCauses(findings: readonly Finding[]): (timeMs: number | undefined) 
   return (timeMs) =>
     timeMs !== undefined &&
     spans.some(({ fromMs, toMs }) => timeMs >= fromMs - NEAR_MS && timeMs <= toMs + NEAR_MS);
-}
-
-/** Origins under the final ids of the templates. */
-export function finalOrigins(scan: LogScan): LogScan['origins'] {
-  const final: LogScan['origins'] = new Map();
-  for (const [id, origin] of scan.origins) {
-    const key = scan.miner.resolve(id);
-    const known = final.get(key);
-    if (!known) final.set(key, { ...origin, speakers: new Set(origin.speakers) });
-    else {
-      for (const speaker of origin.speakers) known.speakers.add(speaker);
-      if ((origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY)) {
-        final.set(key, { ...origin, speakers: known.speakers });
-      }
-    }
-  }
-  return final;
 }

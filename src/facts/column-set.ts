@@ -1,3 +1,4 @@
+import { memberOf } from '../logs/glimpsed-event.ts';
 import { type Column, joinColumns, noteGaps, openColumn, settleColumn, type Value } from './column.ts';
 import { isRecord, toValue, varies } from './field-value.ts';
 import { type ChainColumns, findChain, findCount } from './find-chain.ts';
@@ -63,7 +64,7 @@ export class ColumnSet implements FieldSink {
     const inText = sampled ? this.#allInText : this.#alwaysInText;
     if (inText && !sampled && this.#passesOver(count, textThinning(sparse))) return;
     for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
-    if (event.fields !== undefined) this.#readFields(event.fields, indexes);
+    this.#readFields(event, indexes);
     if (inText) {
       this.#next = 0;
       scanFields(event.message, this);
@@ -247,13 +248,12 @@ export class ColumnSet implements FieldSink {
   }
 
   /** Reads known columns of a structured record. */
-  #readFields(fields: Record<string, unknown>, indexes: readonly number[]): void {
+  #readFields(event: Row, indexes: readonly number[]): void {
     for (let i = 0; i < indexes.length; i++) {
       const index = indexes[i] ?? 0;
       const column = this.columns[index];
       if (column === undefined || column.key === undefined) continue;
-      let raw = fields[column.key];
-      if (column.sub !== undefined) raw = isRecord(raw) ? raw[column.sub] : undefined;
+      const raw = memberOf(event, column.key, column.sub);
       if (typeof raw === 'number') this.#values[index] = raw;
       else {
         const value = toValue(raw);

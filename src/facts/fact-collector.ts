@@ -66,9 +66,8 @@ export class FactCollector {
       this.kinds.set(templateId, kind);
     }
     kind.add(event, this.#isLong || this.activity.total > DENSE_RECORDS);
-    if (event.fields === undefined) return;
     kind.versionMembers ??= versionMembersOf(event.fields);
-    this.versions.add(event, kind.versionMembers, templateId, this.#own.file);
+    if (kind.versionMembers) this.versions.add(event, kind.versionMembers, templateId, this.#own.file);
   }
 
   /** Whether of the next record of that template its time alone is of interest. */

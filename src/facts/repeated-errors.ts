@@ -107,7 +107,8 @@ export class RepeatedErrors {
 function complaintOf({ message, rest }: LogEvent, isError: boolean): string | undefined {
   const thrown = rest?.findLast((line) => THROWN.test(line));
   if (thrown === undefined && !isError) return undefined;
-  const at = thrown === undefined ? message.slice(0, MAX_MESSAGE).search(WITHIN) : 0;
+  const at =
+    thrown === undefined && message.includes(': ') ? message.slice(0, MAX_MESSAGE).search(WITHIN) : 0;
   const text = (thrown ?? message.slice(Math.max(0, at))).slice(0, MAX_TEXT);
   if (namesThing(text)) return text;
   const whole = message.slice(0, MAX_TEXT);

@@ -1,4 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
+import { memberOf } from '../logs/glimpsed-event.ts';
 import type { Sighting } from './fact.ts';
 import { hashOfId } from './id-set.ts';
 import { sightingOf } from './sighting.ts';
@@ -39,13 +40,13 @@ export class VersionLog {
 
   /** Takes in a record; `members`: those of its kind, see `versionMembersOf`. */
   add(event: LogEvent, members: VersionMembers, templateId: number, file: string): void {
-    const { fields, timeMs } = event;
-    if (members === NONE || fields === undefined || timeMs === undefined) return;
-    const version = fields[members.version];
+    const { timeMs } = event;
+    if (members === NONE || timeMs === undefined) return;
+    const version = memberOf(event, members.version, undefined);
     if (typeof version !== 'number') return;
     let seen: Sighting | undefined;
     for (const name of members.names) {
-      const value = fields[name];
+      const value = memberOf(event, name, undefined);
       if (typeof value !== 'string') continue;
       const hash = hashOfId(value);
       if ((hash & this.mask) !== 0) continue;
@@ -84,8 +85,9 @@ export class VersionLog {
   }
 }
 
-/** Which members of a record, and so of its kind, tell of versions. */
-export function versionMembersOf(fields: Record<string, unknown>): VersionMembers {
+/** Which members of a record, and so of its kind, tell of versions; undefined where it has no members. */
+export function versionMembersOf(fields: LogEvent['fields']): VersionMembers | undefined {
+  if (fields === undefined) return undefined;
   const version = Object.keys(fields).find(
     (name) => VERSION.test(name) && Number.isSafeInteger(fields[name]),
   );

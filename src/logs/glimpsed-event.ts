@@ -1,8 +1,12 @@
 import type { Level, LogEvent } from './event.ts';
+import { isObject } from './formats/json.ts';
+import { JsonValues } from './formats/json-layouts.ts';
 
 /** What lines of one shape have in common. */
 export interface LineHead {
-  messageOf(raw: string): string;
+  messageOf(event: GlimpsedEvent): string;
+  fieldsOf?(event: GlimpsedEvent): LogEvent['fields'];
+  memberOf?(event: GlimpsedEvent, key: string, sub: string | undefined): unknown;
 }
 
 /**
@@ -17,22 +21,37 @@ export class GlimpsedEvent implements LogEvent {
   readonly component = undefined;
   pid: number | undefined = undefined;
   readonly rest = undefined;
-  readonly fields = undefined;
   format = '';
   head: LineHead | undefined;
   /** The line's place in the bytes at hand: UTF-8 from `start` up to `end`. */
   bytes: Buffer = Buffer.alloc(0);
   start = 0;
   end = 0;
+  /** Where its values stand, if it is JSON. */
+  readonly values = new JsonValues();
   readonly #held: HeldText[] = [];
+  #raw: string | undefined;
+
+  /** Makes it the record of another line. */
+  moveTo(bytes: Buffer, start: number, end: number, line: number): void {
+    this.bytes = bytes;
+    this.start = start;
+    this.end = end;
+    this.line = line;
+    this.#raw = undefined;
+  }
 
   get raw(): string {
-    return this.bytes.toString('utf8', this.start, this.end);
+    this.#raw ??= this.bytes.toString(undefined, this.start, this.end);
+    return this.#raw;
   }
 
   get message(): string {
-    const { raw } = this;
-    return this.head?.messageOf(raw) ?? raw;
+    return this.head?.messageOf(this) ?? this.raw;
+  }
+
+  get fields(): LogEvent['fields'] {
+    return this.head?.fieldsOf?.(this);
   }
 
   /** To be called when `bytes` are about to be overwritten. */
@@ -44,6 +63,14 @@ export class GlimpsedEvent implements LogEvent {
   holdFor(text: HeldText): void {
     this.#held.push(text);
   }
+}
+
+/** A member of a structured record, or member `sub` of that; of a glimpsed one no other is decoded, and only texts and numbers. */
+export function memberOf(event: Pick<LogEvent, 'fields'>, key: string, sub: string | undefined): unknown {
+  if (event instanceof GlimpsedEvent) return event.head?.memberOf?.(event, key, sub);
+  const value = event.fields?.[key];
+  if (sub === undefined) return value;
+  return isObject(value) ? value[sub] : undefined;
 }
 
 /** The line of the latest record of some kind, which is seldom asked for: that of a glimpsed one is decoded only then, or when its bytes give way to others. */

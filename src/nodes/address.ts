@@ -1,3 +1,5 @@
+import { matchesIn } from './matches-in.ts';
+
 /** An IPv4 address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
 export interface AddressMention {
   host: string;
@@ -14,7 +16,7 @@ const IPV4 =
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;
 
 function addressesOfBytes(text: string): AddressMention[] {
-  return [...text.matchAll(BYTES)].map((match) => ({
+  return matchesIn(text, BYTES).map((match) => ({
     host: match
       .slice(1, 5)
       .map((byte) => Number(byte) & 0xff)
@@ -27,7 +29,7 @@ function addressesOfBytes(text: string): AddressMention[] {
 /** All IPv4 addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
 export function addressesIn(text: string): AddressMention[] {
   const found = text.includes('://{') ? addressesOfBytes(text) : [];
-  for (const match of text.matchAll(IPV4)) {
+  for (const match of matchesIn(text, IPV4)) {
     const host = match[1] ?? '';
     if (isNodeAddress(host))
       found.push({ host, port: match[2] ? Number(match[2]) : undefined, at: match.index });

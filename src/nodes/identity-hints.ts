@@ -1,4 +1,5 @@
 import { type AddressMention, addressesIn, hostOf, isNodeAddress } from './address.ts';
+import { matchesIn } from './matches-in.ts';
 import { servedPortsIn } from './served-ports.ts';
 import { peerToldTwice } from './told-endpoints.ts';
 
@@ -128,7 +129,7 @@ export function newIdentityHints(): IdentityHints {
 export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): boolean {
   const before = namesKnown(hints);
   const own = new Set<string>();
-  for (const match of line.matchAll(SELF)) {
+  for (const match of matchesIn(line, SELF)) {
     const key = (match[1] ?? '').toLowerCase().replace(/[-_ .]/g, '');
     const value = nameOf(match[2] ?? '', key);
     if (value !== undefined) {
@@ -136,7 +137,7 @@ export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0
       count(mapOf(hints.self, key), value, MAX_VALUES);
     }
   }
-  for (const match of line.matchAll(CALLS_ITSELF)) {
+  for (const match of matchesIn(line, CALLS_ITSELF)) {
     const value = nameOf(match[1] ?? '', 'id');
     if (value === undefined) continue;
     own.add(value);
@@ -162,7 +163,7 @@ function namesKnown({ self, pairs, ports, upstreams, addresses }: IdentityHints)
 /** Ends of sockets, addresses it listens on, and whom it follows. */
 function readOwnAddresses(hints: IdentityHints, line: string, own: Set<string>, timeMs: number): void {
   for (const [kind, pattern] of OWN_ADDRESSES) {
-    for (const match of line.matchAll(pattern)) {
+    for (const match of matchesIn(line, pattern)) {
       const host = match[1] ?? match[2] ?? '';
       if (!isNodeAddress(host)) continue;
       own.add(host);
@@ -184,32 +185,34 @@ function readPairs(
   const pair = (a: string, b: string): void =>
     count(hints.pairs, `${a.toLowerCase()}\0${b.toLowerCase()}`, MAX_PAIRS);
   if (line.includes('=http'))
-    for (const match of line.matchAll(NAME_URL)) pair(match[1] ?? '', hostOf(match[2] ?? ''));
-  for (const match of line.matchAll(SERVER_N)) pair(`#${match[1]}`, hostOf(match[2] ?? ''));
+    for (const match of matchesIn(line, NAME_URL)) pair(match[1] ?? '', hostOf(match[2] ?? ''));
+  for (const match of matchesIn(line, SERVER_N)) pair(`#${match[1]}`, hostOf(match[2] ?? ''));
   if (addresses.length === 0) return;
   const told = peerToldTwice(line, addresses);
   if (told && !own.has(told.address)) pair(told.name, told.address);
-  for (const match of line.matchAll(ID_AT_ADDRESS)) pair(`#${match[1]}`, match[2] ?? '');
-  for (const match of BEHIND_NAME.test(line) ? line.matchAll(NAME_ADDRESS) : []) {
+  for (const match of matchesIn(line, ID_AT_ADDRESS)) pair(`#${match[1]}`, match[2] ?? '');
+  for (const match of BEHIND_NAME.test(line) ? matchesIn(line, NAME_ADDRESS) : []) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
-  for (const match of line.includes('}{') ? line.matchAll(BRACED) : []) {
+  for (const match of line.includes('}{') ? matchesIn(line, BRACED) : []) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
-  for (const match of line.matchAll(NAME_BESIDE_ADDRESS)) {
+  for (const match of matchesIn(line, NAME_BESIDE_ADDRESS)) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
-  for (const [, address = '', name = ''] of line.matchAll(ADDRESS_BESIDE_NAME)) {
+  for (const [, address = '', name = ''] of matchesIn(line, ADDRESS_BESIDE_NAME)) {
     if (isNodeAddress(address)) pair(name, address);
   }
   if (BEHIND_WORD.test(line)) {
-    for (const [, word = '', address = ''] of line.matchAll(WORD_ADDRESS)) {
+    for (const [, word = '', address = ''] of matchesIn(line, WORD_ADDRESS)) {
       if (isNodeAddress(address)) count(hints.before, `${word.toLowerCase()}\0${address}`, MAX_PAIRS);
     }
-    for (const match of line.matchAll(ID_ADDRESS)) pair(match[1] ?? '', match[2] ?? '');
+    for (const match of matchesIn(line, ID_ADDRESS)) pair(match[1] ?? '', match[2] ?? '');
   }
   const ids = new Set(
-    [...line.matchAll(PEER_ID)].map((match) => (match[1] ?? '').toLowerCase()).filter((id) => !own.has(id)),
+    matchesIn(line, PEER_ID)
+      .map((match) => (match[1] ?? '').toLowerCase())
+      .filter((id) => !own.has(id)),
   );
   if (ids.size !== 1) return;
   const hosts = new Set(addresses.map((mention) => mention.host).filter((host) => !own.has(host)));

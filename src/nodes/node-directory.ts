@@ -1,4 +1,5 @@
 import { addressesIn, hostOf } from './address.ts';
+import { matchesIn } from './matches-in.ts';
 import { localPortsIn } from './served-ports.ts';
 
 /** One member, client or service of the system, under whatever names it appears. */
@@ -200,8 +201,9 @@ export class NodeDirectory {
       push(this.atAddress(address.host, address.port, near));
     }
     for (const port of localPortsIn(text)) push(this.atLocalPort(port, near));
-    for (const match of text.matchAll(WORD)) {
+    for (const match of matchesIn(text, WORD)) {
       const word = match[0].toLowerCase();
+      if (!COMPOUND.test(word) && !this.byAlias.has(word)) continue;
       if (ROLES.has(word) && !isUsedAsName(text, match.index, word.length)) continue;
       if (isCounted(text, match.index, word)) continue;
       const named =
@@ -229,6 +231,8 @@ const STORED = /(?<![\w"'-])(?:database|db|schema|table|user)(?::? |=)["'`]$/i;
 /** `db1.lan`, `db.shop.svc`, not the table `shop.orders` or the event `order.paid`: a number or a hyphen in its first label, a third label, or a known end. */
 const HOST_NAME =
   /^[^.]*[\d-]|\..+\.|\.(?:local|localdomain|lan|internal|home|com|net|org|io|dev|svc|test|example)$/;
+/** A word of which a part may be a name. */
+const COMPOUND = /[.@-]/;
 /** A port at the end of an id. */
 const ENDPOINT_ID = /-\d{4,5}$/;
 /** Words that can be names: host names, ids, `rabbit@host`. */

@@ -1,3 +1,5 @@
+import { matchesIn } from './matches-in.ts';
+
 const HERE = /(?:127\.\d{1,3}\.\d{1,3}\.\d{1,3}|0\.0\.0\.0|localhost|\*|\[?::1?\]?)/.source;
 const BEGINS = /(?<![a-z])(?:running|listen(?:ing|s)?|serv(?:ing|es)|bound|binding|started|ready|up|open)/
   .source;
@@ -20,7 +22,7 @@ const SERVED = [
 
 /** The ports that a line says its speaker serves. */
 export function servedPortsIn(line: string): number[] {
-  return SERVED.flatMap((pattern) => [...line.matchAll(pattern)].map(([, port]) => Number(port)));
+  return SERVED.flatMap((pattern) => matchesIn(line, pattern).map(([, port]) => Number(port)));
 }
 
 /** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the speaker's own machine. */
@@ -28,5 +30,5 @@ const LOCAL = /(?<![\w.-])(?:localhost|127\.0\.0\.1|\[::1\]):(\d{2,5})(?!\d)/gi;
 
 /** The ports of the speaker's own machine that a text names. */
 export function localPortsIn(text: string): number[] {
-  return [...text.matchAll(LOCAL)].map(([, port]) => Number(port));
+  return matchesIn(text, LOCAL).map(([, port]) => Number(port));
 }

@@ -1,4 +1,5 @@
 import type { AddressMention } from './address.ts';
+import { matchesIn } from './matches-in.ts';
 
 /** `http://stock:7000/`, `redis:6379`: a host name with its port. */
 const NAME_PORT = /(?<![\w.-])([a-z][\w.-]{1,60}):(\d{2,5})(?![\w.:])/gi;
@@ -27,7 +28,7 @@ export function peerToldTwice(
 
 function namesWithPort(line: string, port: number): string[] {
   return [NAME_PORT, HOST_PORT].flatMap((pattern) =>
-    [...line.matchAll(pattern)].flatMap(([, name = '', at]) =>
+    matchesIn(line, pattern).flatMap(([, name = '', at]) =>
       Number(at) === port && name.toLowerCase() !== 'localhost' ? [name.toLowerCase()] : [],
     ),
   );

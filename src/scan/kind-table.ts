@@ -1,7 +1,7 @@
 /** A hash table from line shapes (integers below 2^53) to values; open addressing, so that no key is boxed. */
 export class KindTable<V> {
-  #keys = new Float64Array(1024).fill(-1);
-  #values: (V | undefined)[] = new Array(1024);
+  #keys = new Float64Array(64).fill(-1);
+  #values: (V | undefined)[] = new Array(64);
   size = 0;
 
   get(shape: number): V | undefined {

@@ -7,7 +7,7 @@ import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type KeptTokens, keepTokens } from '../templates/shape.ts';
 import { type Template, TemplateMiner } from '../templates/template-miner.ts';
 import { Beginnings } from './beginnings.ts';
-import { Glimpses } from './glimpses.ts';
+import { Glimpses } from './glimpses/glimpses.ts';
 import { KindTable } from './kind-table.ts';
 import { readNames } from './read-names.ts';
 import { shapeOfRecord } from './record-shape.ts';
@@ -33,12 +33,11 @@ import {
 } from './unworded-sighting.ts';
 import { wordsBefore } from './words-before.ts';
 
-/** Where a kind of record was first seen, and by whom it was seen. */
+/** Where a kind of record was first seen. */
 export interface TemplateOrigin {
   file: string;
   line: number;
   timeMs: number | undefined;
-  speakers: Set<string>;
 }
 
 /** What is known of a kind of line after its first sighting. */
@@ -163,7 +162,7 @@ export class LogScan {
       this.miner.count(kind.template);
       return kind;
     }
-    const shape = shapeOfRecord(event, this.#vocabulary.kept, glimpses?.shapeOfLine(event.line));
+    const shape = glimpses?.shapeOf(event) ?? shapeOfRecord(event, this.#vocabulary.kept);
     kind = this.#kinds.get(shape);
     if (kind === undefined) kind = this.#learn(shape, file, speaker, event);
     else this.miner.count(kind.template);
@@ -193,7 +192,6 @@ export class LogScan {
       file,
       line: event.line,
       timeMs: event.timeMs,
-      speakers: new Set([speaker.key]),
     });
     return kind;
   }
@@ -204,7 +202,6 @@ export class LogScan {
       this.origins.set(id, origin);
       return;
     }
-    for (const speaker of origin.speakers) known.speakers.add(speaker);
     if ((origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY)) {
       known.file = origin.file;
       known.line = origin.line;
@@ -226,6 +223,7 @@ export class LogScan {
 
   /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
   #changeProcess(speaker: SpeakerScan, event: LogEvent, kind: Kind): void {
+    if (speaker.pidTurns > MAX_PID_TURNS && speaker.perhapsNew === undefined) return;
     const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(speaker, event.pid);
     if (speaker.perhapsNew !== undefined) {
       const isBack = event.pid === speaker.perhapsNew.previousPid;

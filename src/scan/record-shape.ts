@@ -62,7 +62,7 @@ function shapeOfInner(members: Record<string, unknown>, kept: KeptTokens): numbe
 }
 
 /** Whether the vocabulary has a zero beside that key: `"deadlocks":0` says the opposite of `"deadlocks":3`. */
-function isTellingZero(key: string, kept: KeptTokens): boolean {
+export function isTellingZero(key: string, kept: KeptTokens): boolean {
   let known = zeros.get(kept);
   if (known === undefined) {
     known = new Map();
@@ -76,7 +76,8 @@ function isTellingZero(key: string, kept: KeptTokens): boolean {
   return telling;
 }
 
-function isTelling(key: string): boolean {
+/** Whether the text under a key says what happened. */
+export function isTelling(key: string): boolean {
   let telling = counts.get(key);
   if (telling === undefined) {
     telling = !BESIDE_THE_POINT.test(key);
@@ -86,7 +87,7 @@ function isTelling(key: string): boolean {
 }
 
 /** Joins two shapes and a small number into one below 2^53. */
-function mix(a: number, b: number, salt: number): number {
+export function mix(a: number, b: number, salt: number): number {
   const low = Math.imul((a >>> 0) ^ salt, 0x9e3779b1) ^ (b >>> 0);
   const high = Math.imul((a / 0x100000000) >>> 0, 31) ^ ((b / 0x100000000) >>> 0);
   return (low >>> 0) + (high & 0x1fffff) * 0x100000000;

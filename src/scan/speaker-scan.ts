@@ -172,7 +172,7 @@ interface RecordKind {
 }
 
 /** Levels that tell of trouble, whatever the words. */
-const GRAVE = new Set(['warn', 'error', 'fatal']);
+const isGrave = ({ level }: LogEvent): boolean => level === 'warn' || level === 'error' || level === 'fatal';
 
 /** Of a kind that came more often in all logs, a record is no last word. */
 const RARE = 20;
@@ -180,7 +180,7 @@ const RARE = 20;
 /** Keeps of a record what the next one of its speaker is compared with. `kind`: what it says, `ends` that its process ends. */
 export function rememberRecord(speaker: SpeakerScan, event: LogEvent, kind: RecordKind): void {
   const { template, signals, ends } = kind;
-  const isPlain = signals.length === 0 && (event.level === undefined || !GRAVE.has(event.level));
+  const isPlain = signals.length === 0 && !isGrave(event);
   speaker.previousPlain = isPlain ? template.id : undefined;
   if (isPlain && template.count <= RARE && event.timeMs !== undefined)
     speaker.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };

@@ -53,7 +53,8 @@ export class PhraseIndex {
   #makeRule(index: number): Rule | undefined {
     const use = this.#uses[index];
     if (use === undefined) return undefined;
-    const rule = { ...use, ...compilePhrase(parsePhrase(use.source)) };
+    const { signal, cancels, anchor } = use;
+    const rule = { signal, cancels, anchor, ...compilePhrase(parsePhrase(use.source)) };
     this.#rules[index] = rule;
     return rule;
   }

@@ -83,19 +83,21 @@ export function shapeOf(text: string, keep?: KeptTokens): number {
 /** The same of text in UTF-8 that stands in `[from, end)`; the byte at `end` must be no letter or digit. */
 export function shapeOfBytes(bytes: Uint8Array, from: number, end: number, keep?: KeptTokens): number {
   const length = Math.min(end, from + MAX_LENGTH);
+  // A constant of the module would be looked up anew for each byte.
+  const table = TABLE;
   let laneA = 0x811c9dc5 | 0;
   let laneB = 0x2f0b4a87;
   let afterWildcard = false;
-  let at = from;
+  let at = from | 0;
   while (at < length) {
     const start = at;
-    let value = TABLE[bytes[at] ?? 0] ?? 0;
+    let value = table[bytes[at] ?? 0] ?? 0;
     let separators = 0;
     let joining = JOINING;
     while ((value & LETTER) === 0 && at < length) {
       separators = ((separators << 7) | (separators >>> 25)) ^ value;
       joining &= value;
-      value = TABLE[bytes[++at] ?? 0] ?? 0;
+      value = table[bytes[++at] ?? 0] ?? 0;
     }
     const wordStart = at;
     let word = 0;
@@ -103,7 +105,7 @@ export function shapeOfBytes(bytes: Uint8Array, from: number, end: number, keep?
     while ((value & LETTER) !== 0) {
       word = ((word << 7) | (word >>> 25)) ^ value;
       seen |= value;
-      value = TABLE[bytes[++at] ?? 0] ?? 0;
+      value = table[bytes[++at] ?? 0] ?? 0;
     }
     if ((seen & DIGIT) === DIGIT && (keep === undefined || !isKept(word, keep, bytes, wordStart, at))) {
       const isListComma = wordStart === start + 2 && bytes[start] === COMMA && bytes[start + 1] === SPACE;
@@ -112,7 +114,7 @@ export function shapeOfBytes(bytes: Uint8Array, from: number, end: number, keep?
       afterWildcard = true;
     } else afterWildcard = false;
     const mixed = word ^ Math.imul(separators, 0x9e3779b1);
-    laneA = Math.imul(laneA ^ mixed, 0x01000193) + 1;
+    laneA = (Math.imul(laneA ^ mixed, 0x01000193) + 1) | 0;
     laneB = Math.imul(((laneB << 13) | (laneB >>> 19)) ^ mixed, 0x5bd1e995);
   }
   laneB = Math.imul(laneB ^ (laneB >>> 15), 0x2c1b3c6d);

@@ -1,15 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { LogEvent } from '../../src/logs/event.ts';
-import { LineSplitter } from '../../src/logs/files/line-splitter.ts';
-import type { FormatContext } from '../../src/logs/formats/format.ts';
-import { createRecordJoiner } from '../../src/logs/formats/join-records.ts';
-import { GlimpsedEvent } from '../../src/logs/glimpsed-event.ts';
-import { LineSieve } from '../../src/logs/line-sieve.ts';
 import { TimestampParser } from '../../src/logs/times/timestamp-parser.ts';
-import { LogScan } from '../../src/scan/log-scan.ts';
-import { realVocabulary } from '../diagnosis/diagnose-logs.ts';
+import { at, kept, read, type Seen } from './read-glimpsing.ts';
 
-const at = (second: number): string => new Date(Date.UTC(2026, 2, 1) + second * 1000).toISOString();
 const clock = (second: number): string => at(second).slice(11, 19);
 
 /** A syslog file of one host: many logins, now and then a slow query with a stack, a refused peer, another host's line. */
@@ -28,66 +20,6 @@ function lines(count: number): string[] {
       );
   }
   return found;
-}
-
-/** A record as it was handed on, and whether it was glimpsed at. */
-type Seen = Pick<
-  LogEvent,
-  'line' | 'timeMs' | 'level' | 'node' | 'pid' | 'raw' | 'format' | 'message' | 'rest' | 'component'
-> & { glimpsed: boolean };
-
-/** Bytes read at once: lines and records are cut anywhere. */
-const CHUNK = 50_000;
-
-/** What reading some lines gives, by a scan that glimpses and by one that does not. */
-function read(
-  text: readonly string[],
-  glimpses: boolean,
-  time = new TimestampParser({ timezone: 'UTC', latestMs: Date.UTC(2026, 5, 1) }),
-): { scan: LogScan; events: Seen[] } {
-  const scan = new LogScan(realVocabulary());
-  const events: Seen[] = [];
-  const context: FormatContext = {
-    time,
-    writtenMs: Date.UTC(2026, 5, 1),
-    depth: 0,
-    continues: false,
-  };
-  const joiner = createRecordJoiner(context, (event) => {
-    const { line, timeMs, level, node, pid, raw, format, message, rest, component } = event;
-    const glimpsed = event instanceof GlimpsedEvent;
-    events.push({ line, timeMs, level, node, pid, raw, format, message, rest, component, glimpsed });
-    scan.add('a.log', 'a.log', event);
-  });
-  const taker = glimpses ? new LineSieve(joiner, scan.glimpserOf('a.log', 'a.log'), context) : undefined;
-  const splitter = new LineSplitter((line, number) => (joiner.push(line, number) ? undefined : false), {
-    maxLineBytes: 65_536,
-    line: 1,
-    offset: 0,
-    taker,
-  });
-  const bytes = Buffer.from(`${text.join('\n')}\n`);
-  const chunk = Buffer.alloc(CHUNK);
-  for (let at = 0; at < bytes.length; at += CHUNK) {
-    const length = bytes.copy(chunk, 0, at, at + CHUNK);
-    splitter.push(chunk.subarray(0, length));
-  }
-  joiner.end();
-  return { scan, events };
-}
-
-function kept(scan: LogScan): unknown {
-  return [...scan.speakers.values()].map(
-    ({ key, records, facts, sightings, rates, samePid, previousPid }) => ({
-      key,
-      records,
-      facts: facts.facts({ startMs: 0, endMs: Date.UTC(2026, 5, 1) }),
-      sightings: sightings.all(),
-      rates: [...rates.keys()],
-      samePid,
-      previousPid,
-    }),
-  );
 }
 
 const COUNT = 24_000;
@@ -154,14 +86,6 @@ describe('a glimpse', () => {
     const other = (text.at(-1) ?? '').replace('db1', 'db9');
     const { events } = read([...text, other], true);
     expect(events.at(-1)).toMatchObject({ glimpsed: false, node: 'db9' });
-  });
-
-  it('is never taken of JSON', () => {
-    const text = Array.from(
-      { length: 20_000 },
-      (_, i) => `{"time":"${at(i)}","level":"info","msg":"session opened"}`,
-    );
-    expect(glimpsed(read(text, true).events)).toEqual([]);
   });
 
   it('keeps the level of a record that tells it in digits, inside an envelope too', () => {

@@ -1,8 +1,7 @@
 import type { Level } from '../../logs/event.ts';
-import type { TemplateOrigin } from '../../scan/log-scan.ts';
 import { median } from '../../statistics/quantile.ts';
+import { type FinalOrigin, finalOrigins } from '../final-origins.ts';
 import type { TemplateChange } from '../finding.ts';
-import { finalOrigins } from '../summarize.ts';
 import type { Run, SharedTemplates } from './share-templates.ts';
 
 /** Kinds of lines whose frequency differs between two runs, each list with the most telling first. */
@@ -122,7 +121,7 @@ export function logLikelihoodRatio(here: number, there: number, scale: number): 
 
 function rowOf(
   count: Count,
-  origin: TemplateOrigin | undefined,
+  origin: FinalOrigin | undefined,
   template: string,
   scale: number,
 ): TemplateChange {

@@ -28,7 +28,8 @@ export function readJson(text: string, context: FormatContext): ReadResult {
   return record.timeMs === undefined ? undefined : record;
 }
 
-function parseJson(text: string): unknown {
+/** The object or array of a line, which may end in a comma; undefined where it is broken. */
+export function parseJson(text: string): unknown {
   let last = text.length - 1;
   while (last > 0 && (codeAt(text, last) <= 32 || codeAt(text, last) === 44)) last--;
   const close = codeAt(text, last);
@@ -69,6 +70,24 @@ export function recordOfMembers(object: JsonObject, text: string, context: Forma
   });
 }
 
+/** The members that a record was read from; `labels`: those that its level, speaker and format follow from. */
+export interface HeadMembers extends Pick<Members, 'time' | 'message' | 'pid'> {
+  labels: Found[];
+}
+
+/** Undefined where it is not that simple: for an envelope, a time in two members, a level or a speaker that the message tells. */
+export function headMembersOf(object: unknown, context: FormatContext): HeadMembers | undefined {
+  if (!isObject(object) || ('date' in object && 'time' in object)) return undefined;
+  if (readJsonEnvelope(object, { ...context }) !== undefined) return undefined;
+  const members = membersOf(object);
+  const { time, message, pid, level, node, service, component } = members;
+  if (typeof message?.value !== 'string' || levelOfMembers(members, object) === undefined) return undefined;
+  const namesNode = node !== undefined && !isAmbiguousNode(node.key) && !isTargetHost(node, object);
+  if (!namesNode && component?.value === 'raft') return undefined;
+  const labels = namesNode ? [level, node] : [level, node, service, component];
+  return { time, message, pid, labels: labels.filter((label) => label !== undefined) };
+}
+
 /** Whether a service names itself, and beside that an address under a key that may as well be another's: `app=shop broker=10.0.0.3`. */
 function isOtherEnd({ node, service }: Members): boolean {
   return (
@@ -84,7 +103,8 @@ function textOf(value: unknown): string | undefined {
   return typeof value === 'number' ? String(value) : undefined;
 }
 
-function pidOf(value: unknown): number | undefined {
+/** The id of a process in a member. */
+export function pidOf(value: unknown): number | undefined {
   const pid = typeof value === 'string' && /^\d{1,10}$/.test(value) ? Number(value) : value;
   return typeof pid === 'number' && Number.isInteger(pid) ? pid : undefined;
 }

@@ -14,15 +14,15 @@ const BEHIND = 16;
 export class ClockFace {
   readonly #length: number;
   /** Milliseconds that each digit counts for; 0 where the character has to be the one that stood there. */
-  readonly #weights: Float64Array;
-  readonly #fixed: Uint8Array;
+  readonly #weights: number[];
+  readonly #fixed: number[];
   /** The time that the fixed characters make. */
   #baseMs = 0;
 
   private constructor(length: number) {
     this.#length = length;
-    this.#weights = new Float64Array(length);
-    this.#fixed = new Uint8Array(length);
+    this.#weights = Array.from({ length }, () => 0);
+    this.#fixed = Array.from({ length }, () => 0);
   }
 
   /** Length of the times, in bytes. */

@@ -1,16 +1,13 @@
-import type { LogEvent } from '../logs/event.ts';
-import type { FormatContext } from '../logs/formats/format.ts';
-import { goesOnByItself } from '../logs/formats/join-records.ts';
-import { roleOfKey } from '../logs/formats/json-keys.ts';
-import { OPEN_BRACE } from '../logs/formats/text.ts';
-import { GlimpsedEvent } from '../logs/glimpsed-event.ts';
-import type { LineGlimpser } from '../logs/line-glimpser.ts';
-import { type KeptTokens, shapeOfBytes } from '../templates/shape.ts';
-import { KindTable } from './kind-table.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import type { FormatContext } from '../../logs/formats/format.ts';
+import { goesOnByItself } from '../../logs/formats/join-records.ts';
+import { roleOfKey } from '../../logs/formats/json-keys.ts';
+import { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
+import type { LineGlimpser } from '../../logs/line-glimpser.ts';
+import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';
+import { KindTable } from '../kind-table.ts';
 import { type Glimpse, TextHead } from './text-head.ts';
 
-/** Lines before this one are all read wholly. */
-const FIRST_LINE = 10_000;
 /** A head is relied on once it told of so many records what reading them wholly did. */
 const SURE = 4;
 /** A shape whose head told otherwise so often is always read wholly. */
@@ -33,10 +30,9 @@ interface Known<K> {
 /**
  * Spares the work on plain lines of a long log that are like thousands before them. A line is known again by its shape; its
  * time, speaker and process are read off its bytes where its like had them, and the rest only if something asks for it. A line
- * that is built otherwise is read wholly, and so is JSON: to find its members costs as much as parsing; and so are the files
- * whose times have no date, since the day of each follows from the one read before.
+ * that is built otherwise is read wholly.
  */
-export class Glimpses<K> implements LineGlimpser {
+export class TextGlimpses<K> implements LineGlimpser {
   readonly #kept: KeptTokens;
   readonly #isEnough: (kind: K, node: string | undefined) => boolean;
   readonly #byShape = new KindTable<Known<K>>();
@@ -66,7 +62,6 @@ export class Glimpses<K> implements LineGlimpser {
   }
 
   knows(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
-    if (line < FIRST_LINE || bytes[start] === OPEN_BRACE || context.time.sawDateless) return false;
     const shape = shapeOfBytes(bytes, start, end, this.#kept);
     this.#shapes[line & 1] = shape;
     this.#lines[line & 1] = line;
@@ -90,10 +85,7 @@ export class Glimpses<K> implements LineGlimpser {
     if (!head.tellsMessage && !this.#isEnough(known.kind, node)) return undefined;
     const event = this.#event;
     const { bytes, start, end, line } = this.#at;
-    event.bytes = bytes;
-    event.start = start;
-    event.end = end;
-    event.line = line;
+    event.moveTo(bytes, start, end, line);
     event.timeMs = timeMs;
     event.node = node;
     event.pid = pid;

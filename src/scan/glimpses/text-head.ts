@@ -1,10 +1,11 @@
-import type { LogEvent } from '../logs/event.ts';
-import type { FormatContext } from '../logs/formats/format.ts';
-import { digitsEnd, isDigit, isLetter, trimEnd } from '../logs/formats/text.ts';
-import type { LineHead } from '../logs/glimpsed-event.ts';
-import { ClockFace } from '../logs/times/clock-face.ts';
-import { codeAt } from '../logs/times/code-at.ts';
-import type { TimestampParser } from '../logs/times/timestamp-parser.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import type { FormatContext } from '../../logs/formats/format.ts';
+import { digitsEnd, isDigit, isLetter, trimEnd } from '../../logs/formats/text.ts';
+import type { GlimpsedEvent, LineHead } from '../../logs/glimpsed-event.ts';
+import { Literal, viewOf } from '../../logs/literal.ts';
+import { ClockFace } from '../../logs/times/clock-face.ts';
+import { codeAt } from '../../logs/times/code-at.ts';
+import type { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 
 /** What a glimpse at a line tells. */
 export type Glimpse = Pick<LogEvent, 'timeMs' | 'node' | 'pid'>;
@@ -15,12 +16,12 @@ const MAX_PID_DIGITS = 10;
 
 /** The head of a plain line: time and process may differ from line to line, all else of it may not. */
 export class TextHead implements LineHead {
-  readonly #before: Buffer;
+  readonly #before: Literal;
   readonly #clock: ClockFace;
   /** Between time and process, or up to the head's end. */
-  readonly #middle: Buffer;
+  readonly #middle: Literal;
   /** Behind the process; undefined where none is named. */
-  readonly #tail: Buffer | undefined;
+  readonly #tail: Literal | undefined;
   readonly #node: string | undefined;
   /** Spaces before the message; -1 where it is no plain end of the line. */
   readonly #spaces: number;
@@ -35,9 +36,9 @@ export class TextHead implements LineHead {
   ) {
     this.#spaces = spaces;
     this.#clock = clock;
-    this.#before = Buffer.from(before);
-    this.#middle = Buffer.from(middle);
-    this.#tail = tail === undefined ? undefined : Buffer.from(tail);
+    this.#before = new Literal(before);
+    this.#middle = new Literal(middle);
+    this.#tail = tail === undefined ? undefined : new Literal(tail);
     this.#node = node;
   }
 
@@ -90,7 +91,7 @@ export class TextHead implements LineHead {
     return this.#spaces > 0;
   }
 
-  messageOf(raw: string): string {
+  messageOf({ raw }: GlimpsedEvent): string {
     let at = 0;
     for (let i = 0; i < this.#spaces; i++) at = raw.indexOf(' ', at) + 1;
     return trimEnd(raw.slice(at));
@@ -108,9 +109,8 @@ function spacesBeforeMessage({ raw, message, fields }: LogEvent): number {
   return head.split(' ').length - 1;
 }
 
-function standsAt(part: Buffer, bytes: Buffer, at: number): boolean {
-  for (let i = 0; i < part.length; i++) if (part[i] !== bytes[at + i]) return false;
-  return true;
+function standsAt(part: Literal, bytes: Buffer, at: number): boolean {
+  return at + part.length <= bytes.length && part.standsAt(viewOf(bytes), at);
 }
 
 /** Where a line's time begins, `time.end` being its end. What else looks like a time leaves no trace in the parser. */

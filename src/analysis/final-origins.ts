@@ -1,0 +1,20 @@
+import type { LogScan, TemplateOrigin } from '../scan/log-scan.ts';
+
+/** Where a template was first seen, and the keys of all speakers that wrote it. */
+export interface FinalOrigin extends TemplateOrigin {
+  speakers: Set<string>;
+}
+
+/** Origins under the final ids of the templates. */
+export function finalOrigins({ origins, miner, speakers }: LogScan): Map<number, FinalOrigin> {
+  const final = new Map<number, FinalOrigin>();
+  for (const [id, origin] of origins) {
+    const key = miner.resolve(id);
+    const known = final.get(key);
+    if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
+      final.set(key, { speakers: new Set(), ...origin });
+  }
+  for (const { key, facts } of speakers.values())
+    for (const id of facts.kinds.keys()) final.get(miner.resolve(id))?.speakers.add(key);
+  return final;
+}

@@ -1,0 +1,61 @@
+import type { LogEvent } from '../../logs/event.ts';
+import type { FormatContext } from '../../logs/formats/format.ts';
+import { OPEN_BRACE } from '../../logs/formats/text.ts';
+import type { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
+import type { LineGlimpser } from '../../logs/line-glimpser.ts';
+import type { KeptTokens } from '../../templates/shape.ts';
+import { shapeOfRecord } from '../record-shape.ts';
+import { JsonGlimpses } from './json-glimpses.ts';
+import { TextGlimpses } from './text-glimpses.ts';
+
+/** Lines before this one are all read wholly. */
+const FIRST_LINE = 10_000;
+
+/**
+ * Spares the work on lines of a long log that are like many before them, plain or JSON; `K` is their kind. Files whose times
+ * have no date are read wholly, since the day of each follows from the one read before.
+ */
+export class Glimpses<K> implements LineGlimpser {
+  readonly #kept: KeptTokens;
+  readonly #text: TextGlimpses<K>;
+  readonly #json: JsonGlimpses<K>;
+  #isJson = false;
+
+  /** `isEnough`: whether of the next record of a kind by that speaker neither message nor fields are of interest. */
+  constructor(kept: KeptTokens, isEnough: (kind: K, node: string | undefined) => boolean) {
+    this.#kept = kept;
+    this.#text = new TextGlimpses(kept, isEnough);
+    this.#json = new JsonGlimpses(kept);
+  }
+
+  knows(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
+    if (line < FIRST_LINE || context.time.sawDateless) return false;
+    this.#isJson = bytes[start] === OPEN_BRACE;
+    return (this.#isJson ? this.#json : this.#text).knows(bytes, start, end, line, context);
+  }
+
+  read(): GlimpsedEvent | undefined {
+    return (this.#isJson ? this.#json : this.#text).read();
+  }
+
+  settle(): void {
+    this.#text.settle();
+    this.#json.settle();
+  }
+
+  /** The kind of a record that was glimpsed at; undefined for one that was read wholly. */
+  kindOf(event: LogEvent): K | undefined {
+    return this.#text.kindOf(event) ?? this.#json.kindOf(event);
+  }
+
+  /** Shape of a record that was read wholly; its first line is not hashed twice. */
+  shapeOf(event: LogEvent): number {
+    return shapeOfRecord(event, this.#kept, this.#text.shapeOfLine(event.line));
+  }
+
+  /** Takes in a record that was read wholly, and its kind. */
+  learn(event: LogEvent, kind: K): void {
+    this.#text.learn(event, kind);
+    this.#json.learn(event, kind);
+  }
+}

@@ -1,0 +1,138 @@
+import type { FormatContext } from '../../logs/formats/format.ts';
+import {
+  type HeadMembers,
+  isObject,
+  type JsonObject,
+  parseJson,
+  pidOf,
+  timeOfValue,
+} from '../../logs/formats/json.ts';
+import { roleOfKey } from '../../logs/formats/json-keys.ts';
+import type { JsonValues, Path } from '../../logs/formats/json-layouts.ts';
+import type { Found } from '../../logs/formats/json-members.ts';
+import type { GlimpsedEvent, LineHead } from '../../logs/glimpsed-event.ts';
+import { ClockFace } from '../../logs/times/clock-face.ts';
+import { type KeptTokens, shapeOf, shapeOfBytes } from '../../templates/shape.ts';
+import { isTelling, isTellingZero, mix } from '../record-shape.ts';
+
+/** A line of a layout, read both ways. */
+interface Example {
+  paths: readonly Path[];
+  values: JsonValues;
+  members: HeadMembers;
+}
+
+/** Which values in the lines of one layout of JSON tell what. Values are named by their place in the line, -1 being none. */
+export class JsonHead implements LineHead {
+  readonly #paths: readonly Path[];
+  readonly #kept: KeptTokens;
+  readonly #time: number;
+  readonly #message: number;
+  readonly #pid: number;
+  /** What level and speaker may follow from. */
+  readonly #labels: number[] = [];
+  /** What has a part in the shape beside the message: texts, and numbers where they are 0. */
+  readonly #telling: { place: number; isText: boolean; salt: number }[] = [];
+  readonly #clock: ClockFace | undefined;
+
+  constructor(example: Example, kept: KeptTokens, { time }: FormatContext) {
+    const { paths, values, members } = example;
+    this.#paths = paths;
+    this.#kept = kept;
+    this.#time = placeOf(members.time, example);
+    this.#message = placeOf(members.message, example);
+    this.#pid = placeOf(members.pid, example);
+    const labels = members.labels.map((label) => placeOf(label, example));
+    for (const [place, path] of paths.entries()) {
+      const [key = ''] = path;
+      const isText = typeof values.at(place) === 'string';
+      const role = isText && path.length === 1 ? roleOfKey(key)?.role : undefined;
+      if (labels.includes(place) || role === 'level' || role === 'node') this.#labels.push(place);
+      const tells = isText ? path.length <= 2 && path.every(isTelling) : isTellingZero(key, kept);
+      if (tells && place !== this.#message)
+        this.#telling.push({ place, isText, salt: shapeOf(path.join()) | 0 });
+    }
+    const written = this.#time < 0 ? undefined : values.at(this.#time);
+    this.#clock = typeof written === 'string' ? ClockFace.of(written, 0, time) : undefined;
+  }
+
+  /** Whether all that a record was read from stands where this head looks for it. */
+  covers(members: HeadMembers, values: JsonValues): boolean {
+    const place = (found: Found | undefined) => placeOf(found, { paths: this.#paths, values });
+    return (
+      Math.min(this.#time, this.#message) >= 0 &&
+      place(members.time) === this.#time &&
+      place(members.message) === this.#message &&
+      place(members.pid) === this.#pid &&
+      members.labels.every((label) => this.#labels.includes(place(label)))
+    );
+  }
+
+  /** Tells apart all lines that `shapeOfRecord` does. */
+  shapeOf(values: JsonValues): number {
+    let shape = this.#shapeAt(this.#message, values);
+    for (const { place, isText, salt } of this.#telling) {
+      if (isText) shape = mix(shape, this.#shapeAt(place, values), salt);
+      else if (values.at(place) === 0) shape = mix(shape, 0, salt);
+    }
+    return shape;
+  }
+
+  /** Hash, an integer below 2^53, of what level and speaker follow from (FNV-1a in two lanes). */
+  labelsOf({ bytes, starts, ends }: JsonValues): number {
+    let low = 0x811c9dc5 | 0;
+    let high = 0;
+    for (const place of this.#labels)
+      for (let at = starts[place] ?? 0, end = ends[place] ?? 0; at <= end; at++) {
+        low = Math.imul(low ^ (bytes[at] ?? 0), 0x01000193);
+        high = Math.imul(high ^ low, 0x5bd1e995);
+      }
+    return (high >>> 11) * 0x1_0000_0000 + (low >>> 0);
+  }
+
+  /** UTC ms; NaN where the line tells none. */
+  timeOf(values: JsonValues, context: FormatContext): number {
+    const start = values.starts[this.#time] ?? 0;
+    if (this.#clock?.length === (values.ends[this.#time] ?? 0) - start)
+      return this.#clock.read(values.bytes, start, context.time);
+    return timeOfValue(values.at(this.#time), context) ?? Number.NaN;
+  }
+
+  pidOf(values: JsonValues): number | undefined {
+    return this.#pid < 0 ? undefined : pidOf(values.at(this.#pid));
+  }
+
+  messageOf({ values }: GlimpsedEvent): string {
+    return String(values.at(this.#message));
+  }
+
+  fieldsOf({ raw }: GlimpsedEvent): JsonObject | undefined {
+    const object = parseJson(raw);
+    return isObject(object) ? object : undefined;
+  }
+
+  memberOf({ values }: GlimpsedEvent, key: string, sub: string | undefined): unknown {
+    for (let place = this.#paths.length - 1; place >= 0; place--) {
+      const path = this.#paths[place];
+      if (path?.[0] !== key) continue;
+      if (sub === undefined ? path.length === 1 : path.length === 2 && path[1] === sub)
+        return values.at(place);
+    }
+    return undefined;
+  }
+
+  #shapeAt(place: number, values: JsonValues): number {
+    return values.escaped[place] === 0
+      ? shapeOfBytes(values.bytes, values.starts[place] ?? 0, values.ends[place] ?? 0, this.#kept)
+      : shapeOf(String(values.at(place)), this.#kept);
+  }
+}
+
+/** The place of a member; -1 where it has none, or where another of its name holds the same. */
+function placeOf(found: Found | undefined, { paths, values }: Omit<Example, 'members'>): number {
+  if (found === undefined) return -1;
+  const [key, value] = isObject(found.value) ? ['$date', found.value.$date] : [found.key, found.value];
+  const holds = (path: Path, place: number) => path.at(-1) === key && values.at(place) === value;
+  const place = paths.findIndex(holds);
+  return place === paths.findLastIndex(holds) ? place : -1;
+}
