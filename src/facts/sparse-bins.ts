@@ -31,6 +31,11 @@ export class SparseBins {
   merge(other: SparseBins): void {
     while (this.#widthMs < other.widthMs) this.#rebuild(2);
     const numbers = other.#numbers;
+    if (this.#numbers.length === 0 && this.#widthMs === other.#widthMs) {
+      this.#numbers = numbers.slice();
+      this.#totals = other.#totals.slice();
+      return;
+    }
     for (let i = 0; i < numbers.length; i++)
       this.add((numbers[i] ?? 0) * other.#widthMs, countAt(other.#totals, i));
   }

@@ -1,4 +1,5 @@
 import { addressesIn, hostOf } from './address.ts';
+import { isCommonWord } from './is-common-word.ts';
 import { matchesIn } from './matches-in.ts';
 import { localPortsIn } from './served-ports.ts';
 
@@ -204,8 +205,7 @@ export class NodeDirectory {
     for (const match of matchesIn(text, WORD)) {
       const word = match[0].toLowerCase();
       if (!COMPOUND.test(word) && !this.byAlias.has(word)) continue;
-      if (ROLES.has(word) && !isUsedAsName(text, match.index, word.length)) continue;
-      if (isCounted(text, match.index, word)) continue;
+      if (isCommonWord(text, match.index, word)) continue;
       const named =
         this.byAlias.get(word) ??
         (HOST_NAME.test(word) ? this.firstLabel(word) : undefined) ??
@@ -237,52 +237,6 @@ const COMPOUND = /[.@-]/;
 const ENDPOINT_ID = /-\d{4,5}$/;
 /** Words that can be names: host names, ids, `rabbit@host`. */
 const WORD = /[A-Za-z0-9][\w@-]*(?:\.[\w@-]+)*/g;
-
-/** Words for what something is in a sentence; a node of that name is meant only where the word stands as a name. */
-const ROLES = new Set([
-  'client',
-  'server',
-  'node',
-  'peer',
-  'member',
-  'worker',
-  'replica',
-  'master',
-  'slave',
-  'primary',
-  'standby',
-  'leader',
-  'follower',
-  'consumer',
-  'producer',
-  'publisher',
-  'subscriber',
-]);
-
-/** Whether a word stands as a name does: as a value (`host=client`, `"to":"client"`), or with a port, a path or a domain. */
-function isUsedAsName(text: string, at: number, length: number): boolean {
-  const after = text.slice(at + length, at + length + 2);
-  if (/^[:.]\w|^\//.test(after)) return true;
-  return (
-    /["'=@/([]$/.test(text.slice(Math.max(0, at - 1), at)) &&
-    !/^["']\s?:/.test(after) &&
-    !/^["']?\s*=/.test(after)
-  );
-}
-
-/** What stands before things that are many: `the orders`, `12 payments`. */
-const MANY = /(?:^|[^\w.:/-])(?:the|these|those|all|some|any|no|more|\d{1,9}) $/i;
-/** `the orders service`: there it is a name after all. */
-const SERVICE = /^ (?:services?|servers?|nodes?|hosts?|apps?|apis?|instances?|pods?|containers?)(?![a-z])/i;
-
-/** Whether a word speaks of things in a sentence (`can't get at the orders`), though a node has such a name. */
-function isCounted(text: string, at: number, word: string): boolean {
-  if (!/^[a-z]{3,}[^s]s$/.test(word)) return false;
-  return (
-    MANY.test(text.slice(Math.max(0, at - 12), at)) &&
-    !SERVICE.test(text.slice(at + word.length, at + word.length + 12))
-  );
-}
 
 /**
  * What Kubernetes adds to the name of a workload for each pod: a random part of digits and consonants, and before it one for

@@ -1,3 +1,4 @@
+import { Literal, viewOf } from '../literal.ts';
 import { codeAt } from './code-at.ts';
 import type { TimestampParser } from './timestamp-parser.ts';
 
@@ -16,6 +17,8 @@ export class ClockFace {
   /** Milliseconds that each digit counts for; 0 where the character has to be the one that stood there. */
   readonly #weights: number[];
   readonly #fixed: number[];
+  /** The characters before the first that counts, mostly date and hour. */
+  #lead = new Literal('');
   /** The time that the fixed characters make. */
   #baseMs = 0;
 
@@ -60,7 +63,9 @@ export class ClockFace {
     const weights = this.#weights;
     const fixed = this.#fixed;
     let ms = this.#baseMs;
-    for (let i = 0; i < weights.length; i++) {
+    if (at + this.#length > bytes.length) return Number.NaN;
+    if (!this.#lead.standsAt(viewOf(bytes), at)) return this.#readAnew(bytes, at, time);
+    for (let i = this.#lead.length; i < weights.length; i++) {
       const c = bytes[at + i] ?? 0;
       const weight = weights[i] ?? 0;
       if (weight === 0) {
@@ -84,6 +89,8 @@ export class ClockFace {
 
   #setBase(bytes: Buffer, at: number, ms: number): void {
     this.#baseMs = ms;
+    const lead = this.#weights.findIndex((weight, i) => weight > 0 || (bytes[at + i] ?? 0) > 127);
+    this.#lead = new Literal(bytes.toString('latin1', at, at + Math.max(0, lead)));
     for (let i = 0; i < this.#length; i++) {
       const c = bytes[at + i] ?? 0;
       this.#fixed[i] = c;

@@ -6,7 +6,7 @@ import { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';
 import { KindTable } from '../kind-table.ts';
-import { type Glimpse, TextHead } from './text-head.ts';
+import { type Glimpse, type KnownHeads, TextHead } from './text-head.ts';
 
 /** A head is relied on once it told of so many records what reading them wholly did. */
 const SURE = 4;
@@ -36,6 +36,7 @@ export class TextGlimpses<K> implements LineGlimpser {
   readonly #kept: KeptTokens;
   readonly #isEnough: (kind: K, node: string | undefined) => boolean;
   readonly #byShape = new KindTable<Known<K>>();
+  readonly #heads: KnownHeads = { heads: new Map(), clocks: new Map() };
   /** Shapes of the latest two lines, by the lowest bit of the line's number: a record is handed on once the next begins. */
   readonly #shapes = new Float64Array(2);
   readonly #lines = [0, 0];
@@ -141,7 +142,7 @@ export class TextGlimpses<K> implements LineGlimpser {
     known.right = 0;
     known.level = event.level;
     known.format = event.format;
-    known.head = TextHead.of(event, context);
+    known.head = TextHead.of(event, context, this.#heads);
     if (known.head === undefined) known.wrong++;
   }
 

@@ -10,8 +10,15 @@ import type { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 /** What a glimpse at a line tells. */
 export type Glimpse = Pick<LogEvent, 'timeMs' | 'node' | 'pid'>;
 
+/** The heads of a file and their clocks, by how they are written: thousands of shapes share some dozens. */
+export interface KnownHeads {
+  heads: Map<string, TextHead>;
+  clocks: Map<string, ClockFace>;
+}
+
 /** A head that reaches further into the line is none. */
 const MAX_HEAD = 200;
+const MAX_HEADS = 4_096;
 const MAX_PID_DIGITS = 10;
 
 /** The head of a plain line: time and process may differ from line to line, all else of it may not. */
@@ -43,7 +50,7 @@ export class TextHead implements LineHead {
   }
 
   /** The head of a line that was read wholly; undefined where it does not say what the record says. */
-  static of(event: LogEvent, { time }: FormatContext): TextHead | undefined {
+  static of(event: LogEvent, { time }: FormatContext, known: KnownHeads): TextHead | undefined {
     const { raw, node, pid } = event;
     const start = startOfTime(event, time);
     if (start === undefined) return undefined;
@@ -54,13 +61,18 @@ export class TextHead implements LineHead {
     // What follows the time tells that it ends there.
     const end = Math.max(pidEnd, nodeEnd, timeEnd + 1);
     if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEAD) return undefined;
-    const clock = ClockFace.of(raw, start, time);
-    const before = raw.slice(0, start);
+    const written = raw.slice(start, timeEnd).replace(/\d/g, '0');
+    const clock = known.clocks.get(written) ?? ClockFace.of(raw, start, time);
     if (clock === undefined) return undefined;
+    if (known.clocks.size < MAX_HEADS) known.clocks.set(written, clock);
+    const before = raw.slice(0, start);
+    const middle = raw.slice(timeEnd, pid === undefined ? end : pidStart);
+    const tail = pid === undefined ? undefined : raw.slice(pidEnd, end);
     const spaces = spacesBeforeMessage(event);
-    return pid === undefined
-      ? new TextHead(clock, before, raw.slice(timeEnd, end), undefined, node, spaces)
-      : new TextHead(clock, before, raw.slice(timeEnd, pidStart), raw.slice(pidEnd, end), node, spaces);
+    const key = JSON.stringify([written, before, middle, tail, node, spaces]);
+    const head = known.heads.get(key) ?? new TextHead(clock, before, middle, tail, node, spaces);
+    if (known.heads.size < MAX_HEADS) known.heads.set(key, head);
+    return head;
   }
 
   /** Reads another line of the shape, from `start` on; false, and nothing said, where that line is built otherwise. */
@@ -110,6 +122,7 @@ function spacesBeforeMessage({ raw, message, fields }: LogEvent): number {
 }
 
 function standsAt(part: Literal, bytes: Buffer, at: number): boolean {
+  if (part.length === 0) return true;
   return at + part.length <= bytes.length && part.standsAt(viewOf(bytes), at);
 }
 
