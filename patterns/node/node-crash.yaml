@@ -170,8 +170,8 @@ collect:
   - kernel log and supervisor log (systemd, kubelet, container runtime) of the host at that time
   - core dump or crash report
 mitigations:
-  - check that the remaining members have a quorum and a leader
-  - read the exit reason (panic text, signal, exit code, out-of-memory kill) before restarting
+  - read the exit reason (panic text, signal, exit code, out-of-memory kill) in its supervisor and the kernel log
+  - if it is one of a cluster, check that the others have a quorum and a leader
   - restart the node and watch it catch up
   - if it dies again, keep it out and follow the reason
 verify:

@@ -159,7 +159,7 @@ collect:
   - iostat or node metrics of the device (await, utilisation, queue)
   - other users of the device (backup, compaction, log shipping, neighbours)
 mitigations:
-  - move the leader role away from the node
+  - if the node leads, move that role away from it
   - stop or throttle the other users of the disk
   - move the write-ahead log to its own fast device, or replace the failing one
   - check cloud volume limits and burst credits

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnose.ts';
+import { condense } from '../diagnosis/ranking/condense.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { settleZones } from '../logs/settle-zones.ts';
 import { UserError } from '../logs/user-error.ts';
@@ -63,6 +64,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   const diagnosis = diagnose(await lookCloser(built, pass, request, context));
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
   if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
+  diagnosis.ranked = condense(diagnosis.ranked);
   const id = `an-${randomBytes(4).toString('hex')}`;
   const asked = askedOf(request, built, warnings);
   const all = buildFindings(diagnosis.ranked, catalogue, asked, id, {

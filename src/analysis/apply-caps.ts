@@ -105,6 +105,11 @@ function cutFinding(finding: Finding, kept: ReadonlySet<string>, caps: SizeCaps,
     nodes: cuts.head('names of affected nodes', finding.nodes, Math.max(6, caps.nodes)),
     evidence: evidence.map((line) => ({ ...line, text: quoteEvidence(line.text, caps.quote) })),
   };
+  if (finding.occurrences) {
+    // The last tells whether it goes on.
+    const earlier = cuts.head('occurrences', finding.occurrences.slice(0, -1), caps.evidence * 2);
+    cut.occurrences = [...earlier, ...finding.occurrences.slice(-1)];
+  }
   if (finding.caused_by) cut.caused_by = finding.caused_by.filter((id) => kept.has(id));
   if (finding.recommendations) {
     cut.recommendations = cuts.head('recommendations', finding.recommendations, caps.recommendations);

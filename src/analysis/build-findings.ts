@@ -3,12 +3,12 @@ import type { Ranked } from '../diagnosis/ranking/rank.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { quoteEvidence } from '../safety/quote-line.ts';
+import { chooseProofs } from './choose-proofs.ts';
 import type { AnalyzeRequest, Evidence, Finding, Severity } from './finding.ts';
 import { SEVERITIES } from './finding.ts';
 import { iso } from './iso.ts';
 import { nextSteps, type StepContext, withoutRepeatedSteps } from './next-steps.ts';
-
-const MAX_EVIDENCE = 12;
+import { withoutHeader } from './without-header.ts';
 
 /** What findings need to know of the logs beside the hypotheses. */
 export interface LogContext {
@@ -53,7 +53,8 @@ function findingOf(
 ): Finding {
   const { hypothesis } = one;
   const cause = one.causedBy && ids.get(one.causedBy);
-  const evidence = evidenceOf(hypothesis, writerOf);
+  const lines = evidenceOf(chooseProofs(hypothesis.proofs), writerOf);
+  const evidence = lines.map((line) => ({ ...line, text: quoteEvidence(withoutHeader(line.text)) }));
   const severity = severityOf(one, pattern);
   const minor = !one.causedBy && SEVERITIES.indexOf(severity) >= SEVERITIES.indexOf('low');
   const role = hypothesis.background || minor ? 'background' : cause ? 'consequence' : 'root-cause';
@@ -70,14 +71,12 @@ function findingOf(
     ...(cause && { caused_by: [cause] }),
     culprits: hypothesis.culprits.map((node) => node.name),
     nodes: hypothesis.nodes.map((node) => node.name),
-    ...(timed && {
-      start: iso(hypothesis.startMs),
-      end: hypothesis.endMs === undefined ? null : iso(hypothesis.endMs),
-    }),
+    ...(timed && timesOf(hypothesis)),
+    ...(timed && hypothesis.occurrences && { occurrences: hypothesis.occurrences.map(timesOf) }),
     evidence,
     evidence_count: Math.max(hypothesis.support, evidence.length),
     ...adviceOf(pattern, role, severity),
-    next_steps: nextSteps(timed ? hypothesis.startMs : undefined, evidence, steps),
+    next_steps: nextSteps(timed ? hypothesis.startMs : undefined, lines, steps),
   };
 }
 
@@ -96,20 +95,17 @@ function adviceOf(
 /** So much of a record's first line tells what record it is. */
 const MAX_RECORD_CHARS = 160;
 
-/** The most telling lines, each once, the most telling first. */
-function evidenceOf(hypothesis: Hypothesis, writerOf: NonNullable<LogContext['writerOf']>): Evidence[] {
-  const chosen = new Map<string, Proof>();
-  for (const proof of [...hypothesis.proofs].sort((a, b) => b.weight - a.weight)) {
-    const key = `${proof.file}:${proof.line}`;
-    if (!chosen.has(key) && proof.text.trim() !== '') chosen.set(key, proof);
-    if (chosen.size >= MAX_EVIDENCE) break;
-  }
-  return [...chosen.values()].map((proof) => ({
+function timesOf({ startMs, endMs }: Pick<Hypothesis, 'startMs' | 'endMs'>) {
+  return { start: iso(startMs), end: endMs === undefined ? null : iso(endMs) };
+}
+
+function evidenceOf(proofs: readonly Proof[], writerOf: NonNullable<LogContext['writerOf']>): Evidence[] {
+  return proofs.map((proof) => ({
     file: proof.file,
     line: proof.line,
     ...(proof.timeMs !== undefined && { time: iso(proof.timeMs) }),
     node: writerOf(proof.file) ?? proof.node.name,
-    text: quoteEvidence(proof.text),
+    text: proof.text,
     ...(proof.head !== undefined && { record: quoteEvidence(proof.head, MAX_RECORD_CHARS) }),
   }));
 }

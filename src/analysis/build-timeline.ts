@@ -32,9 +32,13 @@ export function buildTimeline({ models }: Diagnosis, findings: readonly Finding[
   const entries: TimelineEntry[] = [];
   for (const finding of findings) {
     if (finding.role === 'background' || !finding.start) continue;
+    // A wait begins before the timeout that tells of its cause; in the story it would pass for what broke first.
+    const isMinor = finding.role === 'consequence' && finding.severity === 'low';
+    const cause = findings.find(({ id }) => finding.caused_by?.includes(id));
+    if (isMinor && finding.start < (cause?.start ?? '')) continue;
     const node = finding.culprits[0] ?? finding.nodes[0] ?? '';
     entries.push({ time: finding.start, node, event: finding.title, finding: finding.id });
-    if (finding.end && finding.end !== finding.start) {
+    if (!isMinor && finding.end && finding.end !== finding.start) {
       entries.push({ time: finding.end, node, event: `over: ${finding.title}`, finding: finding.id });
     }
   }

@@ -3,6 +3,8 @@ import type { LogScan, TemplateOrigin } from '../scan/log-scan.ts';
 /** Where a template was first seen, and the keys of all speakers that wrote it. */
 export interface FinalOrigin extends TemplateOrigin {
   speakers: Set<string>;
+  /** Whether any of them wrote it as a warning or an error. */
+  isProblem: boolean;
 }
 
 /** Origins under the final ids of the templates. */
@@ -12,9 +14,14 @@ export function finalOrigins({ origins, miner, speakers }: LogScan): Map<number,
     const key = miner.resolve(id);
     const known = final.get(key);
     if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
-      final.set(key, { speakers: new Set(), ...origin });
+      final.set(key, { speakers: new Set(), isProblem: false, ...origin });
   }
   for (const { key, facts } of speakers.values())
-    for (const id of facts.kinds.keys()) final.get(miner.resolve(id))?.speakers.add(key);
+    for (const [id, { level }] of facts.kinds) {
+      const origin = final.get(miner.resolve(id));
+      if (origin === undefined) continue;
+      origin.speakers.add(key);
+      origin.isProblem ||= level === 'warn' || level === 'error' || level === 'fatal';
+    }
   return final;
 }

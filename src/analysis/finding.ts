@@ -53,6 +53,8 @@ export interface Finding {
   start?: string;
   /** Null while it lasts at the end of the logs. */
   end?: string | null;
+  /** Each time of a fault that repeats; `start`, `end` and the evidence are of the first. */
+  occurrences?: { start: string; end: string | null }[];
   evidence: Evidence[];
   evidence_count: number;
   /** What to do, in this order; for root causes and for what is grave. */

@@ -121,6 +121,12 @@ function findingHtml(finding: Finding): string {
     `<p>${escapeMarkup(facts)}<br>Fault on: ${escapeMarkup(finding.culprits.join(', '))}<br>Affected: ${escapeMarkup(finding.nodes.join(', '))}</p>`,
     `<p>${escapeMarkup(finding.summary)}</p>`,
     tableHtml(
+      'Occurrences',
+      ['From', 'To'],
+      (finding.occurrences ?? []).map((each) => [each.start, each.end ?? 'the end of the logs']),
+      'h3',
+    ),
+    tableHtml(
       `Evidence (${rows.length} of ${finding.evidence_count} lines)`,
       ['Place', 'Time', 'Node', 'Line'],
       rows,

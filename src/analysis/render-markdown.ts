@@ -69,13 +69,18 @@ function renderFinding(finding: Finding, day: string | undefined): string {
   const { id, severity, pattern, role, confidence, title } = finding;
   const cause =
     finding.caused_by && finding.caused_by.length > 0 ? ` of ${finding.caused_by.join(', ')}` : '';
+  const area = finding.category === pattern ? '' : ` (${finding.category})`;
   const lines = [
     `## ${id} ${title}`,
-    `${severity} ${pattern} (${finding.category}), ${role}${cause}, confidence ${confidence.toFixed(2)}${span(finding)}`,
+    `${severity} ${pattern}${area}, ${role}${cause}, confidence ${confidence.toFixed(2)}${cause && ' that it is the fault itself'}${span(finding)}`,
   ];
   if (finding.culprits.length > 0) lines.push(`Fault on: ${finding.culprits.join(', ')}`);
   if (finding.nodes.length > 0) lines.push(`Affected: ${finding.nodes.join(', ')}`);
   lines.push(finding.summary);
+  const times = finding.occurrences?.map(
+    ({ start, end }) => `${clockOf(start, day)} to ${end === null ? 'the end' : clockOf(end, day)}`,
+  );
+  if (times) lines.push(`Occurrences: ${times.join('; ')}`);
   if (finding.evidence.length > 0) {
     lines.push(`Evidence (${finding.evidence.length} of ${finding.evidence_count} lines):`);
     lines.push(...finding.evidence.map((line) => renderEvidence(line, day)));

@@ -66,7 +66,7 @@ const MAX_ROWS = 12;
 
 /**
  * The kinds of records that are rare, that surged, or that the baseline did not have (`fresh`). Where there are root
- * causes, a rare kind counts only if it first came about their time: start-up banners are rare, too.
+ * causes, a rare kind counts only if it first came about their time: start-up banners are rare, too. Warnings and errors come first.
  */
 export function templateReport(
   scan: LogScan,
@@ -90,7 +90,10 @@ export function templateReport(
   const rows = (list: typeof templates): TemplateRow[] =>
     list.flatMap((template) => rowOf(template.id, template.text, template.count) ?? []).slice(0, MAX_ROWS);
   const isTelling = nearCauses(findings);
-  const rare = templates.filter(({ id, count }) => count <= 2 && isTelling(origins.get(id)?.timeMs));
+  const gravity = (id: number): number => Number(origins.get(id)?.isProblem === true);
+  const rare = templates
+    .filter(({ id, count }) => count <= 2 && isTelling(origins.get(id)?.timeMs))
+    .sort((a, b) => gravity(b.id) - gravity(a.id));
   const surges = new Map<number, number>();
   for (const fact of built.input.facts)
     if (fact.kind === 'burst') surges.set(scan.miner.resolve(fact.templateId), fact.count);

@@ -62,9 +62,11 @@ function unexplained({ nodes }: Analysis['summary']): string {
   return loud.length === 0 ? '' : ` No known failure fits the errors of ${loud.join(', ')}: read them first.`;
 }
 
-/** Other root causes: those of the same time, then those of other times. */
+/** Other root causes: those of the same time that are at least half as likely, then those of other times. */
 function othersOf(first: Finding, others: readonly Finding[], most: number): string {
-  const beside = alike(others.filter((other) => isTogether(first, other)));
+  const beside = alike(
+    others.filter((other) => isTogether(first, other) && other.confidence >= first.confidence / 2),
+  );
   const apart = alike(others.filter((other) => !isTogether(first, other)));
   const shown = beside.slice(0, most);
   return (

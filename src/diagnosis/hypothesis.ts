@@ -31,6 +31,8 @@ export interface Hypothesis {
   support: number;
   /** 0..1 before the other explanations are weighed. */
   strength: number;
+  /** Each time of a fault that repeats, the first being the one that is told. */
+  occurrences?: Pick<Hypothesis, 'startMs' | 'endMs'>[];
   /** Hypotheses it tells the whole of: they are not told again. */
   absorbs?: readonly Hypothesis[];
   /** Some members still reach all: a partition that cuts nobody off wholly. */

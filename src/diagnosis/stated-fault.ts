@@ -4,7 +4,7 @@ import { dependenciesOf } from './dependencies.ts';
 import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { quotesStatus } from './server-error.ts';
-import { clock } from './wording.ts';
+import { clock, duration } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
 export interface StatedFault {
@@ -217,6 +217,8 @@ function hypothesisOf(
   const [weak, strong] = fault.strength;
   const endMs = over?.timeMs ?? (last.timeMs < model.input.endMs - 15_000 ? last.timeMs : undefined);
   const speakers = distinct(episode.map((seen) => seen.observer));
+  const longestMs = longestOf(episode).attrs.ms ?? 0;
+  const longest = longestMs > 0 ? ` They tell of times up to ${duration(longestMs)}.` : '';
   return {
     pattern: fault.pattern,
     culprits: [node],
@@ -231,7 +233,7 @@ function hypothesisOf(
     summary:
       count === 1
         ? `One record of ${listNames(speakers)} says so, at ${clock(first.timeMs)}.`
-        : `${count} records of ${listNames(speakers)} from ${clock(first.timeMs)} to ${clock(last.timeMs)} say so.`,
+        : `${count} records of ${listNames(speakers)} from ${clock(first.timeMs)} to ${clock(last.timeMs)} say so.${longest}`,
     proofs: pickTelling(episode).map((seen, i) => proofOf(seen, 5 - i * 0.3)),
     support: count,
     strength:
@@ -248,7 +250,11 @@ export function isNotice({ level }: Observation): boolean {
   return level === 'info' || level === 'debug' || level === 'trace';
 }
 
-/** First records of each signal and speaker, then the last. */
+function longestOf(episode: readonly Observation[]): Observation {
+  return episode.reduce((most, seen) => ((seen.attrs.ms ?? 0) > (most.attrs.ms ?? 0) ? seen : most));
+}
+
+/** First records of each signal and speaker, then the one that tells the longest time, and the last. */
 function pickTelling(episode: readonly Observation[]): Observation[] {
   const seenKeys = new Set<string>();
   const telling: Observation[] = [];
@@ -259,7 +265,5 @@ function pickTelling(episode: readonly Observation[]): Observation[] {
     telling.push(seen);
     if (telling.length >= 6) break;
   }
-  const last = episode.at(-1);
-  if (last && !telling.includes(last)) telling.push(last);
-  return telling;
+  return distinct(telling, [longestOf(episode)], episode.slice(-1));
 }

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../logs/event.ts';
 import type { Sighting } from './fact.ts';
 
-const MAX_TEXT = 300;
+const MAX_TEXT = 800;
 /** A slice keeps the whole of a string alive; beyond this a copy is worth its time. */
 const LONG_TEXT = 2000;
 

@@ -36,7 +36,7 @@ export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS):
 
 /** Where the telling part of a JSON line begins that has no room: at its message, or earlier where the rest has room too. */
 function telling(line: string, maxChars: number): number {
-  if (line.length <= maxChars || !line.startsWith('{')) return 0;
+  if (line.length <= maxChars || !/^[{"]/.test(line)) return 0;
   const message = Math.max(0, line.search(/"(?:@?message|msg|@m|event)"\s?:/));
   if (line.length - message >= maxChars) return message;
   const member = line.indexOf(',"', line.length - maxChars - 1);

@@ -277,7 +277,8 @@ function isPart(whole: Hypothesis, part: Hypothesis): boolean {
   );
 }
 
-function rootOf(one: Ranked): Ranked {
+/** The root cause that it comes down to, which may be itself. */
+export function rootOf(one: Ranked): Ranked {
   let at = one;
   for (let steps = 0; at.causedBy && steps < 20; steps++) at = at.causedBy;
   return at;

@@ -47,7 +47,7 @@ const LAG: StatedFault = {
   title: (who, episode) =>
     episode.some((seen) => seen.signal === 'replication-lag')
       ? `replication to ${who} fell behind`
-      : `${who} lost its replication`,
+      : `replication with ${who} broke off`,
 };
 
 /** Only a new copy helps, whatever cut it off. */

@@ -98,7 +98,7 @@ function losses(model: ClusterModel): Hypothesis[] {
       ...factBase(fact, strength),
       pattern: 'message-loss',
       nodes: [fact.node],
-      title: `${fact.missing} messages were sent and never handled`,
+      title: `${fact.missing} requests or messages were never handled by ${fact.node.name}`,
       summary: `${fact.missing} of ${fact.sent.ids} values of ${fact.field || 'an unnamed field'} never came in the records that usually follow.`,
     });
   }

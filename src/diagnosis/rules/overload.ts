@@ -120,7 +120,7 @@ function cascades(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: last.timeMs < model.input.endMs - 15_000 ? last.timeMs : undefined,
       title: `failures climb from ${root.name} to ${listNames(tiers.filter((node) => node !== root))}`,
-      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${tiers.length} services failed, each because the one below it failed; all of it comes down to ${root.name}.`,
+      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${root.name}, which hardly blames another.`,
       proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
       support: countOf(episode),
       strength:

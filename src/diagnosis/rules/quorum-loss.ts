@@ -17,6 +17,11 @@ import { processPause } from './process-pause.ts';
 
 const TOGETHER_MS = 15_000;
 const LIKELY = 0.55;
+const FATES: Record<string, string> = {
+  'node-crash': 'dead',
+  'network-partition': 'cut off',
+  'process-pause': 'standing still',
+};
 
 /** Half or more of the members of one kind dead, cut off or standing still at one time: too few are left to decide. */
 export function quorumLoss(model: ClusterModel): Hypothesis[] {
@@ -151,7 +156,7 @@ function hypothesisOf(
     startMs,
     endMs: Number.isFinite(endMs) ? endMs : undefined,
     title: `quorum lost: ${listNames(gone)} gone${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
-    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were dead, cut off or standing still, so that nothing could be decided.`,
+    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, so that nothing could be decided.`,
     proofs: [...named.slice(0, 3), ...words.slice(0, 4)]
       .map((seen) => proofOf(seen, 4))
       .concat(group.flatMap((loss) => mostTelling(loss.proofs))),

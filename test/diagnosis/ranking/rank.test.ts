@@ -5,30 +5,10 @@ import type { Node } from '../../../src/nodes/node-directory.ts';
 import { loadCatalogue } from '../../../src/patterns/load-catalogue.ts';
 import { speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
+import { guess } from './guess.ts';
 
 const [a, b, c] = ['n1', 'n2', 'n3'].map(speaker) as [Node, Node, Node];
 
-function guess(
-  pattern: string,
-  culprits: Node[],
-  startS: number,
-  endS: number,
-  more: Partial<Hypothesis> = {},
-): Hypothesis {
-  return {
-    pattern,
-    culprits,
-    nodes: culprits,
-    startMs: atSecond(startS),
-    endMs: atSecond(endS),
-    title: pattern,
-    summary: '',
-    proofs: [],
-    support: 5,
-    strength: 0.8,
-    ...more,
-  };
-}
 const ranked = (...guesses: Hypothesis[]): Ranked[] => rank(guesses, loadCatalogue());
 /** As `ranked`, where `caller` calls `callee`. */
 const rankedWith = (caller: Node, callee: Node, ...guesses: Hypothesis[]): Ranked[] =>

@@ -1,0 +1,98 @@
+import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { clock } from '../wording.ts';
+import { type Ranked, rootOf } from './rank.ts';
+
+/** From so many times on, the same fault of the same nodes is a habit; two are told each by itself. */
+const REPEATS = 3;
+const LIKELY = 0.5;
+/** A cause so sure is not doubted by a consequence so unsure. */
+const SURE = 0.8;
+const UNSURE = 0.25;
+const AWAY = new Set(['network-partition', 'node-crash', 'crash-loop', 'process-pause']);
+
+/**
+ * Says each thing once, in the order given: a fault that repeats is its first time with the times of all; what one cause did
+ * alike to several nodes is one consequence; a consequence that tells its cause over again, and wrongly, is left out.
+ */
+export function condense(ranked: readonly Ranked[]): Ranked[] {
+  const repeats = groupsOf(ranked, faultOf).filter((group) => group.length >= REPEATS);
+  const once = fold(ranked, repeats, withOccurrences);
+  const told = once.filter((one) => !isRetelling(one) || once.some(({ causedBy }) => causedBy === one));
+  const alike = groupsOf(told, (one) => one.causedBy && `${told.indexOf(one.causedBy)} ${harmOf(one)}`);
+  return fold(told, alike, withOthers);
+}
+
+function faultOf({ causedBy, confidence, hypothesis }: Ranked): string | undefined {
+  if (causedBy !== undefined || confidence < LIKELY || hypothesis.background) return undefined;
+  return `${hypothesis.pattern} ${hypothesis.culprits.map(({ name }) => name).sort()}`;
+}
+
+/** What it says, of whomever and with whatever numbers. */
+function harmOf({ hypothesis: { pattern, title, culprits } }: Ranked): string {
+  return `${pattern} ${title.replace(listNames(culprits), '').replace(/[\d.]+/g, '')}`;
+}
+
+/** Failures do not climb from another than the node that was away, and that node was not merely slow. */
+function isRetelling(one: Ranked): boolean {
+  const { hypothesis: cause, confidence } = rootOf(one);
+  if (one.confidence >= UNSURE || confidence < SURE || !AWAY.has(cause.pattern)) return false;
+  const { pattern, culprits } = one.hypothesis;
+  const isSameNode = culprits.every((node) => cause.culprits.includes(node));
+  return isSameNode ? pattern === 'latency-spike' : pattern === 'cascading-failure';
+}
+
+/** Groups of two or more with one key, each in order of time. */
+function groupsOf(ranked: readonly Ranked[], keyOf: (one: Ranked) => string | undefined): Ranked[][] {
+  const groups = new Map<string, Ranked[]>();
+  for (const one of ranked.toSorted((a, b) => a.hypothesis.startMs - b.hypothesis.startMs)) {
+    const key = keyOf(one);
+    if (key !== undefined) groups.set(key, [...(groups.get(key) ?? []), one]);
+  }
+  return [...groups.values()].filter((group) => group.length > 1);
+}
+
+type Join = (first: Hypothesis, all: readonly Hypothesis[]) => Hypothesis;
+
+/** Each group as one, in the place of its best; what hung on any of it hangs on that. */
+function fold(ranked: readonly Ranked[], groups: readonly Ranked[][], join: Join): Ranked[] {
+  const standsFor = new Map(ranked.map((one) => [one, { ...one }]));
+  for (const group of groups) {
+    const [first] = group;
+    if (first === undefined) continue;
+    const all = group.map(({ hypothesis }) => hypothesis);
+    const surest = group.reduce((most, one) => (one.confidence > most.confidence ? one : most));
+    const hypothesis = {
+      ...join(first.hypothesis, all),
+      nodes: distinct(...all.map(({ nodes }) => nodes)),
+      support: all.reduce((sum, { support }) => sum + support, 0),
+      strength: surest.hypothesis.strength,
+    };
+    const whole = { ...surest, hypothesis };
+    for (const one of group) standsFor.set(one, whole);
+  }
+  const folded = [...new Set(standsFor.values())];
+  for (const one of folded) one.causedBy &&= standsFor.get(one.causedBy);
+  return folded;
+}
+
+function withOccurrences(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
+  return {
+    ...first,
+    title: `${first.title}, the first of ${all.length} times`,
+    occurrences: all.map(({ startMs, endMs }) => ({ startMs, endMs })),
+  };
+}
+
+function withOthers(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
+  const culprits = distinct(...all.map((each) => each.culprits));
+  const others = culprits.filter((node) => !first.culprits.includes(node));
+  const endMs = Math.max(...all.map((each) => each.endMs ?? Number.POSITIVE_INFINITY));
+  return {
+    ...first,
+    culprits,
+    endMs: Number.isFinite(endMs) ? endMs : undefined,
+    title: `${first.title}; likewise ${others.length > 0 ? listNames(others) : 'later'}`,
+    summary: `${first.summary} ${all.length - 1} more like it, the last from ${clock(all.at(-1)?.startMs ?? 0)}.`,
+    proofs: all.flatMap(({ proofs }) => proofs),
+  };
+}

@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import { chooseProofs } from '../../src/analysis/choose-proofs.ts';
+import { withoutHeader } from '../../src/analysis/without-header.ts';
+import { speaker } from '../diagnosis/observe.ts';
+
+describe('the lines that are shown first', () => {
+  const node = speaker('ash');
+  const witness = { file: 'b', line: 9, timeMs: 0, text: 'lost ash', node: speaker('birch'), weight: 3 };
+  function order(texts: string[], apartMs: number): number[] {
+    const own = texts.map((text, i) => ({
+      file: 'a',
+      line: i + 1,
+      timeMs: i * apartMs,
+      text,
+      node,
+      weight: 4,
+    }));
+    return chooseProofs([witness, ...own]).map(({ line }) => line);
+  }
+
+  it('hold another witness rather than a third line of a kind', () => {
+    expect(order(['try 1', 'try 2', 'try 3'], 1000)).toEqual([1, 2, 9, 3]);
+  });
+
+  it('hold another witness rather than more of one moment', () => {
+    expect(order(['no leader', 'election'], 1)).toEqual([1, 9, 2]);
+  });
+
+  it('go by weight where each says something new', () => {
+    expect(order(['no leader', 'election', 'no quorum'], 1000)).toEqual([1, 2, 3, 9]);
+  });
+});
+
+describe('a quoted record of JSON', () => {
+  const header = { level: 'warn', time: 1772323200013, pid: 7, hostname: 'ash', traceId: 'ab'.repeat(16) };
+  const msg = 'the call failed '.repeat(10);
+
+  it.each([
+    { status: 503, msg },
+    { peer_id: 'birch', msg },
+    { msg, pid2: 1 },
+  ])('begins with what happened', (rest) => {
+    expect(withoutHeader(JSON.stringify({ ...header, ...rest }))).toBe(JSON.stringify(rest).slice(1));
+  });
+
+  it.each([JSON.stringify({ ...header, msg: 'short' }), JSON.stringify({ msg, ...header }), msg + msg])(
+    'stays whole where nothing is in the way',
+    (line) => {
+      expect(withoutHeader(line)).toBe(line);
+    },
+  );
+});

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { condense } from '../../../src/diagnosis/ranking/condense.ts';
+import type { Ranked } from '../../../src/diagnosis/ranking/rank.ts';
+import type { Node } from '../../../src/nodes/node-directory.ts';
+import { speaker } from '../observe.ts';
+import { atSecond } from '../write-log.ts';
+import { guess } from './guess.ts';
+
+const a = speaker('ash');
+const b = speaker('birch');
+
+function found(pattern: string, node: Node, second: number, causedBy?: Ranked): Ranked {
+  const hypothesis = guess(pattern, [node], second, second + 20, { title: `${pattern} of ${node.name}` });
+  return { hypothesis, causedBy, confidence: causedBy ? 0.1 : 0.9 };
+}
+const titles = (...ranked: Ranked[]) => condense(ranked).map(({ hypothesis }) => hypothesis.title);
+
+describe('a fault that repeats', () => {
+  const crashes = [900, 100, 500].map((second) => found('node-crash', a, second));
+
+  it('is told by its first time, with the times of all and what each brought about', () => {
+    const lags = crashes.map((crash, i) => found('replication-lag', b, i, crash));
+    const [crash, lag, ...rest] = condense([...crashes, ...lags]);
+    expect(crash?.hypothesis.startMs).toBe(atSecond(100));
+    expect(crash?.hypothesis.occurrences?.map(({ startMs }) => startMs)).toEqual(
+      [100, 500, 900].map(atSecond),
+    );
+    expect(lag?.causedBy).toBe(crash);
+    expect(rest).toEqual([]);
+  });
+
+  it.each([
+    ['of another node', found('node-crash', b, 2000)],
+    ['of another kind', found('disk-full', a, 2000)],
+    ['a mere guess', { ...found('node-crash', a, 2000), confidence: 0.3 }],
+  ])('does not take in what is %s', (_, other) => {
+    expect(titles(...crashes, other)).toEqual([
+      'node-crash of ash, the first of 3 times',
+      other.hypothesis.title,
+    ]);
+  });
+});
+
+describe('consequences', () => {
+  const cut = found('network-partition', a, 100);
+
+  it('are one where one cause did the same to several nodes', () => {
+    const lags = [a, b].map((node) => found('replication-lag', node, 101, cut));
+    expect(titles(cut, ...lags).slice(1)).toEqual(['replication-lag of ash; likewise birch']);
+  });
+
+  it('stay apart where their causes differ', () => {
+    const full = found('disk-full', b, 500);
+    expect(
+      titles(cut, full, found('replication-lag', a, 101, cut), found('replication-lag', b, 501, full)),
+    ).toHaveLength(4);
+  });
+
+  it('are left out where they blame another for a node that was away, or call it slow', () => {
+    expect(
+      titles(cut, found('cascading-failure', b, 101, cut), found('latency-spike', a, 101, cut)),
+    ).toHaveLength(1);
+  });
+
+  it('stay where failures climb from that node, and where another is slow for it', () => {
+    expect(
+      titles(cut, found('cascading-failure', a, 101, cut), found('latency-spike', b, 101, cut)),
+    ).toHaveLength(3);
+  });
+
+  it('stay where their cause is in doubt', () => {
+    const doubted = { ...cut, confidence: 0.6 };
+    expect(titles(doubted, found('latency-spike', a, 101, doubted))).toHaveLength(2);
+  });
+});
