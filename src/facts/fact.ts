@@ -221,6 +221,8 @@ export interface MissingAnswerFact extends FactBase {
 /** Ids that are usually handled by one of two speakers, handled by both. */
 export interface SharedIdFact extends FactBase {
   kind: 'shared-id';
+  /** Usual time between the two records of an id; the sightings are such pairs, the speaker's first. */
+  apartMs: number;
   other: string;
   templateId: number;
   field: string;

@@ -51,7 +51,7 @@ const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.
 const STOCK_WORDS = new Set(
   (
     'heap rss mem memory used usage usedmb bytes mb kb gb queue queued queuesize backlog pending connections conns ' +
-    'connection open sockets fds descriptors files handles goroutines threads lag depth waiting waiters inflight ' +
+    'connection open sockets fds descriptors files handles goroutines threads lag behind depth waiting waiters inflight ' +
     'outstanding buffer buffered cache cached sessions clients locks unacked unacknowledged messages_ready ready ' +
     'allocated resident percent pct disk size keys entries'
   ).split(' '),
@@ -61,7 +61,7 @@ const STOCK_WORDS = new Set(
 const PROGRESS_WORDS = new Set(
   (
     'completed complete done success succeeded successes successful ok finished committed commits applied acked acks ' +
-    'acknowledged confirmed delivered processed progress consumed resolved handled synced replicated served'
+    'acknowledged confirmed delivered processed progress consumed resolved handled synced replicated served tps qps rps throughput'
   ).split(' '),
 );
 
@@ -152,4 +152,19 @@ export function isSpreadName(name: string): boolean {
 /** Whether a name says that its values tell one message, request or task from all others: `messageId`, `job`, `xid`. */
 export function isIdName(name: string): boolean {
   return wordsOfName(name).some((word) => ID_WORDS.has(word));
+}
+
+const BACKLOG_WORDS = new Set(
+  'queue queued queuesize backlog pending lag behind depth unacked ready'.split(' '),
+);
+const HANDLE_WORDS = new Set('connections conns sockets fds descriptors handles'.split(' '));
+/** Words of what is counted since the start, and so grows by itself. */
+const TOTAL_WORDS = new Set('total cumulative received accepted opened closed created'.split(' '));
+
+/** What a name says that a stock holds: work that waits, or open connections and files. */
+export function stockOf(name: string): 'backlog' | 'handles' | undefined {
+  const words = wordsOfName(name);
+  if (words.some((word) => TOTAL_WORDS.has(word))) return undefined;
+  if (words.some((word) => HANDLE_WORDS.has(word))) return 'handles';
+  return words.some((word) => BACKLOG_WORDS.has(word)) ? 'backlog' : undefined;
 }

@@ -5,6 +5,8 @@ import type { IdEntry } from './id-table.ts';
 
 /** So often each of the two has the same thing in hand. */
 const TIMES = 6;
+/** The same of two in different roles: more than a few steps that are tried twice. */
+const ROUNDS = 8;
 /** One that hands on gets the thing back as often as it gave it away. */
 const BALANCE = 0.6;
 const MIN_DURATION_MS = 3_000;
@@ -19,25 +21,44 @@ const NEW_WORK = 5;
  */
 export function handedBack(restless: readonly IdLink[], calm: readonly IdLink[]): HandedBackFact[] {
   const facts: HandedBackFact[] = [];
-  for (let i = 0; i < restless.length; i++) {
-    for (let j = i + 1; j < restless.length; j++) {
-      const a = restless[i];
-      const b = restless[j];
+  const links = [
+    ...restless,
+    ...calm.filter(({ set }) => [...set.ids.values()].some(({ count }) => count >= TIMES)),
+  ];
+  const brief = new Set(links.filter(wasBrief));
+  for (let i = 0; i < links.length; i++) {
+    for (let j = i + 1; j < links.length; j++) {
+      const a = links[i];
+      const b = links[j];
       if (a === undefined || b === undefined || a.speaker === b.speaker) continue;
-      if (a.templateId !== b.templateId || a.field !== b.field) continue;
-      const fact = compare(a, b, calm);
+      if (a.field !== b.field) continue;
+      const areAlike = a.templateId === b.templateId && j < restless.length;
+      if (!areAlike && !brief.has(a) && !brief.has(b)) continue;
+      const fact = compare(a, b, calm, areAlike ? TIMES : ROUNDS);
       if (fact !== undefined) facts.push(fact);
     }
   }
   return facts;
 }
 
-function compare(a: IdLink, b: IdLink, calm: readonly IdLink[]): HandedBackFact | undefined {
+const FIRST_PIECES = 8;
+
+/**
+ * Whether the first pieces of work took few records each. Two in different roles, an author and a reviewer, may always
+ * speak of one piece many times.
+ */
+function wasBrief({ set, speaker, templateId }: IdLink): boolean {
+  const first = [...set.ids.values()].sort((a, b) => a.firstMs - b.firstMs).slice(0, FIRST_PIECES);
+  const level = speaker.kinds.get(templateId)?.level ?? 'info';
+  return level === 'info' && first.length === FIRST_PIECES && first.every(({ count }) => count <= FEW);
+}
+
+function compare(a: IdLink, b: IdLink, calm: readonly IdLink[], least: number): HandedBackFact | undefined {
   const given: IdEntry[] = [];
   const returned: IdEntry[] = [];
   for (const [hash, entry] of a.set.ids) {
     const other = b.set.ids.get(hash);
-    if (other === undefined || !isByTurns(entry, other)) continue;
+    if (other === undefined || !isByTurns(entry, other, least)) continue;
     if (!calm.some((link) => isWorkOf(link, hash, Math.min(entry.firstMs, other.firstMs)))) continue;
     given.push(entry);
     returned.push(other);
@@ -69,13 +90,13 @@ function isWorkOf({ set }: IdLink, hash: number, fromMs: number): boolean {
 }
 
 /** Whether two have one thing in hand equally often and at the same time. */
-function isByTurns(a: IdEntry, b: IdEntry): boolean {
+function isByTurns(a: IdEntry, b: IdEntry, times: number): boolean {
   const least = Math.min(a.count, b.count);
   const fromMs = Math.max(a.firstMs, b.firstMs);
   const toMs = Math.min(a.lastMs, b.lastMs);
   const wholeMs = Math.max(a.lastMs, b.lastMs) - Math.min(a.firstMs, b.firstMs);
   return (
-    least >= TIMES &&
+    least >= times &&
     least >= BALANCE * Math.max(a.count, b.count) &&
     toMs - fromMs >= MIN_DURATION_MS &&
     toMs - fromMs >= BALANCE * wholeMs

@@ -111,7 +111,10 @@ export function rateDropsOf(
       templateId,
       startMs,
       endMs,
-      sightings: kind.linesBetween(startMs, endMs + 2 * widthMs, 2),
+      sightings: [
+        ...kind.linesBetween(0, startMs - 1, Number.POSITIVE_INFINITY).slice(-1),
+        ...kind.linesBetween(startMs, endMs + 2 * widthMs, 2),
+      ],
       count,
       expected,
       usualPerMinute: (usual * 60_000) / widthMs,

@@ -1,12 +1,13 @@
+import { median } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { SharedIdFact } from './fact.ts';
 import { pairIds } from './id-pairs.ts';
-import { sightingsOfIds } from './id-set.ts';
 
-const MIN_SHARED = 3;
-/** Where more is shared, both speakers are meant to have every id. */
-const MAX_SHARE = 0.4;
+/** So many ids were handled by one alone before, and so many by each: who has not begun yet shares nothing. */
 const MIN_APART_BEFORE = 10;
+const MIN_APART_EACH = 3;
+/** Where fewer of the ids of that time are shared, they belong to things that both speak of now and then. */
+const MIN_SHARE = 0.5;
 
 /** Ids that usually one of two alike speakers handles, for a time handled by both. */
 export function sharedIds(links: readonly IdLink[]): SharedIdFact[] {
@@ -26,9 +27,8 @@ export function sharedIds(links: readonly IdLink[]): SharedIdFact[] {
 
 function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
   const pairs = pairIds(a, b);
-  if (pairs === undefined || pairs.matched.length < MIN_SHARED) return undefined;
+  if (pairs === undefined) return undefined;
   const smaller = Math.min(a.set.ids.size, b.set.ids.size);
-  if (pairs.matched.length > smaller * MAX_SHARE) return undefined;
   let startMs = Number.POSITIVE_INFINITY;
   let endMs = Number.NEGATIVE_INFINITY;
   for (const pair of pairs.matched) {
@@ -36,9 +36,13 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
     startMs = Math.min(startMs, laterMs);
     endMs = Math.max(endMs, laterMs);
   }
-  let apart = 0;
-  for (const entry of pairs.alone) if (entry.firstMs < startMs) apart++;
-  if (apart < MIN_APART_BEFORE) return undefined;
+  const apart = [pairs.alone, pairIds(b, a)?.alone ?? []].map((alone) =>
+    alone.filter(({ firstMs }) => firstMs < startMs),
+  );
+  if (apart.flat().length < MIN_APART_BEFORE || apart.some(({ length }) => length < MIN_APART_EACH))
+    return undefined;
+  const meanwhile = pairs.alone.filter(({ firstMs }) => firstMs >= startMs && firstMs <= endMs).length;
+  const isDense = pairs.matched.length >= (pairs.matched.length + meanwhile) * MIN_SHARE;
   let firstMs = startMs;
   let lastMs = endMs;
   for (const entry of pairs.alone) {
@@ -46,7 +50,7 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
     lastMs = Math.max(lastMs, entry.firstMs);
   }
   // Ids that are shared now and then all the time belong to things that both speak of.
-  if (endMs - startMs > (lastMs - firstMs) / 2) return undefined;
+  if (!isDense && endMs - startMs > (lastMs - firstMs) / 2) return undefined;
   const scale = (a.set.mask | b.set.mask) + 1;
   return {
     kind: 'shared-id',
@@ -56,16 +60,8 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
     field: a.field,
     startMs,
     endMs,
-    sightings: [
-      ...sightingsOfIds(
-        pairs.matched.map((pair) => pair.a),
-        4,
-      ),
-      ...sightingsOfIds(
-        pairs.matched.map((pair) => pair.b),
-        4,
-      ),
-    ],
+    sightings: pairs.matched.flatMap(({ a, b }) => (a.seen && b.seen ? [a.seen, b.seen] : [])).slice(0, 8),
+    apartMs: median(pairs.matched.map(({ a, b }) => Math.abs(a.firstMs - b.firstMs))),
     ids: pairs.matched.length * scale,
     total: smaller * scale,
   };

@@ -5,6 +5,7 @@ import { describeRule, type RuleCases } from './describe-rule.ts';
 import { clockSkew } from './rules/clock-skew.ts';
 import { conflicts } from './rules/conflicts.ts';
 import { dnsFailure } from './rules/dns-failure.ts';
+import { doubleClaims } from './rules/double-claims.ts';
 import { failingRelease } from './rules/failing-release.ts';
 import { hotSpot } from './rules/hot-spot.ts';
 import { lateMessages } from './rules/late-messages.ts';
@@ -28,6 +29,7 @@ import { sharedStandstill } from './rules/shared-standstill.ts';
 import { splitBrain } from './rules/split-brain.ts';
 import { staleReads } from './rules/stale-reads.ts';
 import { statedQuorumLoss } from './rules/stated-quorum-loss.ts';
+import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
 
@@ -36,6 +38,7 @@ const CASES: Record<string, RuleCases> = {
   'clock-skew': clockSkew,
   conflicts,
   'dns-failure': dnsFailure,
+  'double-claims': doubleClaims,
   'failing-release': failingRelease,
   'hot-spot': hotSpot,
   'late-messages': lateMessages,
@@ -59,6 +62,7 @@ const CASES: Record<string, RuleCases> = {
   'split-brain': splitBrain,
   'stale-reads': staleReads,
   'stated-quorum-loss': statedQuorumLoss,
+  throughput,
   'unanswered-requests': unansweredRequests,
   'unsteady-member': unsteadyMember,
 };

@@ -2,6 +2,7 @@ import type { Rule } from '../hypothesis.ts';
 import { clockSkew } from './clock-skew.ts';
 import { conflicts } from './conflicts.ts';
 import { dnsFailure } from './dns-failure.ts';
+import { doubleClaims } from './double-claims.ts';
 import { failingRelease } from './failing-release.ts';
 import { hotSpot } from './hot-spot.ts';
 import { lateMessages } from './late-messages.ts';
@@ -25,6 +26,7 @@ import { sharedStandstill } from './shared-standstill.ts';
 import { splitBrain } from './split-brain.ts';
 import { staleReads } from './stale-reads.ts';
 import { statedQuorumLoss } from './stated-quorum-loss.ts';
+import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { unsteadyMember } from './unsteady-member.ts';
 
@@ -33,6 +35,7 @@ export const RULES: readonly Rule[] = [
   clockSkew,
   conflicts,
   dnsFailure,
+  doubleClaims,
   failingRelease,
   hotSpot,
   lateMessages,
@@ -56,6 +59,7 @@ export const RULES: readonly Rule[] = [
   splitBrain,
   staleReads,
   statedQuorumLoss,
+  throughput,
   unansweredRequests,
   unsteadyMember,
 ];
