@@ -162,7 +162,7 @@ expects:
 contradicts:
   - the parties wait without activity
   - some of the work is completed
-causes: [throughput-collapse, message-duplication, latency-spike]
+causes: [throughput-collapse, message-duplication, latency-spike, task-double-claim]
 confusable:
   - { pattern: distributed-deadlock, tell: 'In a deadlock there is no activity.' }
   - { pattern: retry-storm, tell: 'A retry storm is about load; a livelock can be two parties only.' }

@@ -200,6 +200,7 @@
       - 'started <word> listener on'
       - 'ready to handle requests'
       - 'entering normal operation'
+      - 'listening to: <any>'
     etcd:
       - 'ready to serve client requests'
       - 'now serving peer/client/metrics'
@@ -662,6 +663,7 @@
       - 'consensus stopped'
       - 'uncaught and unrecoverable'
       - 'task is being killed'
+      - 'parent {died|process died} - exiting'
     java:
       - 'A fatal error has been detected by the Java Runtime Environment'
       - 'Exception in thread "main"'

@@ -96,6 +96,8 @@
       - 'bad signature from'
       - 'ticket has expired'
       - 'ticket expired'
+      - '{BADSIG|BADKEY}'
+      - 'failed to verify TSIG'
     vault:
       - 'invalid role or secret ID'
     etcd:

@@ -21,6 +21,7 @@ import { stepsWhereQuiet } from './next-steps.ts';
 import { scanFiles } from './scan-files.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize, templateReport } from './summarize.ts';
+import { unexplainedBurst } from './unexplained-burst.ts';
 import { OUTSIDE } from './verdict.ts';
 
 /** An analysis, and what later questions about it need. */
@@ -102,6 +103,9 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     summary,
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
+    ...(steps.length > 0 &&
+      !baseline &&
+      all.length === diagnosis.ranked.length && { unexplained: unexplainedBurst(diagnosis) }),
     ...(ruledOut.length > 0 && { ruled_out: ruledOut }),
     ...(timeline.length > 0 && { timeline }),
     templates: templateReport(pass.scan, built, against?.fresh ?? [], findings),

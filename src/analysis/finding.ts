@@ -159,6 +159,8 @@ export interface Analysis {
     nodes: NodeSummary[];
   };
   findings: Finding[];
+  /** The first burst of warnings or errors; the verdict tells of it where no finding accounts for it. */
+  unexplained?: { node: string; start: string; count: number; file: string; line: number } | undefined;
   /** Where nothing grave was found: the call to make if users saw a failure all the same. */
   next_steps?: NextStep[];
   ruled_out?: RuledOut[];

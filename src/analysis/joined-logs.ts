@@ -21,7 +21,7 @@ interface Step {
   line: number;
   fromMs: number;
   toMs: number;
-  /** The longest step forward before the next step back, ms. */
+  /** The longest step forward before the next step back, or one of its size before it, ms. */
   forwardMs: number;
   /** Whether the records before and after it name one speaker. */
   ofOne: boolean;
@@ -39,6 +39,8 @@ export class JoinedLogs {
   readonly #recurring = new Set<string>();
   #firstMs: number | undefined;
   #lastMs = 0;
+  /** The longest step forward so far, and the time that it left. */
+  #leap = { ms: 0, fromMs: 0 };
   #lastNode: string | undefined;
   #pending: { step: Step; records: number } | undefined;
 
@@ -52,13 +54,20 @@ export class JoinedLogs {
     if (this.#pending !== undefined) this.#settle(timeMs);
     else if (node !== undefined) this.#meet(node);
     if (stepMs > BACK_MS) {
+      if (stepMs > this.#leap.ms && timeMs !== this.#firstMs)
+        this.#leap = { ms: stepMs, fromMs: timeMs - stepMs };
       const last = this.#steps.at(-1);
       if (last !== undefined && stepMs > last.forwardMs) last.forwardMs = stepMs;
     } else if (stepMs < -BACK_MS && this.#pending === undefined)
       this.#pending = {
-        step: { line, fromMs: timeMs - stepMs, toMs: timeMs, forwardMs: 0, ofOne },
+        step: { line, fromMs: timeMs - stepMs, toMs: timeMs, forwardMs: this.#leapBefore(timeMs), ofOne },
         records: 0,
       };
+  }
+
+  /** A clock that had leapt ahead comes back to a time well after the one that it left; another log begins before. */
+  #leapBefore(timeMs: number): number {
+    return timeMs > this.#leap.fromMs + BACK_MS ? this.#leap.ms : 0;
   }
 
   #meet(node: string): void {

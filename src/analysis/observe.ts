@@ -54,6 +54,10 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
 const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
 /** `{host: redpanda-2, port: 33145}`: the same in two members. */
 const HOST_AND_PORT = /(?<![a-z])host"?[:=] ?"?([a-z][\w.-]{1,80})"?, ?"?port"?[:=] ?"?\d/i;
+/** `addr=queue:11300`, `"url":"redis://cache:6379"`: whom a record says, beside its words, that it called. */
+const CALLED =
+  /(?<![\w.-])(?:addr|address|server|endpoint|target|broker|peer|url)"?[=:] ?"?(?:[a-z]{2,10}:\/\/)?([a-z][\w.-]{1,80}):\d{2,5}(?!\w)/i;
+const NO_HOST = /^localhost$|\.(?:go|java|py|rs|c|cc|js|ts)$/i;
 /** `rabbit@rmq2`, `node-2`, `f8cb90cb11127542`: a name with more than letters in it. */
 const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
 const NO_NODE =
@@ -103,7 +107,11 @@ function namesIn(
     (LEADER_WORD.test(text) && !NO_LEADER.test(text)
       ? context.upstreamOf(observer, sighting.timeMs)
       : undefined) ?? context.ofKind(text);
-  return spokenOf && spokenOf !== observer ? [...named, spokenOf] : named;
+  if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
+  const called = isAboutPeer(context, sighting) ? CALLED.exec(text)?.[1] : undefined;
+  return called === undefined || NO_HOST.test(called)
+    ? named
+    : [...named, context.directory.byHostName(called)];
 }
 
 /** `broker 2` of `Fencing broker 2`; undefined for a bare id, which may be that of a node known by its address. */

@@ -20,7 +20,7 @@ export function verdictOf(analysis: Analysis, most = 800): string {
   const grave = findings.filter((finding) => finding.severity !== 'low' && finding.severity !== 'info');
   const roots = grave.filter((finding) => finding.role === 'root-cause');
   const [first, ...others] = roots.length > 0 ? roots : grave;
-  if (first === undefined) return nothingFound(analysis);
+  if (first === undefined) return unknownTrouble(analysis) ?? nothingFound(analysis);
   const what = `${sure(first)}: ${first.title} (${first.pattern}${culprits(first)}${span(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
@@ -30,6 +30,11 @@ export function verdictOf(analysis: Analysis, most = 800): string {
     if (whole.length <= most) return whole;
   }
   return what.length + act.length <= most ? what + act : what;
+}
+
+function unknownTrouble({ unexplained: burst }: Analysis): string | undefined {
+  if (burst === undefined) return undefined;
+  return `Errors came in number, and no known failure fits them well. They began on ${burst.node} at ${burst.start}, with ${burst.count} lines like ${burst.file}:${burst.line}: read that first.`;
 }
 
 function nothingFound({ summary, findings, timeline, omissions }: Analysis): string {

@@ -1,4 +1,4 @@
-import { isIdName, isSpreadName, roleOfField } from './field-role.ts';
+import { isIdName, isSpreadName, isWorkName, roleOfField } from './field-role.ts';
 import { IdSet } from './id-set.ts';
 import { KeyShares } from './key-shares.ts';
 import type { Quantity } from './quantity.ts';
@@ -85,6 +85,7 @@ export function settleColumn(
     column.role = 'sequence';
     column.sequence = known ?? new Sequence();
     sequences.set(column.name, column.sequence);
+    if (isWorkName(column.name)) column.ids = new IdSet();
     column.series = new Series();
     return;
   }

@@ -34,7 +34,7 @@ export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] 
         const { ids: set, things, label: field } = column;
         if (things !== undefined) restless.push({ speaker, templateId, field, set: things });
         // Where ids come again and again (attempts, steps), nothing is missing when one does not come.
-        if (set === undefined || set.sampled) continue;
+        if (set === undefined || set.sampled || column.sequence !== undefined) continue;
         const link = { speaker, templateId, field, set };
         if (set.ids.size * (set.mask + 1) < set.total / 3) restless.push(link);
         else if (set.ids.size >= MIN_IDS) links.push(link);

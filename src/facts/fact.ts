@@ -62,6 +62,8 @@ export interface LatencyShiftFact extends FactBase {
   usualMs: number;
   /** Median within it. */
   shiftedMs: number;
+  /** Median of its first stretch. */
+  openingMs: number;
   /** Records within it that were looked at. */
   count: number;
 }

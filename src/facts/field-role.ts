@@ -168,3 +168,17 @@ export function stockOf(name: string): 'backlog' | 'handles' | undefined {
   if (words.some((word) => HANDLE_WORDS.has(word))) return 'handles';
   return words.some((word) => BACKLOG_WORDS.has(word)) ? 'backlog' : undefined;
 }
+
+const WAIT_WORDS = new Set('age wait waited waiting queue queued lag delay'.split(' '));
+
+/** Whether a duration is by its name the time that work waited, and not the time that it took. */
+export function isWaitName(name: string): boolean {
+  return wordsOfName(name).some((word) => WAIT_WORDS.has(word));
+}
+
+const WORK_WORDS = new Set('order job task message msg event'.split(' '));
+
+/** Whether a name says that its numbers are those of pieces of work: `order`, `jobId`, but not `jobCount`. */
+export function isWorkName(name: string): boolean {
+  return WORK_WORDS.has(wordsOfName(name).findLast((word) => word !== 'id') ?? '');
+}

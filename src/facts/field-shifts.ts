@@ -53,7 +53,14 @@ export function fieldShiftsOf(
     const shifted = middleOf(run);
     const count = valuesIn(run);
     if (isDuration)
-      facts.push({ kind: 'latency-shift', ...fact, usualMs: usual.median, shiftedMs: shifted, count });
+      facts.push({
+        kind: 'latency-shift',
+        ...fact,
+        usualMs: usual.median,
+        shiftedMs: shifted,
+        openingMs: run[0]?.middle ?? shifted,
+        count,
+      });
     else facts.push({ kind: 'value-shift', ...fact, from: usual.median, to: shifted });
   }
   if (!isDuration && !isStockName(column.name) && usual.median >= 3 && usual.low >= usual.median / 2) {

@@ -29,6 +29,8 @@ export function duplicatesOf(speaker: string, templateId: number, column: Column
   const all = [...ids.ids.values()];
   const repeated = all.filter((entry) => entry.count > 1);
   if (repeated.length < MIN_IDS) return [];
+  // A count whose first number comes again began anew.
+  if (column.sequence !== undefined && repeated[0] === all[0]) return [];
   let startMs = Number.POSITIVE_INFINITY;
   let endMs = Number.NEGATIVE_INFINITY;
   let extra = 0;

@@ -1,6 +1,7 @@
 import { median } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { SharedIdFact } from './fact.ts';
+import { isIdName } from './field-role.ts';
 import { pairIds } from './id-pairs.ts';
 
 /** So many ids were handled by one alone before, and so many by each: who has not begun yet shares nothing. */
@@ -8,6 +9,8 @@ const MIN_APART_BEFORE = 10;
 const MIN_APART_EACH = 3;
 /** Where fewer of the ids of that time are shared, they belong to things that both speak of now and then. */
 const MIN_SHARE = 0.5;
+/** The same where the name does not tell of tasks: customers come again, to whichever instance. */
+const MIN_SHARE_UNNAMED = 0.8;
 
 /** Ids that usually one of two alike speakers handles, for a time handled by both. */
 export function sharedIds(links: readonly IdLink[]): SharedIdFact[] {
@@ -42,7 +45,10 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
   if (apart.flat().length < MIN_APART_BEFORE || apart.some(({ length }) => length < MIN_APART_EACH))
     return undefined;
   const meanwhile = pairs.alone.filter(({ firstMs }) => firstMs >= startMs && firstMs <= endMs).length;
-  const isDense = pairs.matched.length >= (pairs.matched.length + meanwhile) * MIN_SHARE;
+  const isDense =
+    pairs.matched.length >=
+    (pairs.matched.length + meanwhile) * (isIdName(a.field) ? MIN_SHARE : MIN_SHARE_UNNAMED);
+  if (!isDense && !isIdName(a.field)) return undefined;
   let firstMs = startMs;
   let lastMs = endMs;
   for (const entry of pairs.alone) {

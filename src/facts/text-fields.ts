@@ -155,12 +155,26 @@ function emit(text: string, keyed: boolean, before: number, sink: FieldSink): bo
     const quantity = parseQuantity(text, from, token.stop);
     if (quantity !== undefined) {
       if (quantity.unit === '') readUnit(text, quantity);
-      sink.number(label, quantity.value, quantity.unit);
+      const state = stateBehind(text);
+      sink.number(
+        state === undefined ? label : keyed ? `${label} ${state}` : state,
+        quantity.value,
+        quantity.unit,
+      );
       return true;
     }
   }
   sink.word(label, text.slice(from, token.stop));
   return true;
+}
+
+const STATE = / (?:[a-z]{3,12} )?(ready|pending|queued|behind|unacked)(?=[,;).]|$)/y;
+
+/** `38 ready,`, `12 jobs pending`: a count of what waits is named behind it. */
+function stateBehind(text: string): string | undefined {
+  if (codeAt(text, token.next) !== SPACE) return undefined;
+  STATE.lastIndex = token.next;
+  return STATE.exec(text)?.[1];
 }
 
 function isWord(text: string, from: number, to: number): boolean {

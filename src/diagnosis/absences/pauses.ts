@@ -37,6 +37,7 @@ import {
   triedMeanwhile,
   wasMissedBefore,
 } from './silent-nodes.ts';
+import { isStillApart } from './still-apart.ts';
 import { toldMs } from './told-duration.ts';
 
 const WAKING = [
@@ -198,6 +199,7 @@ function wasCutOff(input: Case, node: Node, span: Span, missed: Observation[]): 
     isUnconnected(input, node, span, missed) ||
     isMissedByOne(input, node, span, missed) ||
     isStillMissed(input, node, span.toMs) ||
+    isStillApart(input, node, span, missed) ||
     isStillAlone(input, node, span.toMs) ||
     triedMeanwhile(input, node, span.toMs) ||
     awaitedConnection(input, node, span) ||

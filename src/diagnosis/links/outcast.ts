@@ -68,8 +68,10 @@ const AT_WORK = 5;
 function loneCaller({ input }: ClusterModel, { edges, startMs, endMs }: Outage): Node | undefined {
   const [caller, ...otherCallers] = new Set(edges.map(({ observer }) => observer));
   const [server, ...otherServers] = new Set(edges.map(({ subject }) => subject));
-  if (caller === undefined || server?.kind === undefined || otherCallers.length + otherServers.length > 0)
+  if (caller === undefined || server === undefined || otherCallers.length + otherServers.length > 0)
     return undefined;
+  const isUnrouted = server.speakers.length === 0 && edges.some(({ seen }) => seen.signal === 'no-route');
+  if (server.kind === undefined && !isUnrouted) return undefined;
   const fellows = input.nodes.filter((node) => isFellow(node, caller) && node !== server);
   const isAtWork = (node: Node): boolean => (input.activity.get(node)?.count(startMs, endMs) ?? 0) >= AT_WORK;
   return endMs - startMs >= LASTING_MS && fellows.length > 0 && fellows.every(isAtWork) ? caller : undefined;

@@ -8,6 +8,8 @@ const MOST_MEMBERS = 0.75;
 
 const NEXT_DEPLOY_MS = 30_000;
 const PLANNED = 2;
+const DEPLOYED = 3;
+const QUICK_MS = 5_000;
 /** One that is back so soon was most likely restarted on purpose: then one other planned restart is enough. */
 const AT_ONCE_MS = 2_500;
 
@@ -31,6 +33,16 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
     const others = [...families.values()].filter((own) => own !== members).flat(2);
     for (const restart of saysGoodbye ? [] : members.flat())
       if (isAmidDeploys(restart, others)) ended.add(restart.life);
+  }
+  // Services of different software are deployed in turn too; only that each is back in seconds tells it from crashes.
+  const quick = [...families.values()]
+    .flat(2)
+    .filter(({ downMs, upMs }) => upMs - downMs < QUICK_MS)
+    .sort((a, b) => a.downMs - b.downMs);
+  for (let i = 0; i + DEPLOYED <= quick.length; i++) {
+    const round = quick.slice(i, i + DEPLOYED);
+    const isBrisk = round.every(({ downMs }, k) => downMs - (round[k - 1]?.upMs ?? downMs) < NEXT_DEPLOY_MS);
+    if (isBrisk && isRound(round)) for (const { life } of round) ended.add(life);
   }
   return ended;
 }

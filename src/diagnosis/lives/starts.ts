@@ -32,7 +32,9 @@ function oneANode(own: readonly Observation[], starts: readonly Observation[]): 
       last !== undefined && last.templateId !== start.templateId && start.timeMs - last.timeMs < TOGETHER_MS;
     const ended =
       observationsOf({ observations: own }, ['panic', 'startup-failed', 'process-stopping'], span).length > 0;
-    if (!other || ended) kept.push(start);
+    // A server says that it is ready once for each of its addresses.
+    const isEcho = start.signal === 'process-ready' && start.timeMs === last?.timeMs;
+    if (!(other || isEcho) || ended) kept.push(start);
   }
   return kept;
 }

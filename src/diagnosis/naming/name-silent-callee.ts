@@ -12,6 +12,8 @@ const WAITED_MS = 1_000;
 const AFTER_MS = 1_000;
 const TIMES = 3;
 const CALLERS = 2;
+/** So many timeouts of one caller, all within one silence, are no chance either. */
+const MANY_TIMES = 15;
 const BESIDE_MS = 100;
 
 type Silence = SilenceFact & { node: Node };
@@ -35,10 +37,12 @@ export function nameSilentCallee(input: Case): Case {
     const during = unnamed.filter((seen) => isDuring(silence, seen));
     const callers = new Set(during.map(({ observer }) => observer));
     const isUnheard = isLost(input, silence);
-    if (during.length < TIMES || callers.size < (isUnheard ? 1 : CALLERS) || callers.has(silence.node))
-      continue;
+    const isEnough = isUnheard || callers.size >= CALLERS || during.length >= MANY_TIMES;
+    if (during.length < TIMES || !isEnough || callers.has(silence.node)) continue;
     const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
-    const rivals = silences.filter((other) => other.node !== silence.node && isAsLong(other, during));
+    const rivals = silences.filter(
+      (other) => other.node !== silence.node && isAsLong(other, during) && !followsOn(other, silence),
+    );
     if (isOnly && !rivals.some((other) => !isUnheard || isLost(input, other)))
       for (const seen of during) callees.set(seen, silence.node);
   }
@@ -59,6 +63,12 @@ function isLost(input: Case, { node, startMs, endMs }: Silence): boolean {
 function isNamedBeside(input: Case, { observer, timeMs }: Observation): boolean {
   const beside = { observer, fromMs: timeMs - BESIDE_MS, toMs: timeMs + BESIDE_MS };
   return observationsOf(input, UNREACHABLE, beside).some(({ subjects }) => subjects.length > 0);
+}
+
+/** Those that get their work from a node are silent with it, and go on a moment after it. */
+function followsOn(other: Silence, { endMs }: Silence): boolean {
+  // A clock that tells whole seconds does not tell who was first.
+  return endMs % 1_000 !== 0 && other.endMs > endMs + BESIDE_MS && other.endMs < endMs + AFTER_MS;
 }
 
 function isDuring({ startMs, endMs }: Silence, { timeMs }: Observation): boolean {

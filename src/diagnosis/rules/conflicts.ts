@@ -5,6 +5,7 @@ import { factBase } from '../fact-base.ts';
 import { heldBackAtSource } from '../held-back-at-source.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { lostUpdates } from '../lost-updates.ts';
+import { pilesOf } from '../piles.ts';
 import { episodesOf, type StatedFault, statedFaults } from '../stated-fault.ts';
 import { waitCircles } from '../wait-circles.ts';
 import { clock } from '../wording.ts';
@@ -205,7 +206,15 @@ function circlesBetween({ input }: ClusterModel): Hypothesis[] {
 }
 
 function livelocks(model: ClusterModel): Hypothesis[] {
-  const facts = factsOf(model.input, 'no-progress').filter((fact) => fact.grownBy >= 5);
+  // Where a node tells of a queue that grows, what it counts up is work that comes, not attempts.
+  const queues = pilesOf(model.input, 'backlog');
+  const facts = factsOf(model.input, 'no-progress').filter(
+    (fact) =>
+      fact.grownBy >= 5 &&
+      !queues.some(
+        ({ node, startMs, endMs }) => node === fact.node && startMs < fact.endMs && endMs > fact.startMs,
+      ),
+  );
   const first = facts[0];
   if (!first) return [];
   const together = facts.filter((fact) => fact.startMs < first.endMs && fact.endMs > first.startMs);

@@ -15,6 +15,7 @@ const EXPECTED = 40;
 const ALIKE = 0.5;
 const RESTART_MS = 3_000;
 const STRENGTH = 0.46;
+const AWAITED = 0.56;
 
 /**
  * A talkative node that alone says nothing for long and then goes on as before, though nobody complains of it: it most
@@ -22,7 +23,9 @@ const STRENGTH = 0.46;
  */
 export function loneSilence(model: ClusterModel): Hypothesis[] {
   const silences = factsOf(model.input, 'silence');
-  return silences.filter((one) => isStriking(model, one) && isAlone(silences, one)).map(stoodStill);
+  return silences
+    .filter((one) => isStriking(model, one) && isAlone(silences, one))
+    .map((one) => stoodStill(one, isAwaited(model, one) ? AWAITED : STRENGTH));
 }
 
 function isStriking({ lives, pauses, isExcused }: ClusterModel, silence: Silence): boolean {
@@ -38,6 +41,13 @@ function isStriking({ lives, pauses, isExcused }: ClusterModel, silence: Silence
   return !isRestart && !isKnown && !isExcused(node, startMs + gapMs / 2);
 }
 
+/** Whether what others sent it meanwhile came there when it spoke again: it was not silent for want of work. */
+function isAwaited({ input }: ClusterModel, { node, startMs, endMs }: Silence): boolean {
+  return factsOf(input, 'late-transfer').some(
+    (late) => late.node === node && late.startMs >= startMs && Math.abs(late.endMs - endMs) <= RESTART_MS,
+  );
+}
+
 function isAlone(silences: readonly Silence[], { node, startMs, endMs, gapMs }: Silence): boolean {
   return !silences.some(
     (other) =>
@@ -45,7 +55,7 @@ function isAlone(silences: readonly Silence[], { node, startMs, endMs, gapMs }: 
   );
 }
 
-function stoodStill({ node, startMs, endMs, gapMs, before, after }: Silence): Hypothesis {
+function stoodStill({ node, startMs, endMs, gapMs, before, after }: Silence, strength: number): Hypothesis {
   return {
     pattern: 'process-pause',
     culprits: [node],
@@ -56,6 +66,6 @@ function stoodStill({ node, startMs, endMs, gapMs, before, after }: Silence): Hy
     summary: `${node.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before, while the others had no such gap. It stood still, or nothing reached it.`,
     proofs: [before, after].flatMap((seen) => (seen === undefined ? [] : [{ ...seen, node, weight: 4 }])),
     support: 2,
-    strength: STRENGTH,
+    strength,
   };
 }

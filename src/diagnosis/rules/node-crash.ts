@@ -9,6 +9,7 @@ import {
   type Proof,
   proofOf,
 } from '../hypothesis.ts';
+import { startsInVain } from '../lives/starts-in-vain.ts';
 import { clock, duration } from '../wording.ts';
 
 const LOOP_STARTS = 3;
@@ -24,7 +25,8 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const series of seriesOf(model)) {
     const [first] = series;
-    if (first) found.push(series.length >= LOOP_STARTS ? crashLoop(model, series) : crash(model, first));
+    if (first)
+      found.push(series.length >= LOOP_STARTS ? crashLoop(model, series) : crashOrLoop(model, first));
     if (series.length < LOOP_STARTS) for (const other of series.slice(1)) found.push(crash(model, other));
   }
   return found;
@@ -46,6 +48,23 @@ function seriesOf(model: ClusterModel): Absence[][] {
 /** Who seldom writes dies long after its last record: when others lose it. */
 function diedMs(model: ClusterModel, absence: Absence): number {
   return absence.life?.endBy?.timeMs ?? testimonies(model, absence)[0]?.timeMs ?? absence.fromMs;
+}
+
+/** One death, unless its last words were those of the last of several starts in vain. */
+function crashOrLoop(model: ClusterModel, absence: Absence): Hypothesis {
+  const once = crash(model, absence);
+  const { node, life } = absence;
+  const { starts, refused } = startsInVain(model.input, absence);
+  const [first] = refused;
+  if (starts < LOOP_STARTS || first === undefined || life?.lastLine === undefined) return once;
+  return {
+    ...once,
+    pattern: 'crash-loop',
+    startMs: first.timeMs,
+    title: `${node.name} seems to end at every start`,
+    summary: `From ${clock(first.timeMs)} on nothing listened at ${node.name}, yet at least ${starts} times it wrote a few lines and fell silent again. The last of them may tell why.`,
+    proofs: [{ ...life.lastLine, node, weight: 6 }, proofOf(first, 5), ...once.proofs],
+  };
 }
 
 function crash(model: ClusterModel, absence: Absence): Hypothesis {

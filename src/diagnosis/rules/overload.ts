@@ -1,3 +1,4 @@
+import { isWaitName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { FAILED, firstOfEach, onePerRecord } from '../complaints.ts';
@@ -5,6 +6,7 @@ import { type Dependencies, dependenciesOf } from '../dependencies.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
+import { isOfBacklog } from '../piles.ts';
 import { silentRetries } from '../silent-retries.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
 import { clock, duration } from '../wording.ts';
@@ -154,6 +156,7 @@ function latency(model: ClusterModel): Hypothesis[] {
       fact.shiftedMs > fact.usualMs * 3 &&
       fact.shiftedMs - fact.usualMs > 50 &&
       fact.count >= 5 &&
+      !(isWaitName(fact.field) && isOfBacklog(model.input, fact)) &&
       fact.endMs - fact.startMs < (model.input.endMs - model.input.startMs) * FOR_A_TIME,
   );
   const dependencies = dependenciesOf(model.input);
@@ -179,7 +182,7 @@ function latency(model: ClusterModel): Hypothesis[] {
         ),
         pattern: 'latency-spike',
         // An operation is logged when it is done: the first slow one began before.
-        startMs: first.startMs - Math.min(first.shiftedMs, LONGEST_MS),
+        startMs: first.startMs - Math.min(first.openingMs, LONGEST_MS),
         nodes,
         title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
         summary: `${first.field || 'durations'} of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(first.endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,

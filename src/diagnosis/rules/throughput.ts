@@ -1,17 +1,13 @@
-import type { GrowthFact } from '../../facts/fact.ts';
-import { isProgressName, stockOf } from '../../facts/field-role.ts';
+import { isProgressName, isWaitName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type NodeFact } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { type Growth, pilesOf } from '../piles.ts';
 import { clock } from '../wording.ts';
 
-type Growth = NodeFact & GrowthFact;
 type Span = Pick<NodeFact, 'startMs' | 'endMs'>;
 
-/** A stock that piles up reaches so much, and so many times what it was. */
-const PILE = 20;
-const TIMES_BEFORE = 4;
 const LASTING_MS = 10_000;
 /** A node that writes less than this share of what it did does less; one that writes that many times as much has more to do. */
 const SLOWED = 0.6;
@@ -25,19 +21,20 @@ const PACE_RECORDS = 15;
  */
 export function throughput(model: ClusterModel): Hypothesis[] {
   const { input } = model;
-  const piles = factsOf(input, 'growth').filter(({ from, to }) => to >= PILE && to >= from * TIMES_BEFORE);
-  const of = (stock: string) => piles.filter(({ field }) => stockOf(field) === stock);
-  const backlogs = of('backlog');
+  const backlogs = pilesOf(input, 'backlog');
   const lulls = dropsOf(input).filter((drop) => !backlogs.some((pile) => overlap(pile, drop)));
   return [
     ...backlogs.flatMap((pile) => backlog(model, pile)),
-    ...of('handles').flatMap((pile) => leak(input, pile)),
+    ...pilesOf(input, 'handles').flatMap((pile) => leak(input, pile)),
     ...lulls.flatMap((drop) => lull(model, drop)).slice(0, 1),
   ];
 }
 
 function backlog({ input, isExcused }: ClusterModel, pile: Growth): Hypothesis[] {
-  const signs = [...factsOf(input, 'latency-shift'), ...dropsOf(input)].filter((fact) => overlap(fact, pile));
+  const signs = [
+    ...factsOf(input, 'latency-shift').filter(({ field }) => !isWaitName(field)),
+    ...dropsOf(input),
+  ].filter((fact) => overlap(fact, pile));
   const slowed = input.nodes.filter(
     (node) =>
       paceOf(input, node, pile) < SLOWED ||

@@ -52,17 +52,23 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   if (first.timeMs - input.startMs < STARTING_MS) return undefined;
   const callers = distinct(own.map(({ observer }) => observer));
   const isNamed = callers.some((caller) => caller !== callee);
+  // Who does not say for whom it waits may wait for one that others cannot connect to just then.
+  const unreached = observationsOf(input, ['connection-timeout', 'no-route'], {
+    fromMs: first.timeMs,
+    toMs: last.timeMs,
+  }).flatMap(({ subjects }) => subjects);
   return {
     pattern: 'latency-spike',
     culprits: [callee],
     nodes: distinct(
       [callee],
       episode.map(({ observer }) => observer),
+      isNamed ? [] : unreached,
     ),
     startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, CALM_MS),
     endMs: last.timeMs,
     title: isNamed ? `${callee.name} answers too late` : `requests of ${callee.name} time out`,
-    summary: `${count} records of ${listNames(callers)} from ${clock(first.timeMs)} to ${clock(last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}. Connections came about meanwhile: whoever should have answered ran, but was slow.`,
+    summary: `${count} records of ${listNames(callers)} from ${clock(first.timeMs)} to ${clock(last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
     proofs: own.slice(0, 6).map((seen) => proofOf(seen, 4)),
     support: count,
     strength: Math.min(

@@ -1,0 +1,36 @@
+import { factsOf } from '../diagnosis/case.ts';
+import type { Diagnosis } from '../diagnosis/diagnose.ts';
+import type { Analysis } from './finding.ts';
+import { iso } from './iso.ts';
+
+const MANY = 20;
+const LASTING_MS = 10_000;
+
+/**
+ * Where trouble began that no rule knows: the first kind of warning or error that came in number and for a while, provided
+ * that errors did, and that no node was away as planned.
+ */
+export function unexplainedBurst({ models }: Diagnosis): Analysis['unexplained'] {
+  const bursts = models.flatMap(({ input, isExcused }) =>
+    factsOf(input, 'burst').filter(
+      ({ level, count, startMs, endMs }) =>
+        (level === 'warn' || level === 'error' || level === 'fatal') &&
+        count >= MANY &&
+        endMs - startMs >= LASTING_MS &&
+        !input.nodes.some((node) => isExcused(node, startMs)),
+    ),
+  );
+  const [first] = bursts
+    .filter(({ sightings }) => sightings.length > 0)
+    .sort((a, b) => a.startMs - b.startMs);
+  const seen = first?.sightings[0];
+  if (first === undefined || seen === undefined || bursts.every(({ level }) => level === 'warn'))
+    return undefined;
+  return {
+    node: first.node.name,
+    start: iso(first.startMs),
+    count: first.count,
+    file: seen.file,
+    line: seen.line,
+  };
+}

@@ -1,0 +1,35 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
+import { UNREACHABLE } from './absences.ts';
+import type { Span } from './silent-nodes.ts';
+
+const MOMENT_MS = 1_500;
+/** One that woke is connected again so soon. */
+const RECONNECTED_MS = 8_000;
+const LATER_MS = 20_000;
+
+/**
+ * Whether a node misses those who miss it not only at the end of its silence, but long after it too, and they it: it tries
+ * seldom, and is cut off. So is one that had missed them already when its silence began.
+ */
+export function isStillApart(
+  input: Case,
+  node: Node,
+  { fromMs, toMs }: Span,
+  missed: readonly Observation[],
+): boolean {
+  // Members drop their connections with each change of leader.
+  if (observationsOf(input, ['leader-elected'], { fromMs, toMs: toMs + LATER_MS }).length > 0) return false;
+  const misses = (observer: Node, subject: Node, fromMs: number, toMs: number): boolean =>
+    observationsOf(input, UNREACHABLE, { observer, fromMs, toMs }).some(({ subjects }) =>
+      subjects.includes(subject),
+    );
+  return [...new Set(missed.map(({ observer }) => observer))].some((other) => {
+    const later = [toMs + RECONNECTED_MS, toMs + LATER_MS] as const;
+    const goesOn = misses(node, other, ...later) && misses(other, node, ...later);
+    const hadBegun =
+      misses(node, other, fromMs - MOMENT_MS, fromMs + MOMENT_MS) &&
+      misses(other, node, fromMs - RECONNECTED_MS, fromMs);
+    return misses(node, other, toMs - MOMENT_MS, toMs + MOMENT_MS) && (goesOn || hadBegun);
+  });
+}
