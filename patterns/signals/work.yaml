@@ -226,6 +226,7 @@
     mqtt:
       - 'dup=1'
   unless:
+    - 'active, 0 requeued'
     - '{"redelivered":false|"redelivered":0|redelivered=false|redelivered=0}'
     - 'redelivered: 0'
     - 'redelivered: false'

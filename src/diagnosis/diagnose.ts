@@ -4,6 +4,7 @@ import { dependenciesOf } from './dependencies.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withoutWordsOfPlans } from './only-trouble.ts';
 import { confidenceOf } from './ranking/confidence.ts';
+import { ofPlannedStop } from './ranking/of-planned-stop.ts';
 import { inOrder, type Ranked, rank } from './ranking/rank.ts';
 import { type Rival, rivalsOf } from './ranking/rivals.ts';
 import { sinceRelease } from './ranking/since-release.ts';
@@ -53,7 +54,11 @@ interface Proposal {
 function propose(input: Case): Proposal {
   const model = buildModel(input);
   const hypotheses = RULES.flatMap((rule) => rule(model)).filter(({ proofs }) => proofs.length > 0);
-  return { input, model, hypotheses: hypotheses.map((hypothesis) => sinceRelease(model, hypothesis)) };
+  return {
+    input,
+    model,
+    hypotheses: hypotheses.map((hypothesis) => ofPlannedStop(model, sinceRelease(model, hypothesis))),
+  };
 }
 
 /** The same with what is always there. */

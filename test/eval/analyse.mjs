@@ -60,16 +60,19 @@ function forget(catalogue, systems, dropped) {
 async function findingsOf(analyzeLogs, request, baseFolder) {
   try {
     const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder });
-    return analysis.findings.map(({ pattern, severity, confidence, role, culprits, start, title }, i) => ({
-      pattern,
-      severity,
-      confidence,
-      role,
-      culprits,
-      start,
-      title,
-      traits: diagnosis.ranked[i].traits,
-    }));
+    return analysis.findings.map(
+      ({ pattern, severity, confidence, role, culprits, start, occurrences, title }, i) => ({
+        pattern,
+        severity,
+        confidence,
+        role,
+        culprits,
+        start,
+        occurrences,
+        title,
+        traits: diagnosis.ranked[i].traits,
+      }),
+    );
   } catch (error) {
     // Too little is left of a log: nothing is found.
     if (error instanceof Error && error.name === 'UserError') return [];

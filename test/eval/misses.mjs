@@ -26,14 +26,18 @@ process.stdout.write(`${lines.join('\n')}\n`);
 
 function flawsOf(findings, incident) {
   const { healthy, hit1, hit1Lenient, culprit } = outcomeOf(findings, incident);
-  if (healthy) return findings.filter(isGrave).map((finding) => `ALARM ${tell(finding)}`);
+  // A finding of medium severity is no alarm by the contract, but the verdict calls it a root cause.
+  const told = findings.filter((finding) => isGrave(finding) || finding.severity === 'medium');
+  if (healthy) return told.map((finding) => `${isGrave(finding) ? 'ALARM' : 'NOISE'} ${tell(finding)}`);
   if (hit1 && culprit) return [];
   const flaw = hit1Lenient ? (culprit ? 'accepted' : 'CULPRIT') : 'WRONG';
   return [`${flaw} ${tell(findings[0])}; was ${tell(incident.faults[0])}`];
 }
 
 function flawsOfLong(findings, incident) {
-  const roots = findings.filter(({ role }) => role === 'root-cause');
+  const roots = findings
+    .filter(({ role }) => role === 'root-cause')
+    .flatMap((finding) => finding.occurrences?.map(({ start }) => ({ ...finding, start })) ?? finding);
   const found = roots.map((finding) => faultOf(finding, incident, {}));
   return [
     ...incident.faults.filter((fault) => !found.includes(fault)).map((fault) => `MISSED ${tell(fault)}`),

@@ -36,6 +36,7 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
   }
   // Services of different software are deployed in turn too; only that each is back in seconds tells it from crashes.
   const quick = [...families.values()]
+    .filter((members) => members.flat().every(({ life }) => life.ending !== 'orderly'))
     .flat(2)
     .filter(({ downMs, upMs }) => upMs - downMs < QUICK_MS)
     .sort((a, b) => a.downMs - b.downMs);

@@ -122,6 +122,14 @@ function clustersOf(
     } else if (first?.signal === FIRST_LINES_AGAIN) chatter.push(first);
     cluster = [];
   };
+  // A slow start leaves long between the lines that the log began with.
+  const goesOn = (last: Observation, seen: Observation): boolean =>
+    [last, seen].every(
+      ({ signal, templateId }) => signal === FIRST_LINES_AGAIN && again.get(templateId) === 1,
+    ) &&
+    seen.file === last.file &&
+    seen.line - last.line <= SURE_FIRST &&
+    seen.timeMs - last.timeMs < CHATTER_MS;
   for (const seen of rare) {
     const last = cluster.at(-1);
     if (last && last.line === seen.line && last.file === seen.file) {
@@ -129,7 +137,12 @@ function clustersOf(
       continue;
     }
     const quietMs = seen.timeMs - (seen.previous?.timeMs ?? seen.timeMs);
-    if (last && (seen.timeMs - last.timeMs > SAME_START_MS || quietMs > QUIET_MS + coarseMs)) close();
+    if (
+      last &&
+      !goesOn(last, seen) &&
+      (seen.timeMs - last.timeMs > SAME_START_MS || quietMs > QUIET_MS + coarseMs)
+    )
+      close();
     cluster.push(seen);
   }
   close();
