@@ -52,16 +52,14 @@ export const system = {
       also: ['livelock'],
       culpritsAccepted: ['booking', 'mailer'],
     }),
-    'retry-storm': {
-      ...mode('ledger', 'slow', {
-        fault:
-          'ledger slow (1.2 s a lock); booking (4 tries, 5 ms apart) and edge (5 tries, 5 ms apart) retry without backoff',
-        pattern: 'retry-storm',
-        also: ['cascading-failure', 'latency-spike', 'connection-exhaustion'],
-        culpritsAccepted: ['ledger', 'booking', 'edge'],
-      }),
+    'retry-storm': mode('ledger', 'slow', {
+      fault:
+        'ledger slow (1.2 s a lock); booking (4 tries, 5 ms apart) and edge (5 tries, 5 ms apart) retry without backoff',
+      pattern: 'retry-storm',
+      also: ['cascading-failure', 'latency-spike', 'connection-exhaustion'],
+      culpritsAccepted: ['ledger', 'booking', 'edge'],
       impatient: true,
-    },
+    }),
     'hot-spot': mode('edge', 'crowd', {
       fault: 'nine in ten bookings are for one event, kept by one shard',
       pattern: 'hot-spot',
@@ -129,12 +127,12 @@ export const system = {
 };
 
 /** A code path of a service switched on, then off again (or the service restarted). */
-function mode(pick, name, { healBy = 'switch', crowd = false, ...truth }) {
+function mode(pick, name, { healBy = 'switch', crowd = false, impatient = false, ...truth }) {
   return {
     pick,
     ...truth,
     inject: async (lab, hosts) => {
-      await switchTo(lab, hosts, name, crowd);
+      await switchTo(lab, hosts, name, { crowd, impatient });
     },
     heal: async (lab, hosts) => {
       if (healBy === 'restart')
@@ -142,15 +140,15 @@ function mode(pick, name, { healBy = 'switch', crowd = false, ...truth }) {
           await stopGently(host);
           startService(lab, host);
         }
-      else await switchTo(lab, hosts, 'none', crowd);
+      else await switchTo(lab, hosts, 'none', { crowd, impatient });
     },
   };
 }
 
-async function switchTo(lab, hosts, name, crowd) {
+async function switchTo(lab, hosts, name, { crowd, impatient }) {
   const modes = hosts.map((host) => [host, name]);
   if (crowd) modes.push([lab.host('edge'), name === 'none' ? 'none' : 'crowd']);
-  if (lab.scenario.impatient)
+  if (impatient)
     for (const caller of ['edge', 'booking'])
       modes.push([lab.host(caller), name === 'none' ? 'none' : 'impatient']);
   for (const [host, to] of modes)

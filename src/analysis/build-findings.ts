@@ -113,6 +113,8 @@ function evidenceOf(proofs: readonly Proof[], writerOf: NonNullable<LogContext['
 /** Findings less often right than this are at most of medium severity, and then of low. */
 const SELDOM_RIGHT = 0.5;
 const RARELY_RIGHT = 0.25;
+/** A cause so often right is more than background. */
+const MOSTLY_RIGHT = 0.6;
 
 /**
  * What its rule states weakly, or what is seldom right, is never grave; a consequence is one step less grave than the
@@ -128,7 +130,9 @@ function severityOf(
   const gravest = SEVERITIES.indexOf(
     confidence < RARELY_RIGHT ? 'low' : confidence < SELDOM_RIGHT ? 'medium' : 'critical',
   );
-  return SEVERITIES[Math.min(3, Math.max(gravest, full + (causedBy ? 1 : 0) + weak))] ?? 'low';
+  const isLikely = causedBy === undefined && confidence >= MOSTLY_RIGHT && hypothesis.strength >= 0.5;
+  const mildest = SEVERITIES.indexOf(isLikely ? 'medium' : 'low');
+  return SEVERITIES[Math.min(mildest, Math.max(gravest, full + (causedBy ? 1 : 0) + weak))] ?? 'low';
 }
 
 /** The summaries of the rules tell times; where no record bears one there is none to tell. */

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsBy, observationsOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, isDead } from '../hypothesis.ts';
 import { type BrokenLink, endsOf, HEARD, isBetween, isMember, LEARNS, UNHEARD_MS } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
 
@@ -43,6 +43,7 @@ export function cutPair(
   const shown: Observation[] = [];
   const seers = model.input.nodes.filter((third) => {
     if ([here, there].includes(machineOf(third)) || isTroubled(model, third, around)) return false;
+    if (isDead(model, third, startMs)) return false;
     if (following.some(({ family }) => family === third.family)) return false;
     const kept = [here, there].flatMap((machine) => {
       const own = ends.filter((end) => machineOf(end) === machine);

@@ -179,7 +179,9 @@ function hasTime({ proofs }: Hypothesis): boolean {
 function isNear(cause: Hypothesis, effect: Hypothesis): boolean {
   const laterMs = SAID_AT_ONCE.has(cause.pattern) ? CLEARLY_MS : LATER_MS;
   const isElsewhere = !effect.culprits.some((node) => cause.culprits.includes(node));
-  const afterMs = isElsewhere && STOPS.has(effect.pattern) ? RECOVERY_MS : AFTER_MS;
+  // So has one that is back, where being away left it no damage.
+  const afterMs =
+    (isElsewhere || AWAY.has(cause.pattern)) && STOPS.has(effect.pattern) ? RECOVERY_MS : AFTER_MS;
   return (
     cause.startMs <= effect.startMs + laterMs &&
     effect.startMs <= (cause.endMs ?? Number.POSITIVE_INFINITY) + afterMs &&
