@@ -7,7 +7,7 @@ import { clock } from './wording.ts';
 const BEHIND = /(?:lag|behind)[\w-]{0,20}"?\s?[:=]?\s?(?:by |is )?(\d{1,9}(?:\.\d{1,9})?)/i;
 const AT_ONCE_MS = 1_500;
 const PAIRS = 3;
-const ALIKE = 0.8;
+const ALIKE = 2 / 3;
 const LEAST_DIFFERENCE = 0.2;
 const SHARE_DIFFERENCE = 0.05;
 const AFTERMATH_MS = 30_000;
@@ -63,7 +63,9 @@ function areAlike(model: ClusterModel, one: Hypothesis, other: Hypothesis): bool
     if (near === undefined) continue;
     pairs++;
     const allowed = Math.max(LEAST_DIFFERENCE, SHARE_DIFFERENCE * behind);
-    if (Math.abs(near.behind - behind) <= allowed) equal++;
+    // A lag in seconds has grown by the time between the two questions; a commit may fall between them.
+    const offs = [0, (near.timeMs - timeMs) / 1_000].map((grown) => Math.abs(near.behind - behind - grown));
+    if (Math.min(...offs) <= allowed) equal++;
   }
   return pairs >= PAIRS && equal >= ALIKE * pairs;
 }

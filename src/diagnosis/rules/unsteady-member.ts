@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsAbout } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
+import { episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 const LOST = ['peer-unreachable', 'member-removed', 'member-suspected'];
@@ -11,6 +12,7 @@ const MEMBER_BACK = new Set([...BACK, 'connection-established']);
 const OTHER_LOST = new Set(LOST);
 const OTHER_BACK = new Set(BACK);
 const LOSSES = 3;
+const CALM_MS = 10_000;
 /** Two losses further apart than this are two stories. */
 const APART_MS = 3_600_000;
 
@@ -57,6 +59,8 @@ function flapping(model: ClusterModel, node: Node, series: readonly Observation[
   const first = series[0];
   const last = series.at(-1);
   if (!first || !last || losses.length < LOSSES) return undefined;
+  // Losses in quick turn are one outage, which others weigh from both ends.
+  if (hasLog(model, node) && episodesOf(losses, CALM_MS).length < LOSSES) return undefined;
   return {
     pattern: 'membership-flapping',
     culprits: [node],
