@@ -10,6 +10,8 @@ import { setFlagsFromString } from 'node:v8';
  */
 export function tuneEngine(): void {
   setFlagsFromString('--heap-growing-percent=300');
+  // V8 13 (Node 24) would let the young generation grow by over 100 MB.
+  if (process.versions.v8.startsWith('13.')) setFlagsFromString('--semi-space-growth-factor=1');
   if (!process.versions.v8.startsWith('11.')) return;
   setFlagsFromString('--interrupt-budget=600000');
   // Compiling the first round of each loop apart takes longer than it saves.

@@ -83,6 +83,8 @@ function leak(input: Case, pile: Growth): Hypothesis[] {
 /** Less work, and no word of why: as likely less demand, so that it is only mentioned. */
 function lull({ input, isExcused }: ClusterModel, drop: ReturnType<typeof dropsOf>[number]): Hypothesis[] {
   const { node, startMs, endMs } = drop;
+  // Of many kinds of records one is always rare for a while.
+  if (drop.kind === 'rate-drop' && !(paceOf(input, node, drop) < SLOWED)) return [];
   const isTold = input.observations.some(
     ({ tone, timeMs }) => tone === 'bad' && timeMs >= startMs - LASTING_MS && timeMs <= endMs + LASTING_MS,
   );
