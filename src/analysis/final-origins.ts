@@ -1,3 +1,4 @@
+import { isProblem } from '../logs/is-problem.ts';
 import type { LogScan, TemplateOrigin } from '../scan/log-scan.ts';
 
 /** Where a template was first seen, and the keys of all speakers that wrote it. */
@@ -21,7 +22,7 @@ export function finalOrigins({ origins, miner, speakers }: LogScan): Map<number,
       const origin = final.get(miner.resolve(id));
       if (origin === undefined) continue;
       origin.speakers.add(key);
-      origin.isProblem ||= level === 'warn' || level === 'error' || level === 'fatal';
+      origin.isProblem ||= isProblem(level);
     }
   return final;
 }

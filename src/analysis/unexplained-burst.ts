@@ -1,5 +1,6 @@
 import { factsOf } from '../diagnosis/case.ts';
 import type { Diagnosis } from '../diagnosis/diagnose.ts';
+import { isProblem } from '../logs/is-problem.ts';
 import type { Analysis } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -14,7 +15,7 @@ export function unexplainedBurst({ models }: Diagnosis): Analysis['unexplained']
   const bursts = models.flatMap(({ input, isExcused }) =>
     factsOf(input, 'burst').filter(
       ({ level, count, startMs, endMs }) =>
-        (level === 'warn' || level === 'error' || level === 'fatal') &&
+        isProblem(level) &&
         count >= MANY &&
         endMs - startMs >= LASTING_MS &&
         !input.nodes.some((node) => isExcused(node, startMs)),

@@ -155,12 +155,7 @@ function emit(text: string, keyed: boolean, before: number, sink: FieldSink): bo
     const quantity = parseQuantity(text, from, token.stop);
     if (quantity !== undefined) {
       if (quantity.unit === '') readUnit(text, quantity);
-      const state = stateBehind(text);
-      sink.number(
-        state === undefined ? label : keyed ? `${label} ${state}` : state,
-        quantity.value,
-        quantity.unit,
-      );
+      sink.number(withState(text, label, nameFrom < 0), quantity.value, quantity.unit);
       return true;
     }
   }
@@ -170,11 +165,13 @@ function emit(text: string, keyed: boolean, before: number, sink: FieldSink): bo
 
 const STATE = / (?:[a-z]{3,12} )?(ready|pending|queued|behind|unacked)(?=[,;).]|$)/y;
 
-/** `38 ready,`, `12 jobs pending`: a count of what waits is named behind it. */
-function stateBehind(text: string): string | undefined {
-  if (codeAt(text, token.next) !== SPACE) return undefined;
+/** `render: 38 ready`, `12 jobs pending`: a count of what waits is named behind it. In `job 17 queued` the number is an id. */
+function withState(text: string, label: string, isUnnamed: boolean): string {
+  if (!isUnnamed && codeAt(text, name.stop) !== COLON) return label;
   STATE.lastIndex = token.next;
-  return STATE.exec(text)?.[1];
+  const state = STATE.exec(text)?.[1];
+  if (state === undefined) return label;
+  return isUnnamed ? state : `${label} ${state}`;
 }
 
 function isWord(text: string, from: number, to: number): boolean {

@@ -3,6 +3,7 @@ import { FactCollector } from '../facts/fact-collector.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
+import { isProblem } from '../logs/is-problem.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../nodes/identity-hints.ts';
 import type { Template } from '../templates/template-miner.ts';
 import { cut, SightingLog, type SignalSighting } from './sighting-log.ts';
@@ -171,16 +172,13 @@ interface RecordKind {
   ends: boolean;
 }
 
-/** Levels that tell of trouble, whatever the words. */
-const isGrave = ({ level }: LogEvent): boolean => level === 'warn' || level === 'error' || level === 'fatal';
-
 /** Of a kind that came more often in all logs, a record is no last word. */
 const RARE = 20;
 
 /** Keeps of a record what the next one of its speaker is compared with. `kind`: what it says, `ends` that its process ends. */
 export function rememberRecord(speaker: SpeakerScan, event: LogEvent, kind: RecordKind): void {
   const { template, signals, ends } = kind;
-  const isPlain = signals.length === 0 && !isGrave(event);
+  const isPlain = signals.length === 0 && !isProblem(event.level);
   speaker.previousPlain = isPlain ? template.id : undefined;
   if (isPlain && template.count <= RARE && event.timeMs !== undefined)
     speaker.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };

@@ -5,21 +5,12 @@ import { rank } from '../../src/diagnosis/ranking/rank.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { diagnoseLogs, modelOf } from './diagnose-logs.ts';
 import { speaker } from './observe.ts';
-import { atSecond, etcd, every } from './write-log.ts';
+import { guess as guessOf } from './ranking/guess.ts';
+import { etcd, every } from './write-log.ts';
 
 const b = speaker('n2');
-const guess = (pattern: string, startS: number, endS: number, strength: number): Hypothesis => ({
-  pattern,
-  culprits: [b],
-  nodes: [b],
-  startMs: atSecond(startS),
-  endMs: atSecond(endS),
-  title: pattern,
-  summary: '',
-  proofs: [],
-  support: 5,
-  strength,
-});
+const guess = (pattern: string, startS: number, endS: number, strength: number): Hypothesis =>
+  guessOf(pattern, [b], startS, endS, { strength });
 const told = (...guesses: Hypothesis[]): string[] =>
   rank(guesses, loadCatalogue()).map(
     ({ hypothesis, causedBy }) => `${hypothesis.pattern}${causedBy ? `<${causedBy.hypothesis.pattern}` : ''}`,

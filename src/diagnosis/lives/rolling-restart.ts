@@ -34,8 +34,13 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
     for (const restart of saysGoodbye ? [] : members.flat())
       if (isAmidDeploys(restart, others)) ended.add(restart.life);
   }
-  // Services of different software are deployed in turn too; only that each is back in seconds tells it from crashes.
-  const quick = [...families.values()]
+  return new Set([...ended, ...deployedInTurn([...families.values()])]);
+}
+
+/** Lives of services without a goodbye that went one after the other; only that each is back in seconds tells it from crashes. */
+function deployedInTurn(families: readonly Restart[][][]): Set<Life> {
+  const ended = new Set<Life>();
+  const quick = families
     .filter((members) => members.flat().every(({ life }) => life.ending !== 'orderly'))
     .flat(2)
     .filter(({ downMs, upMs }) => upMs - downMs < QUICK_MS)

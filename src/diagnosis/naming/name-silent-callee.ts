@@ -40,9 +40,7 @@ export function nameSilentCallee(input: Case): Case {
     const isEnough = isUnheard || callers.size >= CALLERS || during.length >= MANY_TIMES;
     if (during.length < TIMES || !isEnough || callers.has(silence.node)) continue;
     const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
-    const rivals = silences.filter(
-      (other) => other.node !== silence.node && isAsLong(other, during) && !followsOn(other, silence),
-    );
+    const rivals = silences.filter((other) => other.node !== silence.node && isAsLong(other, during));
     if (isOnly && !rivals.some((other) => !isUnheard || isLost(input, other)))
       for (const seen of during) callees.set(seen, silence.node);
   }
@@ -63,12 +61,6 @@ function isLost(input: Case, { node, startMs, endMs }: Silence): boolean {
 function isNamedBeside(input: Case, { observer, timeMs }: Observation): boolean {
   const beside = { observer, fromMs: timeMs - BESIDE_MS, toMs: timeMs + BESIDE_MS };
   return observationsOf(input, UNREACHABLE, beside).some(({ subjects }) => subjects.length > 0);
-}
-
-/** Those that get their work from a node are silent with it, and go on a moment after it. */
-function followsOn(other: Silence, { endMs }: Silence): boolean {
-  // A clock that tells whole seconds does not tell who was first.
-  return endMs % 1_000 !== 0 && other.endMs > endMs + BESIDE_MS && other.endMs < endMs + AFTER_MS;
 }
 
 function isDuring({ startMs, endMs }: Silence, { timeMs }: Observation): boolean {

@@ -181,7 +181,7 @@ function hasTime({ proofs }: Hypothesis): boolean {
 function isNear(cause: Hypothesis, effect: Hypothesis): boolean {
   const laterMs = SAID_AT_ONCE.has(cause.pattern) ? CLEARLY_MS : LATER_MS;
   const isElsewhere = !effect.culprits.some((node) => cause.culprits.includes(node));
-  // So has one that is back, where being away left it no damage.
+  // A cut or a pause leaves no damage: a node that stops well after it has a reason of its own too.
   const afterMs =
     (isElsewhere || AWAY.has(cause.pattern)) && STOPS.has(effect.pattern) ? RECOVERY_MS : AFTER_MS;
   return (

@@ -1,3 +1,4 @@
+import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
@@ -180,8 +181,6 @@ const LOST = [
   'member-removed',
 ];
 
-const GRAVE = new Set(['warn', 'error', 'fatal']);
-
 /** Evidence for a partition against a crash, an overload or a bad client. */
 function partitionStrength(
   edges: readonly Edge[],
@@ -202,7 +201,7 @@ function partitionStrength(
     (cut.length === 2 && witnesses === 2) ||
     edges.some((edge) => cut.includes(edge.subject) && !cut.includes(edge.observer));
   // Both ends tell of a connection that broke, and the one that was cut off of what it could not do without it.
-  const isFelt = outward && inward && own.some(({ level }) => GRAVE.has(level ?? ''));
+  const isFelt = outward && inward && own.some(({ level }) => isProblem(level));
   let strength = 0.35;
   if (noRoute) strength += 0.25;
   if (outward && inward) strength += 0.15;
@@ -217,7 +216,7 @@ function partitionStrength(
   else if (share(['connection-refused']) > 0.3) strength -= 0.3;
   else if (share(['connection-reset']) > 0.7 && !isFelt) strength -= 0.25;
   if (edges.length < 3 && named.length === 0 && !removed && !ownNoRoute)
-    strength -= isFelt || edges.some(({ seen }) => GRAVE.has(seen.level ?? '')) ? 0.1 : 0.2;
+    strength -= isFelt || edges.some(({ seen }) => isProblem(seen.level)) ? 0.1 : 0.2;
   if (edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;
   return Math.max(0.05, Math.min(0.96, strength));
 }
