@@ -154,7 +154,7 @@ expects:
 contradicts:
   - the member was gone once and stayed gone
   - each return is preceded by a start banner of the member (it restarts)
-causes: [leader-election-churn, latency-spike, replication-lag, message-duplication, throughput-collapse]
+causes: [leader-election-churn, split-brain, latency-spike, replication-lag, message-duplication, throughput-collapse]
 confusable:
   - { pattern: crash-loop, tell: 'In a crash loop each return comes with a start banner; here the process lives on.' }
   - { pattern: network-partition, tell: 'One long loss is a partition.' }

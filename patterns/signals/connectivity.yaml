@@ -1956,6 +1956,7 @@
       - 'unhealthy TCP increment'
       - 'unhealthy TIMEOUT increment'
   unless:
+    - 'returned {500|502|503|504} {rows|records|results|items|entries|bytes|characters|tokens|documents}'
     - 'Resource temporarily unavailable'
     - 'failed: 0'
   cases:

@@ -241,6 +241,7 @@
     mqtt:
       - 'mosquitto version <any> running'
   unless:
+    - 'until ... is ready'
     - 'not ready to'
     - 'is running with the'
     - 'STARTUP_MSG'

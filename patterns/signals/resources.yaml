@@ -767,6 +767,7 @@
       - 'no worker threads'
       - 'running out of {connections|ports|sockets|threads|filedescriptors}'
       - 'running low on file descriptors'
+      - '{refused:|reached|exceeded} {max_children|pm.max_children}'
     postgres:
       - 'sorry, too many clients already'
       - 'remaining connection slots are reserved'
@@ -914,6 +915,7 @@
       - 'pool has no available'
       - 'pool has no free'
       - 'no pooled connection'
+      - 'all <n> <word> <word> {in use|are in use|busy|are busy|checked out}'
     hikari:
       - 'Connection is not available, request timed out after <ms>'
       - 'Apparent connection leak detected'

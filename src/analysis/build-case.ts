@@ -109,7 +109,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       return steady;
     },
     facts: stateFacts(collectors, startMs, endMs),
-    activity: new Map(activities.flatMap(([node, activity]) => activityOf(node, activity))),
+    activity: new Map(activities.flatMap(([node, activity]) => activityOf(node, activity, startMs))),
     templateText: (id) =>
       scan.miner.templates().find((template) => template.id === scan.miner.resolve(id))?.text ?? '',
   };

@@ -2,8 +2,8 @@ import type { NodeActivity } from '../diagnosis/case.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { Node } from '../nodes/node-directory.ts';
 
-/** When a node wrote, as diagnosis asks for it; none for a node without times. */
-export function activityOf(node: Node, activity: Activity): [Node, NodeActivity][] {
+/** When a node wrote, as diagnosis asks for it; none for a node without times. `startMs`: when all logs begin. */
+export function activityOf(node: Node, activity: Activity, startMs: number): [Node, NodeActivity][] {
   const { firstMs, lastMs } = activity;
   if (firstMs === undefined || lastMs === undefined || !activity.tellsTimes) return [];
   const count = (fromMs: number, toMs: number): number => Math.round(activity.countBetween(fromMs, toMs));
@@ -29,5 +29,6 @@ export function activityOf(node: Node, activity: Activity): [Node, NodeActivity]
     }
     return low;
   };
-  return [[node, { firstMs, lastMs, count, lastBefore, firstAfter }]];
+  const silentSince = (ms: number): number => lastBefore(ms) ?? Math.min(ms, startMs);
+  return [[node, { firstMs, lastMs, count, lastBefore, silentSince, firstAfter }]];
 }

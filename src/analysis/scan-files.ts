@@ -19,7 +19,7 @@ export interface Pass {
 }
 
 /**
- * Reads the files one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
+ * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
  * logs, or stands newest first, is read once more as what it is.
  */
 export async function scanFiles(
@@ -39,30 +39,55 @@ export async function scanFiles(
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const noted: FileWarnings[] = [];
   let doneBytes = 0;
-  for (const [index, file] of files.entries()) {
-    if (isLate(context)) {
-      pass.omissions.push(unread(files.slice(index), doneBytes, totalBytes));
-      break;
+  const onBytes = (bytes: number): void => {
+    doneBytes += bytes;
+    context.onProgress?.(doneBytes, totalBytes);
+  };
+  let index = 0;
+  for (const pieces of logsOf(files)) {
+    const reads = await scanLog(pieces, request, { ...context, onBytes }, words);
+    for (const read of reads) {
+      pass.files[index] = read.file;
+      pass.reports.push(read.report);
+      pass.indexes.set(read.file, read.index);
+      noted.push({ name: read.file.name, warnings: read.warnings });
+      if (!read.cut) index++;
     }
-    const onBytes = (bytes: number): void => {
-      doneBytes += bytes;
-      context.onProgress?.(doneBytes, totalBytes);
-    };
-    let read = await scanFile(file, request, { ...context, onBytes }, words);
-    if (read.again !== undefined && !read.cut)
-      read = await scanFile({ ...file, ...read.again }, request, context, words);
-    pass.files[index] = read.file;
-    pass.reports.push(read.report);
-    pass.indexes.set(read.file, read.index);
-    noted.push({ name: file.name, warnings: read.warnings });
-    pass.scan.merge(read.scan);
-    if (read.cut) {
-      pass.omissions.push(unread(files.slice(index), doneBytes, totalBytes));
-      break;
-    }
+    for (const scan of new Set(reads.map((read) => read.scan))) pass.scan.merge(scan);
+    if (isLate(context)) break;
   }
+  if (index < files.length) pass.omissions.push(unread(files.slice(index), doneBytes, totalBytes));
   pass.warnings = groupWarnings(noted);
   return pass;
+}
+
+/** The files in their order, the pieces of a rotated log together. */
+function logsOf(files: readonly LogFile[]): LogFile[][] {
+  const logs: LogFile[][] = [];
+  for (const file of files) {
+    const last = logs.at(-1);
+    if (last && last[0]?.source === file.source) last.push(file);
+    else logs.push([file]);
+  }
+  return logs;
+}
+
+/** Reads the pieces of one log into one scan, so that a later piece is not taken for a log that begins. */
+async function scanLog(
+  pieces: readonly LogFile[],
+  request: AnalyzeRequest,
+  context: RunContext & { onBytes?: (bytes: number) => void },
+  words: ScanVocabulary,
+): Promise<FilePass[]> {
+  const scan = new LogScan(
+    words,
+    pieces.reduce((sum, { bytes }) => sum + bytes, 0),
+  );
+  const reads: FilePass[] = [];
+  for (const file of pieces) if (!isLate(context)) reads.push(await scanFile(file, request, context, scan));
+  if (isLate(context) || reads.every(({ again }) => again === undefined)) return reads;
+  const known = reads.map(({ file, again }) => ({ ...file, ...again }));
+  return scanLog(known, request, { ...context, onBytes: () => undefined }, words);
 }
 
 /** What the pass over one file gave. */
@@ -82,10 +107,9 @@ async function scanFile(
   file: LogFile,
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY, timezone }: AnalyzeRequest,
   context: RunContext & { onBytes?: (bytes: number) => void },
-  words: ScanVocabulary,
+  scan: LogScan,
 ): Promise<FilePass> {
   const isKnown = file.joins !== undefined || file.newestFirst === true;
-  const scan = new LogScan(words, file.bytes);
   const order = new TimeOrder();
   const joined = new JoinedLogs();
   const index = new TimeIndex();

@@ -2,6 +2,7 @@ import type { Node } from '../nodes/node-directory.ts';
 import type { Absence } from './absences/absences.ts';
 import { benignAbsences, benignWithoutTimes } from './absences/benign-absences.ts';
 import { crashesOf } from './absences/crashes.ts';
+import { pauseToEnd } from './absences/missed-to-end.ts';
 import { pausesOf } from './absences/pauses.ts';
 import type { Case } from './case.ts';
 import { handoversOf } from './handovers.ts';
@@ -22,6 +23,7 @@ import { nameSilentCallee } from './naming/name-silent-callee.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
+import { withoutMisdated } from './naming/without-misdated.ts';
 
 /** Testimonies of a dead or paused node come a little before and long after its absence. */
 const BEFORE_MS = 2_000;
@@ -30,6 +32,7 @@ const FORMING_MS = 12_000;
 
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
+  withoutMisdated,
   tellVanishedNames,
   tellListedChanges,
   forgiveNewcomers,
@@ -64,7 +67,10 @@ export function buildModel(given: Case): ClusterModel {
     );
   };
   const crashes = crashesOf(input, lives);
-  const pauses = pausesOf(input, lives);
+  const living = [...lives.values()]
+    .map((own) => own.at(-1))
+    .filter((last) => !crashes.some(({ life }) => life === last));
+  const pauses = [...pausesOf(input, lives), ...living.flatMap((life) => pauseToEnd(input, life))];
   const isAbsent = absenceTest([...crashes, ...pauses]);
   const leadership = leadershipOf(input);
   const handovers = handoversOf(input, leadership);

@@ -29,6 +29,8 @@ export interface NodeActivity {
   count(fromMs: number, toMs: number): number;
   /** Time of the last record at or before a time, to the precision of the histogram. */
   lastBefore(ms: number): number | undefined;
+  /** The same, or the beginning of all logs: what a quiet node wrote last may be older than these. */
+  silentSince(ms: number): number;
   /** Time of the first record after a time, likewise. */
   firstAfter(ms: number): number | undefined;
 }

@@ -7,6 +7,7 @@ import { confidenceOf } from './ranking/confidence.ts';
 import { ofPlannedStop } from './ranking/of-planned-stop.ts';
 import { inOrder, type Ranked, rank } from './ranking/rank.ts';
 import { type Rival, rivalsOf } from './ranking/rivals.ts';
+import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { sinceRelease } from './ranking/since-release.ts';
 import { traitsOf } from './ranking/traits.ts';
 import { RULES } from './rules/index.ts';
@@ -81,5 +82,8 @@ function ranking({ input, model, hypotheses }: Proposal): Pick<Diagnosis, 'ranke
     one.confidence = withoutWordsOfPlans(confidence, one.hypothesis, input);
   }
   const ranked = inOrder(hung);
+  const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
+  const causes = roots.map(({ hypothesis }) => hypothesis);
+  for (const root of roots) root.hypothesis = sinceFirstSign(model, root.hypothesis, causes);
   return { ranked, rivals: rivalsOf(model, ranked) };
 }

@@ -19,6 +19,8 @@ const NAMED = [
   'connections-exhausted',
   'no-space',
   'out-of-memory',
+  'quorum-lost',
+  'startup-failed',
 ];
 const POISON_STRENGTH = [0.66, 0.9] as const;
 
@@ -62,6 +64,7 @@ function livelock(facts: readonly RepeatedError[]): Hypothesis {
       fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
     ),
     support: times,
+    unspecific: true,
   };
 }
 

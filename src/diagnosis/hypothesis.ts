@@ -39,6 +39,8 @@ export interface Hypothesis {
   partial?: boolean;
   /** A fault in its own right whatever set it off: two leaders mean that fencing is missing. */
   standsAlone?: boolean;
+  /** Any fault that lasts may look so: the same work is tried again and again. */
+  unspecific?: boolean;
   /** Times and numbers speak for it, though not those of a culprit. */
   structural?: boolean;
   /** `background`: true, but nothing to act upon. */
@@ -94,4 +96,16 @@ export function isDead({ crashes }: ClusterModel, node: Node, timeMs: number): b
   return crashes.some(
     (crash) => crash.node === node && timeMs >= crash.fromMs && timeMs <= (crash.toMs ?? timeMs),
   );
+}
+
+/** What a node looks like that others miss: it was out of reach, or it stood still. */
+export const AWAY: ReadonlySet<string> = new Set(['network-partition', 'process-pause']);
+
+type Interval = Pick<Hypothesis, 'startMs' | 'endMs'>;
+
+/** Whether two share some time, or lie at most `slackMs` apart. */
+export function overlap(a: Interval, b: Interval, slackMs: number): boolean {
+  const endA = a.endMs ?? Number.POSITIVE_INFINITY;
+  const endB = b.endMs ?? Number.POSITIVE_INFINITY;
+  return a.startMs <= endB + slackMs && b.startMs <= endA + slackMs;
 }

@@ -1,20 +1,31 @@
 import { factsOf, type NodeFact } from './case.ts';
 import { factBase } from './fact-base.ts';
-import type { ClusterModel, Hypothesis } from './hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames } from './hypothesis.ts';
 
 /** Updates that start from a value which another has changed meanwhile. */
 export function lostUpdates(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'same-before')
     .filter((fact) => fact.clashes >= 2 && !beganAnew(model, fact))
-    .map((fact) => ({
-      ...factBase(fact, Math.min(0.94, 0.8 + 0.02 * fact.clashes)),
-      pattern: 'lost-update',
-      title: `updates at ${fact.node.name} overwrite each other`,
-      summary: `${fact.clashes} times two updates${fact.keyField ? ` of one ${fact.keyField}` : ''} started from the same ${fact.beforeField || 'value'}: one of each two is lost.`,
-      support: fact.clashes,
-      // Load and delays only bring to light that nothing guards the update.
-      standsAlone: true,
-    }));
+    .map((fact) => {
+      const base = factBase(fact, Math.min(0.94, 0.8 + 0.02 * fact.clashes));
+      const proofs = base.proofs.map((proof, i) => ({
+        ...proof,
+        node: model.input.nodes.find(({ name }) => name === fact.writers?.[i]) ?? fact.node,
+      }));
+      const nodes = distinct(proofs.map(({ node }) => node));
+      return {
+        ...base,
+        proofs,
+        nodes,
+        culprits: nodes,
+        pattern: 'lost-update',
+        title: `updates at ${listNames(nodes)} overwrite each other`,
+        summary: `${fact.clashes} times two updates${fact.keyField ? ` of one ${fact.keyField}` : ''} started from the same ${fact.beforeField || 'value'}: one of each two is lost.`,
+        support: fact.clashes,
+        // Load and delays only bring to light that nothing guards the update.
+        standsAlone: true,
+      };
+    });
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Node } from '../nodes/node-directory.ts';
 import { type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
+import { endOfTrouble } from './end-of-trouble.ts';
 import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { quotesStatus } from './server-error.ts';
@@ -215,7 +216,7 @@ function hypothesisOf(
   }).find((seen) => placeOf(model, seen) === node);
   const count = countOf(episode);
   const [weak, strong] = fault.strength;
-  const endMs = over?.timeMs ?? (last.timeMs < model.input.endMs - 15_000 ? last.timeMs : undefined);
+  const endMs = over?.timeMs ?? endOfTrouble(model.input, episode);
   const speakers = distinct(episode.map((seen) => seen.observer));
   const longestMs = longestOf(episode).attrs.ms ?? 0;
   const longest = longestMs > 0 ? ` They tell of times up to ${duration(longestMs)}.` : '';

@@ -3,7 +3,7 @@ import { type Column, joinColumns, noteGaps, openColumn, settleColumn, type Valu
 import { isRecord, toValue, varies } from './field-value.ts';
 import { type ChainColumns, findChain, findCount } from './find-chain.ts';
 import { hashOfId, type IdSet } from './id-set.ts';
-import { type Pending, type Row, tellsInText } from './pending-record.ts';
+import { type Pending, pendingOf, type Row, tellsInText } from './pending-record.ts';
 import type { Quantity } from './quantity.ts';
 import { RunningCount } from './running-count.ts';
 import type { Sequence } from './sequence.ts';
@@ -21,6 +21,8 @@ export class ColumnSet implements FieldSink {
   readonly columns: Column[] = [];
   /** Updates that follow each other, where the kind records such. */
   chain: ValueChain | undefined;
+  /** False once it is known that no column is a plain number. */
+  mayCount = true;
   readonly #sequences: Map<string, Sequence>;
   readonly #isLong: boolean;
   readonly #byName = new Map<string, number>();
@@ -51,8 +53,7 @@ export class ColumnSet implements FieldSink {
   /** Takes in a record of the file. */
   add(event: Row, file: string, sparse = false): void {
     if (this.#pending !== undefined) {
-      const { line, timeMs, raw, message, fields } = event;
-      this.#pending.push({ event: { line, timeMs, raw, message, fields }, file });
+      this.#pending.push(pendingOf(event, file));
       if (this.#pending.length >= WARM_UP) this.settle();
       return;
     }
@@ -222,6 +223,7 @@ export class ColumnSet implements FieldSink {
   /** Works out which columns have to be read, and of which records. */
   #plan(): void {
     const chain = this.#chainColumns;
+    this.mayCount = this.columns.some(({ role, unit }) => role === 'number' && unit === '');
     this.#all = [];
     this.#always = [];
     for (let i = 0; i < this.columns.length; i++) {

@@ -6,6 +6,7 @@ import { handedBack } from './handed-back.ts';
 import type { IdSet } from './id-set.ts';
 import { lateTransfers } from './late-transfers.ts';
 import { missingAnswers } from './missing-answers.ts';
+import { racingUpdates } from './racing-updates.ts';
 import { sentHoles, sentInOrder } from './sent-sequences.ts';
 import { sharedIds } from './shared-ids.ts';
 import { staleVersions } from './stale-versions.ts';
@@ -50,6 +51,7 @@ export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] 
     ...lateTransfers(kept),
     ...sharedIds(kept),
     ...clockOffsets(kept),
+    ...racingUpdates(collectors),
     ...staleVersions(collectors),
     ...handedBack(restless.slice(0, MAX_LINKS), kept),
     ...failingWork(restless, kept),

@@ -40,7 +40,7 @@ export class FactCollector {
   /** In which versions its records name things. */
   readonly versions = new VersionLog();
   readonly #errors = new RepeatedErrors();
-  readonly #own: Strand;
+  #own: Strand;
   readonly #isLong: boolean;
   #strands: Strand[];
 
@@ -50,6 +50,14 @@ export class FactCollector {
     this.#isLong = isLong;
     this.#own = new Strand(file);
     this.#strands = [this.#own];
+  }
+
+  /** Goes on in the next piece of a rotated log. */
+  turnTo(file: string): void {
+    if (file === this.#own.file) return;
+    this.#own = new Strand(file);
+    this.#strands.push(this.#own);
+    for (const kind of this.kinds.values()) kind.file = file;
   }
 
   /** Takes in the next record of the file. */
@@ -74,10 +82,8 @@ export class FactCollector {
   passesOverNext(templateId: number): boolean {
     const kind = this.kinds.get(templateId);
     if (kind === undefined) return this.kinds.size >= MAX_KINDS;
-    return (
-      kind.columns === undefined ||
-      kind.columns.passesOverNext(this.#isLong || this.activity.total >= DENSE_RECORDS)
-    );
+    const sparse = this.#isLong || this.activity.total >= DENSE_RECORDS;
+    return kind.columns === undefined || (!kind.keepsNext(sparse) && kind.columns.passesOverNext(sparse));
   }
 
   /** Joins what another collector saw of the same speaker (another file, another chunk), in any order. Template ids must mean the same in both. */

@@ -174,6 +174,8 @@ export interface SameBeforeFact extends FactBase {
   beforeField: string;
   afterField: string;
   clashes: number;
+  /** Who wrote each of the sightings, where several speakers update the value. */
+  writers?: string[];
 }
 
 /** Errors say the same of the same things again and again. */

@@ -1,6 +1,7 @@
 import type { Level, LogEvent } from '../logs/event.ts';
 import type { ColumnSet } from './column-set.ts';
 import type { Sighting } from './fact.ts';
+import { type Pending, pendingOf } from './pending-record.ts';
 import { compareSightings, sightingOf } from './sighting.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';
 import type { VersionMembers } from './version-log.ts';
@@ -10,6 +11,7 @@ const PAUSE_MS = 4000;
 const MAX_OPENINGS = 16;
 const MAX_PEAKS = 24;
 const FIRST_PEAK = 8;
+const MAX_COUNTED = 2000;
 
 /** One kind of record (template) of one speaker: its rate over time, some of its lines, and its fields. */
 export class Kind {
@@ -24,14 +26,17 @@ export class Kind {
   columns: ColumnSet | undefined;
   /** Undefined until a record of the kind had fields. */
   versionMembers: VersionMembers | undefined;
-  readonly #file: string;
+  /** Its first records, where they tell a count: other speakers may change the same one. */
+  counted: Pending[] = [];
+  /** In which its next record stands. */
+  file: string;
   #lastMs = 0;
   #pauseMs = PAUSE_MS;
   #nextPeak = FIRST_PEAK;
 
   /** `columns`: what looks at the fields; undefined where the rate alone is of interest. */
   constructor(file: string, columns: ColumnSet | undefined) {
-    this.#file = file;
+    this.file = file;
     this.columns = columns;
   }
 
@@ -49,16 +54,22 @@ export class Kind {
       const inBin = this.rate.add(timeMs);
       if (inBin >= this.#nextPeak && this.peaks.length < MAX_PEAKS) {
         this.#nextPeak *= 2;
-        this.peaks.push(sightingOf(this.#file, event));
+        this.peaks.push(sightingOf(this.file, event));
       }
       if (timeMs - this.#lastMs > this.#pauseMs) this.#keepOpening(event);
       this.#lastMs = timeMs;
     }
-    this.columns?.add(event, this.#file, sparse);
+    if (this.keepsNext(sparse)) this.counted.push(pendingOf(event, this.file));
+    this.columns?.add(event, this.file, sparse);
+  }
+
+  /** Whether the next record is kept whole. */
+  keepsNext(sparse: boolean): boolean {
+    return !sparse && this.counted.length < MAX_COUNTED && this.columns?.mayCount === true;
   }
 
   #keepOpening(event: LogEvent): void {
-    this.openings.push(sightingOf(this.#file, event));
+    this.openings.push(sightingOf(this.file, event));
     if (this.openings.length < MAX_OPENINGS) return;
     this.openings = this.openings.filter((_, i) => i % 2 === 0);
     this.#pauseMs *= 2;
@@ -70,6 +81,7 @@ export class Kind {
     this.rate.merge(other.rate);
     this.openings = [...this.openings, ...other.openings].sort(compareSightings).slice(0, 2 * MAX_OPENINGS);
     this.peaks = [...this.peaks, ...other.peaks].sort(compareSightings).slice(0, MAX_PEAKS);
+    this.counted = [...new Set([...this.counted, ...other.counted])].slice(0, MAX_COUNTED);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;
     else this.columns.merge(other.columns);

@@ -12,6 +12,11 @@ export interface Pending {
   file: string;
 }
 
+/** A copy of a record, to be kept. */
+export function pendingOf({ line, timeMs, raw, message, fields }: Row, file: string): Pending {
+  return { event: { line, timeMs, raw, message, fields }, file };
+}
+
 /**
  * Whether structured records of one kind tell something in the text of their messages as well as in their members:
  * `{"message":"A7: 40 -> 39","ride":"9f1c"}`. A text that is always the same has nothing to tell.

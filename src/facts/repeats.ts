@@ -111,7 +111,7 @@ export function sequenceHolesOf(
     for (const hole of episode) missing += hole.to - hole.from + 1;
     const sightings = episode.flatMap((hole) => (hole.after === undefined ? [] : [hole.after])).slice(0, 8);
     const shared = {
-      startMs: first.fromMs,
+      startMs: Math.min(first.fromMs, first.toMs),
       endMs: last.toMs,
       sightings,
       field,

@@ -38,6 +38,7 @@ export interface SpeakerScan {
   firstTemplates: number[];
   /** How often each of them came again, up to a limit. */
   returnsOfFirst: number[];
+  previousFile: string;
   previousLine: number | undefined;
   previousMs: number | undefined;
   previousText: HeldText;
@@ -81,6 +82,7 @@ export function newSpeakerScan(
     formats: new Map(),
     firstTemplates: [],
     returnsOfFirst: [],
+    previousFile: file,
     previousLine: undefined,
     previousMs: undefined,
     previousText: new HeldText(),
@@ -142,7 +144,7 @@ export function previousOf(of: SpeakerScan, last: SpeakerScan | undefined): Sigh
   const speaker = isOne ? last : of;
   if (speaker.previousLine === undefined) return undefined;
   return {
-    file: speaker.file,
+    file: speaker.previousFile,
     line: speaker.previousLine,
     timeMs: speaker.previousMs,
     text: cut(speaker.previousText.text),
@@ -182,6 +184,7 @@ export function rememberRecord(speaker: SpeakerScan, event: LogEvent, kind: Reco
   speaker.previousPlain = isPlain ? template.id : undefined;
   if (isPlain && template.count <= RARE && event.timeMs !== undefined)
     speaker.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };
+  speaker.previousFile = speaker.file;
   speaker.previousLine = event.line;
   speaker.previousMs = event.timeMs;
   speaker.previousText.hold(event);

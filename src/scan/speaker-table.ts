@@ -51,6 +51,7 @@ export class SpeakerTable {
       this.byKey.set(key, speaker);
     }
     speaker.file = file;
+    speaker.facts.turnTo(file);
     speaker.files.add(file);
     this.#ofNode.set(speaker.rawNode, speaker);
     return speaker;

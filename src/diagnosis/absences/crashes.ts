@@ -3,6 +3,7 @@ import { type Case, factsOf, type Observation, observationsOf } from '../case.ts
 import type { Life } from '../lives/lives.ts';
 import { type Absence, UNREACHABLE } from './absences.ts';
 import { isClosedForGood } from './closed-for-good.ts';
+import { refusedSilences } from './refused-silences.ts';
 import { isOnlyWaitedFor } from './silent-nodes.ts';
 
 /** How surprising a silence to the end of the logs must be to be taken for a death. */
@@ -14,6 +15,7 @@ export function crashesOf(input: Case, lives: ReadonlyMap<Node, readonly Life[]>
   for (const [node, own] of lives) {
     own.forEach((life, i) => {
       const next = own[i + 1];
+      absences.push(...refusedSilences(input, life));
       const died = life.ending === 'unclean' || life.ending === 'panic' || life.ending === 'failed-start';
       if (died) {
         const toMs = next ? (next.readyMs ?? next.startMs) : undefined;
@@ -55,13 +57,17 @@ export function crashesOf(input: Case, lives: ReadonlyMap<Node, readonly Life[]>
   return absences.filter((absence) => !isOutOfOrder(input, absence));
 }
 
-/** Whether a node's clock was ahead then: its records lie among those of other times, and their order tells nothing. */
+/** Whether a node's clock was ahead or behind then: its records lie among those of other times, and their order tells nothing. */
 function isOutOfOrder(input: Case, { node, fromMs, toMs = fromMs }: Absence): boolean {
   const backwards = factsOf(input, 'time-backwards').filter((fact) => fact.node === node);
   return factsOf(input, 'time-forwards').some(
     (on) =>
       on.node === node &&
-      backwards.some((back) => on.endMs <= back.startMs && fromMs >= on.startMs && toMs <= back.startMs),
+      backwards.some((back) =>
+        on.endMs <= back.startMs
+          ? fromMs >= on.startMs && toMs <= back.startMs
+          : fromMs >= back.endMs && fromMs <= on.startMs + 1,
+      ),
   );
 }
 

@@ -27,10 +27,9 @@ export function missedSpans(input: Case, node: Node): Span[] {
     if (seen.observer === node || !MISSING.has(seen.signal)) continue;
     const last = spans.at(-1);
     if (last && seen.timeMs <= last.toMs) continue;
-    const fromMs = activity.lastBefore(seen.timeMs);
+    const fromMs = activity.silentSince(seen.timeMs);
     const toMs = activity.firstAfter(seen.timeMs);
-    if (fromMs !== undefined && toMs !== undefined && toMs - fromMs >= LEAST_UNSAID_PAUSE_MS)
-      spans.push({ fromMs, toMs });
+    if (toMs !== undefined && toMs - fromMs >= LEAST_UNSAID_PAUSE_MS) spans.push({ fromMs, toMs });
   }
   return spans;
 }

@@ -17,7 +17,7 @@ export function lostAtWaking(input: Case, node: Node): Span[] {
   const spans: Span[] = [];
   const activity = input.activity.get(node);
   for (const first of observationsOf(input, GAVE_UP, { observer: node })) {
-    const fromMs = activity?.lastBefore(first.timeMs);
+    const fromMs = activity?.silentSince(first.timeMs);
     if (fromMs === undefined || first.timeMs - fromMs < LEAST_SILENCE_MS) continue;
     const moment = { observer: node, fromMs: first.timeMs, toMs: first.timeMs + AT_ONCE_MS };
     const back = subjectsOf(observationsOf(input, ['connection-established'], moment));

@@ -8,7 +8,7 @@ const MISSED_NEAR_MS = 5_000;
 const AT_LEAST = 2;
 
 /**
- * Whether the last that a node said before its silence is that it had lost several others, which missed it about then: a
+ * Whether the last that a node said before its silence is that it had lost others, of which several missed it about then, or one timed out: a
  * process that stands still complains when it wakes, one that is cut off as soon as they do.
  */
 export function lostOthersBefore(input: Case, node: Node, { fromMs }: Span): boolean {
@@ -22,5 +22,6 @@ export function lostOthersBefore(input: Case, node: Node, { fromMs }: Span): boo
     ({ observer, signal, timeMs }) =>
       lost.has(observer) && MISSING.has(signal) && Math.abs(timeMs - fromMs) <= MISSED_NEAR_MS,
   );
+  if (mutual.some(({ signal }) => signal === 'connection-timeout')) return true;
   return new Set(mutual.map(({ observer }) => observer)).size >= AT_LEAST;
 }

@@ -13,9 +13,9 @@ import {
 import { withFailedStarts } from './failed-starts.ts';
 import { beginsLikeFellows, openingStart } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
-import { isPreamble, withoutSettingUp } from './setting-up.ts';
+import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
-import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
+import { isAfterLoss, lostBeforeStart, missedByRunning, unseenLife } from './unseen-life.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -76,7 +76,10 @@ export function livesOf(input: Case, node: Node): Life[] {
       toMs: endMs,
     })[0];
     // The next start is of a process that had ended before this one began: nothing died between, its node is not whole yet.
-    const isPart = next !== undefined && next.file !== start?.file && endMs < startMs;
+    const isPart =
+      next !== undefined &&
+      (next.file !== start?.file || next.timeMs - startMs < OVERTAKEN_MS) &&
+      endMs < startMs;
     const end = isPart
       ? ({ ending: 'orderly', endBy: undefined } as const)
       : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next);
@@ -91,7 +94,8 @@ export function livesOf(input: Case, node: Node): Life[] {
     };
   });
   const all = withFailedStarts(own, activity, seen);
-  return begins && lostMs !== undefined ? [unseenLife(input, node, lostMs), ...all] : all;
+  const goneMs = (begins ? lostMs : undefined) ?? missedByRunning(input, node, activity.firstMs);
+  return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
 }
 
 /** Whether others were refused between a start and the record before it: then nobody served, and there the new life begins. */
@@ -116,10 +120,11 @@ const READY_SOON_MS = 30_000;
 
 /** A log that says early on that its process is ready begins with a start, whatever words it has for it. */
 function readyAtOnce(own: readonly Observation[], firstMs: number): Observation | undefined {
-  return observationsOf({ observations: own }, ['process-ready'], {
+  const [ready] = observationsOf({ observations: own }, ['process-ready'], {
     fromMs: firstMs,
     toMs: firstMs + READY_SOON_MS,
-  })[0];
+  });
+  return ready && !ranBefore(own, ready) ? ready : undefined;
 }
 
 function endingOf(
@@ -137,7 +142,7 @@ function endingOf(
   ).filter((seen) => seen.subjects.length === 0)[0];
   const stop = lastStop(own, within, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
-    ({ timeMs }) => !wasReady(own, startMs, timeMs),
+    ({ timeMs, subjects }) => subjects.length === 0 && !wasReady(own, startMs, timeMs),
   );
   // One of its processes may die and the node live on.
   const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);

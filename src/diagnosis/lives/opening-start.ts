@@ -5,6 +5,8 @@ import { type Case, type Observation, observationsBy, observationsOf } from '../
 const SURE_FIRST = 3;
 /** What comes again more often than this is everyday talk. */
 const FEW_RETURNS = 2;
+/** No process says that first. */
+const AT_WORK = new Set(['connection-probe', 'member-left', 'process-stopping']);
 
 /**
  * The first line of a log that begins with a start in words nobody knows: a later start of the same node begins with the
@@ -54,7 +56,9 @@ function isSaidOnce(input: Case, node: Node, lines: readonly Observation[]): boo
     kinds.size === lines.length &&
     again.length <= lines.length * FEW_RETURNS &&
     !observationsBy(input, node).some(
-      ({ tone, file, line }) => tone === 'bad' && lines.some((own) => own.file === file && own.line === line),
+      ({ tone, signal, file, line }) =>
+        (tone === 'bad' || AT_WORK.has(signal)) &&
+        lines.some((own) => own.file === file && own.line === line),
     )
   );
 }

@@ -1,5 +1,5 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
-import { type NodeActivity, type Observation, observationsOf } from '../case.ts';
+import { isAfter, type NodeActivity, type Observation, observationsOf } from '../case.ts';
 
 // A process tells of its settings, its versions and its machine before it serves. On a busy machine that takes its time.
 
@@ -18,9 +18,29 @@ export function isPreamble(
   activity: NodeActivity,
   banner: Observation,
 ): boolean {
+  if (ranBefore(own, banner)) return false;
   return (
     banner.timeMs - activity.firstMs < OPENING_MS || isSettingUp(own, activity, activity.firstMs, banner)
   );
+}
+
+/** What only a process that has run can say. */
+const RAN = [
+  'panic',
+  'process-killed',
+  'process-stopping',
+  'connection-timeout',
+  'connection-reset',
+  'leader-stepped-down',
+];
+
+/** Whether a log tells of a life before a line that looks like a start: then it does not begin with that start. */
+export function ranBefore(own: readonly Observation[], start: Observation): boolean {
+  const [first] = observationsOf({ observations: own }, ['connection-refused', ...RAN], {
+    toMs: start.timeMs,
+  }).filter((seen) => !seen.untimed && isAfter(start, seen));
+  // Who is refused first has come up before the others.
+  return first !== undefined && first.signal !== 'connection-refused';
 }
 
 /** The starts without those that only go on with the one before. `begins`: the log begins with the first of them. */

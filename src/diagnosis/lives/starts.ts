@@ -1,4 +1,4 @@
-import { CRASH_REPORT, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
@@ -51,7 +51,7 @@ const ELECTIONS = [
 ];
 
 /** Nor does a member that does not reach others say so only at its start. */
-const TROUBLES = [...UNREACHABLE, 'request-failed'];
+const TROUBLES = [...UNREACHABLE, 'request-failed', 'member-left'];
 
 /**
  * The first line of each start that a log shows. `own`: what the node states; `firstMs`: when its log begins;
@@ -95,10 +95,12 @@ function clustersOf(
   for (const seen of lines)
     if (seen.signal === FIRST_LINES_AGAIN)
       again.set(seen.templateId, (again.get(seen.templateId) ?? 0) + seen.weight);
+  const amid = beginAmid(own);
   const rare = lines.filter(
     (seen) =>
       seen.signal !== FIRST_LINES_AGAIN ||
       ((again.get(seen.templateId) ?? 0) <= MAX_RESTARTS &&
+        !amid.has(seen.speaker) &&
         !elections.has(placeOf(seen)) &&
         !troubles.has(placeOf(seen))),
   );
@@ -149,6 +151,25 @@ function clustersOf(
   return starts;
 }
 
+/** No process begins with that. */
+const AMID = [
+  'connection-reset',
+  'connection-timeout',
+  'peer-unreachable',
+  'member-left',
+  'process-stopping',
+  'replication-broken',
+  'leader-lost',
+];
+
+/** The speakers whose log is cut out of a life: that their first lines come again says nothing. */
+function beginAmid(own: readonly Observation[]): Set<string> {
+  const amid = placesOf(observationsOf({ observations: own }, AMID));
+  const firsts = observationsOf({ observations: own }, [FIRST_LINES]).toReversed();
+  const first = new Map(firsts.map((seen) => [seen.speaker, seen]));
+  return new Set([...first].flatMap(([speaker, seen]) => (amid.has(placeOf(seen)) ? speaker : [])));
+}
+
 /** Whether a line may be of the start that a later one tells of: shortly before it, and with no goodbye between. */
 function leadsUpTo(own: readonly Observation[], seen: Observation, start: Observation): boolean {
   const between = { fromMs: seen.timeMs + 1, toMs: start.timeMs };
@@ -183,7 +204,7 @@ function isStart(
     (seen) => seen.pid !== undefined && seen.pid > 10 && seen.pid === first.previousPid,
   );
   if (sameProcess && !again && !ended) return false;
-  if (banner && (openings.has(banner.templateId) || again || gap)) return true;
+  if (banner && (openings.has(banner.templateId) || again || gap || ended)) return true;
   if (again && beginsAnew(own, cluster, quietMs)) return true;
   if (gap && cluster.some((seen) => isOpening(own, seen))) return true;
   const ready = cluster.some((seen) => seen.signal === 'process-ready');
@@ -216,12 +237,12 @@ function endsSince({ timeMs, previous }: Observation): number {
 
 /** Whether what ended before is of the same log, or that log begins here: one process of a node ends, another goes on. */
 function endedHere(own: readonly Observation[], first: Observation): boolean {
-  const { file, line, timeMs } = first;
+  const { file, line, timeMs, speaker } = first;
   const before = { fromMs: endsSince(first), toMs: timeMs };
   const ends = observationsOf({ observations: own }, ['process-stopping', 'panic', 'startup-failed'], before);
   return (
     line <= 1 ||
-    ends.some((end) => end.file === file) ||
+    ends.some((end) => end.file === file || end.speaker === speaker) ||
     !own.some((seen) => seen.file === file && seen.timeMs < timeMs)
   );
 }

@@ -123,7 +123,7 @@ function lateTimeouts(input: Case): LateTimeout[] {
       .filter(({ subjects }) => subjects.length === 0)
       .slice(0, MOST_EACH)
       .flatMap(({ timeMs }) => {
-        const silentSinceMs = input.activity.get(node)?.lastBefore(timeMs - TOGETHER_MS);
+        const silentSinceMs = input.activity.get(node)?.silentSince(timeMs - TOGETHER_MS);
         const span = { observer: node, fromMs: timeMs, toMs: timeMs + WELL_WITHIN_MS };
         const isWell = observationsOf(input, WELL, span).length > 0;
         const isLate = silentSinceMs !== undefined && timeMs - silentSinceMs >= LATE_MS;

@@ -3,6 +3,8 @@ import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 
 const AT_LEAST = 2;
+/** One testimony is enough in the very moment in which a process ends. */
+const AT_ONCE_MS = 200;
 const SHARE = 0.9;
 /** Of those who miss an address, so few may be its own node. */
 const OWN_SHARE = 0.25;
@@ -24,7 +26,10 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
   const byNode = new Map<Node, Away[]>();
   for (const absence of absences) byNode.set(absence.node, [...(byNode.get(absence.node) ?? []), absence]);
   for (const [ghost, testimonies] of ghostsOf(input)) {
-    if (testimonies.length < AT_LEAST) continue;
+    const isAtOnce = absences.some(
+      ({ fromMs }) => Math.abs(fromMs - (testimonies[0]?.timeMs ?? 0)) <= AT_ONCE_MS,
+    );
+    if (testimonies.length < AT_LEAST && !isAtOnce) continue;
     const away = new Set(
       [...byNode].filter(([, spans]) => coincides(spans, testimonies)).map(([each]) => each),
     );

@@ -1,6 +1,7 @@
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { Dependencies } from '../dependencies.ts';
-import type { Hypothesis } from '../hypothesis.ts';
+import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
+import { dropWeaker } from './drop-weaker.ts';
 import type { Traits } from './traits.ts';
 
 /** A hypothesis in its place: a root cause, or the consequence of another. */
@@ -48,7 +49,7 @@ const SYMPTOMS = new Set([
 const CLIMBING = 'cascading-failure';
 /** It is explained only by what is known to bring it about directly: no election fills a disk. */
 const FILLS_SLOWLY = 'disk-full';
-/** What happens to several nodes in turn is not the doing of one of them. */
+/** What happens to several nodes in turn is not the doing of one of them, unless that comes and goes. */
 const MANY_SIDED = new Set(['leader-election-churn', 'membership-flapping']);
 
 /**
@@ -70,6 +71,9 @@ export function rank(
   }));
   for (const effect of ranked) effect.causedBy = causeOf(effect, ranked, links);
   breakCircles(ranked, links);
+  const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
+  for (const effect of roots)
+    effect.causedBy = roots.find(({ hypothesis }) => isInWakeOf(hypothesis, effect.hypothesis, catalogue));
   return inOrder(ranked);
 }
 
@@ -80,52 +84,6 @@ export function inOrder(ranked: readonly Ranked[]): Ranked[] {
   );
 }
 
-/** One pattern on one culprit at one time is one hypothesis; what a wider one tells the whole of is left out. */
-function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
-  const kept: Hypothesis[] = [];
-  const told = hypotheses.flatMap((hypothesis) => hypothesis.absorbs ?? []);
-  const isTold = (hypothesis: Hypothesis): boolean =>
-    told.some(
-      (other) =>
-        other.pattern === hypothesis.pattern &&
-        Math.abs(other.startMs - hypothesis.startMs) < 1_000 &&
-        hypothesis.culprits.every((node) => other.culprits.includes(node)),
-    );
-  for (const hypothesis of [...hypotheses].sort((a, b) => b.strength - a.strength)) {
-    const same = kept.some(
-      (other) =>
-        other.pattern === hypothesis.pattern &&
-        other.culprits.some((node) => hypothesis.culprits.includes(node)) &&
-        overlap(other, hypothesis, 5_000),
-    );
-    const isGuise = kept.some((other) => isSameAbsence(other, hypothesis));
-    if (!same && !isGuise && hypothesis.strength >= 0.3 && !isTold(hypothesis)) kept.push(hypothesis);
-  }
-  return kept;
-}
-
-/** What a node looks like that others miss: it was out of reach, or it stood still. */
-const AWAY = new Set(['network-partition', 'process-pause']);
-
-/** Whether a node was away once, and the weaker of two explanations tells of a part of that time. */
-function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
-  return (
-    stronger.pattern !== weaker.pattern &&
-    AWAY.has(stronger.pattern) &&
-    AWAY.has(weaker.pattern) &&
-    weaker.culprits.length > 0 &&
-    weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
-    weaker.startMs >= stronger.startMs &&
-    (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY)
-  );
-}
-
-function overlap(a: Hypothesis, b: Hypothesis, slackMs: number): boolean {
-  const endA = a.endMs ?? Number.POSITIVE_INFINITY;
-  const endB = b.endMs ?? Number.POSITIVE_INFINITY;
-  return a.startMs <= endB + slackMs && b.startMs <= endA + slackMs;
-}
-
 function causeOf(effect: Ranked, all: readonly Ranked[], links: Links): Ranked | undefined {
   let best: Ranked | undefined;
   for (const cause of all) {
@@ -134,6 +92,27 @@ function causeOf(effect: Ranked, all: readonly Ranked[], links: Links): Ranked |
     if (!best || cause.hypothesis.strength > best.hypothesis.strength) best = cause;
   }
   return best;
+}
+
+/** Only a fault so sure is taken for the cause of what no line connects with it. */
+const SURE = 0.65;
+/** What it stirs up shows so soon. */
+const WAKE_MS = 30_000;
+
+/**
+ * Whether a symptom without a cause comes and goes with a surer fault of the same system. Logs seldom tell all who wait
+ * for whom, and two faults at one time are rarer than one.
+ */
+function isInWakeOf(fault: Hypothesis, effect: Hypothesis, catalogue: Catalogue): boolean {
+  if (fault.background || SYMPTOMS.has(fault.pattern) || fault.unspecific) return false;
+  if (fault.strength < SURE || fault.strength <= effect.strength || !hasTime(effect)) return false;
+  const afterMs = effect.startMs - fault.startMs;
+  if (afterMs < -CLEARLY_MS || afterMs > WAKE_MS) return false;
+  if (!overlap(fault, effect, CLEARLY_MS) || !covers(fault, effect)) return false;
+  return (
+    effect.unspecific ??
+    (SYMPTOMS.has(effect.pattern) && bringsAbout(catalogue, fault.pattern, effect.pattern))
+  );
 }
 
 /** Of two that could each bring about the other, the one that began clearly first is no effect of the later. */
@@ -149,7 +128,8 @@ function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependenci
     return false;
   if (hasTime(effect) && !isNear(cause, effect)) return false;
   const shared = effect.culprits.filter((node) => cause.culprits.includes(node)).length;
-  if (MANY_SIDED.has(effect.pattern) && shared < effect.culprits.length / 2) return false;
+  if (MANY_SIDED.has(effect.pattern) && !MANY_SIDED.has(cause.pattern) && shared < effect.culprits.length / 2)
+    return false;
   // A leader that stands still is replaced once; that its successor is replaced too is not its doing.
   if (
     cause.pattern === 'process-pause' &&
@@ -246,7 +226,9 @@ function breakCircles(ranked: readonly Ranked[], links: Links): void {
     if (!next) continue;
     const circle = path.slice(path.indexOf(next));
     const root = circle.sort(
-      (a, b) => a.hypothesis.startMs - b.hypothesis.startMs || b.hypothesis.strength - a.hypothesis.strength,
+      (a, b) =>
+        toldMs(a.hypothesis, circle) - toldMs(b.hypothesis, circle) ||
+        b.hypothesis.strength - a.hypothesis.strength,
     )[0];
     if (!root) continue;
     root.causedBy = undefined;
@@ -254,6 +236,14 @@ function breakCircles(ranked: readonly Ranked[], links: Links): void {
     const outside = ranked.filter((other) => rootOf(other) !== root);
     root.causedBy = causeOf(root, outside, links);
   }
+}
+
+/** A node feels a fault of its own a little before it can name it: such a symptom must be clearly first. */
+function toldMs({ pattern, startMs, culprits }: Hypothesis, circle: readonly Ranked[]): number {
+  const isOneNode = circle.every(({ hypothesis }) =>
+    hypothesis.culprits.every((node) => culprits.includes(node)),
+  );
+  return startMs + (isOneNode && SYMPTOMS.has(pattern) ? CLEARLY_MS : 0);
 }
 
 function scoreOf(one: Ranked, all: readonly Ranked[]): number {

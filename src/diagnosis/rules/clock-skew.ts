@@ -87,7 +87,7 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
   );
   const kinds = new Set(facts.map((fact) => fact.kind));
   const forwards = facts.find((fact) => fact.kind === 'time-forwards');
-  const backwards = facts.find((fact) => fact.kind === 'time-backwards');
+  const backwards = firstStepBack(facts);
   const ahead = facts.find((fact) => fact.kind === 'clock-offset' && fact.offsetMs > 0);
   const began = ahead && backwards && ahead.startMs < backwards.startMs ? ahead.startMs : undefined;
   // A clock that leapt ahead was right up to the leap, and is again after the step back.
@@ -112,6 +112,18 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
     support: proofs.length,
     strength: Math.min(0.96, 0.75 + 0.08 * kinds.size + (Math.abs(worstMs) > 10_000 ? 0.08 : 0)),
   };
+}
+
+const SAME_STEP_MS = 30_000;
+
+/** Several logs of a node show one step; the one that was written last before it dates it best. */
+function firstStepBack(facts: readonly NodeFact[]): NodeFact | undefined {
+  const steps = facts.filter(({ kind }) => kind === 'time-backwards');
+  const [first] = steps;
+  return steps
+    .filter((step) => step === first || step.sightings[0]?.file !== first?.sightings[0]?.file)
+    .filter(({ endMs }) => Math.abs(endMs - (first?.endMs ?? 0)) <= SAME_STEP_MS)
+    .sort((a, b) => b.startMs - a.startMs)[0];
 }
 
 /** How far a clock stepped, ms. */

@@ -3,7 +3,7 @@ import { factsOf, observationsOf } from '../case.ts';
 import { endlessTries } from '../endless-tries.ts';
 import { factBase } from '../fact-base.ts';
 import { heldBackAtSource } from '../held-back-at-source.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { lostUpdates } from '../lost-updates.ts';
 import { pilesOf } from '../piles.ts';
 import { episodesOf, type StatedFault, statedFaults } from '../stated-fault.ts';
@@ -81,14 +81,15 @@ const STUCK: StatedFault = {
 /** Deadlocks, livelocks, lost updates, diverged state: what processes do to each other. */
 export function conflicts(model: ClusterModel): Hypothesis[] {
   const circular = [...deadlocks(model), ...circles(model), ...circlesBetween(model)];
+  const busy = livelocks(model);
   return heldBackAtSource(model, statedFaults(model, LAG)).concat(
     statedFaults(model, STUCK),
     statedFaults(model, STRANDED),
     statedFaults(model, LOCKED),
     diverged(model),
     circular,
-    lockWaits(model, circular),
-    livelocks(model),
+    lockWaits(model, [...circular, ...busy]),
+    busy,
     endlessTries(model),
     handedBack(model),
     lostUpdates(model),
@@ -118,20 +119,14 @@ function diverged(model: ClusterModel): Hypothesis[] {
   });
 }
 
-/** Waits for locks that no deadlock found at their nodes and at their time tells of already. */
+/** Waits for locks that no deadlock or livelock found at their nodes and at their time tells of already. */
 function lockWaits(model: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
   return statedFaults(model, LOCK_WAITS).filter(
     (waits) =>
       !told.some(
-        (circle) => areTogether(circle, waits) && circle.nodes.some((node) => waits.nodes.includes(node)),
+        (circle) =>
+          overlap(circle, waits, CALM_MS) && circle.nodes.some((node) => waits.nodes.includes(node)),
       ),
-  );
-}
-
-function areTogether(a: Hypothesis, b: Hypothesis): boolean {
-  return (
-    a.startMs <= (b.endMs ?? Number.POSITIVE_INFINITY) + CALM_MS &&
-    b.startMs <= (a.endMs ?? Number.POSITIVE_INFINITY) + CALM_MS
   );
 }
 
@@ -264,6 +259,7 @@ function handedBack({ input }: ClusterModel): Hypothesis[] {
         weight: 4,
       })),
       support: fact.times,
+      unspecific: true,
     });
   }
   return [...told.values()];

@@ -1,4 +1,5 @@
-import { factsOf } from '../case.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { factsOf, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
@@ -15,7 +16,13 @@ export function doubleClaims({ input, isExcused }: ClusterModel): Hypothesis[] {
     if (other === undefined || fact.endMs - fact.startMs < LASTING_MS || fact.apartMs > TOGETHER_MS)
       return [];
     const pair = [fact.node, other];
-    return pair.some((node) => isExcused(node, fact.startMs)) ? [] : [{ fact, pair }];
+    // Replicas are meant to do what their primary does.
+    const isMeant = (node: Node): boolean =>
+      isExcused(node, fact.startMs) ||
+      observationsOf(input, ['role-replica', 'role-primary']).some(
+        (seen) => seen.observer.family === node.family,
+      );
+    return pair.some(isMeant) ? [] : [{ fact, pair }];
   });
   return facts.map(({ fact, pair }) => {
     const together = facts.filter(

@@ -2,7 +2,8 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsAbout, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
-import { clock } from '../wording.ts';
+import { isSlow, shareOfUsualWork } from '../links/usual-rate.ts';
+import { clock, duration } from '../wording.ts';
 
 /** What a crowd at one key looks like to those who wait in it. */
 const CROWDED = [
@@ -26,7 +27,32 @@ export function hotSpot(model: ClusterModel): Hypothesis[] {
     if (group === undefined) groups.push([fact]);
     else group.push(fact);
   }
-  return groups.flatMap((group) => crowdAt(model, group));
+  return [...groups.flatMap((group) => crowdAt(model, group)), ...crowdedNodes(model)];
+}
+
+const BUSIER = 2.5;
+/** A fellow with less to do has dropped out; with more, the load has risen for all. */
+const AS_USUAL = [0.2, 1.3] as const;
+const LASTING_MS = 10_000;
+
+/** Where no record names a key: one of several alike nodes does many times its usual work and slows down, the others do not. */
+function crowdedNodes(model: ClusterModel): Hypothesis[] {
+  return factsOf(model.input, 'latency-shift').flatMap((fact) => {
+    const { node, startMs, endMs } = fact;
+    const fellows = model.input.nodes.filter((other) => other !== node && other.family === node.family);
+    const workOf = (each: Node): number => shareOfUsualWork(model, each, startMs, endMs) ?? 0;
+    const isAsUsual = (each: Node): boolean =>
+      workOf(each) >= AS_USUAL[0] && workOf(each) <= AS_USUAL[1] && !isSlow(model, each, startMs, endMs);
+    if (endMs - startMs < LASTING_MS || fellows.length === 0) return [];
+    if (workOf(node) < BUSIER || !fellows.every(isAsUsual)) return [];
+    return {
+      ...factBase(fact, 0.68),
+      pattern: 'hot-spot',
+      title: `${node.name} takes most of the load`,
+      summary: `From ${clock(startMs)} to ${clock(endMs)} ${node.name} logged ${workOf(node).toFixed(1)} times its usual work, each piece taking ${duration(fact.shiftedMs)} in place of ${duration(fact.usualMs)}; ${listNames(fellows)} had no more to do than before.`,
+      support: fact.count,
+    };
+  });
 }
 
 /** Kinds of records that tell of another trouble: what most of them have in common fails, and is no load. */

@@ -26,6 +26,7 @@ import { sharedStandstill } from './shared-standstill.ts';
 import { splitBrain } from './split-brain.ts';
 import { staleReads } from './stale-reads.ts';
 import { statedQuorumLoss } from './stated-quorum-loss.ts';
+import { stillAway } from './still-away.ts';
 import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { unsteadyMember } from './unsteady-member.ts';
@@ -59,6 +60,7 @@ export const RULES: readonly Rule[] = [
   splitBrain,
   staleReads,
   statedQuorumLoss,
+  stillAway,
   throughput,
   unansweredRequests,
   unsteadyMember,

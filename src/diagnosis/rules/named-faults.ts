@@ -86,6 +86,13 @@ const FAULTS: readonly StatedFault[] = [
     title: (who) => `${who} does not understand another version`,
   },
   {
+    pattern: 'version-skew',
+    signals: ['schema-mismatch'],
+    atLeast: 8,
+    strength: [0.45, 0.65],
+    title: (who) => `queries at ${who} do not fit the schema`,
+  },
+  {
     pattern: 'latency-spike',
     signals: ['slow-operation'],
     atLeast: 8,

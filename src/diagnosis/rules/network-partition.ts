@@ -2,6 +2,7 @@ import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { narrowToLink } from '../links/broken-link.ts';
 import { callersTestimony } from '../links/callers-testimony.ts';
@@ -23,6 +24,9 @@ import { withoutWaiters } from '../links/without-waiters.ts';
 import { clock, duration } from '../wording.ts';
 
 const FLAPS = 3;
+const OVER_AFTER_MS = 20_000;
+/** A connection that is made again at once was closed, not cut. */
+const AT_ONCE_MS = 500;
 /** A node that is cut off may find out some seconds after the others lost it. */
 const NOTICED_LATER_MS = 15_000;
 /** One refused connection is no death. */
@@ -101,6 +105,9 @@ function partitionOf(
     ...cut.map((node) => bunchesOf(edges, node)),
   );
   const endMs = recovered.at(-1)?.timeMs;
+  const isClosed = !edges.some(({ seen }) => WAITED_IN_VAIN.has(seen.signal));
+  if (isClosed && endMs !== undefined && endMs >= last.timeMs && endMs - startMs < AT_ONCE_MS)
+    return undefined;
   const own = cut.flatMap((node) => cutOffWords(model.input, node, startMs, last.timeMs + NOTICED_LATER_MS));
   const witnesses = distinct(edges.map((edge) => edge.observer));
   const named = observationsOf(model.input, ['partition-detected'], {
@@ -121,11 +128,7 @@ function partitionOf(
     ),
     startMs,
     endMs:
-      endMs !== undefined && endMs >= last.timeMs
-        ? endMs
-        : last.timeMs < model.input.endMs - 20_000
-          ? last.timeMs
-          : undefined,
+      endMs !== undefined && endMs >= last.timeMs ? endMs : endOfTrouble(model.input, edges, OVER_AFTER_MS),
     title: flapping
       ? `${who} left and came back ${returns} times`
       : pair
@@ -223,6 +226,7 @@ function partitionStrength(
 
 const TELLING = ['quorum-lost', 'leader-stepped-down', 'partition-detected', 'no-route'];
 
+const WAITED_IN_VAIN = new Set(['request-timeout', 'connection-timeout', 'no-route', 'partition-detected']);
 const WAITED = new Set(['request-timeout', 'connection-timeout', 'peer-unreachable']);
 
 /** What was waited for in vain began before it was logged. */
@@ -249,7 +253,6 @@ function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesi
   const about = outage.edges.filter((edge) => edge.subject === node);
   const witnesses = distinct(about.map((edge) => edge.observer));
   const refused = about.filter((edge) => edge.seen.signal === 'connection-refused');
-  const lasts = outage.endMs > model.input.endMs - 15_000;
   // Its own log, though it tells no times, may tell why.
   const failed = observationsOf(model.input, ['startup-failed'], { observer: node }).filter(
     ({ untimed }) => untimed,
@@ -260,7 +263,7 @@ function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesi
     culprits: [node],
     nodes: distinct([node], witnesses),
     startMs: about[0]?.timeMs ?? outage.startMs,
-    endMs: lasts ? undefined : outage.endMs,
+    endMs: endOfTrouble(model.input, outage.edges),
     title: isLoop ? `${node.name} failed to start ${failed.length} times` : `${node.name} was down`,
     summary: `${listNames(witnesses)} found nothing listening at ${node.name}${silenceOf(model, node)}.`,
     proofs: [

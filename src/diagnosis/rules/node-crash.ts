@@ -1,5 +1,6 @@
 import type { Absence } from '../absences/absences.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
+import { stallsOf } from '../absences/stalls.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
   type ClusterModel,
@@ -103,7 +104,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   // What a process says in its last moment may be of the stop that ends the logs.
   const leftMs = model.input.endMs - absence.fromMs;
   const unproven = !next && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
-  const startMs = panic?.timeMs ?? missed[0]?.timeMs ?? bereft[0]?.timeMs ?? absence.fromMs;
+  const startMs = panic?.timeMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
   const how = panic ? 'died' : 'stopped without a goodbye';
   return {
     pattern: 'node-crash',
@@ -122,6 +123,19 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   };
 }
 
+const NOTICED_LATE_MS = 5_000;
+
+/** When others lost it; where that took them long and it had been talkative, when its next record was due. */
+function deathMs(
+  model: ClusterModel,
+  { node, fromMs, toMs }: Absence,
+  lost: Observation | undefined,
+): number {
+  if (lost === undefined || lost.timeMs > (toMs ?? lost.timeMs)) return fromMs;
+  const stall = stallsOf(model).find((each) => each.node === node && Math.abs(each.startMs - fromMs) < 1_000);
+  return stall && stall.dueMs < lost.timeMs - NOTICED_LATE_MS ? stall.dueMs : lost.timeMs;
+}
+
 function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis {
   const node = series[0]?.node;
   const last = series.at(-1);
@@ -134,7 +148,9 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
   );
   const missed = testimonies(model, first);
   const startMs =
-    first.life?.endBy?.timeMs ?? missed[0]?.timeMs ?? nextLife(model, first)?.startMs ?? first.fromMs;
+    [first.life?.endBy, ...missed].find((seen) => seen?.untimed === false)?.timeMs ??
+    nextLife(model, first)?.startMs ??
+    first.fromMs;
   return {
     pattern: 'crash-loop',
     culprits: [node],

@@ -3,6 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { FAILED, firstOfEach, onePerRecord } from '../complaints.ts';
 import { type Dependencies, dependenciesOf } from '../dependencies.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
@@ -120,7 +121,7 @@ function cascades(model: ClusterModel): Hypothesis[] {
       culprits: [root],
       nodes: distinct([root], tiers),
       startMs: first.timeMs,
-      endMs: last.timeMs < model.input.endMs - 15_000 ? last.timeMs : undefined,
+      endMs: endOfTrouble(model.input, episode),
       title: `failures climb from ${root.name} to ${listNames(tiers.filter((node) => node !== root))}`,
       summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${root.name}, which hardly blames another.`,
       proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import type { Absence } from '../absences/absences.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { PAUSE_WORDS } from '../absences/long-silences.ts';
+import { toldMs } from '../absences/told-duration.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
   type ClusterModel,
@@ -30,7 +31,7 @@ const MOST_IF_OPEN = 0.72;
 /** A process that stood still and went on: garbage collection, SIGSTOP, a frozen machine. */
 export function processPause(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
-  for (const absence of model.pauses) {
+  for (const absence of model.pauses.filter(({ toMs }) => toMs !== undefined)) {
     const last = found.findLast((other) => other.culprits[0] === absence.node);
     if (last?.endMs !== undefined && absence.fromMs - last.endMs < REPEATED_WITHIN_MS) {
       last.endMs = absence.toMs;
@@ -78,6 +79,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
   const noticed = missed.find(({ timeMs }) => timeMs < toMs);
   const startMs = Math.max(
     absence.fromMs,
+    noticed ? absence.fromMs : toldSinceMs(absence),
     Math.min(noticed ? noticed.timeMs - waitedMs(noticed) : absence.fromMs, unusualSinceMs(absence)),
   );
   // Who writes seldom may have been silent before it stood still.
@@ -98,6 +100,13 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     support: missed.length + waking.length + 2,
     strength: Math.max(0.05, Math.min(isOpen ? MOST_IF_OPEN : 0.95, strength)),
   };
+}
+
+/** Since when it stood still by its own word, else since its last record. */
+function toldSinceMs({ fromMs, waking }: Absence): number {
+  const word = waking.find(({ signal }) => signal === 'pause-noted');
+  const lostMs = word && toldMs(word);
+  return word && lostMs !== undefined ? word.timeMs - lostMs : fromMs;
 }
 
 /** How long one waited for an answer before it complained, as far as it says so. */

@@ -1,6 +1,7 @@
 import { isPublicAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
 import { neededIn } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { endAtFault, withoutRelayed } from '../login-ends.ts';
@@ -44,7 +45,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
       culprits: [culprit],
       nodes: distinct([culprit], speakers),
       startMs: first.timeMs,
-      endMs: last.timeMs < model.input.endMs - 15_000 ? last.timeMs : undefined,
+      endMs: endOfTrouble(model.input, episode),
       title: `logins between ${culprit.name} and ${othersThan(culprit, episode)} are refused`,
       summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(speakers)} logged ${countOf(episode)} refused logins or handshakes.`,
       proofs: [...byPair.values()].slice(0, 8).map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
@@ -119,11 +120,16 @@ function isStarting(model: ClusterModel, seen: Observation): boolean {
 const MOMENT_MS = 3_000;
 const HELD_UP_MS = 10_000;
 
-/** Refusals of one moment, late in an outage: what was held up arrives with tokens that have run out. A wrong secret stays wrong. */
-function cameTooLate({ outages }: ClusterModel, first: Observation, last: Observation): boolean {
+/** Refusals of one moment, late in an outage: tokens have run out, callers have left their handshakes. A wrong secret stays wrong. */
+function cameTooLate(
+  { outages, pauses, crashes }: ClusterModel,
+  first: Observation,
+  last: Observation,
+): boolean {
+  const away = [...pauses, ...crashes].map(({ fromMs, toMs = fromMs }) => ({ startMs: fromMs, endMs: toMs }));
   return (
     last.timeMs - first.timeMs <= MOMENT_MS &&
-    outages.some(
+    [...outages, ...away].some(
       ({ startMs, endMs }) => startMs <= first.timeMs - HELD_UP_MS && first.timeMs <= endMs + MOMENT_MS,
     )
   );

@@ -80,10 +80,11 @@ const FLOOD_MS = 60_000;
 const BORDER_MS = 3_000;
 
 /** Connections run out when somebody opens them faster than they close: the fault begins with that flood of records. */
-function sinceFlood({ input }: ClusterModel, fault: Hypothesis): Hypothesis {
+function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
   const floods = factsOf(input, 'burst').filter(
     ({ node, startMs, endMs }) =>
       fault.culprits.includes(node) &&
+      !isForming(node, startMs) &&
       startMs >= fault.startMs - FLOOD_MS &&
       endMs >= fault.startMs - BORDER_MS,
   );

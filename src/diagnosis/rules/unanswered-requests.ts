@@ -1,7 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type Dependencies, dependenciesOf } from '../dependencies.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
@@ -37,7 +38,39 @@ export function unansweredRequests(model: ClusterModel): Hypothesis[] {
       !model.isExcused(seen.observer, seen.timeMs) &&
       !seen.subjects.some((node) => model.isExcused(node, seen.timeMs)),
   );
-  return episodesOf(waits, CALM_MS).flatMap((episode) => slowIn(model, episode) ?? []);
+  return [
+    ...episodesOf(waits, CALM_MS).flatMap((episode) => slowIn(model, episode) ?? []),
+    ...unreached(model),
+  ];
+}
+
+/** A caller that gets no connection and never says to whom, while no other trouble between nodes is known. */
+function unreached({ input, outages, crashes, pauses, isExcused }: ClusterModel): Hypothesis[] {
+  const known = [
+    ...[...crashes, ...pauses].map(({ fromMs, toMs }) => ({ startMs: fromMs, endMs: toMs })),
+    ...outages,
+  ];
+  return input.nodes.flatMap((observer) => {
+    const tries = observationsOf(input, ['connect-unanswered'], { observer }).filter(
+      ({ subjects, untimed, timeMs }) => subjects.length === 0 && !untimed && !isExcused(observer, timeMs),
+    );
+    return episodesOf(tries, CALM_MS).flatMap((episode) => {
+      const span = { startMs: episode[0]?.timeMs ?? 0, endMs: endOfTrouble(input, episode) };
+      const count = countOf(episode);
+      if (count < AT_LEAST || known.some((other) => overlap(other, span, 0))) return [];
+      return {
+        ...span,
+        pattern: 'network-partition',
+        culprits: [observer],
+        nodes: [observer],
+        title: `${observer.name} gets no connection to one that it calls`,
+        summary: `From ${clock(span.startMs)} on ${count} attempts of ${observer.name} to connect were neither answered nor refused, as when packets are dropped. Its records do not say to whom.`,
+        proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
+        support: count,
+        strength: 0.58,
+      };
+    });
+  });
 }
 
 function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesis | undefined {
@@ -53,7 +86,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   const callers = distinct(own.map(({ observer }) => observer));
   const isNamed = callers.some((caller) => caller !== callee);
   // Who does not say for whom it waits may wait for one that others cannot connect to just then.
-  const unreached = observationsOf(input, ['connection-timeout', 'no-route'], {
+  const missed = observationsOf(input, ['connection-timeout', 'no-route'], {
     fromMs: first.timeMs,
     toMs: last.timeMs,
   }).flatMap(({ subjects }) => subjects);
@@ -63,7 +96,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     nodes: distinct(
       [callee],
       episode.map(({ observer }) => observer),
-      isNamed ? [] : unreached,
+      isNamed ? [] : missed,
     ),
     startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, CALM_MS),
     endMs: last.timeMs,

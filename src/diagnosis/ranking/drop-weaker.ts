@@ -1,0 +1,53 @@
+import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
+
+/** One pattern on one culprit at one time is one hypothesis; what a wider one tells the whole of is left out. */
+export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
+  const kept: Hypothesis[] = [];
+  const told = hypotheses.flatMap((hypothesis) => hypothesis.absorbs ?? []);
+  const isTold = (hypothesis: Hypothesis): boolean =>
+    told.some(
+      (other) =>
+        other.pattern === hypothesis.pattern &&
+        Math.abs(other.startMs - hypothesis.startMs) < 1_000 &&
+        hypothesis.culprits.every((node) => other.culprits.includes(node)),
+    );
+  for (const hypothesis of [...hypotheses].sort((a, b) => b.strength - a.strength)) {
+    const same = kept.some(
+      (other) =>
+        other.pattern === hypothesis.pattern &&
+        other.culprits.some((node) => hypothesis.culprits.includes(node)) &&
+        overlap(other, hypothesis, 5_000),
+    );
+    const isGuise = kept.some((other) => isSameAbsence(other, hypothesis) || isShutOut(other, hypothesis));
+    if (!same && !isGuise && hypothesis.strength >= 0.3 && !isTold(hypothesis)) kept.push(hypothesis);
+  }
+  return kept;
+}
+
+/** Whether a node was away once, and the weaker of two explanations tells of a part of that time. */
+function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
+  return (
+    stronger.pattern !== weaker.pattern &&
+    AWAY.has(stronger.pattern) &&
+    AWAY.has(weaker.pattern) &&
+    weaker.culprits.length > 0 &&
+    weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
+    weaker.startMs >= stronger.startMs &&
+    (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY)
+  );
+}
+
+/** What keeps a node from its peers as a cut link would. */
+const SHUTS_OUT = new Set(['connection-exhaustion', 'tls-auth-failure', 'membership-flapping']);
+const NOTICED_MS = 3_000;
+
+/** Whether a node seems cut off just while something else is known to keep it from the others. */
+function isShutOut(stronger: Hypothesis, weaker: Hypothesis): boolean {
+  return (
+    SHUTS_OUT.has(stronger.pattern) &&
+    weaker.pattern === 'network-partition' &&
+    weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
+    weaker.startMs >= stronger.startMs - NOTICED_MS &&
+    overlap(stronger, weaker, NOTICED_MS)
+  );
+}

@@ -1,0 +1,69 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { missedToEnd } from '../absences/missed-to-end.ts';
+import { factsOf, type Observation, placesOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
+import { clock } from '../wording.ts';
+
+const CLOSED = ['connection-refused', 'connection-reset'];
+const WAITED = ['connection-timeout', 'request-timeout'];
+/** A client that has done its work is lost once, and not asked for again. */
+const TIMES = 3;
+const LASTING_MS = 8_000;
+const MISSED = 0.55;
+const MISSED_BY_FELLOWS = 0.7;
+
+/** A node that is silent and missed when the logs end: there is no waking or new start yet to tell what befell it. */
+export function stillAway(model: ClusterModel): Hypothesis[] {
+  const { input, lives, pauses, isExcused } = model;
+  return input.nodes.flatMap((node) => {
+    const missed = missedToEnd(input, lives.get(node)?.at(-1)).filter(
+      ({ observer, timeMs }) => !isExcused(node, timeMs) && !isExcused(observer, timeMs),
+    );
+    const [first] = missed;
+    if (first === undefined || isDead(model, node, input.endMs)) return [];
+    if (pauses.some((pause) => pause.node === node && pause.toMs === undefined))
+      return away(model, node, missed, MISSED_BY_FELLOWS);
+    const lastMs = missed.at(-1)?.timeMs ?? 0;
+    const isAskedFor =
+      placesOf(missed).size >= TIMES &&
+      lastMs - first.timeMs >= LASTING_MS &&
+      lastMs >= input.endMs - LASTING_MS;
+    const isGivenUp = missed.some(
+      ({ observer, signal }) => observer.family === node.family && signal === 'connection-timeout',
+    );
+    return isAskedFor || isGivenUp ? away(model, node, missed, MISSED) : [];
+  });
+}
+
+function away(
+  { input }: ClusterModel,
+  node: Node,
+  missed: readonly Observation[],
+  strength: number,
+): Hypothesis {
+  const count = (signals: readonly string[]): number =>
+    missed.filter(({ signal }) => signals.includes(signal)).length;
+  const isClosed = count(CLOSED) > count(WAITED);
+  const witnesses = distinct(missed.map(({ observer }) => observer));
+  const startMs = missed[0]?.timeMs ?? 0;
+  const silence = factsOf(input, 'silence').find((fact) => fact.node === node && fact.after === undefined);
+  const why = isClosed
+    ? 'Its connections are closed, as those of a process that has ended.'
+    : 'It stands still, or its machine is gone or cut off: look there, these logs cannot tell which.';
+  return {
+    pattern: isClosed ? 'node-crash' : 'process-pause',
+    culprits: [node],
+    nodes: [node, ...witnesses],
+    startMs,
+    endMs: undefined,
+    title: `${node.name} is silent and does not answer`,
+    summary: `${node.name} wrote last at ${clock(input.activity.get(node)?.lastMs ?? startMs)}; ${listNames(witnesses)} missed it from ${clock(startMs)} on. ${why}`,
+    proofs: [
+      ...(silence ? [{ ...silence.before, node, weight: 5 }] : []),
+      ...firstOfEach(missed).map((seen) => proofOf(seen, 4)),
+    ],
+    support: placesOf(missed).size,
+    strength,
+  };
+}
