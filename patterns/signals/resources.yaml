@@ -916,6 +916,7 @@
       - 'pool has no free'
       - 'no pooled connection'
       - 'all <n> <word> <word> {in use|are in use|busy|are busy|checked out}'
+      - 'ConnectionError: No connection available'
     hikari:
       - 'Connection is not available, request timed out after <ms>'
       - 'Apparent connection leak detected'
@@ -1079,6 +1080,7 @@
       - 'no free threads'
       - 'utilization has reached'
       - 'has gone over <n>%'
+      - '{server|service} under pressure'
     etcd:
       - 'etcdserver: too many requests'
       - 'server is likely overloaded'

@@ -37,6 +37,8 @@
       - 'trying to reconnect'
       - 'trying to re-establish'
       - 'will try to reconnect'
+      - '"{willRetry|will_retry|retrying}":true'
+      - '{willRetry|will_retry|retrying}=true'
     redis:
       - 'Reconnecting to MASTER'
     kafka:
@@ -442,6 +444,8 @@
       - 'waiting to acquire'
       - 'blocked waiting for'
       - 'blocked waiting on'
+      - 'waiting for ... {locked|held} by'
+      - 'could not be locked'
     postgres:
       - 'still waiting for <word> on <any>'
       - 'still waiting for ... after <ms>'

@@ -84,6 +84,8 @@ function namesIn(
     const port = addressesIn(text).find((mention) => mention.host === peer)?.port;
     const address = port === undefined ? peer : `${peer}:${port}`;
     const named = context.directory.resolve(address, observer);
+    const upstream = named?.speakers.length === 0 ? context.directory.upstreamIn(text, observer) : undefined;
+    if (upstream?.hosts.size === 0) return [upstream];
     // `a: connected to b`, written by a, speaks of b.
     if (named && (named !== observer || !text.includes(`${address}: `))) return [named];
     if (

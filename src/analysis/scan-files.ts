@@ -116,6 +116,7 @@ async function scanFile(
   let source = sourceOf(file, 1);
   let events = 0;
   let cut = false;
+  let isOutside = false;
   const report = await readEvents(
     file,
     (event) => {
@@ -127,7 +128,9 @@ async function scanFile(
       order.see(event);
       joined.see(event);
       index.see(event);
-      if (event.timeMs !== undefined && (event.timeMs < sinceMs || event.timeMs > untilMs)) return undefined;
+      // A record without a time is of that before it.
+      if (event.timeMs !== undefined) isOutside = event.timeMs < sinceMs || event.timeMs > untilMs;
+      if (isOutside) return undefined;
       if (file.joins !== undefined) source = sourceOf(file, event.line);
       scan.add(file.name, source, event);
       return undefined;

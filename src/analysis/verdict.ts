@@ -39,7 +39,9 @@ function unknownTrouble({ unexplained: burst }: Analysis): string | undefined {
 
 function nothingFound({ summary, findings, timeline, omissions }: Analysis): string {
   const minor =
-    findings.length > 0 ? `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}` : '';
+    findings.length > 0
+      ? `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'} (${findings[0]?.title})`
+      : '';
   const count = summary.nodes.length;
   const nodes = count === 0 ? '' : ` of ${count} node${count === 1 ? '' : 's'}`;
   const span = summary.start ? ` between ${summary.start} and ${summary.end ?? 'the end'}` : '';

@@ -23,7 +23,7 @@ import { nameSilentCallee } from './naming/name-silent-callee.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
-import { withoutMisdated } from './naming/without-misdated.ts';
+import { withTrueTimes } from './naming/with-true-times.ts';
 
 /** Testimonies of a dead or paused node come a little before and long after its absence. */
 const BEFORE_MS = 2_000;
@@ -32,7 +32,7 @@ const FORMING_MS = 12_000;
 
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
-  withoutMisdated,
+  withTrueTimes,
   tellVanishedNames,
   tellListedChanges,
   forgiveNewcomers,

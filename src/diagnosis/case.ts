@@ -7,6 +7,8 @@ import type { SignalSighting } from '../scan/sighting-log.ts';
 export interface Observation extends SignalSighting {
   /** Its place on the time line. */
   timeMs: number;
+  /** The time that the record bears, where its clock is known to have been wrong. */
+  writtenMs?: number;
   /** The record bears no time: its place is where its log stood then, and is not to be told as a time. */
   untimed: boolean;
   tone: 'bad' | 'good' | 'neutral';

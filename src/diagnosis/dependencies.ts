@@ -77,3 +77,16 @@ function reachOf(caller: Node, callees: ReadonlyMap<Node, readonly Node[]>): Set
   }
   return reached;
 }
+
+/** Who is waited for, else who waits: where nobody is named, it is one of those that it calls. */
+export function awaitedIn({ observer, subjects }: Observation): Node {
+  return subjects[0] ?? observer;
+}
+
+/** Of those that are waited for the lowest: the most complained of among those that wait for none of the others. */
+export function lowestOf(episode: readonly Observation[], { dependsOn }: Dependencies): Node | undefined {
+  const counts = new Map<Node, number>();
+  for (const seen of episode) counts.set(awaitedIn(seen), (counts.get(awaitedIn(seen)) ?? 0) + seen.weight);
+  const lowest = [...counts].filter(([node]) => ![...counts.keys()].some((other) => dependsOn(node, other)));
+  return lowest.sort((a, b) => b[1] - a[1])[0]?.[0];
+}

@@ -3,6 +3,7 @@ import { UNREACHABLE } from './absences/absences.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from './case.ts';
 import { factBase } from './fact-base.ts';
 import { type ClusterModel, type Hypothesis, listNames } from './hypothesis.ts';
+import type { Life } from './lives/lives.ts';
 import { countOf } from './stated-fault.ts';
 import { clock } from './wording.ts';
 
@@ -25,7 +26,7 @@ const NAMED = [
 const POISON_STRENGTH = [0.66, 0.9] as const;
 
 /** Work that fails in the same way each time and is tried again for ever, by whoever is free. */
-export function endlessTries({ input }: ClusterModel): Hypothesis[] {
+export function endlessTries({ input, lives }: ClusterModel): Hypothesis[] {
   const facts = factsOf(input, 'repeated-error')
     .filter((fact) => fact.many || isSaidOf(input, fact, ['unreadable-data']))
     .sort((a, b) => a.startMs - b.startMs);
@@ -33,7 +34,16 @@ export function endlessTries({ input }: ClusterModel): Hypothesis[] {
   const said = [...input.observations, ...input.steady()].sort((a, b) => a.timeMs - b.timeMs);
   const own = facts.filter((fact) => !isSaidOf({ observations: said }, fact, NAMED));
   const many = own.filter((fact) => fact.many);
-  return many.length > 0 ? [livelock(many)] : own.map(poison);
+  return many.length > 0
+    ? [livelock(many)]
+    : own.filter((fact) => !isOfStart(lives.get(fact.node) ?? [], fact)).map(poison);
+}
+
+/** Whether the error comes before a process says, as it otherwise does, that it is ready: it cannot read its own files. */
+function isOfStart(lives: readonly Life[], { startMs, endMs }: RepeatedError): boolean {
+  const tries = lives.filter((life) => life.startMs >= startMs && life.startMs <= endMs);
+  const isReady = ({ readyMs }: Life): boolean => readyMs !== undefined;
+  return tries.length > 0 && !tries.some(isReady) && lives.some(isReady);
 }
 
 /** Whether the error that comes again and again is one of these: of a peer that does not answer, of data that have a wrong form. */

@@ -70,7 +70,7 @@ export function proofOf(seen: Observation, weight = 1): Proof {
   return {
     file: seen.file,
     line: seen.line,
-    timeMs: seen.untimed ? undefined : seen.timeMs,
+    timeMs: seen.untimed ? undefined : (seen.writtenMs ?? seen.timeMs),
     text: seen.text,
     node: seen.observer,
     weight,

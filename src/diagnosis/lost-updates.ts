@@ -1,3 +1,5 @@
+import type { SameBeforeFact } from '../facts/fact.ts';
+import { isIdName } from '../facts/field-role.ts';
 import { factsOf, type NodeFact } from './case.ts';
 import { factBase } from './fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from './hypothesis.ts';
@@ -5,7 +7,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames } from './hypot
 /** Updates that start from a value which another has changed meanwhile. */
 export function lostUpdates(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'same-before')
-    .filter((fact) => fact.clashes >= 2 && !beganAnew(model, fact))
+    .filter((fact) => fact.clashes >= 2 && !beganAnew(model, fact) && !isToldTwice(model, fact))
     .map((fact) => {
       const base = factBase(fact, Math.min(0.94, 0.8 + 0.02 * fact.clashes));
       const proofs = base.proofs.map((proof, i) => ({
@@ -26,6 +28,20 @@ export function lostUpdates(model: ClusterModel): Hypothesis[] {
         standsAlone: true,
       };
     });
+}
+
+/** Whether the same version comes again because its message does. */
+function isToldTwice(
+  { input }: ClusterModel,
+  { node, templateId, beforeField, afterField, clashes }: NodeFact & SameBeforeFact,
+): boolean {
+  return (
+    beforeField === afterField &&
+    factsOf(input, 'duplicate').some(
+      (fact) =>
+        fact.node === node && fact.templateId === templateId && isIdName(fact.field) && fact.extra >= clashes,
+    )
+  );
 }
 
 /**

@@ -12,7 +12,7 @@ import { isBetweenBlocks, isSampled, textThinning } from './thinning.ts';
 import { addUpdate, ValueChain } from './value-chain.ts';
 
 /** So many records are kept to see what the fields are. */
-const WARM_UP = 20;
+export const WARM_UP = 20;
 /** With fewer records a kind tells nothing. */
 const MIN_RECORDS = 4;
 const MAX_COLUMNS = 16;
@@ -21,8 +21,6 @@ export class ColumnSet implements FieldSink {
   readonly columns: Column[] = [];
   /** Updates that follow each other, where the kind records such. */
   chain: ValueChain | undefined;
-  /** False once it is known that no column is a plain number. */
-  mayCount = true;
   readonly #sequences: Map<string, Sequence>;
   readonly #isLong: boolean;
   readonly #byName = new Map<string, number>();
@@ -223,7 +221,6 @@ export class ColumnSet implements FieldSink {
   /** Works out which columns have to be read, and of which records. */
   #plan(): void {
     const chain = this.#chainColumns;
-    this.mayCount = this.columns.some(({ role, unit }) => role === 'number' && unit === '');
     this.#all = [];
     this.#always = [];
     for (let i = 0; i < this.columns.length; i++) {

@@ -73,7 +73,8 @@ export function settleColumn(
     if (typeof value === 'number') numbers++;
     else if (value !== undefined) words++;
   }
-  if (numbers + words === 0 || (numbers > 0 && words > 0)) return;
+  // Now and then a hexadecimal id has no letter.
+  if (numbers + words === 0 || (words > 0 && numbers > words / 4)) return;
   if (words > 0) {
     settleWords(column, values);
     return;

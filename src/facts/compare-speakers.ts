@@ -9,7 +9,7 @@ import { missingAnswers } from './missing-answers.ts';
 import { racingUpdates } from './racing-updates.ts';
 import { sentHoles, sentInOrder } from './sent-sequences.ts';
 import { sharedIds } from './shared-ids.ts';
-import { staleVersions } from './stale-versions.ts';
+import { versionFacts } from './version-facts.ts';
 
 /** One id field of one kind of record of one speaker. */
 export interface IdLink {
@@ -52,7 +52,7 @@ export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] 
     ...sharedIds(kept),
     ...clockOffsets(kept),
     ...racingUpdates(collectors),
-    ...staleVersions(collectors),
+    ...versionFacts(collectors),
     ...handedBack(restless.slice(0, MAX_LINKS), kept),
     ...failingWork(restless, kept),
   ];

@@ -23,6 +23,8 @@ const MAX_KINDS_WITH_FIELDS = 200;
 const MAX_KINDS_OF_LONG = 64;
 /** Beyond so many records of a speaker the numbers of every eighth record of a kind are looked at. */
 const DENSE_RECORDS = 20_000;
+/** So many records of a kind are searched for a version. */
+const PROBED = 4;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
 /** So many new kinds of record within two seconds belong to a start. */
@@ -73,9 +75,11 @@ export class FactCollector {
       kind = new Kind(file, withFields ? new ColumnSet(this.sequences, this.#isLong) : undefined);
       this.kinds.set(templateId, kind);
     }
-    kind.add(event, this.#isLong || this.activity.total > DENSE_RECORDS);
-    kind.versionMembers ??= versionMembersOf(event.fields);
-    if (kind.versionMembers) this.versions.add(event, kind.versionMembers, templateId, this.#own.file);
+    const sparse = this.#isLong || this.activity.total > DENSE_RECORDS;
+    kind.add(event, sparse);
+    if (kind.count <= PROBED) kind.versionMembers ??= versionMembersOf(event);
+    const members = kind.versionMembers;
+    if (members && !(sparse && members.inText)) this.versions.add(event, members, templateId, this.#own.file);
   }
 
   /** Whether of the next record of that template its time alone is of interest. */

@@ -219,6 +219,8 @@ export interface MissingAnswerFact extends FactBase {
   field: string;
   sent: KindReference;
   answered: KindReference;
+  /** Whether all came that another sent of the same kind. */
+  ofSender: boolean;
   missing: number;
 }
 

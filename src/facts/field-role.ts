@@ -118,13 +118,27 @@ function senseOf(name: string): NameSense {
   return sense;
 }
 
-function roleOfWords(words: readonly string[]): FieldRole {
+/** Before `time` they make it a length and no moment: `responseTime`, `db_time_ms`. */
+const TIMED_WORDS = new Set(
+  'response resp request processing process execution exec elapsed service query db wait queue total trip handle handler'.split(
+    ' ',
+  ),
+);
+
+/** The variables of nginx. */
+const IN_SECONDS = new Set(['request_time', 'upstream_response_time']);
+
+function roleOfWords(given: readonly string[]): FieldRole {
+  const words = given.map((word, i) =>
+    word === 'time' && TIMED_WORDS.has(given[i - 1] ?? '') ? 'duration' : word,
+  );
   for (const word of words) if (IGNORED_WORDS.has(word)) return { kind: 'ignored' };
   if (IGNORED_WORDS.has(words.join(''))) return { kind: 'ignored' };
   if (words.some((word) => POSITION_WORDS.has(word)))
     return { kind: words.some((word) => CARRIER_WORDS.has(word)) ? 'ignored' : 'position' };
   const factorMs = UNIT_MS.get(words.at(-1) ?? '');
   if (factorMs !== undefined) return { kind: 'duration', factorMs };
+  if (IN_SECONDS.has(given.join('_'))) return { kind: 'duration', factorMs: 1000 };
   for (const word of words) if (DURATION_WORDS.has(word)) return { kind: 'duration', factorMs: 1 };
   return { kind: 'plain' };
 }

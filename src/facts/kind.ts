@@ -1,5 +1,5 @@
 import type { Level, LogEvent } from '../logs/event.ts';
-import type { ColumnSet } from './column-set.ts';
+import { type ColumnSet, WARM_UP } from './column-set.ts';
 import type { Sighting } from './fact.ts';
 import { type Pending, pendingOf } from './pending-record.ts';
 import { compareSightings, sightingOf } from './sighting.ts';
@@ -11,7 +11,7 @@ const PAUSE_MS = 4000;
 const MAX_OPENINGS = 16;
 const MAX_PEAKS = 24;
 const FIRST_PEAK = 8;
-const MAX_COUNTED = 2000;
+const MAX_KEPT = 2000;
 
 /** One kind of record (template) of one speaker: its rate over time, some of its lines, and its fields. */
 export class Kind {
@@ -24,10 +24,10 @@ export class Kind {
   peaks: Sighting[] = [];
   /** Undefined where only the rate is collected. */
   columns: ColumnSet | undefined;
-  /** Undefined until a record of the kind had fields. */
+  /** Undefined where the kind tells no versions. */
   versionMembers: VersionMembers | undefined;
-  /** Its first records, where they tell a count: other speakers may change the same one. */
-  counted: Pending[] = [];
+  /** Its first records; many where they tell a count: other speakers may change the same one. */
+  kept: Pending[] = [];
   /** In which its next record stands. */
   file: string;
   #lastMs = 0;
@@ -59,13 +59,19 @@ export class Kind {
       if (timeMs - this.#lastMs > this.#pauseMs) this.#keepOpening(event);
       this.#lastMs = timeMs;
     }
-    if (this.keepsNext(sparse)) this.counted.push(pendingOf(event, this.file));
+    if (this.keepsNext(sparse)) this.kept.push(pendingOf(event, this.file));
     this.columns?.add(event, this.file, sparse);
   }
 
   /** Whether the next record is kept whole. */
   keepsNext(sparse: boolean): boolean {
-    return !sparse && this.counted.length < MAX_COUNTED && this.columns?.mayCount === true;
+    if (sparse || this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
+    return this.kept.length < WARM_UP || this.mayCount;
+  }
+
+  /** Whether one of its fields is a plain number. */
+  get mayCount(): boolean {
+    return this.columns?.columns.some(({ role, unit }) => role === 'number' && unit === '') ?? false;
   }
 
   #keepOpening(event: LogEvent): void {
@@ -81,7 +87,7 @@ export class Kind {
     this.rate.merge(other.rate);
     this.openings = [...this.openings, ...other.openings].sort(compareSightings).slice(0, 2 * MAX_OPENINGS);
     this.peaks = [...this.peaks, ...other.peaks].sort(compareSightings).slice(0, MAX_PEAKS);
-    this.counted = [...new Set([...this.counted, ...other.counted])].slice(0, MAX_COUNTED);
+    this.kept = [...new Set([...this.kept, ...other.kept])].slice(0, MAX_KEPT);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;
     else this.columns.merge(other.columns);

@@ -2,16 +2,20 @@ import { quantile } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import { episodesOf } from './episodes.ts';
 import type { KindReference, MissingAnswerFact } from './fact.ts';
+import type { FactCollector } from './fact-collector.ts';
 import { isIdName } from './field-role.ts';
 import { pairIds } from './id-pairs.ts';
-import { sightingsOfIds } from './id-set.ts';
+import { hashOfId, sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
+import { valuesOf } from './values-of.ts';
 
 const MIN_MISSING = 3;
 /** Outside the time of trouble nearly every id is answered. */
 const USUAL_SHARE = 0.97;
 const MIN_USUAL = 10;
 const MIN_SHARE_WITHIN = 0.1;
+const MAX_PART = 0.7;
+const CALM_MS = 10_000;
 const MAX_FACTS = 12;
 
 interface Candidate {
@@ -31,16 +35,18 @@ export function missingAnswers(
   links: readonly IdLink[],
   all: readonly IdLink[] = links,
 ): MissingAnswerFact[] {
-  const candidates: Candidate[] = [];
+  const candidates: (Candidate & { ofSender: boolean })[] = [];
   for (const to of links) {
-    let nearest: Candidate | undefined;
-    for (const from of links) {
-      if (from === to || !mayAnswer(from, to)) continue;
-      const candidate = compare(from, to, all);
-      if (candidate !== undefined && (nearest === undefined || candidate.delayMs < nearest.delayMs))
-        nearest = candidate;
-    }
-    if (nearest !== undefined) candidates.push(nearest);
+    const compared = links.flatMap(
+      (from) => (from !== to && mayAnswer(from, to) && compare(from, to, all)) || [],
+    );
+    const [nearest] = compared.toSorted((a, b) => a.delayMs - b.delayMs);
+    // Instances of one service each send their share.
+    const senders = compared.filter(
+      ({ from }) => from.templateId === nearest?.from.templateId && from.field === nearest.from.field,
+    );
+    const ofSender = senders.some(({ episodes }) => episodes.length === 0);
+    candidates.push(...senders.map((sender) => ({ ...sender, ofSender })));
   }
   const facts: MissingAnswerFact[] = [];
   for (const candidate of candidates) {
@@ -56,6 +62,7 @@ export function missingAnswers(
         sent: referenceTo(from),
         answered: referenceTo(to),
         missing: missing.length * scale,
+        ofSender: candidate.ofSender,
       });
     }
   }
@@ -82,7 +89,11 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
       speaker === to.speaker && templateId !== to.templateId && templateId !== from.templateId,
   );
   const missing = pairs.alone.filter(
-    (entry) => entry.firstMs > begin && entry.firstMs < end && !cameElsewhere(entry, outcomes, to),
+    (entry) =>
+      entry.firstMs > begin &&
+      entry.firstMs < end &&
+      !cameElsewhere(entry, outcomes, to) &&
+      !rareIdsOf(to.speaker).has(entry.hash),
   );
   const shared = { from, to, delayMs, scale: (from.set.mask | to.set.mask) + 1 };
   const episodes = episodesOf(missing, (entry) => entry.firstMs).filter(
@@ -100,6 +111,8 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
   const startMs = episodes[0]?.[0]?.firstMs ?? 0;
   const before = pairs.matched.filter(({ a }) => a.firstMs < startMs).length;
   if (before < MIN_USUAL || lost > 2 * pairs.matched.length) return undefined;
+  // What lacks nearly from the beginning to the end is the share of another receiver.
+  if (within > pairs.matched.length * MAX_PART && startMs - begin < CALM_MS) return undefined;
   const outside = pairs.matched.length - within;
   const stray = missing.length - lost;
   if (outside < MIN_USUAL || outside < USUAL_SHARE * (outside + stray)) return undefined;
@@ -120,6 +133,24 @@ function cameElsewhere(
     const entry = outcome.set.ids.get(hash);
     return entry !== undefined && (entry.lastMs > firstMs || pairIds(outcome, usual) === undefined);
   });
+}
+
+const RARE_RECORDS = 10;
+const rareIds = new WeakMap<FactCollector, Set<number>>();
+
+/** What a speaker names in kinds of record too rare to have columns of ids: each way to fail has words of its own. */
+function rareIdsOf(speaker: FactCollector): Set<number> {
+  const known = rareIds.get(speaker);
+  if (known !== undefined) return known;
+  const records = [...speaker.kinds.values()].flatMap(({ count, kept }) =>
+    count <= RARE_RECORDS ? kept : [],
+  );
+  const words = records
+    .flatMap(({ event }) => [...valuesOf(event).values()])
+    .filter((value) => typeof value === 'string');
+  const ids = new Set(words.map(hashOfId));
+  rareIds.set(speaker, ids);
+  return ids;
 }
 
 function referenceTo(link: IdLink): KindReference {

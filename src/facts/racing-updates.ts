@@ -34,7 +34,7 @@ export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeF
   const shared = new Map<number, Map<string, Kind>>();
   for (const { speaker, kinds } of collectors)
     for (const [id, kind] of kinds)
-      if (kind.columns?.mayCount && kind.counted.length >= MIN_RECORDS)
+      if (kind.mayCount && kind.kept.length >= MIN_RECORDS)
         shared.set(id, (shared.get(id) ?? new Map()).set(speaker, kind));
   const compared = [...shared].filter(([, kinds]) => kinds.size > 1).slice(0, MAX_KINDS);
   return compared.flatMap(([templateId, kinds]) => {

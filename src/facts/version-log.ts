@@ -1,8 +1,10 @@
 import type { LogEvent } from '../logs/event.ts';
 import { memberOf } from '../logs/glimpsed-event.ts';
 import type { Sighting } from './fact.ts';
+import { roleOfField } from './field-role.ts';
 import { hashOfId } from './id-set.ts';
 import { sightingOf } from './sighting.ts';
+import { valuesOf } from './values-of.ts';
 
 /** A record that names something in one of its versions: `{ "orderId": "o-7", "version": 3 }`. */
 export interface VersionSight {
@@ -18,19 +20,19 @@ export interface VersionSight {
 export interface VersionMembers {
   version: string;
   names: readonly string[];
+  /** Whether they stand in the text: `order=7 rev=3`. */
+  inText: boolean;
 }
 
-/** Of a kind that tells no versions. */
-const NONE: VersionMembers = { version: '', names: [] };
-
-const VERSION = /^(?:version|revision|rev)$|[._-](?:version|revision|rev)$|[a-z](?:Version|Revision|Rev)$/;
+const VERSION = /(?:^|[ ._-])(?:version|revision|rev)$|[a-z](?:Version|Revision|Rev)$/;
 /** Members that hold ids, but of nothing that is kept in versions. */
-const PASSING = /trace|span|parent|request|session|time|date|host|instance|addr|url|path|message|msg/i;
-const MAX_NAMES = 3;
+const PASSING =
+  /trace|span|parent|req|status|level|^[pt]id$|port|session|time|date|host|instance|addr|url|path|message|msg/i;
+const MAX_NAMES = 4;
 const MAX_SIGHTS = 4_096;
 
 /**
- * The versions in which one speaker's structured records name things, by the member that names them. Beyond 4,096 records
+ * The versions in which one speaker's records name things, by the member that names them. Beyond 4,096 records
  * half of the things is let go, chosen by their hash: speakers keep the same ones, each with all of its versions.
  */
 export class VersionLog {
@@ -41,14 +43,16 @@ export class VersionLog {
   /** Takes in a record; `members`: those of its kind, see `versionMembersOf`. */
   add(event: LogEvent, members: VersionMembers, templateId: number, file: string): void {
     const { timeMs } = event;
-    if (members === NONE || timeMs === undefined) return;
-    const version = memberOf(event, members.version, undefined);
-    if (typeof version !== 'number') return;
+    if (timeMs === undefined) return;
+    const values = members.inText ? valuesOf(event) : undefined;
+    const read = (name: string): unknown => (values ? values.get(name) : memberOf(event, name, undefined));
+    const version = Number(read(members.version) ?? Number.NaN);
+    if (!Number.isSafeInteger(version)) return;
     let seen: Sighting | undefined;
     for (const name of members.names) {
-      const value = memberOf(event, name, undefined);
-      if (typeof value !== 'string') continue;
-      const hash = hashOfId(value);
+      const value = read(name);
+      if (typeof value !== 'string' && typeof value !== 'number') continue;
+      const hash = hashOfId(String(value));
       if ((hash & this.mask) !== 0) continue;
       seen ??= sightingOf(file, event);
       this.#keep(name, [{ hash, version, timeMs, templateId, seen }]);
@@ -85,16 +89,19 @@ export class VersionLog {
   }
 }
 
-/** Which members of a record, and so of its kind, tell of versions; undefined where it has no members. */
-export function versionMembersOf(fields: LogEvent['fields']): VersionMembers | undefined {
-  if (fields === undefined) return undefined;
-  const version = Object.keys(fields).find(
-    (name) => VERSION.test(name) && Number.isSafeInteger(fields[name]),
+/** Which values of a record, and so of its kind, tell of versions; undefined where it names none. */
+export function versionMembersOf(event: LogEvent): VersionMembers | undefined {
+  if (!/version|rev/i.test(event.raw)) return undefined;
+  const values = [...valuesOf(event)];
+  const [version] = values.find(([name, value]) => VERSION.test(name) && typeof value === 'number') ?? [];
+  const names = values.flatMap(([name, value]) =>
+    name !== version &&
+    /\d/.test(String(value)) &&
+    !PASSING.test(name) &&
+    (typeof value === 'string' || roleOfField(name).kind !== 'duration')
+      ? name
+      : [],
   );
-  if (version === undefined) return NONE;
-  const names = Object.keys(fields).filter((name) => {
-    const value = fields[name];
-    return typeof value === 'string' && value.length <= 100 && /\d/.test(value) && !PASSING.test(name);
-  });
-  return names.length === 0 ? NONE : { version, names: names.slice(0, MAX_NAMES) };
+  if (version === undefined || names.length === 0) return undefined;
+  return { version, names: names.slice(0, MAX_NAMES), inText: event.fields?.[version] === undefined };
 }

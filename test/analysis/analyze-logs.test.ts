@@ -139,3 +139,22 @@ describe('an analysis that cannot be made', () => {
     await expect(analyze(calm, {}, { deadlineMs: 0 })).rejects.toThrow(/time budget/);
   });
 });
+
+describe('a rotated log', () => {
+  it.each(nodeCrash.fires)('tells what the whole one does, and where: $name', async ({ logs }) => {
+    const pieces = Object.fromEntries(
+      Object.entries(logs).flatMap(([name, text]) => {
+        const at = text.indexOf('\n', text.length / 4) + 1;
+        return [
+          [`${name}.1`, text.slice(0, at)],
+          [name, text.slice(at)],
+        ];
+      }),
+    );
+    const [whole] = (await analyze(logs)).findings;
+    const [first] = (await analyze(pieces)).findings;
+    expect(first).toMatchObject({ pattern: whole?.pattern, culprits: whole?.culprits, start: whole?.start });
+    for (const { file, line, text } of first?.evidence ?? [])
+      expect(pieces[file]?.split('\n')[line - 1]).toContain(text.replace(/…$/, ''));
+  });
+});

@@ -78,6 +78,7 @@ export function activeBetween(fromS: number, toS: number): NodeActivity {
     lastMs: last,
     count: (fromMs, toMs) =>
       Math.max(0, Math.floor((Math.min(toMs, last) - Math.max(fromMs, first)) / 1_000)),
+    silentSince: (ms) => Math.min(ms, last),
     lastBefore: (ms) => (ms < first ? undefined : Math.min(ms, last)),
     firstAfter: (ms) => (ms > last ? undefined : Math.max(ms, first)),
   };

@@ -11,6 +11,7 @@ import { hotSpot } from './rules/hot-spot.ts';
 import { lateMessages } from './rules/late-messages.ts';
 import { leaderElectionChurn } from './rules/leader-election-churn.ts';
 import { leftBehind } from './rules/left-behind.ts';
+import { loneCaller } from './rules/lone-caller.ts';
 import { loneSilence } from './rules/lone-silence.ts';
 import { lostTogether } from './rules/lost-together.ts';
 import { messageOrder } from './rules/message-order.ts';
@@ -29,6 +30,7 @@ import { sharedStandstill } from './rules/shared-standstill.ts';
 import { splitBrain } from './rules/split-brain.ts';
 import { staleReads } from './rules/stale-reads.ts';
 import { statedQuorumLoss } from './rules/stated-quorum-loss.ts';
+import { stillAway } from './rules/still-away.ts';
 import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
@@ -44,6 +46,7 @@ const CASES: Record<string, RuleCases> = {
   'late-messages': lateMessages,
   'leader-election-churn': leaderElectionChurn,
   'left-behind': leftBehind,
+  'lone-caller': loneCaller,
   'lone-silence': loneSilence,
   'lost-together': lostTogether,
   'message-order': messageOrder,
@@ -62,6 +65,7 @@ const CASES: Record<string, RuleCases> = {
   'split-brain': splitBrain,
   'stale-reads': staleReads,
   'stated-quorum-loss': statedQuorumLoss,
+  'still-away': stillAway,
   throughput,
   'unanswered-requests': unansweredRequests,
   'unsteady-member': unsteadyMember,

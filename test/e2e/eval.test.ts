@@ -98,6 +98,12 @@ describe('the scripts that judge findings', () => {
     expect(rows.at(-1)?.known).toMatchObject({ incidents: 1, hit1: 1 });
   });
 
+  it('print what is found in parts of a recording', () => {
+    const { stdout } = run('cuts.mjs', folder);
+    expect(stdout).toContain('| until 2 s before it is healed | 1 | 1 | 1 | 0 |');
+    expect(stdout).toContain('| until 3 s before it begins | 0 | 0 | 0 |');
+  });
+
   it('say so where a folder holds no labelled incident', () => {
     const { status, stderr } = run('calibration.mjs', join(ROOT, 'patterns'));
     expect(status).toBe(2);

@@ -38,6 +38,7 @@ async function work({ jobs, leaveOut, drop }) {
         maxFindings: 10,
         detail: 'concise',
         maxBytes: 16_384,
+        ...(variant.sinceMs !== undefined && { sinceMs: variant.sinceMs }),
         ...(variant.untilMs !== undefined && { untilMs: variant.untilMs }),
       };
       answers.push(await findingsOf(analyzeLogs, request, folder));

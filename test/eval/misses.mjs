@@ -1,8 +1,10 @@
 // Lists the labelled incidents whose answer is not wholly right, one a line, and counts those that are.
 // Run after a build: node test/eval/misses.mjs [FOLDER...]
 import { analyse } from './analyse.mjs';
-import { faultOf, isGrave, outcomeOf } from './judge.mjs';
+import { faultOf, hasCulprits, isGrave, outcomeOf } from './judge.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
+
+const ONSET_S = 10;
 
 const incidents = labelledIncidents(process.argv.slice(2));
 const answers = await analyse(
@@ -29,9 +31,20 @@ function flawsOf(findings, incident) {
   // A finding of medium severity is no alarm by the contract, but the verdict calls it a root cause.
   const told = findings.filter((finding) => isGrave(finding) || finding.severity === 'medium');
   if (healthy) return told.map((finding) => `${isGrave(finding) ? 'ALARM' : 'NOISE'} ${tell(finding)}`);
-  if (hit1 && culprit) return [];
+  const lesser = hit1Lenient ? lesserFlawsOf(findings[0], told, incident.faults[0]) : [];
+  if (hit1 && culprit) return lesser;
   const flaw = hit1Lenient ? (culprit ? 'accepted' : 'CULPRIT') : 'WRONG';
-  return [`${flaw} ${tell(findings[0])}; was ${tell(incident.faults[0])}`];
+  return [`${flaw} ${tell(findings[0])}; was ${tell(incident.faults[0])}`, ...lesser];
+}
+
+/** Of an answer that names the fault: its beginning is far off, or it tells a root cause that nobody injected. */
+function lesserFlawsOf(first, told, { startMs, accepted }) {
+  const offS = Math.round((Date.parse(first.start) - startMs) / 1_000);
+  const others = told.filter(({ role, pattern }) => role === 'root-cause' && !accepted.includes(pattern));
+  return [
+    ...(Math.abs(offS) <= ONSET_S ? [] : [`ONSET ${Number.isNaN(offS) ? 'unknown' : `${offS} s`}`]),
+    ...others.map((finding) => `SECOND ${tell(finding)}`),
+  ];
 }
 
 function flawsOfLong(findings, incident) {
@@ -41,6 +54,12 @@ function flawsOfLong(findings, incident) {
   const found = roots.map((finding) => faultOf(finding, incident, {}));
   return [
     ...incident.faults.filter((fault) => !found.includes(fault)).map((fault) => `MISSED ${tell(fault)}`),
+    ...incident.faults
+      .filter((fault) => found.includes(fault))
+      .filter(
+        (fault) => !roots.some((finding, i) => found[i] === fault && hasCulprits(finding, fault, incident)),
+      )
+      .map((fault) => `CULPRIT of ${tell(fault)}`),
     ...roots.filter((finding, i) => isGrave(finding) && !found[i]).map((finding) => `WRONG ${tell(finding)}`),
   ];
 }

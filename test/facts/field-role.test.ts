@@ -32,3 +32,12 @@ describe('what a name says of its values', () => {
     expect(['failed', 'attempts'].some(isProgressName)).toBe(false);
   });
 });
+
+describe('a name with the word time', () => {
+  it.each(['responseTime', 'upstream_response_time', 'db_time_ms'])('%s is a duration', (name) => {
+    expect(roleOfField(name).kind).toBe('duration');
+  });
+  it.each(['time', 'startTime', 'event_time_ms'])('%s is a moment', (name) => {
+    expect(roleOfField(name).kind).toBe('ignored');
+  });
+});

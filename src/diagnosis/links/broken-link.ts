@@ -2,7 +2,6 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from
 import { clock, duration } from '../wording.ts';
 import { cutPair, pairLeftApart } from './cut-pair.ts';
 import { amongMembers } from './link-testimony.ts';
-import { loneCaller } from './lone-caller.ts';
 import { heardByLost, heardByThird, leftOutOfLists } from './one-way-link.ts';
 import { partedAtWork } from './parted-at-work.ts';
 import type { Edge } from './reachability.ts';
@@ -21,7 +20,6 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     heardByThird(model, links) ??
     leftOutOfLists(model, links, partition) ??
     partedAtWork(model, edges) ??
-    loneCaller(model, edges) ??
     // Clients wait in vain for a member that waits for its fellow.
     cutPair(
       model,

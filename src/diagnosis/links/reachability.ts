@@ -26,7 +26,7 @@ export function edgesOf(
   isExplained: (node: Node, timeMs: number) => boolean,
   isHandover: (a: Node, b: Node, timeMs: number) => boolean,
 ): Edge[] {
-  const answers = observationsOf(input, ['upstream-failed']).filter(quotesServerError);
+  const answers = observationsOf(input, ['upstream-failed', 'overload']).filter(quotesServerError);
   const answered = placesOf(answers);
   const refusals = observationsOf(input, ['tls-failure', 'auth-failure']);
   const dropped = observationsOf(input, ['replication-lag']);

@@ -38,7 +38,12 @@ function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
 }
 
 /** What keeps a node from its peers as a cut link would. */
-const SHUTS_OUT = new Set(['connection-exhaustion', 'tls-auth-failure', 'membership-flapping']);
+const SHUTS_OUT = new Set([
+  'connection-exhaustion',
+  'tls-auth-failure',
+  'membership-flapping',
+  'asymmetric-partition',
+]);
 const NOTICED_MS = 3_000;
 
 /** Whether a node seems cut off just while something else is known to keep it from the others. */

@@ -175,22 +175,28 @@ function circles(model: ClusterModel): Hypothesis[] {
   return found;
 }
 
-/** Nodes that each wait for what the next of them holds: a deadlock that none of their logs shows alone. */
+/** Nodes, or transactions on several, that each wait for what the next of them holds: a deadlock that none of their logs shows alone. */
 function circlesBetween({ input }: ClusterModel): Hypothesis[] {
-  const involved = waitCircles(observationsOf(input, ['lock-wait']), ({ observer }) => observer.name);
+  const waits = observationsOf(input, ['lock-wait']);
+  const ofNodes = waitCircles(waits, ({ observer }) => observer.name);
+  const involved =
+    ofNodes.length > 0 || observationsOf(input, ['deadlock']).length > 0 ? ofNodes : waitCircles(waits);
   return episodesOf(involved, CALM_MS).flatMap((episode) => {
     const nodes = distinct(episode.map((seen) => seen.observer));
     const [first] = episode;
     const last = episode.at(-1);
     if (first === undefined || last === undefined || nodes.length < 2) return [];
+    // Shards tell of the transactions of their callers.
+    const named = ofNodes.length > 0 ? [] : distinct(episode.flatMap(({ subjects }) => subjects));
+    const culprits = named.length > 1 ? named : nodes;
     return [
       {
         pattern: 'distributed-deadlock',
-        culprits: nodes,
-        nodes,
+        culprits,
+        nodes: distinct(culprits, nodes),
         startMs: first.timeMs - Math.min(toldMs(first) ?? 0, CALM_MS),
         endMs: last.timeMs,
-        title: `${listNames(nodes)} wait for each other`,
+        title: `${listNames(culprits)} wait for each other`,
         summary: `${episode.length} records from ${clock(first.timeMs)} to ${clock(last.timeMs)} tell of waits for what another of them holds, in a circle.`,
         proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 5)),
         support: episode.length,

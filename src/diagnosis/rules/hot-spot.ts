@@ -3,6 +3,7 @@ import { factsOf, type NodeFact, observationsAbout, observationsOf } from '../ca
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { isSlow, shareOfUsualWork } from '../links/usual-rate.ts';
+import { countOf } from '../stated-fault.ts';
 import { clock, duration } from '../wording.ts';
 
 /** What a crowd at one key looks like to those who wait in it. */
@@ -30,6 +31,7 @@ export function hotSpot(model: ClusterModel): Hypothesis[] {
   return [...groups.flatMap((group) => crowdAt(model, group)), ...crowdedNodes(model)];
 }
 
+const FEW_RETRIES = 0.2;
 const BUSIER = 2.5;
 /** A fellow with less to do has dropped out; with more, the load has risen for all. */
 const AS_USUAL = [0.2, 1.3] as const;
@@ -44,6 +46,12 @@ function crowdedNodes(model: ClusterModel): Hypothesis[] {
     const isAsUsual = (each: Node): boolean =>
       workOf(each) >= AS_USUAL[0] && workOf(each) <= AS_USUAL[1] && !isSlow(model, each, startMs, endMs);
     if (endMs - startMs < LASTING_MS || fellows.length === 0) return [];
+    // What its callers give up comes again: then it has more to do because it is slow.
+    const givenUp = observationsOf(model.input, ['request-timeout', 'retry'], {
+      fromMs: startMs,
+      toMs: endMs,
+    });
+    if (countOf(givenUp) > fact.count * FEW_RETRIES) return [];
     if (workOf(node) < BUSIER || !fellows.every(isAsUsual)) return [];
     return {
       ...factBase(fact, 0.68),

@@ -8,6 +8,7 @@ import { hotSpot } from './hot-spot.ts';
 import { lateMessages } from './late-messages.ts';
 import { leaderElectionChurn } from './leader-election-churn.ts';
 import { leftBehind } from './left-behind.ts';
+import { loneCaller } from './lone-caller.ts';
 import { loneSilence } from './lone-silence.ts';
 import { lostTogether } from './lost-together.ts';
 import { messageOrder } from './message-order.ts';
@@ -42,6 +43,7 @@ export const RULES: readonly Rule[] = [
   lateMessages,
   leaderElectionChurn,
   leftBehind,
+  loneCaller,
   loneSilence,
   lostTogether,
   messageOrder,

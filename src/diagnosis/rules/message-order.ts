@@ -94,12 +94,14 @@ function losses(model: ClusterModel): Hypothesis[] {
   for (const fact of factsOf(model.input, 'missing-answer')) {
     if (fact.missing < 3) continue;
     const strength = Math.min(0.65, 0.4 + 0.01 * fact.missing) - (isOfPlannedStop(model, fact) ? 0.25 : 0);
+    const sender = model.input.nodes.filter(({ name }) => fact.ofSender && name === fact.sent.speaker);
     found.push({
       ...factBase(fact, strength),
       pattern: 'message-loss',
-      nodes: [fact.node],
+      culprits: sender.length > 0 ? sender : [fact.node],
+      nodes: distinct([fact.node], sender),
       title: `${fact.missing} requests or messages were never handled by ${fact.node.name}`,
-      summary: `${fact.missing} of ${fact.sent.ids} values of ${fact.field || 'an unnamed field'} never came in the records that usually follow.`,
+      summary: `${fact.missing} of ${fact.sent.ids} values of ${fact.field || 'an unnamed field'} never came in the records that usually follow${sender.length > 0 ? `; they are of ${fact.sent.speaker}, and those of another sender came` : ''}.`,
     });
   }
   return found;

@@ -10,6 +10,7 @@ import {
   type Proof,
   proofOf,
 } from '../hypothesis.ts';
+import { GAP_MS } from '../lives/first-lines-again.ts';
 import { startsInVain } from '../lives/starts-in-vain.ts';
 import { clock, duration } from '../wording.ts';
 
@@ -103,7 +104,9 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const young = life?.startBy !== undefined && absence.fromMs - life.startMs < 15_000;
   // What a process says in its last moment may be of the stop that ends the logs.
   const leftMs = model.input.endMs - absence.fromMs;
-  const unproven = !next && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
+  const isBack = next !== undefined && next.startMs - absence.fromMs >= GAP_MS;
+  const unproven =
+    !isBack && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
   const startMs = panic?.timeMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
   const how = panic ? 'died' : 'stopped without a goodbye';
   return {

@@ -22,14 +22,22 @@ export function statedQuorumLoss(model: ClusterModel): Hypothesis[] {
     ({ observer, subjects, timeMs }) =>
       !model.isExcused(observer, timeMs) &&
       ![observer, ...subjects].some((node) => model.isForming(node, timeMs)) &&
-      isAlone(model, observer),
+      isAlone(model, observer, timeMs),
   );
   return episodesOf(said, CALM_MS).flatMap((episode) => lossOf(model, episode) ?? []);
 }
 
-/** Whether the logs of most of its fellows are missing. */
-function isAlone({ input }: ClusterModel, node: Node): boolean {
-  return input.nodes.filter(({ family }) => family === node.family).length < COUNTED;
+/** Whether the logs of most of its fellows are missing, or end before it lost them, with no death or pause known. */
+function isAlone({ input, crashes, pauses, isExcused }: ClusterModel, node: Node, timeMs: number): boolean {
+  const members = input.nodes.filter(({ family }) => family === node.family);
+  const hasEnded = (member: Node): boolean =>
+    (input.activity.get(member)?.lastMs ?? timeMs) < timeMs &&
+    observationsOf(input, UNREACHABLE, { observer: node, fromMs: timeMs - BEFORE_MS }).some(({ subjects }) =>
+      subjects.includes(member),
+    ) &&
+    !isExcused(member, timeMs) &&
+    ![...crashes, ...pauses].some((away) => away.node === member);
+  return members.length < COUNTED || members.every((member) => member === node || hasEnded(member));
 }
 
 /** A leader that steps down because it takes the others for cut off has too few of them. */

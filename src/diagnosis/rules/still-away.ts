@@ -1,7 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { missedToEnd } from '../absences/missed-to-end.ts';
-import { factsOf, type Observation, placesOf } from '../case.ts';
+import { type Case, factsOf, type Observation, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
+import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 
@@ -10,6 +11,7 @@ const WAITED = ['connection-timeout', 'request-timeout'];
 /** A client that has done its work is lost once, and not asked for again. */
 const TIMES = 3;
 const LASTING_MS = 8_000;
+const UNMISSED = 0.35;
 const MISSED = 0.55;
 const MISSED_BY_FELLOWS = 0.7;
 
@@ -21,7 +23,8 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
       ({ observer, timeMs }) => !isExcused(node, timeMs) && !isExcused(observer, timeMs),
     );
     const [first] = missed;
-    if (first === undefined || isDead(model, node, input.endMs)) return [];
+    if (isDead(model, node, input.endMs)) return [];
+    if (first === undefined) return endsEarly(model, node);
     if (pauses.some((pause) => pause.node === node && pause.toMs === undefined))
       return away(model, node, missed, MISSED_BY_FELLOWS);
     const lastMs = missed.at(-1)?.timeMs ?? 0;
@@ -36,6 +39,34 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
   });
 }
 
+const EARLY_MS = 15_000;
+const USUAL_RECORDS = 10;
+
+/** One of several alike stops writing, and the others work on. Its log may only have been copied sooner. */
+function endsEarly({ input, isExcused }: ClusterModel, node: Node): Hypothesis[] {
+  const silence = lastSilenceOf(input, node);
+  if (silence === undefined || silence.gapMs < EARLY_MS || isExcused(node, input.endMs)) return [];
+  const { startMs } = silence;
+  const wasBusy = (each: Node, untilMs: number): boolean =>
+    (input.activity.get(each)?.count(untilMs - EARLY_MS, untilMs) ?? 0) >= USUAL_RECORDS;
+  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  if (fellows.length === 0 || !fellows.every((other) => wasBusy(other, input.endMs))) return [];
+  if (!wasBusy(node, startMs) || isExcused(node, startMs)) return [];
+  return [
+    {
+      ...factBase(silence, UNMISSED),
+      pattern: 'process-pause',
+      endMs: undefined,
+      title: `${node.name} stopped writing while ${listNames(fellows)} went on`,
+      summary: `Its log ends at ${clock(startMs)} amid its work, and nobody misses it. It hangs or is dead, unless its log was copied before the others.`,
+    },
+  ];
+}
+
+function lastSilenceOf(input: Case, node: Node) {
+  return factsOf(input, 'silence').find((fact) => fact.node === node && fact.after === undefined);
+}
+
 function away(
   { input }: ClusterModel,
   node: Node,
@@ -44,10 +75,11 @@ function away(
 ): Hypothesis {
   const count = (signals: readonly string[]): number =>
     missed.filter(({ signal }) => signals.includes(signal)).length;
-  const isClosed = count(CLOSED) > count(WAITED);
+  const isClosed =
+    count(CLOSED) > count(WAITED) && missed.slice(0, 2).some(({ signal }) => CLOSED.includes(signal));
   const witnesses = distinct(missed.map(({ observer }) => observer));
   const startMs = missed[0]?.timeMs ?? 0;
-  const silence = factsOf(input, 'silence').find((fact) => fact.node === node && fact.after === undefined);
+  const silence = lastSilenceOf(input, node);
   const why = isClosed
     ? 'Its connections are closed, as those of a process that has ended.'
     : 'It stands still, or its machine is gone or cut off: look there, these logs cannot tell which.';

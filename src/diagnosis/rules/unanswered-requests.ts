@@ -1,6 +1,5 @@
-import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
-import { type Dependencies, dependenciesOf } from '../dependencies.ts';
+import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
@@ -75,8 +74,8 @@ function unreached({ input, outages, crashes, pauses, isExcused }: ClusterModel)
 
 function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesis | undefined {
   const { input } = model;
-  const callee = slowestOf(episode, dependenciesOf(input));
-  const own = episode.filter((seen) => placeOf(seen) === callee);
+  const callee = lowestOf(episode, dependenciesOf(input));
+  const own = episode.filter((seen) => awaitedIn(seen) === callee);
   const [first] = own;
   const last = own.at(-1);
   const count = countOf(own);
@@ -109,19 +108,6 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
       0.4 + 0.08 * Math.log10(count) + (isNamed ? 0.05 : 0) + (callers.length > 1 ? 0.08 : 0),
     ),
   };
-}
-
-/** Who is waited for, else who waits: where nobody is named, it is one of those that it calls. */
-function placeOf({ observer, subjects }: Observation): Node {
-  return subjects[0] ?? observer;
-}
-
-/** Of those that are waited for the lowest: the most complained of among those that wait for none of the others. */
-function slowestOf(episode: readonly Observation[], { dependsOn }: Dependencies): Node | undefined {
-  const counts = new Map<Node, number>();
-  for (const seen of episode) counts.set(placeOf(seen), (counts.get(placeOf(seen)) ?? 0) + seen.weight);
-  const lowest = [...counts].filter(([node]) => ![...counts.keys()].some((other) => dependsOn(node, other)));
-  return lowest.sort((a, b) => b[1] - a[1])[0]?.[0];
 }
 
 function recordOf({ file, timeMs, head, text }: Observation): string {

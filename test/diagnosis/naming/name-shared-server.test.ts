@@ -9,7 +9,14 @@ import { every, service } from '../write-log.ts';
 const members = [1, 2, 3, 4].map((n) => speaker(`hub${n}`));
 const bus: Node = { ...speaker('bus'), kind: 'broker' };
 const store: Node = { ...speaker('store'), kind: 'database' };
-const silent = { firstMs: 0, lastMs: 0, count: () => 0, lastBefore: () => 0, firstAfter: () => undefined };
+const silent = {
+  firstMs: 0,
+  lastMs: 0,
+  count: () => 0,
+  silentSince: () => 0,
+  lastBefore: () => 0,
+  firstAfter: () => undefined,
+};
 
 /** Whom the members are told to have lost; the given ones are quiet meanwhile. */
 function lostBy(quiet: readonly Node[], losses: readonly Observation[]): string[] {

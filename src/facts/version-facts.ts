@@ -1,0 +1,119 @@
+import type { Fact, StaleVersionFact } from './fact.ts';
+import type { FactCollector } from './fact-collector.ts';
+import { compareSightings } from './sighting.ts';
+import type { VersionSight } from './version-log.ts';
+import { type TracedSight, versionStream } from './version-streams.ts';
+
+/** What is read while it is written may be a little old. */
+const OLD_MS = 500;
+/** So many things must be seen to change for their versions to be an order. */
+const CHANGING = 10;
+const MIN_STALE = 5;
+const MIN_FRESH = 10;
+const MIN_SHARE = 0.1;
+/** Before the first old version a kind of record hardly ever holds one. */
+const CALM = 0.02;
+
+type Sight = VersionSight & { speaker: string };
+
+interface Judged {
+  sight: TracedSight;
+  isOld: boolean;
+}
+
+/**
+ * What the versions of things show over all speakers: old ones that are read, versions made twice or out of order. Of the
+ * values that may name the things, it is the one under which versions least often go back.
+ */
+export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
+  const names = new Set(collectors.flatMap(({ versions }) => [...versions.sights.keys()]));
+  const [best] = [...names]
+    .map((field) => {
+      const things = changingThings(field, collectors);
+      const all = things.flatMap(judge);
+      return { field, things, all, fit: fitOf(all) };
+    })
+    .sort((a, b) => b.fit - a.fit);
+  if (best === undefined) return [];
+  const kinds = new Map<string, Judged[]>();
+  for (const judged of best.all.sort((a, b) => compareSightings(a.sight.seen, b.sight.seen))) {
+    const key = `${judged.sight.speaker} ${judged.sight.templateId}`;
+    const known = kinds.get(key);
+    if (known === undefined) kinds.set(key, [judged]);
+    else known.push(judged);
+  }
+  return [...kinds.values()].flatMap<Fact>(
+    (judged) =>
+      versionStream(
+        best.field,
+        judged.map(({ sight }) => sight),
+      ) ??
+      (best.things.length >= CHANGING ? staleOf(best.field, judged) : undefined) ??
+      [],
+  );
+}
+
+/** So many records are counted against any name: a few fit by chance. */
+const DOUBT = 50;
+
+function fitOf(all: readonly Judged[]): number {
+  return all.filter(({ isOld }) => !isOld).length / (all.length + DOUBT);
+}
+
+/** The records of each thing that is named in several versions, in order of time. */
+function changingThings(field: string, collectors: readonly FactCollector[]): Sight[][] {
+  const mask = collectors.reduce((all, { versions }) => all | versions.mask, 0);
+  const things = new Map<number, Sight[]>();
+  for (const { speaker, versions } of collectors) {
+    for (const sight of versions.sights.get(field) ?? []) {
+      if ((sight.hash & mask) !== 0) continue;
+      const known = things.get(sight.hash);
+      if (known === undefined) things.set(sight.hash, [{ ...sight, speaker }]);
+      else known.push({ ...sight, speaker });
+    }
+  }
+  return [...things.values()]
+    .filter((own) => own.some(({ version }) => version !== own[0]?.version))
+    .map((own) => own.sort((a, b) => a.timeMs - b.timeMs));
+}
+
+/** Which records of one thing hold an older version than one that was seen well before. */
+function judge(own: readonly Sight[]): Judged[] {
+  const origins = new Map(own.toReversed().map((sight) => [sight.version, sight]));
+  let newest = Number.NEGATIVE_INFINITY;
+  let settled = 0;
+  return own.map((sight) => {
+    for (; (own[settled]?.timeMs ?? Number.POSITIVE_INFINITY) <= sight.timeMs - OLD_MS; settled++)
+      newest = Math.max(newest, own[settled]?.version ?? newest);
+    return {
+      sight: { ...sight, origin: origins.get(sight.version) ?? sight },
+      isOld: sight.version < newest,
+    };
+  });
+}
+
+/** Records of a kind that hold the latest version of things, and for a time older ones. */
+function staleOf(field: string, judged: readonly Judged[]): StaleVersionFact | undefined {
+  const from = judged.findIndex(
+    ({ isOld }, i) => isOld && judged.slice(i, i + MIN_FRESH).filter((one) => one.isOld).length > 1,
+  );
+  const to = judged.findLastIndex(({ isOld }) => isOld);
+  const first = judged[from]?.sight;
+  const last = judged[to]?.sight;
+  if (first === undefined || last === undefined || from < MIN_FRESH) return undefined;
+  const old = judged.slice(from, to + 1).filter(({ isOld }) => isOld);
+  const before = judged.slice(0, from).filter(({ isOld }) => isOld);
+  if (old.length < MIN_STALE || old.length < (to + 1 - from) * MIN_SHARE || before.length > from * CALM)
+    return undefined;
+  return {
+    kind: 'stale-version',
+    speaker: first.speaker,
+    templateId: first.templateId,
+    startMs: first.timeMs,
+    endMs: last.timeMs,
+    sightings: old.slice(0, 8).map(({ sight }) => sight.seen),
+    field,
+    stale: old.length,
+    among: to + 1 - from,
+  };
+}

@@ -1,0 +1,54 @@
+import type { RuleCases } from '../describe-rule.ts';
+import { every, service } from '../write-log.ts';
+
+// The cases are written for this test: the logs end while a member that seldom writes is missed.
+
+const members = (complaint: string, own = '') => ({
+  ...Object.fromEntries(
+    ['kv1', 'kv2'].map((name) => [
+      `${name}.log`,
+      service(name)(every(5, 0, 90, 'info "snapshot saved"'), complaint),
+    ]),
+  ),
+  'kv3.log': service('kv3')('1 info "snapshot saved"', own),
+});
+const says = (what: string): string => every(2, 60, 90, `warn "${what}"`);
+const TIMED_OUT = says('failed to heartbeat to kv3: read tcp: i/o timeout');
+
+const workers = (lastWords: string) => ({
+  'mill1.log': service('mill1')(every(0.2, 0, 200, 'info "sheet pressed"')),
+  'mill2.log': service('mill2')(every(0.2, 0, 60, 'info "sheet pressed"'), lastWords),
+});
+
+export const stillAway: RuleCases = {
+  patterns: ['process-pause'],
+  fires: [
+    {
+      name: 'both fellows wait for a member that has no word of them',
+      pattern: 'process-pause',
+      culprits: ['kv3'],
+      startS: 60,
+      logs: members(TIMED_OUT),
+    },
+    {
+      name: 'one of two busy workers stops writing',
+      pattern: 'process-pause',
+      culprits: ['mill2'],
+      startS: 60,
+      first: false,
+      logs: workers(''),
+    },
+  ],
+  quiet: [
+    {
+      name: 'the member misses them too',
+      logs: members(TIMED_OUT, says('failed to heartbeat to kv1: read tcp: i/o timeout')),
+    },
+    {
+      name: 'there is no route to it',
+      logs: members(says('failed to heartbeat to kv3: connect: no route to host')),
+    },
+    { name: 'it was stopped', logs: members(TIMED_OUT, '59 info "received SIGTERM, shutting down"') },
+    { name: 'a log that ends early and is not missed is no alarm', logs: workers(''), healthy: true },
+  ],
+};
