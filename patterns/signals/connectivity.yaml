@@ -1202,6 +1202,7 @@
       - 'keepalive timeout'
       - 'connect timed out'
       - '{ConnectTimeoutException|ConnectTimeoutError|UND_ERR_CONNECT_TIMEOUT}'
+      - 'timed out) while connecting to'
     node:
       - 'connect ETIMEDOUT'
     # urllib wraps what fails before the request is out; a late answer comes as a bare timeout.

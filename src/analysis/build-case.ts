@@ -1,6 +1,7 @@
 import type { Case, NodeFact, Observation } from '../diagnosis/case.ts';
 import { partSteady } from '../diagnosis/steady.ts';
 import type { Activity } from '../facts/activity.ts';
+import { WARM_UP } from '../facts/column-set.ts';
 import { crossSpeakerFacts } from '../facts/compare-speakers.ts';
 import { dropSharedCounts } from '../facts/drop-shared-counts.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
@@ -10,6 +11,7 @@ import { joinFellows } from '../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../nodes/node-directory.ts';
 import { kindResolver } from '../nodes/node-kinds.ts';
 import { type NamingLine, placeAddresses } from '../nodes/place-addresses.ts';
+import { placeUpstreams } from '../nodes/place-upstreams.ts';
 import { resolveNodes } from '../nodes/resolve-nodes.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -83,6 +85,10 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
     least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
   );
   const told = tellApart(speakersOf, catalogue, { startMs, endMs });
+  placeUpstreams(
+    directory,
+    new Map([...collectors].map(([node, collector]) => [node, firstLinesOf(collector)])),
+  );
   placeAddresses(directory, namingLines(told.standing));
   const ofKind = kindResolver(kindSigns(speakersOf));
   const context: Telling = {
@@ -205,6 +211,13 @@ export function stateFacts(
     return node ? [{ ...fact, node }] : [];
   });
   return [...single, ...crossed];
+}
+
+/** The first lines of each kind that a node writes often. */
+function firstLinesOf({ kinds }: FactCollector): string[] {
+  return [...kinds.values()].flatMap(({ kept }) =>
+    kept.length < WARM_UP ? [] : kept.slice(0, WARM_UP).map(({ event }) => event.raw),
+  );
 }
 
 function* namingLines(told: readonly NodeSightings[]): Generator<NamingLine> {

@@ -1,6 +1,6 @@
 import type { Node } from '../nodes/node-directory.ts';
 import type { Absence } from './absences/absences.ts';
-import { benignAbsences, benignWithoutTimes } from './absences/benign-absences.ts';
+import { benignAbsences, benignWithoutTimes, silentAfterGoodbye } from './absences/benign-absences.ts';
 import { crashesOf } from './absences/crashes.ts';
 import { pauseToEnd } from './absences/missed-to-end.ts';
 import { pausesOf } from './absences/pauses.ts';
@@ -55,7 +55,7 @@ export function buildModel(given: Case): ClusterModel {
   const excused = new Map<Node, { fromMs: number; toMs: number }[]>();
   for (const [node, own] of lives) {
     const known = own.length > 0 ? benignAbsences(input, own, input.endMs) : benignWithoutTimes(input, node);
-    excused.set(node, known);
+    excused.set(node, [...known, ...silentAfterGoodbye(input, own[0])]);
   }
   const isExcused = (node: Node, timeMs: number): boolean =>
     (excused.get(node) ?? []).some((span) => timeMs >= span.fromMs && timeMs <= span.toMs);

@@ -39,11 +39,17 @@ export function endlessTries({ input, lives }: ClusterModel): Hypothesis[] {
     : own.filter((fact) => !isOfStart(lives.get(fact.node) ?? [], fact)).map(poison);
 }
 
-/** Whether the error comes before a process says, as it otherwise does, that it is ready: it cannot read its own files. */
+const AT_ONCE_MS = 100;
+
+/** Whether the error comes at once, or before a process says as it otherwise does that it is ready: it cannot read its own files. */
 function isOfStart(lives: readonly Life[], { startMs, endMs }: RepeatedError): boolean {
   const tries = lives.filter((life) => life.startMs >= startMs && life.startMs <= endMs);
   const isReady = ({ readyMs }: Life): boolean => readyMs !== undefined;
-  return tries.length > 0 && !tries.some(isReady) && lives.some(isReady);
+  return (
+    tries.length > 0 &&
+    !tries.some(isReady) &&
+    (lives.some(isReady) || tries.every((life) => life.endMs - life.startMs < AT_ONCE_MS))
+  );
 }
 
 /** Whether the error that comes again and again is one of these: of a peer that does not answer, of data that have a wrong form. */

@@ -1,7 +1,7 @@
 import type { Observation } from './case.ts';
 
-/** A status that a server sends back (RFC 9110, 15.6), not the milliseconds of `10:00:05,503`. */
-const SERVER_ERROR = /(?<![\w.]|\d,)5\d\d(?![\w.])/;
+/** A status that a server sends back (RFC 9110, 15.6), not the milliseconds of `10:00:05,503`, nor `*503`, `sshd[503]`, `main.go:503`. */
+const SERVER_ERROR = /(?<![\w.*#]|\d,|\w[-[]|\.[a-z]{1,4}:)5\d\d(?![\w.#]| ms\b)/;
 
 /** Whether a record tells of an answer, if only of an error: whoever sent it can be reached, and its words are its own. */
 export function quotesServerError({ text }: Pick<Observation, 'text'>): boolean {

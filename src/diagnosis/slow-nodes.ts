@@ -5,7 +5,8 @@ import { factsOf, type NodeFact, observationsOf } from './case.ts';
 import { FAILED } from './complaints.ts';
 import { type Dependencies, dependenciesOf } from './dependencies.ts';
 import { factBase } from './fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from './hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
+import { isLateAlone } from './is-late-alone.ts';
 import { isOfBacklog } from './piles.ts';
 import { clock, duration } from './wording.ts';
 
@@ -25,7 +26,7 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
       fact.shiftedMs > fact.usualMs * 3 &&
       fact.shiftedMs - fact.usualMs > 50 &&
       fact.count >= 5 &&
-      !(isWaitName(fact.field) && isOfBacklog(model.input, fact)) &&
+      !(isWaitName(fact.field) && (isOfBacklog(model.input, fact) || isLateAlone(model.input, fact))) &&
       (fact.startMs - model.input.startMs >= KNOWN_CALM_MS ||
         fact.endMs - fact.startMs < (model.input.endMs - model.input.startMs) * FOR_A_TIME),
   );
@@ -39,6 +40,7 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
   return groups.flatMap((group) => {
     const first = calleeOf(dependencies, group) ?? mostBlamed(model, group);
     if (!first) return [];
+    const endMs = Math.max(...group.filter(({ node }) => node === first.node).map((fact) => fact.endMs));
     const slow = distinct(group.map((fact) => fact.node));
     const nodes = distinct(slow, awayFellows(model, first));
     const others = slow.filter((node) => node !== first.node);
@@ -54,9 +56,10 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         ...(group.every(isHiccup) && { strength: 0.4 }),
         // An operation is logged when it is done: the first slow one began before.
         startMs: first.startMs - Math.min(first.openingMs, LONGEST_MS),
+        endMs,
         nodes,
         title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
-        summary: `${first.field || 'durations'} of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(first.endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
+        summary: `${first.field || 'durations'} of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
           fact.sightings
             .slice(0, fact === first ? 5 : 1)
@@ -64,8 +67,33 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         ),
         support: group.reduce((sum, fact) => sum + fact.count, 0),
       },
-    ];
+    ].map((slowness) => atDatabase(model, slowness));
   });
+}
+
+const STATEMENTS = 8;
+const SAME_TIME_MS = 10_000;
+
+/** A slowness laid at the database that begins to tell of slow statements just then; it times no others. */
+function atDatabase({ input }: ClusterModel, slow: Hypothesis): Hypothesis {
+  const around = { fromMs: slow.startMs - 3 * SAME_TIME_MS, toMs: slow.endMs ?? input.endMs };
+  const told = observationsOf(input, ['slow-operation'], around).filter(
+    ({ observer }) => observer.kind === 'database',
+  );
+  const [first] = told;
+  if (!first || told.length < STATEMENTS || Math.abs(first.timeMs - slow.startMs) > SAME_TIME_MS) return slow;
+  const { observer } = first;
+  if (slow.culprits.includes(observer) || told.some((seen) => seen.observer !== observer)) return slow;
+  return {
+    ...slow,
+    startMs: Math.min(slow.startMs, first.timeMs),
+    culprits: [observer],
+    nodes: distinct([observer], slow.nodes),
+    title: `${observer.name} became slow, and with it ${listNames(slow.nodes)}`,
+    summary: `${observer.name} tells of slow statements from ${clock(first.timeMs)} on. ${slow.summary}`,
+    proofs: [...told.slice(0, 3).map((seen) => proofOf(seen, 5)), ...slow.proofs],
+    structural: true,
+  };
 }
 
 function isHiccup({ startMs, endMs, shiftedMs }: LatencyShiftFact): boolean {
@@ -100,7 +128,8 @@ interface Slowed {
 /** Whether what slowed down first has to do with what did later: soon after it, or, where one calls the other, meanwhile. */
 function isOneTrouble({ dependsOn }: Dependencies, first: Slowed, later: Slowed): boolean {
   if (later.startMs < (first.startMs + first.endMs) / 2) return true;
-  const linked = dependsOn(first.node, later.node) || dependsOn(later.node, first.node);
+  const linked =
+    first.node === later.node || dependsOn(first.node, later.node) || dependsOn(later.node, first.node);
   return linked && later.startMs <= first.endMs + LINKED_MS;
 }
 
@@ -126,8 +155,8 @@ function whyFirst(waiting: readonly Node[], first: Slowed, group: readonly Slowe
     : '';
 }
 
-/** Of facts about callers and callees, the one of the node that the others wait for; else the earliest. */
-function mostBlamed<F extends { node: Node; startMs: number; endMs: number }>(
+/** Of facts about callers and callees, the one of the node that the others wait for; else the innermost. */
+function mostBlamed<F extends NodeFact & LatencyShiftFact>(
   model: ClusterModel,
   group: readonly F[],
 ): F | undefined {
@@ -141,5 +170,15 @@ function mostBlamed<F extends { node: Node; startMs: number; endMs: number }>(
     blames.filter(
       ({ observer, subjects }) => observer === node && subjects.some((each) => nodes.includes(each)),
     ).length;
-  return group.reduce((most, fact) => (blame(fact) > blame(most) ? fact : most), first);
+  return group.reduce((most, fact) => (blame(fact) > blame(most) ? fact : most), innermost(first, group));
+}
+
+const ALIKE = 0.7;
+
+/** A caller's time holds that of its callee: of those that lost about as much as the first, the one that is usually fastest. */
+function innermost<F extends LatencyShiftFact>(first: F, group: readonly F[]): F {
+  const riseOf = ({ shiftedMs, usualMs }: F): number => shiftedMs - usualMs;
+  return group
+    .filter((fact) => riseOf(fact) >= riseOf(first) * ALIKE && fact.startMs - first.startMs <= SAME_TIME_MS)
+    .reduce((inner, fact) => (fact.usualMs < inner.usualMs ? fact : inner), first);
 }

@@ -125,8 +125,12 @@ const TIMED_WORDS = new Set(
   ),
 );
 
-/** The variables of nginx. */
-const IN_SECONDS = new Set(['request_time', 'upstream_response_time']);
+/** Units that nginx and the Elastic Common Schema fix. */
+const KNOWN_MS = new Map([
+  ['request_time', 1000],
+  ['upstream_response_time', 1000],
+  ['event_duration', 1e-6],
+]);
 
 function roleOfWords(given: readonly string[]): FieldRole {
   const words = given.map((word, i) =>
@@ -136,9 +140,8 @@ function roleOfWords(given: readonly string[]): FieldRole {
   if (IGNORED_WORDS.has(words.join(''))) return { kind: 'ignored' };
   if (words.some((word) => POSITION_WORDS.has(word)))
     return { kind: words.some((word) => CARRIER_WORDS.has(word)) ? 'ignored' : 'position' };
-  const factorMs = UNIT_MS.get(words.at(-1) ?? '');
+  const factorMs = KNOWN_MS.get(given.join('_')) ?? UNIT_MS.get(words.at(-1) ?? '');
   if (factorMs !== undefined) return { kind: 'duration', factorMs };
-  if (IN_SECONDS.has(given.join('_'))) return { kind: 'duration', factorMs: 1000 };
   for (const word of words) if (DURATION_WORDS.has(word)) return { kind: 'duration', factorMs: 1 };
   return { kind: 'plain' };
 }

@@ -65,8 +65,8 @@ export class Kind {
 
   /** Whether the next record is kept whole. */
   keepsNext(sparse: boolean): boolean {
-    if (sparse || this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
-    return this.kept.length < WARM_UP || this.mayCount;
+    if (this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
+    return this.kept.length < WARM_UP || (!sparse && this.mayCount);
   }
 
   /** Whether one of its fields is a plain number. */

@@ -88,13 +88,25 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
     ({ speaker, templateId }) =>
       speaker === to.speaker && templateId !== to.templateId && templateId !== from.templateId,
   );
-  const missing = pairs.alone.filter(
-    (entry) =>
-      entry.firstMs > begin &&
-      entry.firstMs < end &&
-      !cameElsewhere(entry, outcomes, to) &&
-      !rareIdsOf(to.speaker).has(entry.hash),
+  const fellows = all.filter(
+    (link) =>
+      link.speaker !== from.speaker &&
+      link !== to &&
+      link.templateId === to.templateId &&
+      link.field === to.field &&
+      pairIds(link, to) === undefined,
   );
+  const isOfFellow = ({ hash }: { hash: number }): boolean =>
+    fellows.some(({ set }) => (hash & set.mask) !== 0 || set.ids.has(hash));
+  const missing = pairs.alone
+    .filter((entry) => !isOfFellow(entry))
+    .filter(
+      (entry) =>
+        entry.firstMs > begin &&
+        entry.firstMs < end &&
+        !cameElsewhere(entry, outcomes, to) &&
+        !rareIdsOf(to.speaker).has(entry.hash),
+    );
   const shared = { from, to, delayMs, scale: (from.set.mask | to.set.mask) + 1 };
   const episodes = episodesOf(missing, (entry) => entry.firstMs).filter(
     (entries) => entries.length >= MIN_MISSING,
@@ -117,7 +129,20 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
   const stray = missing.length - lost;
   if (outside < MIN_USUAL || outside < USUAL_SHARE * (outside + stray)) return undefined;
   if (lost < MIN_SHARE_WITHIN * (lost + within)) return undefined;
-  return { ...shared, episodes };
+  const own = pairs.matched.map(({ a }) => a);
+  return {
+    ...shared,
+    episodes: episodes.filter((entries) => fallsShort(entries, own, pairs.alone.filter(isOfFellow))),
+  };
+}
+
+/** Where receivers share the work: whether this one fell short of its usual share by most of what was lost. */
+function fallsShort(lost: readonly IdEntry[], own: readonly IdEntry[], others: readonly IdEntry[]): boolean {
+  const isThen = ({ firstMs }: IdEntry): boolean =>
+    firstMs >= (lost[0]?.firstMs ?? 0) && firstMs <= (lost.at(-1)?.firstMs ?? 0);
+  const [got, went] = [own.filter(isThen).length, others.filter(isThen).length];
+  const usualShare = (own.length - got) / (own.length - got + others.length - went);
+  return usualShare * (got + went + lost.length) - got >= (lost.length * (1 + usualShare)) / 2 - 1;
 }
 
 /**

@@ -112,7 +112,7 @@ function complaintOf({ message, rest }: LogEvent, isError: boolean): string | un
   const text = (thrown ?? message.slice(Math.max(0, at))).slice(0, MAX_TEXT);
   if (namesThing(text)) return text;
   const whole = message.slice(0, MAX_TEXT);
-  return at > 0 && namesThing(whole) ? whole : undefined;
+  return (at > 0 || (isError && thrown !== undefined)) && namesThing(whole) ? whole : undefined;
 }
 
 /** A value that could not be read: `For input string: "twelve"`. */

@@ -1,15 +1,18 @@
 import type { Value } from './column.ts';
-import { toValue } from './field-value.ts';
+import { isRecord, toValue } from './field-value.ts';
 import type { Row } from './pending-record.ts';
 import { scanFields } from './text-fields.ts';
 
-/** The words and whole numbers of a record by name, of its members and its text. */
+/** The words and whole numbers of a record by name, of its members, theirs, and its text. */
 export function valuesOf({ fields, message }: Row): Map<string, Value> {
   const values = new Map<string, Value>();
   const number = (name: string, value: number, unit = ''): void => {
     if (unit === '' && Number.isSafeInteger(value)) values.set(name, value);
   };
-  for (const [name, raw] of Object.entries(fields ?? {})) {
+  const members = Object.entries(fields ?? {}).flatMap((member) =>
+    isRecord(member[1]) ? Object.entries(member[1]) : [member],
+  );
+  for (const [name, raw] of members) {
     const value = raw === message ? undefined : toValue(raw);
     if (typeof value === 'string') values.set(name, value);
     else if (typeof value === 'number') number(name, value);

@@ -1,5 +1,6 @@
 import type { Fact, StaleVersionFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
+import { isIdName, isSpreadName } from './field-role.ts';
 import { compareSightings } from './sighting.ts';
 import type { VersionSight } from './version-log.ts';
 import { type TracedSight, versionStream } from './version-streams.ts';
@@ -31,7 +32,7 @@ export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
     .map((field) => {
       const things = changingThings(field, collectors);
       const all = things.flatMap(judge);
-      return { field, things, all, fit: fitOf(all) };
+      return { field, things, all, fit: fitOf(all) * (isSpreadName(field) || isIdName(field) ? 1 : UNNAMED) };
     })
     .sort((a, b) => b.fit - a.fit);
   if (best === undefined) return [];
@@ -55,6 +56,8 @@ export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
 
 /** So many records are counted against any name: a few fit by chance. */
 const DOUBT = 50;
+/** An amount goes along with the version for a while; a name that tells of things is more likely. */
+const UNNAMED = 0.7;
 
 function fitOf(all: readonly Judged[]): number {
   return all.filter(({ isOld }) => !isOld).length / (all.length + DOUBT);

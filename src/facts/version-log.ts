@@ -20,7 +20,7 @@ export interface VersionSight {
 export interface VersionMembers {
   version: string;
   names: readonly string[];
-  /** Whether they stand in the text: `order=7 rev=3`. */
+  /** Whether they stand in a member's members, or in the text: `order=7 rev=3`. */
   inText: boolean;
 }
 
@@ -28,7 +28,7 @@ const VERSION = /(?:^|[ ._-])(?:version|revision|rev)$|[a-z](?:Version|Revision|
 /** Members that hold ids, but of nothing that is kept in versions. */
 const PASSING =
   /trace|span|parent|req|status|level|^[pt]id$|port|session|time|date|host|instance|addr|url|path|message|msg/i;
-const MAX_NAMES = 4;
+const MAX_NAMES = 5;
 const MAX_SIGHTS = 4_096;
 
 /**
@@ -95,7 +95,7 @@ export function versionMembersOf(event: LogEvent): VersionMembers | undefined {
   const values = [...valuesOf(event)];
   const [version] = values.find(([name, value]) => VERSION.test(name) && typeof value === 'number') ?? [];
   const names = values.flatMap(([name, value]) =>
-    name !== version &&
+    !VERSION.test(name) &&
     /\d/.test(String(value)) &&
     !PASSING.test(name) &&
     (typeof value === 'string' || roleOfField(name).kind !== 'duration')

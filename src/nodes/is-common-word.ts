@@ -22,6 +22,7 @@ const ROLES = new Set([
   'producer',
   'publisher',
   'subscriber',
+  'queue',
 ]);
 
 /** Whether a word stands as a name does: as a value (`host=client`, `"to":"client"`), or with a port, a path or a domain. */

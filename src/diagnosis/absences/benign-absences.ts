@@ -2,6 +2,8 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 
+const SETTLING_MS = 12_000;
+
 /** Times when a node was away or not yet serving in an orderly way: before its first start, in planned restarts, after a stop. */
 export function benignAbsences(
   input: Pick<Case, 'observations'>,
@@ -10,14 +12,32 @@ export function benignAbsences(
 ): { fromMs: number; toMs: number }[] {
   const absences: { fromMs: number; toMs: number }[] = [];
   lives.forEach((life, i) => {
-    const settledMs = Math.max(life.readyMs ?? life.startMs, life.startMs) + 12_000;
+    const settledMs = Math.max(life.readyMs ?? life.startMs, life.startMs) + SETTLING_MS;
     if (i === 0 && life.startBy) absences.push({ fromMs: Number.NEGATIVE_INFINITY, toMs: settledMs });
     if (life.ending !== 'orderly' || (life.endBy && isDrivenToStop(input, life.endBy))) return;
     const next = lives[i + 1];
-    const nextSettledMs = next ? Math.max(next.readyMs ?? next.startMs, next.startMs) + 12_000 : endMs + 1;
+    const nextSettledMs = next
+      ? Math.max(next.readyMs ?? next.startMs, next.startMs) + SETTLING_MS
+      : endMs + 1;
     absences.push({ fromMs: (life.endBy?.timeMs ?? life.endMs) - 200, toMs: nextSettledMs });
   });
   return absences;
+}
+
+const LAST_WORDS_MS = 1_000;
+const AWAY_MS = 3_000;
+
+/** A goodbye and a silence within what seems one life: where a log lacks its first start, the words of the next may be unknown. */
+export function silentAfterGoodbye(input: Case, life: Life | undefined): { fromMs: number; toMs: number }[] {
+  if (life === undefined || life.startBy !== undefined) return [];
+  return observationsOf(input, ['process-stopping'], { observer: life.node, toMs: life.endMs }).flatMap(
+    (stop) => {
+      const backMs = input.activity.get(life.node)?.firstAfter(stop.timeMs + LAST_WORDS_MS) ?? 0;
+      if (stop.subjects.length > 0 || backMs - stop.timeMs < AWAY_MS || isDrivenToStop(input, stop))
+        return [];
+      return { fromMs: stop.timeMs - 200, toMs: backMs + SETTLING_MS };
+    },
+  );
 }
 
 const TROUBLE = [

@@ -25,6 +25,7 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
   }
   const ended = new Set<Life>();
   for (const members of families.values()) {
+    if (members.length === 2) for (const { life } of pairInTurn(members.flat())) ended.add(life);
     if (members.length < 3) continue;
     for (const round of roundsOf(members)) for (const life of round) ended.add(life);
   }
@@ -35,6 +36,14 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
       if (isAmidDeploys(restart, others)) ended.add(restart.life);
   }
   return new Set([...ended, ...deployedInTurn([...families.values()])]);
+}
+
+/** Two instances that each restarted once, one after the other, and were back at once. */
+function pairInTurn(restarts: readonly Restart[]): Restart[] {
+  const round = restarts.toSorted((a, b) => a.downMs - b.downMs);
+  const [first, second, ...more] = round;
+  if (!first || !second || more.length > 0 || second.downMs - first.upMs >= NEXT_DEPLOY_MS) return [];
+  return isRound(round) && round.every(({ downMs, upMs }) => upMs - downMs < AT_ONCE_MS) ? round : [];
 }
 
 /** Lives of services without a goodbye that went one after the other; only that each is back in seconds tells it from crashes. */

@@ -140,10 +140,20 @@ function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependenci
   const reaches = isBelow(cause, effect, dependencies);
   if (!reaches && isBelow(effect, cause, dependencies) && isEchoAbove(cause, effect)) return false;
   if (reaches) return true;
-  if (SYMPTOMS.has(cause.pattern)) return shared > 0 || isReadOfCopy(cause, effect);
+  if (SYMPTOMS.has(cause.pattern))
+    return shared > 0 || isReadOfCopy(cause, effect) || fillsPool(cause, effect);
   return (
     cause.culprits.some((node) => effect.nodes.includes(node)) ||
     effect.culprits.some((node) => cause.nodes.includes(node))
+  );
+}
+
+/** A slow database holds the connections of those who slowed down with it, though they do not name it. */
+function fillsPool(cause: Hypothesis, effect: Hypothesis): boolean {
+  return (
+    effect.pattern === 'connection-exhaustion' &&
+    cause.culprits.some(({ kind }) => kind === 'database') &&
+    effect.culprits.every((node) => cause.nodes.includes(node))
   );
 }
 

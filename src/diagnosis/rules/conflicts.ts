@@ -28,6 +28,15 @@ const LOCK_WAITS: StatedFault = {
   atLeast: 5,
   strength: [0.35, 0.58],
   title: (who) => `lock waits at ${who} end in failure`,
+  unless: ({ observer }) => observer.kind === 'database',
+};
+
+/** A database looks for circles itself: where it tells of none, the holder of the lock is slow. */
+const LOCK_QUEUES: StatedFault = {
+  ...LOCK_WAITS,
+  pattern: 'latency-spike',
+  title: (who) => `statements at ${who} queued before locks`,
+  unless: ({ observer }) => observer.kind !== 'database',
 };
 
 const DIVERGED: StatedFault = {
@@ -121,13 +130,15 @@ function diverged(model: ClusterModel): Hypothesis[] {
 
 /** Waits for locks that no deadlock or livelock found at their nodes and at their time tells of already. */
 function lockWaits(model: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
-  return statedFaults(model, LOCK_WAITS).filter(
-    (waits) =>
-      !told.some(
-        (circle) =>
-          overlap(circle, waits, CALM_MS) && circle.nodes.some((node) => waits.nodes.includes(node)),
-      ),
-  );
+  return [LOCK_WAITS, LOCK_QUEUES]
+    .flatMap((fault) => statedFaults(model, fault))
+    .filter(
+      (waits) =>
+        !told.some(
+          (circle) =>
+            overlap(circle, waits, CALM_MS) && circle.nodes.some((node) => waits.nodes.includes(node)),
+        ),
+    );
 }
 
 /** The database finds a deadlock; those whose transactions lock in different orders make it. */

@@ -78,7 +78,7 @@ type HotKey = NodeFact & { kind: 'hot-key' };
 
 /** Whether two nodes saw the same crowd. */
 function isSameKey(first: HotKey, other: HotKey): boolean {
-  return first.field === other.field && first.value === other.value && other.startMs <= first.endMs;
+  return first.value === other.value && other.startMs <= first.endMs;
 }
 
 function crowdAt(model: ClusterModel, group: readonly HotKey[]): Hypothesis[] {
@@ -92,13 +92,14 @@ function crowdAt(model: ClusterModel, group: readonly HotKey[]): Hypothesis[] {
   const suffers = crowd.length >= 3 || slowed.length > 0;
   const base = factBase(fact, suffers ? 0.7 + Math.min(0.15, fact.share * 0.2 - 0.05) : 0.4);
   const nodes = distinct(group.map(({ node }) => node));
+  const suffering = nodes.filter((node) => slowed.some((slow) => slow.node === node));
   const shard = shardNamed(model, fact.value);
   const key = `${fact.field} "${fact.value.length > MAX_VALUE ? `${fact.value.slice(0, MAX_VALUE)}…` : fact.value}"`;
   return [
     {
       ...base,
       pattern: 'hot-spot',
-      culprits: shard === undefined ? mostCalled(model, nodes) : [shard],
+      culprits: shard === undefined ? mostCalled(model, suffering.length > 0 ? suffering : nodes) : [shard],
       nodes: shard === undefined ? nodes : distinct([shard], nodes),
       title: `${key} takes most of the load`,
       summary: `${Math.round(fact.share * 100)} % of ${fact.count} records of ${fact.node.name} from ${clock(fact.startMs)} to ${clock(fact.endMs)} have ${key}, usually ${Math.round(fact.usualShare * 100)} %${slowed.length > 0 ? `; meanwhile ${listNames(distinct(slowed.map(({ node }) => node)))} became slow` : ''}.`,

@@ -1,8 +1,10 @@
 import type { LateTransferFact } from '../../facts/fact.ts';
+import { isWaitName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { isLateAlone } from '../is-late-alone.ts';
 import { clock, duration } from '../wording.ts';
 
 /** Messages that overtake each other on their way, and messages that arrive much later than usual. */
@@ -95,7 +97,8 @@ const OWN_SHARE = 0.4;
 /** Whether the receiver itself takes that long meanwhile: it tells of a request when it is done with it. */
 function isSlowItself(model: ClusterModel, late: LateFact): boolean {
   return factsOf(model.input, 'latency-shift').some(
-    ({ node, startMs, endMs, shiftedMs }) =>
+    ({ node, field, startMs, endMs, shiftedMs }) =>
+      !(isWaitName(field) && isLateAlone(model.input, late)) &&
       node === late.node &&
       startMs <= late.endMs &&
       endMs >= late.startMs &&

@@ -1,3 +1,4 @@
+import { isIdName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
@@ -30,7 +31,13 @@ function duplicates(model: ClusterModel): Hypothesis[] {
         0.45 +
           Math.min(0.15, fact.ids * 0.02) +
           (redelivered.length > 0 ? 0.3 : fact.extra >= fact.ids * OVER_AND_OVER ? 0.25 : 0),
-      ) - (REQUEST.test(fact.field) ? 0.25 : 0);
+      ) -
+      (REQUEST.test(fact.field) ||
+      (redelivered.length === 0 &&
+        !isIdName(fact.field) &&
+        model.input.nodes.some((node) => model.isExcused(node, fact.startMs)))
+        ? 0.25
+        : 0);
     const known = found.get(fact.node);
     if (known && known.strength >= strength) continue;
     found.set(fact.node, {
