@@ -92,5 +92,6 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
       (looksAtCertificates(model, node, episode) ? 0.6 : 0)
     );
   };
-  return [...partners.keys()].sort((a, b) => score(b) - score(a))[0];
+  const scored = [...partners.keys()].map((node) => ({ node, score: score(node) }));
+  return scored.sort((a, b) => b.score - a.score)[0]?.node;
 }

@@ -1,6 +1,6 @@
 import { memberOf } from '../logs/glimpsed-event.ts';
 import { type Column, joinColumns, noteGaps, openColumn, settleColumn, type Value } from './column.ts';
-import { isRecord, toValue, varies } from './field-value.ts';
+import { isOfPartition, isRecord, toValue, varies } from './field-value.ts';
 import { type ChainColumns, findChain, findCount } from './find-chain.ts';
 import { hashOfId, type IdSet } from './id-set.ts';
 import { type Pending, pendingOf, type Row, tellsInText } from './pending-record.ts';
@@ -213,7 +213,8 @@ export class ColumnSet implements FieldSink {
     for (let i = 0; i < this.columns.length; i++) {
       const values = rows.map((row) => row[i]);
       const column = this.columns[i];
-      if (column !== undefined) settleColumn(column, values, times, this.#sequences);
+      if (column && isOfPartition(column, this.columns, rows)) column.role = 'none';
+      else if (column) settleColumn(column, values, times, this.#sequences);
     }
     return rows;
   }

@@ -1,4 +1,4 @@
-import type { Value } from './column.ts';
+import type { Column, Value } from './column.ts';
 import { parseQuantity, type Quantity } from './quantity.ts';
 
 /** Whether a column holds more than one value. */
@@ -25,4 +25,13 @@ export function toValue(raw: unknown): number | string | Quantity | undefined {
   const first = raw.charCodeAt(0);
   if ((first >= 48 && first <= 57) || first === 45) return parseQuantity(raw) ?? raw;
   return raw;
+}
+
+/** Whether a column holds offsets of several partitions: each counts for itself, so they are neither ids nor one sequence. */
+export function isOfPartition(
+  { name }: Column,
+  columns: readonly Column[],
+  rows: readonly (readonly Value[])[],
+): boolean {
+  return /offset/i.test(name) && columns.some((other, i) => /partition/i.test(other.name) && varies(rows, i));
 }

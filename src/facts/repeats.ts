@@ -12,6 +12,7 @@ const MIN_UNIQUE_BEFORE = 10;
 const MIN_IDS = 2;
 /** Of the ids while it lasts, so many are repeated. */
 const MIN_SHARE = 0.05;
+const MIN_EXPECTED = 5;
 const MAX_DELAY_MS = 120_000;
 /** Whoever comes again with so many new things is a customer of theirs, and no message that comes twice. */
 const OTHER_EVENTS = 0.7;
@@ -84,6 +85,8 @@ function isEpisode(
   // Where no new ids come, a fixed set of them is gone through again and again.
   if (within < repeated.length / 2 && before + after < 4 * repeated.length) return false;
   if (repeated.length / within < MIN_SHARE) return false;
+  // Where so few would have come in the calm at that rate, it may be the usual one.
+  if (((before + after) * repeated.length) / within < MIN_EXPECTED) return false;
   // Of a few things that are named again and again (customers, accounts) all are new only at the beginning.
   return (before + after) / records >= MIN_CALM_SHARE || endMs - startMs <= (lastMs - firstMs) / 2;
 }

@@ -108,6 +108,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const unproven =
     !isBack && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
   const startMs = panic?.timeMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
+  const mayBePlanned = !panic && recovery.length === 0 && isBack && next.startMs - startMs < LONG_AWAY_MS;
   const how = panic ? 'died' : 'stopped without a goodbye';
   return {
     pattern: 'node-crash',
@@ -119,7 +120,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     startMs,
     endMs: absence.toMs,
     title: `${node.name} crashed`,
-    summary: `${node.name} ${how}${absence.toMs === undefined ? ' and did not come back before the logs end' : ` and was back ${duration(absence.toMs - startMs)} later`}.${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} lost it.` : ''}`,
+    summary: `${node.name} ${how}${absence.toMs === undefined ? ' and did not come back before the logs end' : ` and was back ${duration(absence.toMs - startMs)} later`}.${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} lost it.` : ''}${mayBePlanned ? ' Some software is as silent when it is restarted on purpose: ask whether it was.' : ''}`,
     proofs,
     support: missed.length + proofs.length,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
