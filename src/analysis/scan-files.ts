@@ -7,6 +7,9 @@ import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { JoinedLogs, sourceOf } from './joined-logs.ts';
 import { TimeOrder } from './time-order.ts';
 
+/** A log of this size is read as a long one where all together are long; smaller ones are read closely beside any. */
+const SIZEABLE_BYTES = 2 * 2 ** 20;
+
 /** What one pass over some files gave. */
 export interface Pass {
   scan: LogScan;
@@ -45,7 +48,9 @@ export async function scanFiles(
   };
   let index = 0;
   for (const pieces of logsOf(files)) {
-    const reads = await scanLog(pieces, request, { ...context, onBytes }, words);
+    const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
+    const newScan = (): LogScan => new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes);
+    const reads = await scanLog(pieces, request, { ...context, onBytes }, newScan);
     for (const read of reads) {
       pass.files[index] = read.file;
       pass.reports.push(read.report);
@@ -77,17 +82,14 @@ async function scanLog(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext & { onBytes?: (bytes: number) => void },
-  words: ScanVocabulary,
+  newScan: () => LogScan,
 ): Promise<FilePass[]> {
-  const scan = new LogScan(
-    words,
-    pieces.reduce((sum, { bytes }) => sum + bytes, 0),
-  );
+  const scan = newScan();
   const reads: FilePass[] = [];
   for (const file of pieces) if (!isLate(context)) reads.push(await scanFile(file, request, context, scan));
   if (isLate(context) || reads.every(({ again }) => again === undefined)) return reads;
   const known = reads.map(({ file, again }) => ({ ...file, ...again }));
-  return scanLog(known, request, { ...context, onBytes: () => undefined }, words);
+  return scanLog(known, request, { ...context, onBytes: () => undefined }, newScan);
 }
 
 /** What the pass over one file gave. */

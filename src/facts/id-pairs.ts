@@ -1,11 +1,13 @@
 import type { IdLink } from './compare-speakers.ts';
 import type { IdEntry } from './id-table.ts';
 
+type HashedEntry = IdEntry & { hash: number };
+
 /** Ids of one link, each with what the other link knows of it. */
 export interface IdPairs {
   matched: { a: IdEntry; b: IdEntry }[];
   /** Ids that the other link lacks, by their hash. */
-  alone: (IdEntry & { hash: number })[];
+  alone: () => HashedEntry[];
 }
 
 const PROBES = 48;
@@ -37,12 +39,22 @@ function lookUp(a: IdLink, b: IdLink): IdPairs | undefined {
     if (b.set.ids.has(hash)) hits++;
   }
   if (hits === 0 || hits < probes * 0.02) return undefined;
-  const pairs: IdPairs = { matched: [], alone: [] };
-  for (const [hash, entry] of a.set.ids) {
-    if ((hash & mask) !== 0) continue;
-    const other = b.set.ids.get(hash);
-    if (other === undefined) pairs.alone.push({ ...entry, hash });
-    else pairs.matched.push({ a: entry, b: other });
+  const [own, theirs] = [entriesOf(a), entriesOf(b)];
+  const matched: IdPairs['matched'] = [];
+  for (const entry of own.values()) {
+    const other = theirs.get(entry.hash);
+    if (other !== undefined) matched.push({ a: entry, b: other });
   }
-  return pairs.matched.length >= MIN_COMMON ? pairs : undefined;
+  const alone = () => [...own.values()].filter(({ hash }) => (hash & mask) === 0 && !theirs.has(hash));
+  return matched.length >= MIN_COMMON ? { matched, alone } : undefined;
+}
+
+const entries = new WeakMap<IdLink, Map<number, HashedEntry>>();
+
+/** The ids of a link as objects, made once: forty services that share request ids are thousands of pairs. */
+function entriesOf(link: IdLink): Map<number, HashedEntry> {
+  const own =
+    entries.get(link) ?? new Map([...link.set.ids].map(([hash, entry]) => [hash, { hash, ...entry }]));
+  entries.set(link, own);
+  return own;
 }

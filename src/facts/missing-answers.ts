@@ -21,7 +21,6 @@ const MAX_FACTS = 12;
 interface Candidate {
   from: IdLink;
   to: IdLink;
-  delayMs: number;
   /** Ids without an answer, one list for each time of trouble. */
   episodes: IdEntry[][];
   scale: number;
@@ -37,10 +36,8 @@ export function missingAnswers(
 ): MissingAnswerFact[] {
   const candidates: (Candidate & { ofSender: boolean })[] = [];
   for (const to of links) {
-    const compared = links.flatMap(
-      (from) => (from !== to && mayAnswer(from, to) && compare(from, to, all)) || [],
-    );
-    const [nearest] = compared.toSorted((a, b) => a.delayMs - b.delayMs);
+    const compared = sendersOf(to, links).flatMap(({ from }) => compare(from, to, all) ?? []);
+    const [nearest] = compared;
     // Instances of one service each send their share.
     const senders = compared.filter(
       ({ from }) => from.templateId === nearest?.from.templateId && from.field === nearest.from.field,
@@ -69,6 +66,28 @@ export function missingAnswers(
   return facts.sort((a, b) => b.missing - a.missing).slice(0, MAX_FACTS);
 }
 
+const MAX_SENDERS = 12;
+
+/** The links that have the ids of one shortly before it, the nearest first. */
+function sendersOf(to: IdLink, links: readonly IdLink[]): { from: IdLink; delayMs: number }[] {
+  return links
+    .flatMap((from) => {
+      const pairs = from !== to && mayAnswer(from, to) ? pairIds(from, to) : undefined;
+      return pairs
+        ? {
+            from,
+            delayMs: quantile(
+              pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs),
+              0.5,
+            ),
+          }
+        : [];
+    })
+    .filter(({ delayMs }) => delayMs >= 0)
+    .sort((a, b) => a.delayMs - b.delayMs)
+    .slice(0, MAX_SENDERS);
+}
+
 /** Records of one speaker share the names of things; that one comes for each other is said only of messages and their like. */
 function mayAnswer(from: IdLink, to: IdLink): boolean {
   return from.speaker !== to.speaker || (from.templateId !== to.templateId && isIdName(from.field));
@@ -79,8 +98,7 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
   const pairs = pairIds(from, to);
   if (pairs === undefined) return undefined;
   const delays = pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs);
-  const delayMs = quantile(delays, 0.5);
-  if (delayMs < 0 || quantile(delays, 0.1) < -1000) return undefined;
+  if (quantile(delays, 0.1) < -1000) return undefined;
   // What was sent just before the logs of the other end is still on its way.
   const begin = to.speaker.activity.firstMs ?? 0;
   const end = (to.speaker.activity.lastMs ?? 0) - Math.max(1000, 3 * quantile(delays, 0.9));
@@ -98,7 +116,8 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
   );
   const isOfFellow = ({ hash }: { hash: number }): boolean =>
     fellows.some(({ set }) => (hash & set.mask) !== 0 || set.ids.has(hash));
-  const missing = pairs.alone
+  const missing = pairs
+    .alone()
     .filter((entry) => !isOfFellow(entry))
     .filter(
       (entry) =>
@@ -107,7 +126,7 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
         !cameElsewhere(entry, outcomes, to) &&
         !rareIdsOf(to.speaker).has(entry.hash),
     );
-  const shared = { from, to, delayMs, scale: (from.set.mask | to.set.mask) + 1 };
+  const shared = { from, to, scale: (from.set.mask | to.set.mask) + 1 };
   const episodes = episodesOf(missing, (entry) => entry.firstMs).filter(
     (entries) => entries.length >= MIN_MISSING,
   );
@@ -132,7 +151,7 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
   const own = pairs.matched.map(({ a }) => a);
   return {
     ...shared,
-    episodes: episodes.filter((entries) => fallsShort(entries, own, pairs.alone.filter(isOfFellow))),
+    episodes: episodes.filter((entries) => fallsShort(entries, own, pairs.alone().filter(isOfFellow))),
   };
 }
 

@@ -39,19 +39,19 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
     startMs = Math.min(startMs, laterMs);
     endMs = Math.max(endMs, laterMs);
   }
-  const apart = [pairs.alone, pairIds(b, a)?.alone ?? []].map((alone) =>
+  const apart = [pairs.alone(), pairIds(b, a)?.alone() ?? []].map((alone) =>
     alone.filter(({ firstMs }) => firstMs < startMs),
   );
   if (apart.flat().length < MIN_APART_BEFORE || apart.some(({ length }) => length < MIN_APART_EACH))
     return undefined;
-  const meanwhile = pairs.alone.filter(({ firstMs }) => firstMs >= startMs && firstMs <= endMs).length;
+  const meanwhile = pairs.alone().filter(({ firstMs }) => firstMs >= startMs && firstMs <= endMs).length;
   const isDense =
     pairs.matched.length >=
     (pairs.matched.length + meanwhile) * (isIdName(a.field) ? MIN_SHARE : MIN_SHARE_UNNAMED);
   if (!isDense && !isIdName(a.field)) return undefined;
   let firstMs = startMs;
   let lastMs = endMs;
-  for (const entry of pairs.alone) {
+  for (const entry of pairs.alone()) {
     firstMs = Math.min(firstMs, entry.firstMs);
     lastMs = Math.max(lastMs, entry.firstMs);
   }

@@ -28,6 +28,7 @@ const VERSION = /(?:^|[ ._-])(?:version|revision|rev)$|[a-z](?:Version|Revision|
 /** Members that hold ids, but of nothing that is kept in versions. */
 const PASSING =
   /trace|span|parent|req|status|level|^[pt]id$|port|session|time|date|host|instance|addr|url|path|message|msg/i;
+const NUMBERED = /(?:version|revision|rev)"?[=: ]{1,2}\d/i;
 const MAX_NAMES = 5;
 const MAX_SIGHTS = 4_096;
 
@@ -91,7 +92,7 @@ export class VersionLog {
 
 /** Which values of a record, and so of its kind, tell of versions; undefined where it names none. */
 export function versionMembersOf(event: LogEvent): VersionMembers | undefined {
-  if (!/version|rev/i.test(event.raw)) return undefined;
+  if (!NUMBERED.test(event.raw)) return undefined;
   const values = [...valuesOf(event)];
   const [version] = values.find(([name, value]) => VERSION.test(name) && typeof value === 'number') ?? [];
   const names = values.flatMap(([name, value]) =>

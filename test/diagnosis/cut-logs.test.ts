@@ -101,6 +101,10 @@ describe('logs that end while the fault lasts', () => {
 });
 
 it('takes a stop and a start amid unbroken work for those of a part', () => {
-  const log = db1(every(0.1, 0, 90, 'info "job done" "n":#'), '40 info "shutting down"', '55 info "service starting"');
+  const log = db1(
+    every(0.1, 0, 90, 'info "job done" "n":#'),
+    '40 info "shutting down"',
+    '55 info "service starting"',
+  );
   expect(livesOfFirst({ 'db1.log': log })).toHaveLength(1);
 });

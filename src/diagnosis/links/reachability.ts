@@ -201,11 +201,15 @@ export function coverOf(outage: Outage): Node[] {
   const links = outage.edges.filter((edge) => edge.seen.signal !== 'request-timeout');
   let pairs = distinctPairs(links.length > 0 ? links : outage.edges);
   const cover: Node[] = [];
+  const lostBy = new Map<Node, Set<Node>>();
+  for (const { observer, subject } of outage.edges)
+    lostBy.set(observer, (lostBy.get(observer) ?? new Set()).add(subject));
+  const isComplainedOf = (node: Node, { a, b }: Pair) => lostBy.get(a === node ? b : a)?.has(node);
   while (pairs.length > 0) {
     const degree = new Map<Node, number>();
     for (const pair of pairs) {
       for (const node of [pair.a, pair.b])
-        degree.set(node, (degree.get(node) ?? 0) + 1 + complaints(outage, node, pair) * 0.1);
+        degree.set(node, (degree.get(node) ?? 0) + 1 + (isComplainedOf(node, pair) ? 0.1 : 0));
     }
     const [best] = [...degree].sort((x, y) => y[1] - x[1])[0] ?? [];
     if (!best) break;
@@ -249,10 +253,4 @@ function distinctPairs(edges: readonly Edge[]): Pair[] {
     else if (known.a === edge.subject) known.mutual = true;
   }
   return pairs;
-}
-
-/** 1 where the other end of a pair complains of the node. */
-function complaints(outage: Outage, node: Node, pair: Pair): number {
-  const other = pair.a === node ? pair.b : pair.a;
-  return outage.edges.some((edge) => edge.observer === other && edge.subject === node) ? 1 : 0;
 }
