@@ -154,13 +154,13 @@ export class FactCollector {
       ...noProgressOf(speaker, id, set.columns),
       ...sameBeforeOf(speaker, id, set.chain),
     ];
-    let duplicate: DuplicateFact | undefined;
+    let duplicates: DuplicateFact[] = [];
+    const idsOf = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);
     for (const column of set.columns) {
       facts.push(...fieldShiftsOf(speaker, id, column, startMs), ...growthOf(speaker, id, column));
       facts.push(...(column.shares?.hotKeysOf(speaker, id, column.label) ?? []));
-      for (const fact of duplicatesOf(speaker, id, column)) {
-        if (duplicate === undefined || fact.ids > duplicate.ids) duplicate = fact;
-      }
+      const again = duplicatesOf(speaker, id, column);
+      if (idsOf(again) > idsOf(duplicates)) duplicates = again;
       if (column.sequence !== undefined && !told.has(column.name)) {
         told.add(column.name);
         facts.push(
@@ -169,8 +169,7 @@ export class FactCollector {
         );
       }
     }
-    if (duplicate !== undefined) facts.push(duplicate);
-    return facts;
+    return [...facts, ...duplicates];
   }
 
   /** When start-up was over: until then new kinds of record keep coming. */

@@ -3,6 +3,7 @@ import type { Column } from './column.ts';
 import { episodesOf } from './episodes.ts';
 import type { DuplicateFact, SameBeforeFact, SequenceHoleFact } from './fact.ts';
 import { isIdName } from './field-role.ts';
+import { sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 import type { Sequence } from './sequence.ts';
 import type { ValueChain } from './value-chain.ts';
@@ -45,20 +46,34 @@ export function duplicatesOf(speaker: string, templateId: number, column: Column
   if (!isEpisode(all, repeated, startMs, endMs)) return [];
   // Ids are thinned by a mask of n bits: one in 2^n is kept.
   const scale = ids.mask + 1;
-  return [
-    {
+  return timesOf(repeated)
+    .slice(0, MAX_EPISODES)
+    .map((entries, i) => ({
       kind: 'duplicate',
       speaker,
       templateId,
-      startMs,
-      endMs,
-      sightings: ids.again.slice(0, 8),
+      startMs: entries[0]?.againMs ?? startMs,
+      endMs: Math.max(...entries.map(({ lastMs }) => lastMs)),
+      sightings: i === 0 ? ids.again.slice(0, 8) : sightingsOfIds(entries, 8),
       field: column.label,
-      ids: repeated.length * scale,
-      extra: extra * scale,
+      ids: entries.length * scale,
+      extra: entries.reduce((sum, { count }) => sum + count - 1, 0) * scale,
       total: all.length * scale,
-    },
-  ];
+    }));
+}
+
+const APART_MS = 60_000;
+
+/** Repeated ids by the time of trouble in which they came again. */
+function timesOf(repeated: readonly IdEntry[]): IdEntry[][] {
+  const times: IdEntry[][] = [];
+  let lastMs = Number.NEGATIVE_INFINITY;
+  for (const entry of repeated.toSorted((a, b) => a.againMs - b.againMs)) {
+    if (entry.againMs - lastMs > APART_MS) times.push([]);
+    times.at(-1)?.push(entry);
+    lastMs = Math.max(lastMs, entry.lastMs);
+  }
+  return times;
 }
 
 /** Repeats are an episode where ids came once before, many repeat while it lasts, and it does not last all the time. */

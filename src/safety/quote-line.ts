@@ -17,7 +17,7 @@ export function quoteLine(line: string, maxChars: number = MAX_QUOTE_CHARS): str
 
 /**
  * The part of a line that proves a claim: like {@link quoteLine}, and verbatim. Where cleaning would change the line
- * (colour codes, control characters), the longest stretch that needs none is quoted. A JSON record too long to quote
+ * (colour codes, control characters), the wordiest stretch that needs none is quoted. A JSON record too long to quote
  * whole is quoted from its message on: time and level, which come before it, are told apart from the text.
  */
 export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS): string {
@@ -29,9 +29,14 @@ export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS):
   let best = '';
   for (const part of near.split(/[\u0000-\u0008\n-\u001f\u007f-\u009f](?:\[[0-9;?]*[@-~])?/)) {
     const quoted = part.trim();
-    if (quoted.length > best.length && cleanText(quoted) === quoted) best = quoted;
+    if (lettersOf(quoted) > lettersOf(best) && cleanText(quoted) === quoted) best = quoted;
   }
   return best === '' ? quoteLine(near, maxChars) : quoteLine(best, maxChars);
+}
+
+/** A time may be longer than the message beside it. */
+function lettersOf(text: string): number {
+  return text.replace(/\P{L}/gu, '').length;
 }
 
 /** Where the telling part of a JSON line begins that has no room: at its message, or earlier where the rest has room too. */

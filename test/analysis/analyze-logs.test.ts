@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import type { Analysis, AnalyzeRequest, RunContext } from '../../src/analysis/finding.ts';
+import { verdictOf } from '../../src/analysis/verdict.ts';
 import { type Observation, observationsOf } from '../../src/diagnosis/case.ts';
 import { proofOf } from '../../src/diagnosis/hypothesis.ts';
 import { UserError } from '../../src/logs/user-error.ts';
@@ -157,4 +158,10 @@ describe('a rotated log', () => {
     for (const { file, line, text } of first?.evidence ?? [])
       expect(pieces[file]?.split('\n')[line - 1]).toContain(text.replace(/…$/, ''));
   });
+});
+
+it('names in its verdict a worker whose log ends amid its work', async () => {
+  const presses = (name: string, toS: number): string => service(name)(every(0.2, 0, toS, 'info "pressed"'));
+  const analysis = await analyze({ 'mill1.log': presses('mill1', 200), 'mill2.log': presses('mill2', 60) });
+  expect(verdictOf(analysis)).toMatch(/^No failure found.*mill2 stopped writing/);
 });

@@ -1,6 +1,9 @@
 // Values and versions that several logs tell of; the logs are written for the tests.
+
+import { expect, it } from 'vitest';
 import { describeRule } from './describe-rule.ts';
-import { every, log4j } from './write-log.ts';
+import { diagnoseLogs } from './diagnose-logs.ts';
+import { atSecond, every, log4j } from './write-log.ts';
 
 const isThen = (n: number): boolean => n > 100 && n <= 160;
 
@@ -74,4 +77,16 @@ describeRule('versions of things in the text of records', {
     { name: 'the same edit is told twice', logs: { 'wiki.log': edits('saved', 0, again, again) } },
     { name: 'a version is always read several times', logs: { 'wiki.log': edits('shown', 0, (n) => n | 1) } },
   ],
+});
+
+it('tells messages that come twice at two times as two findings', () => {
+  const sends = (fromS: number, toS: number, first: number): string =>
+    every(1, fromS, toS, (n) => `INFO mail sent messageId=m-${first + n}`);
+  const findings = diagnoseLogs({
+    'mailer.log': log4j(sends(0, 400, 0), sends(100.5, 120, 100), sends(250.5, 270, 250)),
+  });
+  expect(findings.map(({ start }) => Date.parse(start ?? '')).sort()).toEqual([
+    atSecond(100.5),
+    atSecond(250.5),
+  ]);
 });

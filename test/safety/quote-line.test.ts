@@ -74,3 +74,7 @@ describe('safeOutput', () => {
     });
   });
 });
+
+it('quotes the message of a coloured line, though its time is longer', () => {
+  expect(quoteEvidence('\u001b[2m2026-12-25T00:09:20.134811Z\u001b[0m Cleaning up')).toBe('Cleaning up');
+});

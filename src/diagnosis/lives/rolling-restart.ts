@@ -38,12 +38,15 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
   return new Set([...ended, ...deployedInTurn([...families.values()])]);
 }
 
-/** Two instances that each restarted once, one after the other, and were back at once. */
+/** Two instances without a goodbye that each restarted once, one after the other, and were back at once. */
 function pairInTurn(restarts: readonly Restart[]): Restart[] {
   const round = restarts.toSorted((a, b) => a.downMs - b.downMs);
   const [first, second, ...more] = round;
   if (!first || !second || more.length > 0 || second.downMs - first.upMs >= NEXT_DEPLOY_MS) return [];
-  return isRound(round) && round.every(({ downMs, upMs }) => upMs - downMs < AT_ONCE_MS) ? round : [];
+  return isRound(round) &&
+    round.every(({ life, downMs, upMs }) => life.ending === 'unclean' && upMs - downMs < AT_ONCE_MS)
+    ? round
+    : [];
 }
 
 /** Lives of services without a goodbye that went one after the other; only that each is back in seconds tells it from crashes. */

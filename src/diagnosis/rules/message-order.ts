@@ -1,8 +1,7 @@
 import { isIdName } from '../../facts/field-role.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
@@ -18,7 +17,7 @@ const REQUEST = /(?:^|[^a-z])req(?:uest)?s?[-_. ]?(?:id|uid|no)?(?:$|[^a-z])|req
 const OVER_AND_OVER = 5;
 
 function duplicates(model: ClusterModel): Hypothesis[] {
-  const found = new Map<Node, Hypothesis>();
+  const found: Hypothesis[] = [];
   for (const fact of factsOf(model.input, 'duplicate')) {
     if (fact.ids < 3) continue;
     const redelivered = observationsOf(model.input, ['redelivery', 'duplicate'], {
@@ -38,9 +37,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
         model.input.nodes.some((node) => model.isExcused(node, fact.startMs)))
         ? 0.25
         : 0);
-    const known = found.get(fact.node);
-    if (known && known.strength >= strength) continue;
-    found.set(fact.node, {
+    found.push({
       ...factBase(fact, strength),
       pattern: 'message-duplication',
       nodes: distinct(
@@ -63,11 +60,11 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       !first ||
       !last ||
       countOf(episode) < 5 ||
-      [...found.values()].some((other) => other.startMs <= last.timeMs + 5_000)
+      found.some((other) => overlap(other, { startMs: first.timeMs, endMs: last.timeMs }, 5_000))
     )
       continue;
     const node = first.observer;
-    found.set(node, {
+    found.push({
       pattern: 'message-duplication',
       culprits: [node],
       nodes: distinct(episode.map((seen) => seen.observer)),
@@ -80,7 +77,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       strength: Math.min(0.85, 0.5 + 0.02 * countOf(episode)),
     });
   }
-  return [...found.values()];
+  return found;
 }
 
 function losses(model: ClusterModel): Hypothesis[] {

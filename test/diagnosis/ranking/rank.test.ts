@@ -187,3 +187,23 @@ describe('a node that was away', () => {
     expect(ranked(cut, guess('process-pause', [c], 70, 78))).toHaveLength(2);
   });
 });
+
+describe('a symptom that no line connects with a fault', () => {
+  const beside = (pattern: string, startS: number, more: Partial<Hypothesis> = {}): string[] =>
+    told(
+      ranked(
+        guess('node-crash', [a], 100, 130),
+        guess(pattern, [b], startS, startS + 25, { strength: 0.6, ...more }),
+      ),
+    );
+
+  it('is its consequence where both come and go together', () => {
+    expect(beside('message-loss', 102)).toContain('message-loss<node-crash');
+    expect(beside('livelock', 102, { unspecific: true })).toContain('livelock<node-crash');
+  });
+
+  it('stands alone where it began before, or is a fault by its own name', () => {
+    expect(beside('message-loss', 90)).toContain('message-loss');
+    expect(beside('disk-full', 102)).toContain('disk-full');
+  });
+});

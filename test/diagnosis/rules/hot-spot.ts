@@ -12,9 +12,29 @@ const crowded = (n: number): boolean => n > 200 && n < 300;
 const spread = (n: number): number => (n * 7) % 11;
 const usual = (n: number): number => 8 + (n % 5);
 
+/** An oven that names no key; from second 60 to 90 it has `times` its usual work, which takes `tookMs`. */
+const oven = (name: string, times: number, tookMs: number) => {
+  const bakes = (stepS: number, from: number, to: number, ms: number) =>
+    every(stepS, from, to, `info "baked" "durationMs":${ms}`);
+  return {
+    [`${name}.log`]: service(name)(
+      bakes(1, 0, 60, 50),
+      bakes(1 / times, 60, 90, tookMs),
+      bakes(1, 90, 200, 50),
+    ),
+  };
+};
+
 export const hotSpot: RuleCases = {
   patterns: ['hot-spot'],
   fires: [
+    {
+      name: 'one of two alike has four times its work and slows down',
+      pattern: 'hot-spot',
+      culprits: ['oven1'],
+      startS: 60,
+      logs: { ...oven('oven1', 4, 2000), ...oven('oven2', 1, 50) },
+    },
     {
       name: 'one partition takes most reads, and they become slow',
       pattern: 'hot-spot',
@@ -51,6 +71,7 @@ export const hotSpot: RuleCases = {
     },
   ],
   quiet: [
+    { name: 'both have four times their work', logs: { ...oven('oven1', 4, 2000), ...oven('oven2', 4, 50) } },
     {
       name: 'what most failures have in common, while a disk is full',
       logs: {
