@@ -15,7 +15,6 @@ import { placeUpstreams } from '../nodes/place-upstreams.ts';
 import { resolveNodes } from '../nodes/resolve-nodes.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import { sightingsOf } from '../scan/sightings-of.ts';
 import type { SpeakerScan } from '../scan/speaker-scan.ts';
 import { sourceOf } from './joined-logs.ts';
 import { activityOf } from './node-activity.ts';
@@ -143,7 +142,12 @@ function tellApart(
   const steady: NodeSightings[] = [];
   const standing: NodeSightings[] = [];
   for (const [observer, speakers] of speakersOf) {
-    const parts = partSteady(speakers.flatMap(sightingsOf), ratesOf(speakers), canBeSteady, span);
+    const parts = partSteady(
+      speakers.flatMap(({ sightings }) => sightings.all()),
+      ratesOf(speakers),
+      canBeSteady,
+      span,
+    );
     const firstMs = least(
       speakers.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
     );

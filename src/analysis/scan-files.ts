@@ -5,6 +5,7 @@ import { TimeIndex } from './closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from './finding.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { JoinedLogs, sourceOf } from './joined-logs.ts';
+import { logsOf } from './logs-of.ts';
 import { TimeOrder } from './time-order.ts';
 
 /** A log of this size is read as a long one where all together are long; smaller ones are read closely beside any. */
@@ -31,9 +32,10 @@ export async function scanFiles(
   context: RunContext,
   words: ScanVocabulary,
 ): Promise<Pass> {
+  const logs = await logsOf(files);
   const pass: Pass = {
     scan: new LogScan(words),
-    files: [...files],
+    files: logs.flat(),
     reports: [],
     indexes: new Map(),
     warnings: [],
@@ -47,7 +49,7 @@ export async function scanFiles(
     context.onProgress?.(doneBytes, totalBytes);
   };
   let index = 0;
-  for (const pieces of logsOf(files)) {
+  for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
     const newScan = (): LogScan => new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes);
     const reads = await scanLog(pieces, request, { ...context, onBytes }, newScan);
@@ -61,20 +63,9 @@ export async function scanFiles(
     for (const scan of new Set(reads.map((read) => read.scan))) pass.scan.merge(scan);
     if (isLate(context)) break;
   }
-  if (index < files.length) pass.omissions.push(unread(files.slice(index), doneBytes, totalBytes));
+  if (index < files.length) pass.omissions.push(unread(pass.files.slice(index), doneBytes, totalBytes));
   pass.warnings = groupWarnings(noted);
   return pass;
-}
-
-/** The files in their order, the pieces of a rotated log together. */
-function logsOf(files: readonly LogFile[]): LogFile[][] {
-  const logs: LogFile[][] = [];
-  for (const file of files) {
-    const last = logs.at(-1);
-    if (last && last[0]?.source === file.source) last.push(file);
-    else logs.push([file]);
-  }
-  return logs;
 }
 
 /** Reads the pieces of one log into one scan, so that a later piece is not taken for a log that begins. */

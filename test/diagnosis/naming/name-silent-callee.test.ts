@@ -33,6 +33,7 @@ function lost(node: Node, fromS: number, toS: number, missing: number): NodeFact
   const kind = { templateId: 1, ids: 100 };
   return {
     kind: 'missing-answer',
+    ofSender: false,
     node,
     speaker: node.name,
     startMs: atSecond(fromS),
