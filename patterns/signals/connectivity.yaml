@@ -1202,6 +1202,7 @@
       - 'keepalive timeout'
       - 'connect timed out'
       - '{ConnectTimeoutException|ConnectTimeoutError|UND_ERR_CONNECT_TIMEOUT}'
+    nginx:
       - 'timed out) while connecting to'
     node:
       - 'connect ETIMEDOUT'

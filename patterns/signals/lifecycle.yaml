@@ -355,7 +355,8 @@
       - 'stopping {all|child} {services|workers|children|processes|components}'
       - 'exiting with {status|code} 0'
       - '{asked|told} to stop {after|at|by|now}'
-      - 'stopping the <word> mail system'
+    postfix:
+      - 'stopping the Postfix mail system'
     etcd:
       - 'received signal; shutting down'
       - 'closing etcd server'

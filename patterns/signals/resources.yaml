@@ -767,7 +767,6 @@
       - 'no worker threads'
       - 'running out of {connections|ports|sockets|threads|filedescriptors}'
       - 'running low on file descriptors'
-      - '{refused:|reached|exceeded} {max_children|pm.max_children}'
     postgres:
       - 'sorry, too many clients already'
       - 'remaining connection slots are reserved'
@@ -916,13 +915,13 @@
       - 'pool has no free'
       - 'no pooled connection'
       - 'all <n> <word> <word> {in use|are in use|busy|are busy|checked out}'
-      - 'ConnectionError: No connection available'
     hikari:
       - 'Connection is not available, request timed out after <ms>'
       - 'Apparent connection leak detected'
       - 'Connection leak detection triggered'
       - 'Timeout failure stats'
     python:
+      - 'ConnectionError: No connection available'
       - 'QueuePool limit of size <n> overflow <n> reached'
       - 'QueuePool limit'
       - 'Connection pool is full, discarding connection'

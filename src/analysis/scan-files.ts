@@ -3,9 +3,9 @@ import { readEvents } from '../logs/read-events.ts';
 import { LogScan, type ScanVocabulary } from '../scan/log-scan.ts';
 import { TimeIndex } from './closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from './finding.ts';
+import { groupRotated } from './group-rotated.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { JoinedLogs, sourceOf } from './joined-logs.ts';
-import { logsOf } from './logs-of.ts';
 import { TimeOrder } from './time-order.ts';
 
 /** A log of this size is read as a long one where all together are long; smaller ones are read closely beside any. */
@@ -32,7 +32,7 @@ export async function scanFiles(
   context: RunContext,
   words: ScanVocabulary,
 ): Promise<Pass> {
-  const logs = await logsOf(files);
+  const logs = await groupRotated(files);
   const pass: Pass = {
     scan: new LogScan(words),
     files: logs.flat(),
@@ -60,7 +60,7 @@ export async function scanFiles(
       noted.push({ name: read.file.name, warnings: read.warnings });
       if (!read.cut) index++;
     }
-    for (const scan of new Set(reads.map((read) => read.scan))) pass.scan.merge(scan);
+    if (reads[0]) pass.scan.merge(reads[0].scan);
     if (isLate(context)) break;
   }
   if (index < files.length) pass.omissions.push(unread(pass.files.slice(index), doneBytes, totalBytes));

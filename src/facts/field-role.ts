@@ -107,8 +107,9 @@ function senseOf(name: string): NameSense {
   let sense = known.get(name);
   if (sense === undefined) {
     const words = wordsOfName(name);
+    const factorMs = KNOWN_MS.get(name);
     sense = {
-      role: roleOfWords(words),
+      role: factorMs === undefined ? roleOfWords(words) : { kind: 'duration', factorMs },
       isStock: words.some((word) => STOCK_WORDS.has(word)),
       isProgress: words.some((word) => PROGRESS_WORDS.has(word)),
       isSpread: words.some((word) => SPREAD_WORDS.has(word)),
@@ -125,11 +126,11 @@ const TIMED_WORDS = new Set(
   ),
 );
 
-/** Units that nginx and the Elastic Common Schema fix. */
+/** Units that nginx and the Elastic Common Schema fix for just these spellings. */
 const KNOWN_MS = new Map([
   ['request_time', 1000],
   ['upstream_response_time', 1000],
-  ['event_duration', 1e-6],
+  ['event.duration', 1e-6],
 ]);
 
 function roleOfWords(given: readonly string[]): FieldRole {
@@ -140,7 +141,7 @@ function roleOfWords(given: readonly string[]): FieldRole {
   if (IGNORED_WORDS.has(words.join(''))) return { kind: 'ignored' };
   if (words.some((word) => POSITION_WORDS.has(word)))
     return { kind: words.some((word) => CARRIER_WORDS.has(word)) ? 'ignored' : 'position' };
-  const factorMs = KNOWN_MS.get(given.join('_')) ?? UNIT_MS.get(words.at(-1) ?? '');
+  const factorMs = UNIT_MS.get(words.at(-1) ?? '');
   if (factorMs !== undefined) return { kind: 'duration', factorMs };
   for (const word of words) if (DURATION_WORDS.has(word)) return { kind: 'duration', factorMs: 1 };
   return { kind: 'plain' };

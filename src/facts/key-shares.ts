@@ -17,8 +17,6 @@ const TIMES_RATE = 2;
 const MIN_HOT = 20;
 /** A value is hot where it takes so much of the records, and so many times its usual share. */
 const HOT_SHARE = 0.4;
-/** One of two or three has that much at any time. */
-const HOT_SHARE_OF_FEW = 0.7;
 const TIMES_USUAL = 2.5;
 /** Below one half it stands out all the more. */
 const HALF = 0.55;
@@ -73,7 +71,7 @@ export class KeyShares {
     const facts: HotKeyFact[] = [];
     for (const [value, { bins, seen, count }] of this.#byValue) {
       if (count < MIN_HOT) continue;
-      const hot = this.#hotTime(bins, HOT_SHARE) ?? this.#hotTime(bins, HOT_SHARE_OF_FEW);
+      const hot = this.#hotTime(bins);
       if (hot === undefined) continue;
       const sightings = seen
         .filter(({ timeMs = 0 }) => timeMs >= hot.startMs && timeMs <= hot.endMs)
@@ -86,7 +84,6 @@ export class KeyShares {
   /** The longest time in which a value takes most, if it is not always so. */
   #hotTime(
     bins: TimeBins,
-    least: number,
   ): Pick<HotKeyFact, 'startMs' | 'endMs' | 'usualShare' | 'share' | 'count'> | undefined {
     const widthMs = Math.max(this.#all.widthMs, bins.widthMs);
     const firstMs = this.#all.startOf(0);
@@ -98,9 +95,9 @@ export class KeyShares {
       const all = sumOf(this.#all, fromMs, fromMs + widthMs);
       const own = sumOf(bins, fromMs, fromMs + widthMs);
       if (all === 0) continue;
-      if (all >= MIN_STRETCH && own < all * least) run = undefined;
+      if (all >= MIN_STRETCH && own < all * HOT_SHARE) run = undefined;
       else if (run !== undefined) run = { from: run.from, to: i, own: run.own + own, all: run.all + all };
-      else if (own >= all * least) run = { from: i, to: i, own, all };
+      else if (own >= all * HOT_SHARE) run = { from: i, to: i, own, all };
       if (run !== undefined && (best === undefined || run.own > best.own)) best = run;
     }
     if (best === undefined || best.own < MIN_HOT) return undefined;

@@ -1,4 +1,4 @@
-import { quantile } from '../statistics/quantile.ts';
+import { median, quantile } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import { episodesOf } from './episodes.ts';
 import type { KindReference, MissingAnswerFact } from './fact.ts';
@@ -76,10 +76,7 @@ function sendersOf(to: IdLink, links: readonly IdLink[]): { from: IdLink; delayM
       return pairs
         ? {
             from,
-            delayMs: quantile(
-              pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs),
-              0.5,
-            ),
+            delayMs: median(pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs)),
           }
         : [];
     })

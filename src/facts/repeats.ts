@@ -47,14 +47,15 @@ export function duplicatesOf(speaker: string, templateId: number, column: Column
   // Ids are thinned by a mask of n bits: one in 2^n is kept.
   const scale = ids.mask + 1;
   return timesOf(repeated)
+    .sort((a, b) => b.length - a.length)
     .slice(0, MAX_EPISODES)
-    .map((entries, i) => ({
+    .map((entries) => ({
       kind: 'duplicate',
       speaker,
       templateId,
       startMs: entries[0]?.againMs ?? startMs,
       endMs: Math.max(...entries.map(({ lastMs }) => lastMs)),
-      sightings: i === 0 ? ids.again.slice(0, 8) : sightingsOfIds(entries, 8),
+      sightings: entries[0]?.againMs === startMs ? ids.again.slice(0, 8) : sightingsOfIds(entries, 8),
       field: column.label,
       ids: entries.length * scale,
       extra: entries.reduce((sum, { count }) => sum + count - 1, 0) * scale,

@@ -27,7 +27,10 @@ export interface VersionMembers {
 const VERSION = /(?:^|[ ._-])(?:version|revision|rev)$|[a-z](?:Version|Revision|Rev)$/;
 /** Members that hold ids, but of nothing that is kept in versions. */
 const PASSING =
-  /trace|span|parent|req|status|level|^[pt]id$|port|session|time|date|host|instance|addr|url|path|message|msg/i;
+  /trace|span|parent|request|^req|status|level|^(?:[pt]id|port)$|session|time|date|host|instance|addr|url|path|message|msg/i;
+/** Versions of software and formats: old and new ones are in use side by side. */
+const OF_SOFTWARE =
+  /(?:app|api|client|server|sdk|os|build|protocol|proto|http|tls|schema|format)[ ._-]?(?:version|revision|rev)$/i;
 const NUMBERED = /(?:version|revision|rev)"?[=: ]{1,2}\d/i;
 const MAX_NAMES = 5;
 const MAX_SIGHTS = 4_096;
@@ -94,7 +97,10 @@ export class VersionLog {
 export function versionMembersOf(event: LogEvent): VersionMembers | undefined {
   if (!NUMBERED.test(event.raw)) return undefined;
   const values = [...valuesOf(event)];
-  const [version] = values.find(([name, value]) => VERSION.test(name) && typeof value === 'number') ?? [];
+  const [version] =
+    values.find(
+      ([name, value]) => VERSION.test(name) && !OF_SOFTWARE.test(name) && typeof value === 'number',
+    ) ?? [];
   const names = values.flatMap(([name, value]) =>
     !VERSION.test(name) &&
     /\d/.test(String(value)) &&

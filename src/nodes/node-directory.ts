@@ -183,11 +183,7 @@ export class NodeDirectory {
     const byPort = port === undefined ? undefined : nodes.find((node) => node.ports.has(port));
     const family = near?.family;
     const byFamily = family ? nodes.find((node) => node.family === family) : undefined;
-    const store =
-      STORE_PORTS.has(port ?? 0) && nodes.some(isCompanion)
-        ? nodes.find((node) => !isCompanion(node))
-        : undefined;
-    const chosen = byPort ?? store ?? byFamily ?? nodes[0];
+    const chosen = byPort ?? byFamily ?? nodes[0];
     if (!chosen) throw new Error('no node to choose from');
     return chosen;
   }
@@ -225,14 +221,6 @@ export class NodeDirectory {
     }
     return found;
   }
-}
-
-/** Redis, PostgreSQL and MySQL by default; a log that begins after the start does not tell who serves a port. */
-const STORE_PORTS = new Set([6379, 5432, 3306]);
-
-/** Whether a node is by its name one that runs beside a store. */
-function isCompanion({ name }: Node): boolean {
-  return /sentinel|patroni|bouncer|exporter|repmgr/i.test(name);
 }
 
 /** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */

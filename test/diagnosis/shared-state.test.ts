@@ -74,6 +74,19 @@ describeRule('versions of things in the text of records', {
       name: 'each version comes once and in order',
       logs: { 'wiki.log': edits('saved', 0), 'index.log': edits('now searchable', 0.6) },
     },
+    {
+      name: 'users come with an old and a new app',
+      logs: {
+        'api.log': log4j(
+          every(
+            0.2,
+            0,
+            180,
+            (n) => `INFO shown userId=${1000 + (n % 20)} appVersion=${n < 300 || n % 3 === 0 ? 41 : 42}`,
+          ),
+        ),
+      },
+    },
     { name: 'the same edit is told twice', logs: { 'wiki.log': edits('saved', 0, again, again) } },
     { name: 'a version is always read several times', logs: { 'wiki.log': edits('shown', 0, (n) => n | 1) } },
   ],

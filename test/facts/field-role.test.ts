@@ -34,6 +34,10 @@ describe('what a name says of its values', () => {
 });
 
 describe('a name with the word time', () => {
+  it('is in seconds only as nginx spells it', () => {
+    expect(roleOfField('request_time')).toMatchObject({ factorMs: 1000 });
+    expect(roleOfField('requestTime')).toMatchObject({ factorMs: 1 });
+  });
   it.each(['responseTime', 'upstream_response_time', 'db_time_ms'])('%s is a duration', (name) => {
     expect(roleOfField(name).kind).toBe('duration');
   });

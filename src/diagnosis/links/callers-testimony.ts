@@ -24,15 +24,7 @@ export function callersTestimony(model: ClusterModel, edges: readonly Edge[], cu
     ({ observer, subject, seen }) =>
       (observer.family !== subject.family || !complain.has(subject)) && WAITED.includes(seen.signal),
   );
-  if (!byCallers || haveLostEachOther(edges)) return 0;
-  // Callees that keep their usual rate still get the requests of the one that waits for them all.
-  if (called.length === 0) {
-    const callees = [...new Set(edges.map(({ subject }) => subject))];
-    const areAsked = edges.every(({ seen }) => seen.signal === 'request-timeout');
-    return areAsked && callees.every((node) => rateDuring(model, node, fromMs, toMs) === 'working')
-      ? -0.4
-      : 0;
-  }
+  if (!byCallers || called.length === 0 || haveLostEachOther(edges)) return 0;
   if (called.every(({ speakers }) => speakers.length === 0)) return isLasting(edges, fromMs, toMs) ? 0.2 : 0;
   const rates = called.map((node) => rateDuring(model, node, fromMs, toMs));
   if (rates.every((rate) => rate === 'working')) return -0.4;

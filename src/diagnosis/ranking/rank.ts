@@ -237,7 +237,7 @@ function breakCircles(ranked: readonly Ranked[], links: Links): void {
     const circle = path.slice(path.indexOf(next));
     const root = circle.sort(
       (a, b) =>
-        toldMs(a.hypothesis, circle) - toldMs(b.hypothesis, circle) ||
+        placeInCircleMs(a.hypothesis, circle) - placeInCircleMs(b.hypothesis, circle) ||
         b.hypothesis.strength - a.hypothesis.strength,
     )[0];
     if (!root) continue;
@@ -249,7 +249,7 @@ function breakCircles(ranked: readonly Ranked[], links: Links): void {
 }
 
 /** A node feels a fault of its own a little before it can name it: such a symptom must be clearly first. */
-function toldMs({ pattern, startMs, culprits }: Hypothesis, circle: readonly Ranked[]): number {
+function placeInCircleMs({ pattern, startMs, culprits }: Hypothesis, circle: readonly Ranked[]): number {
   const isOneNode = circle.every(({ hypothesis }) =>
     hypothesis.culprits.every((node) => culprits.includes(node)),
   );

@@ -28,7 +28,7 @@ function retryStorms(model: ClusterModel): Hypothesis[] {
     observationsOf(model.input, ['retry', 'retries-exhausted', 'overload']),
     10_000,
   )) {
-    const first = episodesOf(episode, STRAY_MS).find((run) => run.length > 2)?.[0];
+    const first = episodesOf(episode, STRAY_MS).find((run) => countOf(run) > 2)?.[0];
     const last = episode.at(-1);
     if (!first || !last) continue;
     const count = countOf(episode);

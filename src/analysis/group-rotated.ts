@@ -8,7 +8,7 @@ const FIRST_LINES = 200;
  * The files in their order, the pieces of a rotated log together and oldest first. Names do not always tell the age (ids
  * of containers, numbers that grow), so first records do, where each piece has one with a time.
  */
-export async function logsOf(files: readonly LogFile[]): Promise<LogFile[][]> {
+export async function groupRotated(files: readonly LogFile[]): Promise<LogFile[][]> {
   const bySource = new Map<string, LogFile[]>();
   for (const file of files) {
     const { name, source = name } = file;
