@@ -241,6 +241,7 @@
     mqtt:
       - 'mosquitto version <any> running'
   unless:
+    - 'to become ready'
     - 'until ... is ready'
     - 'not ready to'
     - 'is running with the'
@@ -355,6 +356,7 @@
       - 'stopping {all|child} {services|workers|children|processes|components}'
       - 'exiting with {status|code} 0'
       - '{asked|told} to stop {after|at|by|now}'
+      - '{asked|told} to {stop|shut down|terminate}'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:

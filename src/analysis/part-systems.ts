@@ -5,6 +5,7 @@ import type { SpeakerScan } from '../scan/speaker-scan.ts';
 
 /** Logs that end so close to each other were taken at one moment. */
 const AT_ONCE_MS = 2_000;
+const STARTING_MS = 20_000;
 const APART_MS = 60_000;
 /** Who wrote for so long, and so many records in the last quarter of that time, would have gone on: its log ends there. */
 const LASTING_MS = 20_000;
@@ -30,7 +31,7 @@ type SpeakersOf = ReadonlyMap<Node, readonly SpeakerScan[]>;
  */
 export function partSystems(input: Case, speakersOf: SpeakersOf): (readonly Node[])[] {
   const groups = acquainted(input, speakersOf).map((nodes) => groupOf(input, nodes));
-  const lively = takenTogether(groups.filter((group) => isLively(input, group)));
+  const lively = begunTogether(speakersOf, takenTogether(groups.filter((group) => isLively(input, group))));
   const systems = lively.filter(({ nodes }) => nodes.length > 1);
   const others = [
     ...lively.filter(({ nodes }) => nodes.length === 1),
@@ -114,6 +115,20 @@ function takenTogether(groups: readonly Group[]): Group[] {
     else taken.push(group);
   }
   return taken;
+}
+
+/** Logs of one folder that begin together are of one system, even if a part of it stops early: that may be the incident. */
+function begunTogether(speakersOf: SpeakersOf, groups: readonly Group[]): Group[] {
+  const begun: Group[] = [];
+  for (const group of groups) {
+    const fellows = begun.find(
+      (other) =>
+        Math.abs(other.startMs - group.startMs) <= STARTING_MS && shareFolder(speakersOf, other, group),
+    );
+    if (fellows) begun[begun.indexOf(fellows)] = joined(fellows, group);
+    else begun.push(group);
+  }
+  return begun;
 }
 
 function joined(a: Group, b: Group): Group {

@@ -38,10 +38,10 @@ function unknownTrouble({ unexplained: burst }: Analysis): string | undefined {
 }
 
 function nothingFound({ summary, findings, timeline, omissions }: Analysis): string {
-  const silent = findings.find(({ pattern, end }) => pattern === 'process-pause' && end === null);
+  const lead = findings.find(({ severity }) => severity === 'low');
   const minor =
     findings.length > 0
-      ? `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}${silent ? ` (${silent.title})` : ''}`
+      ? `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}${lead ? ` (unsure: ${lead.title})` : ''}`
       : '';
   const count = summary.nodes.length;
   const nodes = count === 0 ? '' : ` of ${count} node${count === 1 ? '' : 's'}`;

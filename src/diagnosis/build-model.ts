@@ -17,6 +17,7 @@ import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
+import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
 import { nameOtherEnd } from './naming/name-other-end.ts';
 import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
@@ -33,6 +34,7 @@ const FORMING_MS = 12_000;
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
   withTrueTimes,
+  nameOpaqueIds,
   tellVanishedNames,
   tellListedChanges,
   forgiveNewcomers,
@@ -82,7 +84,17 @@ export function buildModel(given: Case): ClusterModel {
         (change) => isDuring(change, timeMs) && (change.nodes.includes(a) || change.nodes.includes(b)),
       ),
   );
-  return { input, lives, leadership, crashes, pauses, outages: outagesOf(edges), isExcused, isForming };
+  return {
+    input,
+    lives,
+    leadership,
+    handovers,
+    crashes,
+    pauses,
+    outages: outagesOf(edges),
+    isExcused,
+    isForming,
+  };
 }
 
 /** Times between an orderly end and the next start. */

@@ -24,6 +24,7 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
       toMs: reign.startMs - 50,
     });
     if (missed.some((seen) => seen.subjects.includes(before) && !isPartOf(handovers, seen))) return;
+    if (waitedInVain(input, reign)) return;
     handovers.push({
       nodes: [before, reign.leader],
       fromMs: reign.startMs - 500,
@@ -31,6 +32,12 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
     });
   });
   return handovers;
+}
+
+/** Whether the new leader ran into a timeout just before, of whom it does not say: nobody handed it the lead. */
+function waitedInVain(input: Pick<Case, 'observations'>, { leader, startMs }: Reign): boolean {
+  const before = { observer: leader, fromMs: startMs - SETTLED_AFTER_MS, toMs: startMs };
+  return observationsOf(input, ['connection-timeout'], before).some(({ subjects }) => subjects.length === 0);
 }
 
 /** Who led before the first change that the logs tell of: a node that says soon after it that it follows now. */

@@ -2,6 +2,7 @@ import type { Sighting } from '../facts/fact.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import type { Absence } from './absences/absences.ts';
 import type { Case, Observation } from './case.ts';
+import type { Handover } from './handovers.ts';
 import type { Leadership } from './leaders/leadership.ts';
 import type { Outage } from './links/reachability.ts';
 import type { Life } from './lives/lives.ts';
@@ -52,6 +53,8 @@ export interface ClusterModel {
   input: Case;
   lives: ReadonlyMap<Node, readonly Life[]>;
   leadership: Leadership;
+  /** Changes of leader that no loss came before. */
+  handovers: readonly Handover[];
   crashes: readonly Absence[];
   pauses: readonly Absence[];
   /** Times when nodes could not be reached, already explained ones left out. */

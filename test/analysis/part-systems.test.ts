@@ -46,6 +46,10 @@ describe('logs of several systems', () => {
     ]);
   });
 
+  it('are one system where they begin together in one folder, though a part falls silent', () => {
+    expect(systemsOf({ ...members(0, 100), ...caches(3, 200) })).toHaveLength(1);
+  });
+
   it('tell of no death where the logs of one end before those of the other', () => {
     const last = `${every(1, 1, 100, 'info "applied request" "index":#')}\n99.9 ${gone}`;
     expect(diagnoseLogs(members(0, 100, { 3: last })).filter(({ severity }) => severity !== 'low')).toEqual(

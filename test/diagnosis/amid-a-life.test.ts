@@ -51,3 +51,24 @@ describeRule('logs that begin amid a life', {
     { name: 'a new member that nobody missed', healthy: true, logs: members([works(0, 90)], [starts(55)]) },
   ],
 });
+
+const pings = (id: (n: number) => string): string =>
+  every(3, 30, 60, (n) => `warn "ping of ${id(n)}: no route to host"`);
+
+describeRule('members that call each other by ids alone', {
+  patterns: ['network-partition'],
+  fires: [
+    {
+      name: 'all but one miss the same id',
+      pattern: 'network-partition',
+      ...ofThird,
+      logs: members([works(0, 90), pings(() => 'c2ae6e6813e4c5a9')], [works(0, 90)]),
+    },
+  ],
+  quiet: [
+    {
+      name: 'the ids are those of requests',
+      logs: members([works(0, 90), pings((n) => `c2ae6e6813e4c5a${n}`)], [works(0, 90)]),
+    },
+  ],
+});

@@ -33,6 +33,7 @@ import { statedQuorumLoss } from './rules/stated-quorum-loss.ts';
 import { stillAway } from './rules/still-away.ts';
 import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
+import { unnamedLoss } from './rules/unnamed-loss.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
 
 /** The cases of each rule; one test file runs them all, so that the catalogue is read once. */
@@ -66,6 +67,7 @@ const CASES: Record<string, RuleCases> = {
   'stale-reads': staleReads,
   'stated-quorum-loss': statedQuorumLoss,
   'still-away': stillAway,
+  'unnamed-loss': unnamedLoss,
   throughput,
   'unanswered-requests': unansweredRequests,
   'unsteady-member': unsteadyMember,

@@ -5,11 +5,10 @@ import { quotesServerError } from '../server-error.ts';
 import { type Absence, UNREACHABLE } from './absences.ts';
 
 const BACK = new Set(['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined']);
-const CUT_OFF = new Set(['no-route', 'connect-unanswered']);
 /** Who complained so shortly before its last record was still running when the trouble came. */
 const TROUBLED_MS = 10_000;
 /** A node that was cut off would have said so by then. */
-const UNHEARD_MS = 8_000;
+const UNHEARD_MS = 3_000;
 
 /**
  * What others say of missing a node after its last record, where nobody reaches it again and nothing tells of the network:
@@ -23,9 +22,20 @@ export function missedToEnd(input: Case, life: Life | undefined): Observation[] 
   const [first] = missed;
   const lastMs = missed.at(-1)?.timeMs ?? 0;
   if (first === undefined || hasComplained(input, node, first.timeMs - TROUBLED_MS)) return [];
-  return told.some(({ signal, timeMs }) => CUT_OFF.has(signal) || (BACK.has(signal) && timeMs >= lastMs))
+  // The queue of connections of a process that stands still fills; then new ones go unanswered there too.
+  const isOfNetwork = (signal: string, timeMs: number): boolean =>
+    signal === 'no-route' || (signal === 'connect-unanswered' && fellowsAmong(missed, node, timeMs - 1) < 2);
+  return told.some(
+    ({ signal, timeMs }) => isOfNetwork(signal, timeMs) || (BACK.has(signal) && timeMs >= lastMs),
+  )
     ? []
     : missed;
+}
+
+/** How many of its own software have missed a node by a time. */
+function fellowsAmong(missed: readonly Observation[], { family }: Node, byMs: number): number {
+  const said = missed.filter(({ observer, timeMs }) => observer.family === family && timeMs <= byMs);
+  return new Set(said.map(({ observer }) => observer)).size;
 }
 
 function hasComplained(input: Case, node: Node, sinceMs: number): boolean {
@@ -40,9 +50,8 @@ export function pauseToEnd(input: Case, life: Life | undefined): Absence[] {
   if (life === undefined) return [];
   const { node, endMs } = life;
   const missed = missedToEnd(input, life);
-  const ofFellows = missed.filter(({ observer }) => observer.family === node.family);
-  const says = (signal: string): boolean => missed.some((seen) => seen.signal === signal);
-  if (new Set(ofFellows.map(({ observer }) => observer)).size < 2 || says('connection-refused')) return [];
-  if (!says('connection-timeout') || input.endMs - (ofFellows[0]?.timeMs ?? 0) < UNHEARD_MS) return [];
+  if (missed.some(({ signal }) => signal === 'connection-refused')) return [];
+  if (fellowsAmong(missed, node, input.endMs) < 2 || input.endMs - (missed[0]?.timeMs ?? 0) < UNHEARD_MS)
+    return [];
   return [{ node, kind: 'pause', fromMs: endMs, toMs: undefined, life, silence: undefined, waking: [] }];
 }

@@ -53,7 +53,11 @@ export function bunchesOf(edges: readonly Edge[], node: Node): number {
   return Math.max(
     0,
     ...observers.map((observer) => {
-      const own = edges.filter((edge) => edge.observer === observer && edge.subject === node);
+      // Requests that wait side by side give up in bunches by themselves.
+      const own = edges.filter(
+        (edge) =>
+          edge.observer === observer && edge.subject === node && edge.seen.signal !== 'request-timeout',
+      );
       return bunchesIn([...new Set(own.map(({ timeMs }) => timeMs))]);
     }),
   );

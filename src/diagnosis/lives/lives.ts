@@ -34,6 +34,8 @@ export interface Life {
   lastLine: Sighting | undefined;
 }
 
+/** What is ready later than this is a part of a process that has long been serving. */
+const LONGEST_START_MS = 600_000;
 const STOP_BEFORE_END_MS = 30_000;
 
 /**
@@ -73,7 +75,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     const endMs = next ? (quiet?.fromMs ?? lastOf(activity, next)) : activity.lastMs;
     const ready = observationsOf({ observations: own }, ['process-ready'], {
       fromMs: startMs,
-      toMs: endMs,
+      toMs: Math.min(endMs, startMs + LONGEST_START_MS),
     })[0];
     // The next start is of a process that had ended before this one began: nothing died between, its node is not whole yet.
     const isPart =

@@ -1,12 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { type Case, type Observation, observationsBy, observationsOf } from '../case.ts';
+import { HAS_RUN } from './has-run.ts';
 
 const SURE_FIRST = 3;
 /** What comes again more often than this is everyday talk. */
 const FEW_RETURNS = 2;
-/** No process says that first. */
-const AT_WORK = new Set(['connection-probe', 'member-left', 'process-stopping']);
 
 /**
  * The first line of a log that begins with a start in words nobody knows: a later start of the same node begins with the
@@ -57,7 +56,7 @@ function isSaidOnce(input: Case, node: Node, lines: readonly Observation[]): boo
     again.length <= lines.length * FEW_RETURNS &&
     !observationsBy(input, node).some(
       ({ tone, signal, file, line }) =>
-        (tone === 'bad' || AT_WORK.has(signal)) &&
+        (tone === 'bad' || signal === 'connection-probe' || HAS_RUN.includes(signal)) &&
         lines.some((own) => own.file === file && own.line === line),
     )
   );

@@ -26,6 +26,7 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
   const ended = new Set<Life>();
   for (const members of families.values()) {
     if (members.length === 2) for (const { life } of pairInTurn(members.flat())) ended.add(life);
+    for (const { life } of underWay(input, members.flat())) ended.add(life);
     if (members.length < 3) continue;
     for (const round of roundsOf(members)) for (const life of round) ended.add(life);
   }
@@ -36,6 +37,23 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
       if (isAmidDeploys(restart, others)) ended.add(restart.life);
   }
   return new Set([...ended, ...deployedInTurn([...families.values()])]);
+}
+
+/** A restart that was under way when the logs begin, and after which a fellow is stopped in order: its goodbye is older than they. */
+function underWay({ startMs }: Case, restarts: readonly Restart[]): Restart[] {
+  return restarts.filter(
+    ({ node, life, upMs }) =>
+      life.startBy === undefined &&
+      life.endBy === undefined &&
+      life.endMs - startMs < QUICK_MS &&
+      restarts.some(
+        (next) =>
+          next.node !== node &&
+          next.life.ending === 'orderly' &&
+          next.downMs >= upMs &&
+          next.downMs - upMs < NEXT_DEPLOY_MS,
+      ),
+  );
 }
 
 /** Two instances without a goodbye that each restarted once, one after the other, and were back at once. */

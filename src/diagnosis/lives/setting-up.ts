@@ -1,5 +1,6 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { isAfter, type NodeActivity, type Observation, observationsOf } from '../case.ts';
+import { HAS_RUN } from './has-run.ts';
 
 // A process tells of its settings, its versions and its machine before it serves. On a busy machine that takes its time.
 
@@ -24,21 +25,15 @@ export function isPreamble(
   );
 }
 
-/** What only a process that has run can say. */
-const RAN = [
-  'panic',
-  'process-killed',
-  'process-stopping',
-  'connection-timeout',
-  'connection-reset',
-  'leader-stepped-down',
-];
-
 /** Whether a log tells of a life before a line that looks like a start: then it does not begin with that start. */
 export function ranBefore(own: readonly Observation[], start: Observation): boolean {
-  const [first] = observationsOf({ observations: own }, ['connection-refused', ...RAN], {
-    toMs: start.timeMs,
-  }).filter((seen) => !seen.untimed && isAfter(start, seen));
+  const [first] = observationsOf(
+    { observations: own },
+    ['connection-refused', 'panic', 'process-killed', ...HAS_RUN],
+    {
+      toMs: start.timeMs,
+    },
+  ).filter((seen) => !seen.untimed && isAfter(start, seen));
   // Who is refused first has come up before the others.
   return first !== undefined && first.signal !== 'connection-refused';
 }

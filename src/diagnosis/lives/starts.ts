@@ -10,6 +10,7 @@ import {
   isOpening,
   SURE_FIRST,
 } from './first-lines-again.ts';
+import { HAS_RUN } from './has-run.ts';
 
 const SAME_START_MS = 3_000;
 /** A pause within start-up lines that makes the next line a new start. */
@@ -151,20 +152,9 @@ function clustersOf(
   return starts;
 }
 
-/** No process begins with that. */
-const AMID = [
-  'connection-reset',
-  'connection-timeout',
-  'peer-unreachable',
-  'member-left',
-  'process-stopping',
-  'replication-broken',
-  'leader-lost',
-];
-
 /** The speakers whose log is cut out of a life: that their first lines come again says nothing. */
 function beginAmid(own: readonly Observation[]): Set<string> {
-  const amid = placesOf(observationsOf({ observations: own }, AMID));
+  const amid = placesOf(observationsOf({ observations: own }, ['peer-unreachable', ...HAS_RUN]));
   const firsts = observationsOf({ observations: own }, [FIRST_LINES]).toReversed();
   const first = new Map(firsts.map((seen) => [seen.speaker, seen]));
   return new Set([...first].flatMap(([speaker, seen]) => (amid.has(placeOf(seen)) ? speaker : [])));
@@ -189,7 +179,7 @@ function isStart(
 ): boolean {
   const [first] = cluster;
   if (!first) return false;
-  if (cluster.some((seen) => seen.signal === NEW_PROCESS)) return true;
+  if (cluster.some((seen) => seen.signal === NEW_PROCESS && !isNeighbour(own, seen))) return true;
   const again = cluster.some((seen) => seen.signal === FIRST_LINES_AGAIN);
   if (again && isAfterReport(own, first)) return true;
   const quietMs = first.timeMs - (first.previous?.timeMs ?? first.timeMs);
@@ -220,6 +210,12 @@ function isStart(
       (ended && endedHere(own, first)) ||
       (ready && banner !== undefined))
   );
+}
+
+/** Whether a process that is new to a log has only been quiet there so far: several programs of a machine share the log. */
+function isNeighbour(own: readonly Observation[], first: Observation): boolean {
+  const then = { fromMs: first.timeMs, toMs: first.timeMs };
+  return placesOf(observationsOf({ observations: own }, HAS_RUN, then)).has(placeOf(first));
 }
 
 /** Whether the record before is the last word of a process: what its runtime reports of an error that nobody handled. */

@@ -70,14 +70,13 @@ export function isAfterLoss(
   const quiet = quietBefore(activity, banner) ?? { fromMs: beforeMs, toMs: banner.timeMs };
   const lostMs = lostBeforeStart(input, node, quiet.toMs);
   if (lostMs !== undefined && lostMs > quiet.fromMs - CLEARLY_MS) return true;
-  return factsOf(input, 'silence').some(
-    (silence) =>
-      silence.node === node &&
-      silence.gapMs >= AWAY_MS &&
-      Math.abs(banner.timeMs - silence.endMs) <= AT_WORK_MS &&
-      observationsOf(input, UNREACHABLE, { fromMs: silence.startMs, toMs: silence.endMs }).some(
-        ({ subjects }) => subjects.includes(node),
-      ),
+  const silences = factsOf(input, 'silence')
+    .filter((silence) => silence.node === node && Math.abs(banner.timeMs - silence.endMs) <= AT_WORK_MS)
+    .map(({ startMs, endMs }) => ({ fromMs: startMs, toMs: endMs }));
+  return [quiet, ...silences].some(
+    (span) =>
+      span.toMs - span.fromMs >= AWAY_MS &&
+      observationsOf(input, UNREACHABLE, span).some(({ subjects }) => subjects.includes(node)),
   );
 }
 

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, type Observation, placeOf } from '../case.ts';
+import { type Case, type Observation, observationsOf, placeOf } from '../case.ts';
 
 const LISTED = 'members-listed';
 /** Two lists further apart in size are lists of different things. */
@@ -28,7 +28,11 @@ export function tellListedChanges(input: Case): Case {
     if (seen.signal !== LISTED || now.size === 0 || lines.has(line)) continue;
     lines.add(line);
     const { family } = seen.observer;
-    const known = memberships.get(family) ?? { byTeller: new Map(), last: undefined, gone: new Map() };
+    const known = memberships.get(family) ?? {
+      byTeller: new Map(),
+      last: runningMembers(input, seen),
+      gone: new Map(),
+    };
     memberships.set(family, known);
     told.push(...changes(seen, now, known));
   }
@@ -37,6 +41,18 @@ export function tellListedChanges(input: Case): Case {
     (a, b) => a.timeMs - b.timeMs || a.line - b.line,
   );
   return { ...input, observations };
+}
+
+/** Who belonged before the first list, where the logs begin amid the life of a cluster: those of any list that were writing by then. */
+function runningMembers(input: Case, { observer, timeMs }: Observation): Set<Node> | undefined {
+  if (observationsOf(input, ['process-started', 'process-ready'], { toMs: timeMs }).length > 0)
+    return undefined;
+  const listed = observationsOf(input, [LISTED]).flatMap(({ named }) => named);
+  return new Set(
+    listed.filter(
+      (node) => node.family === observer.family && (input.activity.get(node)?.firstMs ?? timeMs) < timeMs,
+    ),
+  );
 }
 
 function changes(seen: Observation, now: ReadonlySet<Node>, known: Membership): Observation[] {

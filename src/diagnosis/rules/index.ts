@@ -30,6 +30,7 @@ import { statedQuorumLoss } from './stated-quorum-loss.ts';
 import { stillAway } from './still-away.ts';
 import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
+import { unnamedLoss } from './unnamed-loss.ts';
 import { unsteadyMember } from './unsteady-member.ts';
 
 /** All rules; their order does not matter. */
@@ -65,5 +66,6 @@ export const RULES: readonly Rule[] = [
   stillAway,
   throughput,
   unansweredRequests,
+  unnamedLoss,
   unsteadyMember,
 ];

@@ -119,7 +119,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     ),
     startMs,
     endMs: absence.toMs,
-    title: `${node.name} crashed`,
+    title: `${node.name} ${mayBePlanned ? 'crashed or was restarted' : 'crashed'}`,
     summary: `${node.name} ${how}${absence.toMs === undefined ? ' and did not come back before the logs end' : ` and was back ${duration(absence.toMs - startMs)} later`}.${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} lost it.` : ''}${mayBePlanned ? ' Some software is as silent when it is restarted on purpose: ask whether it was.' : ''}`,
     proofs,
     support: missed.length + proofs.length,

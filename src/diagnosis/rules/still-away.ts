@@ -26,7 +26,12 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
     if (isDead(model, node, input.endMs)) return [];
     if (first === undefined) return endsEarly(model, node);
     if (pauses.some((pause) => pause.node === node && pause.toMs === undefined))
-      return away(model, node, missed, MISSED_BY_FELLOWS);
+      return away(
+        model,
+        node,
+        missed,
+        missed.some(({ signal }) => WAITED.includes(signal)) ? MISSED_BY_FELLOWS : MISSED,
+      );
     const lastMs = missed.at(-1)?.timeMs ?? 0;
     const isAskedFor =
       placesOf(missed).size >= TIMES &&

@@ -1,0 +1,55 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
+
+/** A member's id as software makes it up: a long run of hexadecimal digits, or a UUID. */
+const OPAQUE = /(?<![\w.-])[0-9a-f]{8}[0-9a-f-]{4,56}(?![\w-])/g;
+/** The id of a request is told of by several too, but not for so long. */
+const OUTLASTS_REQUEST_MS = 15_000;
+const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
+
+/**
+ * Members that call each other by ids which no line puts beside a name, as where the logs lack their start: an id that all
+ * members but one miss is that one's, since nobody misses itself.
+ */
+export function nameOpaqueIds(input: Case): Case {
+  const unnamed = observationsOf(input, [...UNREACHABLE, ...BACK]).filter(
+    ({ subjects }) => subjects.length === 0,
+  );
+  if (!unnamed.some((seen) => idsIn(seen).length > 0)) return input;
+  const missed = new Map<string, Observation[]>();
+  for (const seen of observationsOf(input, UNREACHABLE))
+    for (const id of idsIn(seen)) {
+      const records = missed.get(id);
+      if (records) records.push(seen);
+      else missed.set(id, [seen]);
+    }
+  const owners = new Map([...missed].map(([id, records]) => [id, soleOther(input, records)]));
+  const named = new Map<Observation, Observation>();
+  for (const seen of unnamed) {
+    const [owner] = idsIn(seen).flatMap((id) => owners.get(id) ?? []);
+    if (owner !== undefined && owner !== seen.observer)
+      named.set(seen, { ...seen, subjects: [owner], named: [...seen.named, owner] });
+  }
+  return named.size === 0
+    ? input
+    : { ...input, observations: input.observations.map((seen) => named.get(seen) ?? seen) };
+}
+
+/** The id that the wording gives for the peer, else the only one that the record holds. */
+function idsIn({ attrs, text }: Observation): string[] {
+  const ids = [...new Set((attrs.peer ?? text).match(OPAQUE))];
+  return ids.length === 1 ? ids : [];
+}
+
+/** The one node of the witnesses' software that is not among them; two of one software must be. */
+function soleOther({ nodes }: Case, records: readonly Observation[]): Node | undefined {
+  const witnesses = new Set(records.map(({ observer }) => observer));
+  const isMember =
+    records.some(({ attrs }) => attrs.peer !== undefined) ||
+    (records.at(-1)?.timeMs ?? 0) - (records[0]?.timeMs ?? 0) >= OUTLASTS_REQUEST_MS;
+  if (!isMember) return undefined;
+  const families = new Set([...witnesses].map(({ family }) => family));
+  const [other, ...more] = nodes.filter((node) => families.has(node.family) && !witnesses.has(node));
+  return more.length === 0 && families.size < witnesses.size ? other : undefined;
+}

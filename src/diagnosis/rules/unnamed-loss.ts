@@ -1,0 +1,103 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Observation, observationsOf, placesOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { episodesOf } from '../stated-fault.ts';
+import { clock } from '../wording.ts';
+
+/** How connections fail, and what that says of the other end; the most telling first. */
+const WAYS = [
+  {
+    signals: ['connection-refused'],
+    pattern: 'node-crash',
+    how: 'were refused, as by a machine whose process has ended',
+  },
+  {
+    signals: ['no-route', 'connect-unanswered'],
+    pattern: 'network-partition',
+    how: 'did not come about, as when packets are dropped',
+  },
+  {
+    signals: ['connection-timeout'],
+    pattern: 'process-pause',
+    how: 'timed out, as when the other end stands still or is cut off',
+  },
+  {
+    signals: ['connection-reset'],
+    pattern: 'node-crash',
+    how: 'were closed, as by a process that has ended',
+  },
+];
+const LOSSES = WAYS.flatMap(({ signals }) => signals);
+const CALM_MS = 15_000;
+const LASTING_MS = 8_000;
+const RECORDS = 4;
+/** The last complaints may come just after the other end is back. */
+const BACK_MS = 2_000;
+const STRENGTH = 0.5;
+
+/**
+ * Several nodes lose connections at one time and never say to whom, while no other trouble between nodes is known. By
+ * elimination it is the one node that wrote nothing meanwhile.
+ */
+export function unnamedLoss(model: ClusterModel): Hypothesis[] {
+  const losses = observationsOf(model.input, LOSSES).filter(
+    ({ subjects, untimed }) => subjects.length === 0 && !untimed,
+  );
+  return episodesOf(losses, CALM_MS).flatMap((episode) => {
+    const span = { startMs: episode[0]?.timeMs ?? 0, endMs: episode.at(-1)?.timeMs ?? 0 };
+    const witnesses = distinct(episode.map(({ observer }) => observer));
+    const isTrouble =
+      witnesses.length > 1 && placesOf(episode).size >= RECORDS && span.endMs - span.startMs >= LASTING_MS;
+    if (!isTrouble || isExplained(model, span)) return [];
+    const [mute, ...more] = model.input.nodes.filter((node) => {
+      const activity = model.input.activity.get(node);
+      return (
+        activity !== undefined &&
+        activity.firstMs < span.startMs &&
+        activity.count(span.startMs, span.endMs - BACK_MS) === 0
+      );
+    });
+    return mute === undefined || more.length > 0 || witnesses.includes(mute)
+      ? []
+      : lossOf(model, episode, witnesses, mute);
+  });
+}
+
+function isExplained(
+  { input, outages, crashes, pauses, isExcused }: ClusterModel,
+  span: { startMs: number; endMs: number },
+): boolean {
+  const absences = [...crashes, ...pauses].map(({ fromMs, toMs }) => ({ startMs: fromMs, endMs: toMs }));
+  return (
+    span.startMs - input.startMs < LASTING_MS ||
+    [...absences, ...outages].some((other) => overlap(other, span, 0)) ||
+    input.nodes.some((node) => isExcused(node, span.startMs))
+  );
+}
+
+function lossOf(
+  { input }: ClusterModel,
+  episode: readonly Observation[],
+  witnesses: readonly Node[],
+  mute: Node,
+): Hypothesis[] {
+  const way = WAYS.find(({ signals }) => episode.some(({ signal }) => signals.includes(signal)));
+  if (way === undefined) return [];
+  const startMs = episode[0]?.timeMs ?? 0;
+  return [
+    {
+      pattern: way.pattern,
+      culprits: [mute],
+      nodes: [mute, ...witnesses],
+      startMs,
+      endMs: endOfTrouble(input, episode),
+      title: `${listNames(witnesses)} lost their connections, most likely to ${mute.name}`,
+      summary: `From ${clock(startMs)} on their connections ${way.how}. They do not say to whom: ${mute.name} alone wrote nothing meanwhile, but it may be one whose log is not here.`,
+      proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
+      support: placesOf(episode).size,
+      strength: STRENGTH,
+    },
+  ];
+}

@@ -1,0 +1,44 @@
+import type { RuleCases } from '../describe-rule.ts';
+import { every, service } from '../write-log.ts';
+
+// The cases are written for this test: two sites complain of their uplink and never name it.
+
+const sites = (complaint: string, hub = '', from = 60) => ({
+  ...Object.fromEntries(
+    ['site1', 'site2'].map((name) => [
+      `${name}.log`,
+      service(name)(
+        every(1, 0, 90, 'info "reading stored"'),
+        every(4, from, 90, `warn "uplink: ${complaint}"`),
+      ),
+    ]),
+  ),
+  'hub.log': service('hub')('0 info "table loaded"', hub),
+});
+const ofHub = { culprits: ['hub'], startS: 60 };
+
+export const unnamedLoss: RuleCases = {
+  patterns: ['node-crash', 'process-pause'],
+  fires: [
+    {
+      name: 'all but a silent one are refused',
+      pattern: 'node-crash',
+      ...ofHub,
+      logs: sites('connection refused'),
+    },
+    {
+      name: 'all but a silent one wait in vain',
+      pattern: 'process-pause',
+      ...ofHub,
+      logs: sites('read: i/o timeout'),
+    },
+  ],
+  quiet: [
+    { name: 'nobody is silent', logs: sites('connection refused', every(5, 1, 90, 'info "table saved"')) },
+    {
+      name: 'it was stopped',
+      logs: sites('connection refused', '59 info "received SIGTERM, shutting down"'),
+    },
+    { name: 'they were refused from the first', logs: sites('connection refused', '', 1) },
+  ],
+};
