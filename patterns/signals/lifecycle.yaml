@@ -29,6 +29,8 @@
       - 'start worker processes'
       - 'launching server'
       - 'initializing server'
+      - '{starting,|started,|starting with|started with} pid <n>'
+      - '{starting|started} (pid'
     etcd:
       - 'starting an etcd server'
       - 'etcdmain: etcd Version'

@@ -915,6 +915,8 @@
       - 'pool has no free'
       - 'no pooled connection'
       - 'all <n> <word> <word> {in use|are in use|busy|are busy|checked out}'
+      - '{timeout|timed out} after <ms> waiting for a {connection|free|pooled}'
+      - '{timeout|timed out} ... waiting for a <word> connection'
     hikari:
       - 'Connection is not available, request timed out after <ms>'
       - 'Apparent connection leak detected'

@@ -39,6 +39,9 @@
       - 'will try to reconnect'
       - '"{willRetry|will_retry|retrying}":true'
       - '{willRetry|will_retry|retrying}=true'
+      - 'failed ... {max_attempts|maxAttempts|max_retries}=<n>'
+      - 'failed ... attempt <n>/<n>'
+      - 'attempt <n>/<n> failed'
     redis:
       - 'Reconnecting to MASTER'
     kafka:
@@ -446,6 +449,8 @@
       - 'blocked waiting on'
       - 'waiting for ... {locked|held} by'
       - 'could not be locked'
+      - '{waiting|waited} <ms> for {lock|the lock|a lock}'
+      - 'lock <any> held by'
     postgres:
       - 'still waiting for <word> on <any>'
       - 'still waiting for ... after <ms>'
@@ -1175,6 +1180,7 @@
       - 'lease does not match'
       - 'completed by another worker'
       - '{activity|job|task} already timed out'
+      - '{lease|claim} not held'
     bullmq:
       - 'Missing lock for job'
     temporal:

@@ -5,6 +5,7 @@ import { WARM_UP } from '../facts/column-set.ts';
 import { crossSpeakerFacts } from '../facts/compare-speakers.ts';
 import { dropSharedCounts } from '../facts/drop-shared-counts.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
+import { taskLedger } from '../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent, LogFile } from '../logs/event.ts';
 import { joinFellows } from '../nodes/join-fellows.ts';
@@ -114,6 +115,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       return steady;
     },
     facts: stateFacts(collectors, startMs, endMs),
+    tasks: taskLedger([...collectors.values()]),
     activity: new Map(activities.flatMap(([node, activity]) => activityOf(node, activity, startMs))),
     templateText: (id) =>
       scan.miner.templates().find((template) => template.id === scan.miner.resolve(id))?.text ?? '',

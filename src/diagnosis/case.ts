@@ -1,4 +1,5 @@
 import type { Fact } from '../facts/fact.ts';
+import type { TaskLedger } from '../facts/tasks/task-ledger.ts';
 import type { Node, NodeDirectory } from '../nodes/node-directory.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalSighting } from '../scan/sighting-log.ts';
@@ -55,6 +56,8 @@ export interface Case {
   /** What belongs to the calm of this system: bad signals that a node states all the time at an even rate. */
   steady: () => Observation[];
   facts: readonly NodeFact[];
+  /** Who had which task when; speakers bear the names of their nodes. */
+  tasks?: TaskLedger;
   activity: ReadonlyMap<Node, NodeActivity>;
   /** Text of a template. */
   templateText: (id: number) => string;

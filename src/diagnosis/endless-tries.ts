@@ -10,7 +10,7 @@ import { clock } from './wording.ts';
 type RepeatedError = NodeFact & RepeatedErrorFact;
 
 /** Errors with a name of their own: a peer that does not answer, a login that is refused, something that is used up. */
-const NAMED = [
+export const NAMED_ERRORS = [
   ...UNREACHABLE,
   'dns-failure',
   'upstream-failed',
@@ -32,7 +32,7 @@ export function endlessTries({ input, lives }: ClusterModel): Hypothesis[] {
     .sort((a, b) => a.startMs - b.startMs);
   if (facts.length === 0) return [];
   const said = [...input.observations, ...input.steady()].sort((a, b) => a.timeMs - b.timeMs);
-  const own = facts.filter((fact) => !isSaidOf({ observations: said }, fact, NAMED));
+  const own = facts.filter((fact) => !isSaidOf({ observations: said }, fact, NAMED_ERRORS));
   const many = own.filter((fact) => fact.many);
   return many.length > 0
     ? [livelock(many)]

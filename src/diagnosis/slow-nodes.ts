@@ -59,7 +59,7 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         endMs,
         nodes,
         title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
-        summary: `${first.field || 'durations'} of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
+        summary: `The duration ${first.field && `"${first.field}" `}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
           fact.sightings
             .slice(0, fact === first ? 5 : 1)

@@ -24,7 +24,8 @@ const MAX_KINDS_OF_LONG = 64;
 /** Beyond so many records of a speaker the numbers of every eighth record of a kind are looked at. */
 const DENSE_RECORDS = 20_000;
 /** So many records of a kind are searched for a version. */
-const PROBED = 4;
+const PROBED = 32;
+const PROBED_OF_LONG = 4;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
 /** So many new kinds of record within two seconds belong to a start. */
@@ -77,7 +78,7 @@ export class FactCollector {
     }
     const sparse = this.#isLong || this.activity.total > DENSE_RECORDS;
     kind.add(event, sparse);
-    if (kind.count <= PROBED) kind.versionMembers ??= versionMembersOf(event);
+    if (kind.count <= (sparse ? PROBED_OF_LONG : PROBED)) kind.versionMembers ??= versionMembersOf(event);
     const members = kind.versionMembers;
     if (members && !(sparse && members.inText)) this.versions.add(event, members, templateId, this.#own.file);
   }

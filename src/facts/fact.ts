@@ -76,6 +76,8 @@ export interface GrowthFact extends FactBase {
   from: number;
   to: number;
   perMinute: number;
+  /** Whether the records give a unit of size; then the amounts are bytes. */
+  inBytes: boolean;
   /** Share of the movement that went upward, 0.5 to 1. */
   monotone: number;
   /** It dropped sharply afterwards (a restart, a collection). */

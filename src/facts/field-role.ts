@@ -200,3 +200,11 @@ const WORK_WORDS = new Set('order job task message msg event'.split(' '));
 export function isWorkName(name: string): boolean {
   return WORK_WORDS.has(wordsOfName(name).findLast((word) => word !== 'id') ?? '');
 }
+
+const REQUEST =
+  /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|session|conn/i;
+
+/** Whether a name says that its ids are of what a caller waits for: it asks again when no answer comes. */
+export function isRequestName(name: string): boolean {
+  return REQUEST.test(name);
+}

@@ -52,6 +52,7 @@ export function fieldShiftsOf(
     const fact = { speaker, templateId, field: column.label, ...spanOf(run, series) };
     const shifted = middleOf(run);
     const count = valuesIn(run);
+    if (isDuration && isEveryday(bins, shifted)) continue;
     if (isDuration)
       facts.push({
         kind: 'latency-shift',
@@ -86,6 +87,18 @@ function usualOf(bins: readonly SeriesBin[]): { median: number; high: number; lo
     high: Math.min(quantile(beginning, 0.8), quantile(first, 0.8), quantile(all, 0.8)),
     low: Math.max(quantile(first, 0.1), quantile(all, 0.1)),
   };
+}
+
+/** Of the first stretches so many hold such a value, where it is an everyday one. */
+const EVERYDAY = 0.3;
+
+/** Whether so long a duration came often from the beginning: a kind of record holds quick and slow operations, in a changing mix. */
+function isEveryday(bins: readonly SeriesBin[], value: number): boolean {
+  const early = bins.slice(0, Math.max(MIN_BEGINNING_BINS, Math.ceil(bins.length / 6)));
+  return (
+    early.filter(({ min, max }) => max >= value && min * TIMES_USUAL <= value).length >=
+    early.length * EVERYDAY
+  );
 }
 
 /** Median of the stretches' medians, each weighing as its values. */

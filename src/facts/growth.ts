@@ -32,11 +32,19 @@ export function growthOf(speaker: string, templateId: number, column: Column): G
     const [from, to] = range;
     if (to - from < MIN_STEPS) continue;
     const top = indexOfMax(values, from, to);
-    const bottom = lastIndexOfMin(values, from, top);
+    const bottom = afterWarmUp(values, lastIndexOfMin(values, from, top), top);
     const fact = growthBetween(bins, values, bottom, top, to, usualStep);
     if (fact !== undefined) {
       const sightings = column.series.linesBetween(fact.startMs, fact.endMs, 8);
-      facts.push({ kind: 'growth', speaker, templateId, field: column.label, sightings, ...fact });
+      facts.push({
+        kind: 'growth',
+        speaker,
+        templateId,
+        field: column.label,
+        inBytes: column.unit === 'B',
+        sightings,
+        ...fact,
+      });
     }
     if (bottom > from && fact !== undefined) open.push([from, bottom]);
     if (top < to) open.push([top + 1, to]);
@@ -44,7 +52,7 @@ export function growthOf(speaker: string, templateId: number, column: Column): G
   return facts;
 }
 
-type Growth = Omit<GrowthFact, 'kind' | 'speaker' | 'templateId' | 'field' | 'sightings'>;
+type Growth = Omit<GrowthFact, 'kind' | 'speaker' | 'templateId' | 'field' | 'inBytes' | 'sightings'>;
 
 function growthBetween(
   bins: readonly SeriesBin[],
@@ -85,6 +93,21 @@ function growthBetween(
     monotone,
     fellBack,
   };
+}
+
+/** So many values in a row within such a share of the first are a level. */
+const LEVEL = { values: 4, within: 0.06 };
+
+/** Where a stock that rises from its very first value comes to rest: a process that has just started fills its caches. */
+function afterWarmUp(values: readonly number[], bottom: number, top: number): number {
+  const first = values[0] ?? 0;
+  if (values[bottom] !== first || bottom >= LEVEL.values) return bottom;
+  for (let i = bottom + 1; i <= Math.min(bottom + MIN_STEPS, top - LEVEL.values + 1); i++) {
+    const level = values[i] ?? 0;
+    if (values.slice(i, i + LEVEL.values).every((value) => Math.abs(value - level) <= level * LEVEL.within))
+      return i;
+  }
+  return bottom;
 }
 
 function indexOfMax(values: readonly number[], from: number, to: number): number {

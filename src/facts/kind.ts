@@ -26,7 +26,7 @@ export class Kind {
   columns: ColumnSet | undefined;
   /** Undefined where the kind tells no versions. */
   versionMembers: VersionMembers | undefined;
-  /** Its first records; many where they tell a count: other speakers may change the same one. */
+  /** Its first records, of a long log few: other speakers may tell of the same counts and tasks. */
   kept: Pending[] = [];
   /** In which its next record stands. */
   file: string;
@@ -66,7 +66,7 @@ export class Kind {
   /** Whether the next record is kept whole. */
   keepsNext(sparse: boolean): boolean {
     if (this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
-    return this.kept.length < WARM_UP || (!sparse && this.mayCount);
+    return this.kept.length < WARM_UP || !sparse;
   }
 
   /** Whether one of its fields is a plain number. */

@@ -72,7 +72,8 @@ export function sentInOrder(collectors: readonly FactCollector[]): OutOfOrderFac
       return lateArrivalsOf(receiver.speaker, templateId, label, sequence).flatMap((fact) => {
         const sender = collectors.find((other) => {
           const sent = other === receiver ? undefined : other.sequences.get(field);
-          if (sent === undefined || sent.overflown) return false;
+          if (sent === undefined || sent.overflown || holderOf(other, field).templateId === templateId)
+            return false;
           const late = sequence.late.filter(({ timeMs }) => timeMs >= fact.startMs && timeMs <= fact.endMs);
           const known = late.filter(({ value }) => sent.has(value)).length;
           const alsoLate = sent.late.filter(({ value }) => late.some((own) => own.value === value)).length;

@@ -8,6 +8,7 @@ export interface FieldSink {
 }
 
 const SPACE = 32;
+const QUOTE = 34;
 const COMMA = 44;
 const EQUALS = 61;
 const COLON = 58;
@@ -78,8 +79,9 @@ export function scanFields(text: string, sink: FieldSink): void {
   while (at < end && fields < MAX_FIELDS) {
     const code = text.charCodeAt(at);
     if (classOf(code) === 1) {
-      if (code === EQUALS && name.stop === at) keyed = 'equals';
-      at++;
+      const key = name.stop === at ? keyAt(text, at) : undefined;
+      keyed = key ?? keyed;
+      at += key === 'colon' ? 2 : 1;
       continue;
     }
     readToken(text, at, end);
@@ -93,6 +95,13 @@ export function scanFields(text: string, sink: FieldSink): void {
     }
     keyed = token.endsInColon ? 'colon' : 'no';
   }
+}
+
+/** What makes a key of the word that ends here: `lag=`, or `"lag":` of JSON amid the text. */
+function keyAt(text: string, at: number): 'equals' | 'colon' | undefined {
+  const code = text.charCodeAt(at);
+  if (code === EQUALS) return 'equals';
+  return code === QUOTE && codeAt(text, at + 1) === COLON ? 'colon' : undefined;
 }
 
 function readToken(text: string, start: number, end: number): void {

@@ -2,6 +2,7 @@ import type { Fact, StaleVersionFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { isIdName, isSpreadName } from './field-role.ts';
 import { compareSightings } from './sighting.ts';
+import { RESOURCE } from './values-of.ts';
 import type { VersionSight } from './version-log.ts';
 import { type TracedSight, versionStream } from './version-streams.ts';
 
@@ -28,16 +29,20 @@ interface Judged {
  */
 export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
   const names = new Set(collectors.flatMap(({ versions }) => [...versions.sights.keys()]));
-  const [best] = [...names]
+  const namings = [...names]
     .map((field) => {
       const things = changingThings(field, collectors);
       const all = things.flatMap(judge);
       return { field, things, all, fit: fitOf(all) * (isSpreadName(field) || isIdName(field) ? 1 : UNNAMED) };
     })
     .sort((a, b) => b.fit - a.fit);
-  if (best === undefined) return [];
+  // A gateway names in its paths what services name in members.
+  return namings.filter(({ field }, i) => i === 0 || field === RESOURCE).flatMap(factsUnder);
+}
+
+function factsUnder({ field, things, all }: { field: string; things: Sight[][]; all: Judged[] }): Fact[] {
   const kinds = new Map<string, Judged[]>();
-  for (const judged of best.all.sort((a, b) => compareSightings(a.sight.seen, b.sight.seen))) {
+  for (const judged of all.sort((a, b) => compareSightings(a.sight.seen, b.sight.seen))) {
     const key = `${judged.sight.speaker} ${judged.sight.templateId}`;
     const known = kinds.get(key);
     if (known === undefined) kinds.set(key, [judged]);
@@ -46,10 +51,10 @@ export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
   return [...kinds.values()].flatMap<Fact>(
     (judged) =>
       versionStream(
-        best.field,
+        field,
         judged.map(({ sight }) => sight),
       ) ??
-      (best.things.length >= CHANGING ? staleOf(best.field, judged) : undefined) ??
+      (things.length >= CHANGING ? staleOf(field, judged) : undefined) ??
       [],
   );
 }

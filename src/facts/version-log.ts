@@ -1,10 +1,10 @@
 import type { LogEvent } from '../logs/event.ts';
 import { memberOf } from '../logs/glimpsed-event.ts';
 import type { Sighting } from './fact.ts';
-import { roleOfField } from './field-role.ts';
+import { isIdName, isSpreadName, roleOfField } from './field-role.ts';
 import { hashOfId } from './id-set.ts';
 import { sightingOf } from './sighting.ts';
-import { valuesOf } from './values-of.ts';
+import { RESOURCE, valuesOf } from './values-of.ts';
 
 /** A record that names something in one of its versions: `{ "orderId": "o-7", "version": 3 }`. */
 export interface VersionSight {
@@ -110,5 +110,12 @@ export function versionMembersOf(event: LogEvent): VersionMembers | undefined {
       : [],
   );
   if (version === undefined || names.length === 0) return undefined;
-  return { version, names: names.slice(0, MAX_NAMES), inText: event.fields?.[version] === undefined };
+  return {
+    version,
+    names: names.slice(0, MAX_NAMES),
+    inText:
+      event.fields?.[version] === undefined ||
+      (names.includes(RESOURCE) &&
+        !names.some((name) => name !== RESOURCE && (isIdName(name) || isSpreadName(name)))),
+  };
 }

@@ -8,6 +8,7 @@ import { dnsFailure } from './rules/dns-failure.ts';
 import { doubleClaims } from './rules/double-claims.ts';
 import { failingRelease } from './rules/failing-release.ts';
 import { hotSpot } from './rules/hot-spot.ts';
+import { idleWorker } from './rules/idle-worker.ts';
 import { lateMessages } from './rules/late-messages.ts';
 import { leaderElectionChurn } from './rules/leader-election-churn.ts';
 import { leftBehind } from './rules/left-behind.ts';
@@ -19,7 +20,9 @@ import { namedFaults } from './rules/named-faults.ts';
 import { networkPartition } from './rules/network-partition.ts';
 import { nodeCrash } from './rules/node-crash.ts';
 import { offlineMember } from './rules/offline-member.ts';
+import { orphanedTasks } from './rules/orphaned-tasks.ts';
 import { overload } from './rules/overload.ts';
+import { poisonTask } from './rules/poison-task.ts';
 import { processPause } from './rules/process-pause.ts';
 import { quorumLoss } from './rules/quorum-loss.ts';
 import { recurringSilence } from './rules/recurring-silence.ts';
@@ -67,6 +70,9 @@ const CASES: Record<string, RuleCases> = {
   'stale-reads': staleReads,
   'stated-quorum-loss': statedQuorumLoss,
   'still-away': stillAway,
+  'idle-worker': idleWorker,
+  'orphaned-tasks': orphanedTasks,
+  'poison-task': poisonTask,
   'unnamed-loss': unnamedLoss,
   throughput,
   'unanswered-requests': unansweredRequests,

@@ -53,7 +53,17 @@ function spokeIn(model: ClusterModel, outage: Outage, cover: readonly Node[]): N
         (observer === hub && subjects.some((node) => isFellow(node, spoke))) ||
         (isFellow(observer, spoke) && subjects.includes(hub)),
     );
-  const [keepsA, keepsB] = [hasKept(a, b), hasKept(b, a)];
+  const fellowsAtWork = (one: Node): number =>
+    model.input.nodes.filter(
+      (node) =>
+        isFellow(node, one) &&
+        (model.input.activity.get(node)?.count(outage.startMs, outage.endMs) ?? 0) >= AT_WORK,
+    ).length;
+  // The only one of its kind serves the others too, though no line says so.
+  const keeps = (hub: Node, spoke: Node): boolean =>
+    hasKept(hub, spoke) ||
+    (fellowsAtWork(spoke) > 1 && !model.input.nodes.some((node) => isFellow(node, hub)));
+  const [keepsA, keepsB] = [keeps(a, b), keeps(b, a)];
   if (keepsA === keepsB) return undefined;
   return keepsA ? b : a;
 }

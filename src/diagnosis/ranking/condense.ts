@@ -1,4 +1,4 @@
-import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 import { type Ranked, rootOf } from './rank.ts';
 
@@ -18,8 +18,25 @@ export function condense(ranked: readonly Ranked[]): Ranked[] {
   const repeats = groupsOf(ranked, faultOf).filter((group) => group.length >= REPEATS);
   const once = fold(ranked, repeats, withOccurrences);
   const told = once.filter((one) => !isRetelling(one) || once.some(({ causedBy }) => causedBy === one));
-  const alike = groupsOf(told, (one) => one.causedBy && `${told.indexOf(one.causedBy)} ${harmOf(one)}`);
+  const alike = groupsOf(told, (one) =>
+    one.causedBy ? `${told.indexOf(one.causedBy)} ${harmOf(one)}` : sharedWith(one, told),
+  );
   return fold(told, alike, withOthers);
+}
+
+const OF_DELIVERY = new Set(['message-loss', 'message-duplication', 'message-reordering']);
+const SAME_TIME_MS = 5_000;
+
+/** What befalls the messages of several instances of one consumer at one time is one fault: its key. */
+function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
+  const { pattern, culprits, background } = one.hypothesis;
+  if (!OF_DELIVERY.has(pattern) || background) return undefined;
+  const isAlike = (other: Ranked): boolean =>
+    other.causedBy === undefined &&
+    harmOf(other) === harmOf(one) &&
+    other.hypothesis.culprits[0]?.family === culprits[0]?.family &&
+    overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS);
+  return `with ${all.findIndex(isAlike)}`;
 }
 
 function faultOf({ causedBy, confidence, hypothesis }: Ranked): string | undefined {

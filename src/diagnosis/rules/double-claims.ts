@@ -1,7 +1,17 @@
+import type { WorkerPool } from '../../facts/tasks/worker-pools.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { median } from '../../statistics/quantile.ts';
+import {
+  attemptsByTask,
+  doneBetween,
+  listTasks,
+  proofsOfAttempts,
+  whoNames,
+  workersOf,
+} from '../attempts.ts';
 import { factsOf, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
 
 /** What is shared in a moment is copied: one member takes over another's data. */
@@ -10,7 +20,65 @@ const LASTING_MS = 5_000;
 const TOGETHER_MS = 10_000;
 
 /** Workers of one kind that had each task alone, and for a time both have it. */
-export function doubleClaims({ input, isExcused }: ClusterModel): Hypothesis[] {
+export function doubleClaims(model: ClusterModel): Hypothesis[] {
+  const shared = sharedTasks(model);
+  const held = (model.input.tasks?.pools ?? []).flatMap((pool) => heldTwice(model, pool));
+  return [...shared, ...held.filter((one) => !shared.some((other) => overlap(one, other, 0)))];
+}
+
+const TASKS = 3;
+/** So many tasks were had by one alone before: some systems start each slow task a second time on purpose. */
+const ALONE_BEFORE = 10;
+/** Clocks of machines differ, and a worker tells of its end after it has let go. */
+const CLOCKS_MS = 200;
+
+/** Tasks that a second worker took while the first was still at them. */
+function heldTwice({ input, pauses }: ClusterModel, pool: WorkerPool): Hypothesis[] {
+  const pairs = attemptsByTask(pool).flatMap(([first, second]) =>
+    first &&
+    second &&
+    first.worker !== second.worker &&
+    first.last.timeMs > second.taken.timeMs + CLOCKS_MS &&
+    !pauses.some(
+      ({ node, toMs = 0 }) =>
+        node.name === first.worker && toMs > first.taken.timeMs && toMs <= first.last.timeMs + CLOCKS_MS,
+    )
+      ? { first, second }
+      : [],
+  );
+  const startMs = pairs[0]?.first.taken.timeMs ?? 0;
+  const lastMs = pairs.at(-1)?.first.taken.timeMs ?? 0;
+  if (
+    pairs.length < TASKS ||
+    lastMs - startMs < LASTING_MS ||
+    doneBetween(pool, 0, startMs).length < ALONE_BEFORE
+  )
+    return [];
+  const both = pairs.flatMap(({ first, second }) => [first, second]);
+  const culprits = workersOf(
+    input,
+    pairs.map(({ first }) => first),
+  );
+  const afterMs = median(pairs.map(({ first, second }) => second.taken.timeMs - first.taken.timeMs));
+  return [
+    {
+      pattern: 'task-double-claim',
+      culprits,
+      nodes: whoNames(input, both),
+      startMs,
+      endMs: Math.max(...both.map(({ last }) => last.timeMs)),
+      title: `tasks of ${listNames(culprits)} were in the hands of two workers at once`,
+      summary: `A second worker took ${listTasks(both)} while the first was still at work, usually ${duration(afterMs)} after it${afterMs > pool.usualMs ? `. A task takes ${duration(pool.usualMs)} otherwise: these may have outlasted their lease` : ''}.`,
+      proofs: proofsOfAttempts(input, both),
+      support: both.length,
+      strength: Math.min(0.88, 0.66 + 0.02 * pairs.length),
+      structural: true,
+    },
+  ];
+}
+
+/** The same where workers tell of a task in one record alone. */
+function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
   const facts = factsOf(input, 'shared-id').flatMap((fact) => {
     const other = input.nodes.find(({ name }) => name === fact.other);
     if (other === undefined || fact.endMs - fact.startMs < LASTING_MS || fact.apartMs > TOGETHER_MS)

@@ -5,6 +5,7 @@ import { dnsFailure } from './dns-failure.ts';
 import { doubleClaims } from './double-claims.ts';
 import { failingRelease } from './failing-release.ts';
 import { hotSpot } from './hot-spot.ts';
+import { idleWorker } from './idle-worker.ts';
 import { lateMessages } from './late-messages.ts';
 import { leaderElectionChurn } from './leader-election-churn.ts';
 import { leftBehind } from './left-behind.ts';
@@ -16,7 +17,9 @@ import { namedFaults } from './named-faults.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
 import { offlineMember } from './offline-member.ts';
+import { orphanedTasks } from './orphaned-tasks.ts';
 import { overload } from './overload.ts';
+import { poisonTask } from './poison-task.ts';
 import { processPause } from './process-pause.ts';
 import { quorumLoss } from './quorum-loss.ts';
 import { recurringSilence } from './recurring-silence.ts';
@@ -41,6 +44,7 @@ export const RULES: readonly Rule[] = [
   doubleClaims,
   failingRelease,
   hotSpot,
+  idleWorker,
   lateMessages,
   leaderElectionChurn,
   leftBehind,
@@ -52,7 +56,9 @@ export const RULES: readonly Rule[] = [
   networkPartition,
   nodeCrash,
   offlineMember,
+  orphanedTasks,
   overload,
+  poisonTask,
   processPause,
   quorumLoss,
   recurringSilence,

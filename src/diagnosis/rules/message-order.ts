@@ -1,4 +1,5 @@
-import { isIdName } from '../../facts/field-role.ts';
+import type { DuplicateFact } from '../../facts/fact.ts';
+import { isIdName, isRequestName } from '../../facts/field-role.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
@@ -9,9 +10,6 @@ import { clock } from '../wording.ts';
 export function messageOrder(model: ClusterModel): Hypothesis[] {
   return [...duplicates(model), ...losses(model)];
 }
-
-/** Ids of what is waited for: its caller asks again when no answer comes, and sees to it that nothing is done twice. */
-const REQUEST = /(?:^|[^a-z])req(?:uest)?s?[-_. ]?(?:id|uid|no)?(?:$|[^a-z])|request|trace|session|conn/i;
 
 /** Ids that come so often are not tried twice, but handed out again and again. */
 const OVER_AND_OVER = 5;
@@ -31,7 +29,8 @@ function duplicates(model: ClusterModel): Hypothesis[] {
           Math.min(0.15, fact.ids * 0.02) +
           (redelivered.length > 0 ? 0.3 : fact.extra >= fact.ids * OVER_AND_OVER ? 0.25 : 0),
       ) -
-      (REQUEST.test(fact.field) ||
+      (isRequestName(fact.field) ||
+      (!isIdName(fact.field) && isAskedAgain(model, fact)) ||
       (redelivered.length === 0 &&
         !isIdName(fact.field) &&
         model.input.nodes.some((node) => model.isExcused(node, fact.startMs)))
@@ -79,6 +78,17 @@ function duplicates(model: ClusterModel): Hypothesis[] {
   }
   return found;
 }
+
+/** Whether callers gave up waiting for a node about as often as ids came again there: these are of their requests. */
+function isAskedAgain(
+  { input }: ClusterModel,
+  { node, startMs, endMs, extra }: NodeFact & DuplicateFact,
+): boolean {
+  const waits = observationsOf(input, ['request-timeout'], { fromMs: startMs - WAITED_MS, toMs: endMs });
+  return countOf(waits.filter(({ subjects }) => subjects.includes(node))) >= extra / 2;
+}
+
+const WAITED_MS = 15_000;
 
 function losses(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];

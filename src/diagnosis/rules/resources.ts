@@ -81,6 +81,14 @@ const BORDER_MS = 3_000;
 
 /** Connections run out when somebody opens them faster than they close: the fault begins with that flood of records. */
 function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
+  // A pool runs dry without one.
+  if (
+    observationsOf(input, ['connections-exhausted'], {
+      fromMs: fault.startMs,
+      toMs: fault.endMs ?? input.endMs,
+    }).length === 0
+  )
+    return fault;
   const floods = factsOf(input, 'burst').filter(
     ({ node, startMs, endMs }) =>
       fault.culprits.includes(node) &&
@@ -104,7 +112,7 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
       startMs: fact.startMs,
       endMs: fact.fellBack ? fact.endMs : undefined,
       title: `memory of ${fact.node.name} grows without end`,
-      summary: `${fact.field} rose from ${fact.from} to ${fact.to} (${Math.round(fact.perMinute)} a minute).`,
+      summary: `${fact.field} rose from ${amount(fact, fact.from)} to ${amount(fact, fact.to)} (${amount(fact, Math.round(fact.perMinute))} a minute).`,
       proofs: fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
       support: fact.sightings.length,
       strength: Math.min(0.94, riseOf(model, fact) + 0.2 * (fact.monotone - 0.75)),
@@ -112,6 +120,13 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
 }
 
 type Growth = NodeFact & GrowthFact;
+
+function amount({ inBytes }: Growth, value: number): string {
+  return inBytes ? `${Number((value / 1e6).toPrecision(3))} MB` : String(value);
+}
+
+/** In its first minutes a process comes to so many times the memory that it began with. */
+const WARM_UP = { times: 3, withinMs: 120_000 };
 
 /** Memory that is collected now and then grows in between, to some times what is left after a collection. */
 const COLLECTED = /heap/i;
@@ -123,6 +138,16 @@ function riseOf(
   { lives }: ClusterModel,
   { node, field, from, to, startMs, endMs, fellBack }: Growth,
 ): number {
+  const isYoung = lives
+    .get(node)
+    ?.some(
+      (life) =>
+        life.startBy &&
+        life.startMs <= startMs &&
+        endMs - life.startMs < WARM_UP.withinMs &&
+        startMs - life.startMs < 2 * STARTUP_MS,
+    );
+  if (isYoung && to < from * WARM_UP.times) return 0;
   const doublings = Math.log2(to / Math.max(1e-9, from));
   const mayBeUsual = COLLECTED.test(field) && endMs - startMs < BETWEEN_COLLECTIONS_MS;
   if (!mayBeUsual) return 0.45 + 0.15 * doublings;

@@ -1,0 +1,82 @@
+import type { Mentions } from '../../facts/tasks/mentions.ts';
+import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import {
+  attemptsByTask,
+  doneBetween,
+  listTasks,
+  proofsOfAttempts,
+  whoNames,
+  workersOf,
+} from '../attempts.ts';
+import type { Case } from '../case.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { clock, duration } from '../wording.ts';
+
+/** A task lies so long, and so many times as long as one takes, before it counts as left. */
+const LEFT_MS = 25_000;
+const TIMES_USUAL = 10;
+/** So many others were done meanwhile: there were hands for it. */
+const OTHERS = 10;
+/** What others say of a task just after its worker is of the same step. */
+const SAME_STEP_MS = 1_000;
+
+/** Tasks that a worker had in hand when its process ended, and that nobody took over for long while newer ones were done. */
+export function orphanedTasks({ input, lives }: ClusterModel): Hypothesis[] {
+  return (input.tasks?.pools ?? []).flatMap((pool) => {
+    const left = leftTasks(input, pool);
+    const ended = workersOf(input, pool.attempts)
+      .flatMap((node) => lives.get(node) ?? [])
+      .filter(({ ending }) => ending !== 'running');
+    return ended.flatMap(({ node, endMs }) => {
+      const own = left.filter(
+        ({ worker, last }) =>
+          worker === node.name &&
+          last.timeMs <= endMs + SAME_STEP_MS &&
+          endMs - last.timeMs <= TIMES_USUAL * pool.usualMs,
+      );
+      if (own.length === 0) return [];
+      const untilMs = Math.max(...own.map(({ nextMs }) => nextMs));
+      const isOver = untilMs < input.endMs;
+      return {
+        pattern: 'orphaned-task',
+        culprits: [node],
+        nodes: whoNames(input, own),
+        startMs: endMs,
+        endMs: isOver ? untilMs : undefined,
+        title: `${node.name} left ${listTasks(own)} unfinished`,
+        summary: `Its process ended at ${clock(endMs)} amid this work. No log here tells that anybody went on with it for ${duration(untilMs - endMs)}${isOver ? '' : ', up to their end'}, while newer tasks were done in ${duration(pool.usualMs)} each.`,
+        proofs: proofsOfAttempts(input, own),
+        support: own.length,
+        strength: 0.68,
+        structural: true,
+      };
+    });
+  });
+}
+
+/** Attempts without an end, each with the time at which its task is next heard of, or the logs end. */
+function leftTasks(input: Case, pool: WorkerPool): (Attempt & { nextMs: number })[] {
+  const others = [...(input.tasks?.mentions ?? [])].flatMap(([name, said]) =>
+    pool.workers.includes(name) ? [] : [said],
+  );
+  return attemptsByTask(pool).flatMap((attempts) =>
+    attempts.flatMap((attempt, i) => {
+      if (attempt.outcome !== 'open') return [];
+      const fromMs = attempt.last.timeMs;
+      const nextMs = Math.min(
+        attempts[i + 1]?.taken.timeMs ?? input.endMs,
+        ...others.flatMap((said) => stepsAfter(said, attempt)),
+      );
+      const isLong = nextMs - fromMs >= Math.max(LEFT_MS, TIMES_USUAL * pool.usualMs);
+      return isLong && doneBetween(pool, fromMs, nextMs).length >= OTHERS ? { ...attempt, nextMs } : [];
+    }),
+  );
+}
+
+/** When another speaker tells of a further step of a task: not of what it says again and again, as that it is the oldest. */
+function stepsAfter(mentions: Mentions, { id, last }: Attempt): number[] {
+  const later = (mentions.get(id) ?? []).filter(({ timeMs }) => timeMs > last.timeMs + SAME_STEP_MS);
+  return later.flatMap((one) =>
+    later.some((other) => other !== one && other.slot === one.slot) ? [] : one.timeMs,
+  );
+}
