@@ -1583,7 +1583,7 @@
       - 'no address associated with hostname'
       - 'no address associated with name'
       - 'getaddrinfo failed'
-      - 'lookup failed'
+      - '{host|hostname|name|address|domain|SRV} lookup failed'
       - 'unknown host'
       - 'unresolvable host'
       - 'server misbehaving'

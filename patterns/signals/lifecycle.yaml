@@ -243,6 +243,7 @@
     mqtt:
       - 'mosquitto version <any> running'
   unless:
+    - 'connection to ... started'
     - 'to become ready'
     - 'until ... is ready'
     - 'not ready to'
@@ -823,6 +824,7 @@
       - 'exec format error'
       - 'executable file not found'
       - 'could not bootstrap'
+      - '{error|unexpected|unknown|invalid} ... in {config|configuration} file'
     etcd:
       - 'discovery failed'
       - 'cannot access data directory'

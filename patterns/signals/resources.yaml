@@ -613,7 +613,6 @@
       - 'Out Of Memory Quota!'
     mongodb:
       - 'WT_CACHE_FULL'
-      - 'Cache eviction'
     spark:
       - 'Not enough space to cache'
       - 'spilling in-memory map'

@@ -181,6 +181,7 @@
       - 'ospf_check_md5 checksum mismatch'
       - 'ospf_check_auth: ... mismatch'
   unless:
+    - 'Can''t contact'
     - 'credentials inherited from'
     - 'too many connections'
     # A client that went away before it had to say who it is.

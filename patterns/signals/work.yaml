@@ -42,6 +42,7 @@
       - 'failed ... {max_attempts|maxAttempts|max_retries}=<n>'
       - 'failed ... attempt <n>/<n>'
       - 'attempt <n>/<n> failed'
+      - 'starting over'
     redis:
       - 'Reconnecting to MASTER'
     kafka:
@@ -451,6 +452,7 @@
       - 'could not be locked'
       - '{waiting|waited} <ms> for {lock|the lock|a lock}'
       - 'lock <any> held by'
+      - 'lock {busy|is busy|not granted|denied|unavailable}'
     postgres:
       - 'still waiting for <word> on <any>'
       - 'still waiting for ... after <ms>'

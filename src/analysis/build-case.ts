@@ -21,6 +21,7 @@ import { sourceOf } from './joined-logs.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partSystems } from './part-systems.ts';
+import { unwordedProblems } from './unworded-problems.ts';
 
 /** A case made of a scan, and what the summary needs of each node. */
 export interface BuiltCase {
@@ -114,6 +115,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       steady ??= observe(context, told.steady);
       return steady;
     },
+    unworded: () => observe(context, unwordedProblems(collectors, observations)),
     facts: stateFacts(collectors, startMs, endMs),
     tasks: taskLedger([...collectors.values()]),
     activity: new Map(activities.flatMap(([node, activity]) => activityOf(node, activity, startMs))),

@@ -9,9 +9,11 @@ import { handoversOf } from './handovers.ts';
 import type { ClusterModel } from './hypothesis.ts';
 import { leadershipOf } from './leaders/leadership.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
+import { withoutRelays } from './links/without-relays.ts';
 import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';
 import { withoutSaidAtEachStart } from './lives/said-at-each-start.ts';
+import { withoutSettings } from './lives/without-settings.ts';
 import { forgiveNewcomers } from './naming/forgive-newcomers.ts';
 import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
@@ -52,7 +54,7 @@ export function buildModel(given: Case): ClusterModel {
   const told = NAMING.reduce((input, name) => name(input), given);
   const lives = new Map<Node, Life[]>(told.nodes.map((node) => [node, livesOf(told, node)]));
   for (const life of rollingRestarts(told, lives)) life.ending = 'orderly';
-  const heard = withoutSaidAtEachStart(told, lives);
+  const heard = withoutSettings(withoutSaidAtEachStart(told, lives), lives);
   const input = placeGhosts(heard, [...crashesOf(heard, lives), ...stopsOf(lives)]);
   const excused = new Map<Node, { fromMs: number; toMs: number }[]>();
   for (const [node, own] of lives) {
@@ -91,7 +93,7 @@ export function buildModel(given: Case): ClusterModel {
     handovers,
     crashes,
     pauses,
-    outages: outagesOf(edges),
+    outages: outagesOf(edges).map(withoutRelays),
     isExcused,
     isForming,
   };

@@ -1,6 +1,7 @@
 import { buildModel } from './build-model.ts';
-import type { Case } from './case.ts';
+import { type Case, type Observation, placeOf, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
+import { guessedLosses } from './guessed-losses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withoutWordsOfPlans } from './only-trouble.ts';
 import { confidenceOf } from './ranking/confidence.ts';
@@ -24,6 +25,8 @@ export interface Diagnosis {
 /** A finding this strong is a diagnosis; below it, what is always there is looked at as well. */
 const CONVINCING = 0.6;
 const ALWAYS_THERE = 0.8;
+/** A guess is never convincing: it is about so strong at most, the better ones a little more. */
+const GUESSED = 0.54;
 
 /**
  * Diagnoses systems that have nothing to do with each other, each for itself: builds the cluster over time, lets every rule
@@ -35,7 +38,7 @@ export function diagnose(systems: readonly Case[]): Diagnosis {
   const isExplained = calm.some(({ hypotheses }) =>
     hypotheses.some((hypothesis) => hypothesis.strength >= CONVINCING),
   );
-  const told = isExplained ? calm : calm.map(withSteady);
+  const told = isExplained ? calm : calm.map(withSteady).map(withGuesses);
   const each = told.map(ranking);
   return {
     models: told.map(({ model }) => model),
@@ -66,12 +69,31 @@ function propose(input: Case): Proposal {
 function withSteady(calm: Proposal): Proposal {
   const steady = calm.input.steady();
   if (steady.length === 0) return calm;
-  const observations = [...calm.input.observations, ...steady].sort(
-    (a, b) => a.timeMs - b.timeMs || a.line - b.line,
-  );
-  const { model, hypotheses } = propose({ ...calm.input, observations });
+  const { model, hypotheses } = proposeWith(calm.input, steady);
   for (const hypothesis of hypotheses) hypothesis.strength *= ALWAYS_THERE;
   return { input: calm.input, model, hypotheses: [...calm.hypotheses, ...hypotheses] };
+}
+
+/** The same with what complaints in unknown words may mean. */
+function withGuesses(known: Proposal): Proposal {
+  const guesses = guessedLosses(known.input);
+  if (guesses.length === 0) return known;
+  const places = placesOf(guesses);
+  const guessed = proposeWith(known.input, guesses)
+    .hypotheses.filter(({ proofs }) => proofs.some((proof) => places.has(placeOf(proof))))
+    .map((hypothesis) => ({
+      ...hypothesis,
+      strength: Math.min(hypothesis.strength, GUESSED + hypothesis.strength / 20),
+      summary: `${hypothesis.summary} This is inferred from who complains of whom, in words that are not known here: read them.`,
+    }));
+  return { ...known, hypotheses: [...known.hypotheses, ...guessed] };
+}
+
+function proposeWith(input: Case, more: readonly Observation[]): Proposal {
+  const observations = [...input.observations, ...more].sort(
+    (a, b) => a.timeMs - b.timeMs || a.line - b.line,
+  );
+  return propose({ ...input, observations });
 }
 
 function ranking({ input, model, hypotheses }: Proposal): Pick<Diagnosis, 'ranked' | 'rivals'> {

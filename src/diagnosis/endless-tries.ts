@@ -4,6 +4,7 @@ import { factsOf, type NodeFact, type Observation, observationsOf } from './case
 import { factBase } from './fact-base.ts';
 import { type ClusterModel, type Hypothesis, listNames } from './hypothesis.ts';
 import type { Life } from './lives/lives.ts';
+import { startsInVain } from './lives/starts-in-vain.ts';
 import { countOf } from './stated-fault.ts';
 import { clock } from './wording.ts';
 
@@ -18,6 +19,7 @@ export const NAMED_ERRORS = [
   'tls-failure',
   'permission-denied',
   'connections-exhausted',
+  'pool-exhausted',
   'no-space',
   'out-of-memory',
   'quorum-lost',
@@ -26,7 +28,7 @@ export const NAMED_ERRORS = [
 const POISON_STRENGTH = [0.66, 0.9] as const;
 
 /** Work that fails in the same way each time and is tried again for ever, by whoever is free. */
-export function endlessTries({ input, lives }: ClusterModel): Hypothesis[] {
+export function endlessTries({ input, lives, crashes }: ClusterModel): Hypothesis[] {
   const facts = factsOf(input, 'repeated-error')
     .filter((fact) => fact.many || isSaidOf(input, fact, ['unreadable-data']))
     .sort((a, b) => a.startMs - b.startMs);
@@ -36,7 +38,15 @@ export function endlessTries({ input, lives }: ClusterModel): Hypothesis[] {
   const many = own.filter((fact) => fact.many);
   return many.length > 0
     ? [livelock(many)]
-    : own.filter((fact) => !isOfStart(lives.get(fact.node) ?? [], fact)).map(poison);
+    : own
+        .filter(
+          (fact) =>
+            !isOfStart(lives.get(fact.node) ?? [], fact) &&
+            !crashes.some(
+              (crash) => crash.node === fact.node && startsInVain(input, crash).starts >= fact.times / 2,
+            ),
+        )
+        .map(poison);
 }
 
 const AT_ONCE_MS = 100;

@@ -3,6 +3,8 @@ import type { Observation } from './case.ts';
 /** Who holds what is waited for: `held by t-9`, `"heldBy":"t-9"`, `blocked by process 9`. */
 const HOLDER =
   /(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i;
+/** What is waited for, where a record has a member for it. */
+const LOCK = /(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i;
 const NAMES = /[\w-]{1,40}/g;
 const TOGETHER_MS = 30_000;
 const MAX_WAITS = 400;
@@ -44,7 +46,8 @@ function circleFrom(start: Wait, waits: readonly Wait[]): Observation[] {
   const path = [start];
   for (;;) {
     const last = path.at(-1) ?? start;
-    if (path.length > 1 && start.waiters.has(last.holder)) return path.map(({ seen }) => seen);
+    if (path.length > 1 && start.waiters.has(last.holder))
+      return isQueue(path) ? [] : path.map(({ seen }) => seen);
     const next = waits.find(
       (wait) =>
         wait.waiters.has(last.holder) &&
@@ -54,4 +57,10 @@ function circleFrom(start: Wait, waits: readonly Wait[]): Observation[] {
     if (next === undefined || path.length >= LONGEST) return [];
     path.push(next);
   }
+}
+
+/** Whether all wait for one and the same lock: they hold it in turn. */
+function isQueue(path: readonly Wait[]): boolean {
+  const locks = new Set(path.map(({ seen }) => LOCK.exec(seen.text)?.[1]));
+  return locks.size === 1 && !locks.has(undefined);
 }

@@ -17,6 +17,8 @@ const TIMES_RATE = 2;
 const MIN_HOT = 20;
 /** A value is hot where it takes so much of the records, and so many times its usual share. */
 const HOT_SHARE = 0.4;
+/** Where records are few, one stretch tells little: a hot time is over when so little is left of all of it. */
+const FADED = 0.3;
 const TIMES_USUAL = 2.5;
 /** Below one half it stands out all the more. */
 const HALF = 0.55;
@@ -95,7 +97,8 @@ export class KeyShares {
       const all = sumOf(this.#all, fromMs, fromMs + widthMs);
       const own = sumOf(bins, fromMs, fromMs + widthMs);
       if (all === 0) continue;
-      if (all >= MIN_STRETCH && own < all * HOT_SHARE) run = undefined;
+      const hasFaded = run !== undefined && run.own + own < (run.all + all) * FADED;
+      if (hasFaded || (all >= MIN_STRETCH && own < all * HOT_SHARE)) run = undefined;
       else if (run !== undefined) run = { from: run.from, to: i, own: run.own + own, all: run.all + all };
       else if (own >= all * HOT_SHARE) run = { from: i, to: i, own, all };
       if (run !== undefined && (best === undefined || run.own > best.own)) best = run;

@@ -65,6 +65,7 @@ export class Sequence {
     if (this.overflown || timeMs === undefined) return;
     this.seen++;
     if (value % this.#step === 0 && !this.#times.has(value)) this.#noteTime(value, timeMs);
+    if (this.#epochs.length > 1) this.#dropFalseStart(value);
     let epoch = this.#epochs.at(-1);
     if (epoch !== undefined && timeMs < epoch.lastMs - LATE_MS) {
       const then = this.#epochs.findLast((earlier) => earlier.startMs <= timeMs) ?? this.#epochs[0];
@@ -95,6 +96,15 @@ export class Sequence {
       this.late.length < MAX_LATE
     )
       this.late.push({ value, passedBy: last.to, timeMs, sighting: sightingOf(file, event) });
+  }
+
+  /** Where the count goes on from before what seemed a new start, some old values have only come again. */
+  #dropFalseStart(value: number): void {
+    const [before, now] = [
+      this.#epochs.at(-2)?.runs.at(-1)?.to,
+      this.#epochs.at(-1)?.runs.at(-1)?.to ?? value,
+    ];
+    if (value - 1 === before && value - now > RESET / 2) this.#epochs.pop();
   }
 
   #noteTime(value: number, timeMs: number): void {

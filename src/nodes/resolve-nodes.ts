@@ -7,6 +7,7 @@ import { ownNames } from './own-names.ts';
 import { addServedAddresses } from './served-addresses.ts';
 import { addServiceNames } from './service-names.ts';
 import { addUnheardMembers } from './unheard-members.ts';
+import { addUnspokenAddresses } from './unspoken-addresses.ts';
 
 const CLEAR_SHARE = 0.7;
 
@@ -157,27 +158,4 @@ function known(directory: NodeDirectory, name: string): Node | undefined {
     return there.length === 1 ? there[0] : undefined;
   }
   return directory.resolve(name);
-}
-
-/**
- * The one address that the other members of a kind name and a member itself never does is its own. An inference, made
- * only where exactly one address is left.
- */
-function addUnspokenAddresses(directory: NodeDirectory, members: ReadonlyMap<Node, HintedSpeaker[]>): void {
-  const named = new Map<Node, Set<string>>();
-  for (const [node, speakers] of members)
-    named.set(node, new Set(speakers.flatMap((speaker) => [...speaker.hints.addresses.keys()])));
-  const claimed = new Set(directory.nodes.flatMap((node) => [...node.hosts]));
-  for (const [node, own] of named) {
-    const others = [...named].filter(([other]) => other !== node && other.family === node.family);
-    if (node.hosts.size > 0 || others.length < 2) continue;
-    const unspoken = new Set(
-      others
-        .flatMap(([, addresses]) => [...addresses])
-        .filter((address) => !own.has(address) && !claimed.has(address)),
-    );
-    const [only] = unspoken;
-    const byAll = only !== undefined && others.every(([, addresses]) => addresses.has(only));
-    if (unspoken.size === 1 && only !== undefined && byAll) directory.addAlias(node, only);
-  }
 }

@@ -12,6 +12,9 @@ export const NEW_PROCESS = 'new-process';
 /** What a runtime prints of an error that nobody handled. */
 export const CRASH_REPORT = 'crash-report';
 
+/** A warning or an error in words that the vocabulary lacks. */
+export const PROBLEM = 'problem';
+
 const ENDS = new Set(['process-stopping', 'panic', 'startup-failed']);
 
 /** Whether what a record states is that its process ends. */

@@ -104,7 +104,7 @@ function reportsInTurn(
 function failuresInTurn(
   own: readonly Observation[],
   activity: NodeActivity,
-  { startMs, readyMs, endMs }: Life,
+  { startMs, readyMs, endMs, ending }: Life,
 ): Observation[] | undefined {
   const span = { fromMs: Math.max(startMs, readyMs ?? 0) + 1, toMs: endMs };
   const told = observationsOf({ observations: own }, ['startup-failed'], span).filter(
@@ -116,7 +116,7 @@ function failuresInTurn(
     const isApart = seen.timeMs - before.timeMs >= APART_MS && seen.templateId === before.templateId;
     const between = activity.count(before.timeMs + 1, seen.timeMs);
     // A process that goes on trying says nothing else; another one begins anew.
-    return isApart && between > 1 && between <= MOST_WORDS;
+    return isApart && (between > 1 || ending === 'failed-start') && between <= MOST_WORDS;
   });
   const failed = isSaidAgain && !goesOnAsBefore(activity, told) ? told : fatalOf(own, told);
   const [first] = failed;

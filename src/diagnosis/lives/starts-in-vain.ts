@@ -17,7 +17,9 @@ export function startsInVain(
   input: Case,
   { node, fromMs }: Absence,
 ): { starts: number; refused: Observation[] } {
-  const refusals = observationsAbout(input, node).filter(({ signal }) => signal === 'connection-refused');
+  const refusals = observationsAbout(input, node).filter(
+    ({ signal }) => signal === 'connection-refused' || signal === 'connection-reset',
+  );
   const refused =
     episodesOf(refusals, UNBROKEN_MS).find((episode) => (episode.at(-1)?.timeMs ?? 0) >= fromMs) ?? [];
   const activity = input.activity.get(node);

@@ -2,6 +2,7 @@ import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../..
 import { isKnown } from '../../scan/words-before.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { earlierTries } from './earlier-tries.ts';
 import {
   beginsAnew,
   firstKindsIn,
@@ -67,7 +68,8 @@ export function startsOf(
   opensWithStart = false,
 ): Observation[] {
   if (new Set(own.map(({ speaker }) => speaker.split('\0', 1)[0])).size >= PROGRAMS) return [];
-  return oneANode(own, clustersOf(own, firstMs, complaints, isLost, opensWithStart));
+  const starts = oneANode(own, clustersOf(own, firstMs, complaints, isLost, opensWithStart));
+  return [...starts, ...earlierTries(own, starts, complaints)].sort((a, b) => a.timeMs - b.timeMs);
 }
 
 /** A machine on which so many programs write a log each is not started when one of them is. */

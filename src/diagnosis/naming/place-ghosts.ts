@@ -49,7 +49,7 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
 
 function ghostsOf(input: Case): Map<Node, Observation[]> {
   const ghosts = new Map<Node, Observation[]>();
-  for (const seen of observationsOf(input, UNREACHABLE)) {
+  for (const seen of observationsOf(input, [...UNREACHABLE, 'retry'])) {
     for (const subject of seen.subjects) {
       if (subject.speakers.length === 0) ghosts.set(subject, [...(ghosts.get(subject) ?? []), seen]);
     }

@@ -105,7 +105,9 @@ const WAKE_MS = 30_000;
  */
 function isInWakeOf(fault: Hypothesis, effect: Hypothesis, catalogue: Catalogue): boolean {
   if (fault.background || SYMPTOMS.has(fault.pattern) || fault.unspecific) return false;
-  if (fault.strength < SURE || fault.strength <= effect.strength || !hasTime(effect)) return false;
+  // No slowness elsewhere ends a process.
+  const lead = fault.pattern === 'node-crash' && !effect.unspecific ? WEAKER_BY : 0;
+  if (fault.strength < SURE || fault.strength + lead <= effect.strength || !hasTime(effect)) return false;
   const afterMs = effect.startMs - fault.startMs;
   if (afterMs < -CLEARLY_MS || afterMs > WAKE_MS) return false;
   if (!overlap(fault, effect, CLEARLY_MS) || !covers(fault, effect)) return false;

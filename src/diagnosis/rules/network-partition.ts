@@ -217,7 +217,8 @@ function partitionStrength(
   const alone = witnesses === 1 && outward && distinct(edges.map((edge) => edge.subject)).length >= LOST_ALL;
   if (alone) strength += 0.25;
   else if (share(['connection-refused']) > 0.3) strength -= 0.3;
-  else if (share(['connection-reset']) > 0.7 && !isFelt) strength -= 0.25;
+  else if (share(['connection-reset']) > 0.7 && !isFelt && edges[0]?.seen.signal !== 'connection-timeout')
+    strength -= 0.25;
   if (edges.length < 3 && named.length === 0 && !removed && !ownNoRoute)
     strength -= isFelt || edges.some(({ seen }) => isProblem(seen.level)) ? 0.1 : 0.2;
   if (edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;

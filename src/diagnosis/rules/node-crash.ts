@@ -184,9 +184,15 @@ const SAME_MOMENT_MS = 2_000;
  */
 function testimonies(model: ClusterModel, absence: Absence): Observation[] {
   const span = { fromMs: absence.fromMs - 500, toMs: (absence.toMs ?? model.input.endMs) + 1_000 };
-  const told = observationsOf(model.input, UNREACHABLE, span).filter(
-    (seen) => seen.observer !== absence.node && seen.subjects.includes(absence.node),
-  );
+  const saidOfIt = (signals: readonly string[]): Observation[] =>
+    observationsOf(model.input, signals, span).filter(
+      (seen) => seen.observer !== absence.node && seen.subjects.includes(absence.node),
+    );
+  const missed = saidOfIt(UNREACHABLE);
+  const told =
+    missed.length > 0 || span.toMs - span.fromMs < LONG_AWAY_MS
+      ? missed
+      : saidOfIt(['request-failed', 'retry']);
   const moment = { fromMs: span.fromMs, toMs: absence.fromMs + SAME_MOMENT_MS };
   const wasBack = observationsOf(model.input, ['peer-reachable'], moment).some(({ subjects }) =>
     subjects.includes(absence.node),

@@ -17,7 +17,7 @@ const TRIES = 6;
 /** So many others go through meanwhile for each that fails: where all fail, no task is to blame. */
 const OTHERS = 3;
 /** What a task fails at through no fault of its own. */
-const NOT_ITS_OWN = [...NAMED_ERRORS, 'pool-exhausted', 'overload', 'lock-wait', 'conflict', 'deadlock'];
+const NOT_ITS_OWN = [...NAMED_ERRORS, 'overload', 'lock-wait', 'conflict', 'deadlock'];
 
 /** A task that fails at whichever worker takes it, again and again, while others go through. */
 export function poisonTask({ input }: ClusterModel): Hypothesis[] {

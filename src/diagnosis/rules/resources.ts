@@ -72,8 +72,18 @@ function dependencyFails(model: ClusterModel, seen: Observation): boolean {
 export function resources(model: ClusterModel): Hypothesis[] {
   return [DISK_FULL, SLOW_DISK, MEMORY, WAITS]
     .flatMap((fault) => statedFaults(model, fault))
-    .concat(statedFaults(model, CONNECTIONS).map((fault) => sinceFlood(model, fault)))
+    .concat(
+      statedFaults(model, CONNECTIONS).map(
+        (fault) => sinceFirstWait(model, fault) ?? sinceFlood(model, fault),
+      ),
+    )
     .concat(memoryLeak(model));
+}
+
+/** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */
+function sinceFirstWait({ input }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
+  const [first] = observationsOf(input, ['pool-exhausted'], { fromMs: fault.startMs, toMs: fault.startMs });
+  return first && { ...fault, startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, FLOOD_MS) };
 }
 
 const FLOOD_MS = 60_000;
@@ -81,14 +91,6 @@ const BORDER_MS = 3_000;
 
 /** Connections run out when somebody opens them faster than they close: the fault begins with that flood of records. */
 function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
-  // A pool runs dry without one.
-  if (
-    observationsOf(input, ['connections-exhausted'], {
-      fromMs: fault.startMs,
-      toMs: fault.endMs ?? input.endMs,
-    }).length === 0
-  )
-    return fault;
   const floods = factsOf(input, 'burst').filter(
     ({ node, startMs, endMs }) =>
       fault.culprits.includes(node) &&

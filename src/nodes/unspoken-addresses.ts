@@ -1,0 +1,58 @@
+import type { HintedSpeaker } from './group-speakers.ts';
+import type { Node, NodeDirectory } from './node-directory.ts';
+
+/**
+ * The one address that the other members of a kind name and a member itself never does is its own. An inference, made
+ * only where exactly one address is left.
+ */
+export function addUnspokenAddresses(
+  directory: NodeDirectory,
+  members: ReadonlyMap<Node, HintedSpeaker[]>,
+): void {
+  const named = new Map<Node, Set<string>>();
+  for (const [node, speakers] of members)
+    named.set(node, new Set(speakers.flatMap((speaker) => [...speaker.hints.addresses.keys()])));
+  const claimed = new Set(directory.nodes.flatMap((node) => [...node.hosts]));
+  for (const [node, own] of named) {
+    const others = [...named].filter(([other]) => other !== node && other.family === node.family);
+    if (node.hosts.size > 0 || others.length < 2) continue;
+    const unspoken = new Set(
+      others
+        .flatMap(([, addresses]) => [...addresses])
+        .filter((address) => !own.has(address) && !claimed.has(address)),
+    );
+    const [only] = unspoken;
+    const byAll = only !== undefined && others.every(([, addresses]) => addresses.has(only));
+    if (unspoken.size === 1 && only !== undefined && byAll) directory.addAlias(node, only);
+  }
+  for (const [node, address] of meshOf(directory, named)) directory.addAlias(node, address);
+}
+
+/** Two servers that name themselves and their client, which names both, look like a mesh of three. */
+const MESH = 4;
+
+/**
+ * The same for members under any names: as many nodes as there are free addresses each name most of these, and just one way
+ * is left to give each an address that it does not name.
+ */
+function meshOf({ nodes }: NodeDirectory, named: ReadonlyMap<Node, ReadonlySet<string>>): Map<Node, string> {
+  const lacking = [...named].filter(([{ hosts }]) => hosts.size === 0);
+  const free = [...new Set(lacking.flatMap(([, own]) => [...own]))].filter(
+    (address) =>
+      lacking.filter(([, own]) => own.has(address)).length > 1 &&
+      !nodes.some(({ hosts }) => hosts.has(address)),
+  );
+  const open = lacking
+    .map(([node, own]) => ({ node, unspoken: new Set(free.filter((address) => !own.has(address))) }))
+    .filter(({ unspoken }) => unspoken.size > 0 && unspoken.size < free.length / 2);
+  const mesh = new Map<Node, string>();
+  if (open.length < MESH || open.length !== free.length) return mesh;
+  while (mesh.size < open.length) {
+    const next = open.find(({ unspoken }) => unspoken.size === 1);
+    const [address] = next?.unspoken ?? [];
+    if (next === undefined || address === undefined) return new Map();
+    mesh.set(next.node, address);
+    for (const { unspoken } of open) unspoken.delete(address);
+  }
+  return mesh;
+}
