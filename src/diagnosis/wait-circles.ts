@@ -61,6 +61,10 @@ function circleFrom(start: Wait, waits: readonly Wait[]): Observation[] {
 
 /** Whether all wait for one and the same lock: they hold it in turn. */
 function isQueue(path: readonly Wait[]): boolean {
-  const locks = new Set(path.map(({ seen }) => LOCK.exec(seen.text)?.[1]));
-  return locks.size === 1 && !locks.has(undefined);
+  const [lock] = path.flatMap(({ seen }) => LOCK.exec(seen.text)?.[1] ?? []);
+  const isFor = ({ seen: { text } }: Wait): boolean => {
+    const named = LOCK.exec(text)?.[1];
+    return named === undefined ? text.includes(`${lock} `) : named === lock;
+  };
+  return lock !== undefined && path.every(isFor);
 }

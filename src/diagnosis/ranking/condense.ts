@@ -21,7 +21,15 @@ export function condense(ranked: readonly Ranked[]): Ranked[] {
   const alike = groupsOf(told, (one) =>
     one.causedBy ? `${told.indexOf(one.causedBy)} ${harmOf(one)}` : sharedWith(one, told),
   );
-  return fold(told, alike, withOthers);
+  return earlierFirst(fold(told, alike, withOthers));
+}
+
+/** The two times of one fault keep their places in the list, the earlier in the better one. */
+function earlierFirst(ranked: readonly Ranked[]): Ranked[] {
+  const waiting = new Map(
+    groupsOf(ranked, faultOf).flatMap((group) => group.map((one) => [one, group] as const)),
+  );
+  return ranked.map((one) => waiting.get(one)?.shift() ?? one);
 }
 
 const OF_DELIVERY = new Set(['message-loss', 'message-duplication', 'message-reordering']);
