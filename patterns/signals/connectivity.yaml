@@ -1484,7 +1484,8 @@
       - 'network partition detected'
       - 'partial partition detected'
       - 'network partition'
-      - 'cluster partition'
+      - 'cluster partition {occurred|suspected|found}'
+      - '{detected|possible|suspected|due to|during} {cluster|a cluster} partition'
       - 'asymmetric partition'
       - 'partition detected'
       - 'split-brain detected'
@@ -1500,14 +1501,14 @@
       - 'I am isolated'
       - 'lost majority of the cluster'
       - 'network split'
-      - 'split into partitions'
-      - 'in different partitions'
+      - '{cluster|network|nodes|members} ... split into partitions'
+      - '{nodes|members|peers|servers} ... in different partitions'
       - 'cluster split detected'
       - 'cluster integrity fault'
       - 'integrity fault'
       - 'cluster unstable'
       - 'network partition detected from node <peer>'
-      - 'entering degraded mode'
+      - '{partition|split|members|owners|majority|quorum|cluster|merge} ... entering degraded mode'
       - 'DEGRADED_MODE'
       - 'split-brain situation'
       - 'split-brain condition'
@@ -1531,7 +1532,7 @@
       - 'no nodes coming from prim view, prim not possible'
     akka:
       - 'SBR took decision'
-      - 'Split Brain Resolver'
+      - 'Split Brain Resolver ... {decision|decided|downing|downed|unreachable}'
     corosync:
       - 'partition WITHOUT quorum'
       - 'Partition considered inquorate'
@@ -1604,8 +1605,8 @@
       - 'Host not found'
       - 'failed resolving'
       - 'name not resolved'
-      - 'resolution failure'
-      - 'no record found for'
+      - '{DNS|host|hostname|address|domain|endpoint} resolution failure'
+      - 'no record found for {Query|name:|host|hostname|domain}'
       - 'UnknownHostException: <peer>'
       - 'lookup <peer>: no such host'
       - 'lookup <peer> on <any>: no such host'
@@ -1628,6 +1629,10 @@
       - 'could not resolve address'
     postgres:
       - 'could not translate host name "<any>" to address'
+  unless:
+    - 'unknown host {header|key}'
+    - '{user|customer|product|display} name lookup failed'
+    - '{shipping|billing|postal|email} address lookup failed'
   cases:
     says:
       - 'dial tcp: lookup db.internal on 10.0.0.10:53: no such host'

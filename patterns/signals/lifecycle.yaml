@@ -652,7 +652,7 @@
       - 'terminating self'
       - 'unexpected fatal'
       - 'caught fatal'
-      - 'not recoverable'
+      - '{error|failure|exception|fault|state} ... not recoverable'
       - 'non recoverable'
       - 'was the raft log corrupted'
       - 'BAD BLOCK'
@@ -945,7 +945,7 @@
     supervisord:
       - 'gave up: <any> entered FATAL state, too many start retries too quickly'
       - 'exited too quickly (process log may have details)'
-      - 'not expected)'
+      - 'exited: ... not expected)'
     erlang:
       - 'reached_max_restart_intensity'
     docker:
@@ -1001,6 +1001,7 @@
     - '{possible|likely|potential} {reasons|causes}'
     - '{setting|set} oom_score_adj'
     - 'oom-killer disabled'
+    - 'OOMKilled{=|: |":|": }false'
   cases:
     says:
       - 'kernel: Out of memory: Killed process 812 (java) total-vm:8123456kB, anon-rss:4123456kB'
@@ -1209,10 +1210,10 @@
       - 'unsupported version'
       - 'UnsupportedVersionException'
       - 'configuration mismatch'
-      - 'appears to have a different'
+      - 'appears to have a different ... {version|protocol|configuration|config|cluster}'
       - 'incompatible cluster version'
       - 'mixed versions'
-      - 'different versions of'
+      - '{running|run|runs|nodes|members|peers|servers|cluster} ... different versions of'
     elasticsearch:
       - 'Received message from unsupported version'
     etcd:

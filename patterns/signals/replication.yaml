@@ -522,8 +522,9 @@
   about: either
   phrases:
     any:
-      - 'diverged'
-      - 'divergence'
+      - '{replica|replicas|log|logs|history|histories|timeline|timelines|state|data|copies|node|nodes|follower|standby|secondary|slave|peer|chain|GTID} ... {diverged|divergence}'
+      - '{diverged|divergence} ... {replica|replicas|primary|leader|master|source|peer|peers|nodes|cluster|log|WAL|timeline|index|offset|epoch}'
+      - 'divergence detected'
       - 'data inconsistency'
       - 'data inconsistent'
       - 'inconsistent data'
@@ -531,12 +532,15 @@
       - 'inconsistency found'
       - 'consistency check failed'
       - 'conflicting history'
-      - '{hash|replica|state|digest} mismatch'
+      - '{hash|replica|digest} mismatch'
+      - '{replica|replication|cluster|raft|node|member|peer|follower|shard|log} ... state mismatch'
+      - 'state mismatch ... {replica|replicas|leader|primary|node|nodes|peer|peers}'
       - 'checksum differs'
       - 'out of sync with primary'
       - 'replicas differ'
-      - 'mismatched state'
-      - 'different contents'
+      - '{replica|replicas|cluster|node|nodes|peer|follower} ... mismatched state'
+      - 'mismatched state ... {replica|replicas|leader|primary|nodes|peer}'
+      - '{replica|replicas|copies|nodes|members|log|entry} ... different contents'
     etcd:
       - 'found data inconsistency with peers'
       - 'data corruption detected'
@@ -573,7 +577,7 @@
       - 'Replication ID mismatch'
     mongodb:
       - 'oplog diverged'
-      - 'need to rollback'
+      - '{oplog|sync source|optime|replication} ... need to rollback'
       - 'remote oplog does not contain entry'
       - 'dbhash mismatch'
     kafka:
@@ -581,7 +585,7 @@
       - 'InconsistentTopicId'
       - 'INCONSISTENT_TOPIC_ID'
       - 'Truncating partition <any> to local high watermark'
-      - 'Found inconsistent'
+      - 'Found inconsistent ... {replica|replicas|topic|partition|log|offset|epoch|metadata|cluster|state}'
     cassandra:
       - 'Merkle trees differ'
       - 'range(s) out of sync'
@@ -622,6 +626,8 @@
   unless:
     - 'no inconsistency'
     - 'no divergence'
+    - '{password|token|cookie} {hash|digest} mismatch'
+    - '{no|found 0|, 0|: 0} scrub errors'
   cases:
     says:
       - '2026-12-18 10:05:54 8 [ERROR] Slave SQL: Error ''Duplicate entry ''52'' for key ''PRIMARY'''' on query. Default database: ''shop'''
@@ -828,9 +834,9 @@
       - '{read|reading|served|returned} stale'
       - 'outdated data'
       - 'outdated value'
-      - 'older version than'
-      - 'read your own writes'
-      - 'read-your-writes'
+      - '{read|returned|served|replica|got|received} ... older version than'
+      - '{read your own writes|read-your-writes} ... {violated|violation|broken|failed|not}'
+      - '{violated|violates|violation|broke|breaks|failed|cannot} ... {read your own writes|read-your-writes}'
       - 'non-monotonic read'
       - 'version went backwards'
       - 'revision went backwards'
@@ -867,6 +873,8 @@
     - 'removing stale'
     - 'allow stale'
     - 'cleaning up stale'
+    - 'stale data {cleanup|purge|sweep}'
+    - '{purging|purged|pruning|deleting|deleted|removed|evicting|no} stale {data|value}'
   cases:
     says:
       - 'INFO Refusing session request for client /10.0.0.9:41000 as it has seen zxid 0x300000012 our last zxid is 0x200000010 client must try another server'

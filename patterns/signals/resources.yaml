@@ -53,7 +53,7 @@
       - 'free disk space below'
       - 'free space below'
       - 'could not extend file'
-      - 'unable to extend'
+      - 'unable to extend ... {file|datafile|segment|table|tablespace|index|log|journal|volume|database}'
       - 'storage exhausted'
       - '{space|disk|storage|mapsize} limit reached'
       - 'resources are exhausted: disk'
@@ -70,7 +70,7 @@
       - 'disk space is low'
       - 'storage space is low'
       - 'of free space: <bytes> left'
-      - 'stop writes'
+      - '{fail|failed|failing|breached|hit|reached|entering|namespace|disk|device} ... stop writes'
       - 'stop-writes limit'
       - 'running out of space'
       - 'ran out of space'
@@ -98,10 +98,9 @@
       - 'storage space exhausted'
       - 'disk space is exhausted'
       - 'space is exhausted'
-      - 'quota is exceeded'
-      - 'quota has been exceeded'
-      - 'exceeds quota'
-      - 'over quota'
+      - '{disk|diskspace|space|storage|volume|filesystem|database} ... quota {is|has been} exceeded'
+      - '{disk|space|storage|volume|filesystem|database|size|bytes|write} ... {exceeds|over} quota'
+      - '{exceeds|over} quota ... {disk|space|storage|volume|bytes}'
       - 'disk is over'
       - 'disk over <n>%'
       - 'insufficient system storage'
@@ -128,7 +127,8 @@
     kafka:
       - 'because the log directory has failed'
     elasticsearch:
-      - 'flood stage disk watermark'
+      - 'flood stage disk watermark ... exceeded'
+      - '{exceeded|exceeds|above|over|reached} ... flood stage disk watermark'
       - 'flood-stage watermark'
       - 'disk usage exceeded flood-stage watermark'
       - 'low disk watermark [<any>] exceeded'
@@ -156,7 +156,7 @@
       - 'nearfull osd(s)'
       - 'pool(s) full'
     hadoop:
-      - 'Space reserved for'
+      - '{insufficient|not enough|below|exceeds} ... space reserved for'
       - 'NameNode low on available disk space'
       - 'local-dirs are bad'
       - 'usable space is below configured utilization percentage'
@@ -179,6 +179,10 @@
     - 'no disk pressure'
     - 'address space'
     - 'ephemeral port'
+    - 'no space {allowed|permitted|between}'
+    - 'low disk watermark {is|set to} <n>'
+    - 'low disk {usage|activity}'
+    - 'disk_full{=|: |":|": }false'
   cases:
     says:
       - 'write /srv/data/member/snap/db: no space left on device'
@@ -469,7 +473,8 @@
       - 'insufficient memory'
       - 'not enough memory'
       - 'no memory available'
-      - 'cannot allocate'
+      - 'cannot allocate ... {memory|bytes|buffer|buffers|heap|stack|page|pages|array|vector}'
+      - 'cannot allocate <n>{k|m|g| k| m| g}{b|ib}'
       - 'malloc failed'
       - 'mmap failed'
       - 'no more memory'
@@ -568,15 +573,15 @@
       - 'oversized allocation'
       - 'almost out of memory'
       - 'running out of memory'
-      - 'starting paging'
+      - 'starting paging on'
       - 'heap is full'
       - 'breached ... limit (memory)'
       - 'heap usage is high'
       - 'over the memory limit'
       - 'memory limit hit'
       - 'memory hard limit'
-      - 'above hard limit'
-      - 'above soft limit'
+      - '{memory|heap|rss|memstore} ... above {hard|soft} limit'
+      - 'above {hard|soft} limit ... {memory|heap|GC}'
       - 'memory limit is reached'
       - 'memory limit was reached'
       - 'reached its memory limit'
@@ -595,8 +600,8 @@
     elasticsearch:
       - 'CircuitBreakingException'
       - 'circuit_breaking_exception'
-      - 'Data too large'
-      - 'which is larger than the limit of'
+      - 'Data too large, data for'
+      - 'would be ... which is larger than the limit of'
     cassandra:
       - 'Heap is <any> full'
       - 'Maximum memory usage reached'
@@ -625,7 +630,7 @@
     ceph:
       - 'failing to respond to cache pressure'
     dask:
-      - 'Pausing worker'
+      - 'memory ... Pausing worker'
     greenplum:
       - 'because of high VMEM usage'
   unless:
@@ -641,6 +646,10 @@
     - 'setting memory limit'
     - 'with memory limit'
     - 'memory limit='
+    - 'no memory pressure'
+    - 'memory pressure{: |=}{none|false|normal}'
+    - 'memory pressure {monitor|check} {started|passed}'
+    - 'low memory {usage|footprint}'
   cases:
     says:
       - '[warning] <0.287.0> memory resource limit alarm set on node rabbit@mq2.'
@@ -694,8 +703,8 @@
       - 'too many files open'
       - '{EMFILE|ENFILE|TooManyConnections|TooManyOpenFiles}'
       - 'cannot assign requested address'
-      - 'file descriptor limit'
-      - 'file handle limit'
+      - 'file {descriptor|handle} limit ... {reached|exceeded|hit|exhausted|alarm set}'
+      - '{reached|reaching|exceeded|exceeds|hit|hitting|approaching|near|close to} ... file {descriptor|handle} limit'
       - 'out of file descriptors'
       - 'out of file handles'
       - 'no file descriptors available'
@@ -703,7 +712,8 @@
       - 'file table overflow'
       - 'max number of clients reached'
       - 'maximum number of clients reached'
-      - 'maximum number of connections'
+      - 'maximum number of connections ... {reached|exceeded|hit|in use}'
+      - '{reached|exceeded|exceeds|exceed|hit|at} ... maximum number of connections'
       - '{max|maximum} connections {reached|exceeded}'
       - '{connections|connection|session|thread} limit reached'
       - 'connection limit exceeded'
@@ -716,14 +726,15 @@
       - 'new connections will not be accepted'
       - 'not accepting new connections'
       - 'refusing new connections'
-      - 'ephemeral ports'
+      - '{out of|no|not enough|low on|exhausted|exhausting|exhaustion} ... ephemeral ports'
+      - 'ephemeral ports ... {exhausted|exhaustion|depleted|in use|used up}'
       - 'port exhaustion'
       - 'connection table full'
       - 'nf_conntrack: table full'
       - 'possible SYN flooding on port'
       - 'accept4: too many open files'
-      - 'accept error'
-      - 'accept failed'
+      - '{:|tcp|socket|listener|server|connection|client} accept {error|failed}'
+      - 'accept {error|failed} ... {tcp|socket|errno|files|descriptors|resource|resources|buffer|memory}'
       - 'fork: Resource temporarily unavailable'
       - 'fork: retry'
       - 'connections are not enough'
@@ -798,7 +809,8 @@
       - 'worker_connections are not enough'
     haproxy:
       - 'reached system FD limit'
-      - 'maxconn limit'
+      - 'maxconn limit ... {reached|exceeded|hit}'
+      - '{reached|exceeded|hit} ... maxconn limit'
       - 'reached process FD limit'
     envoy:
       - 'reset reason: overflow'
@@ -806,9 +818,11 @@
     go:
       - 'accept tcp <any>: accept4: too many open files'
     consul:
-      - 'maximum number of concurrent connections'
+      - 'maximum number of concurrent connections ... {reached|exceeded}'
+      - '{reached|exceeded|exceeds|exceed|hit} ... maximum number of concurrent connections'
     elasticsearch:
-      - 'max file descriptors'
+      - 'max file descriptors ... {too low|reached|exceeded}'
+      - '{reached|exceeded} max file descriptors'
     linux:
       - 'TCP: request_sock_TCP: Possible SYN flooding'
       - 'Out of socket memory'
@@ -828,6 +842,8 @@
     - 'during shutdown'
     - 'no free connections in {pool|the pool}'
     - 'file descriptor limit: <n>'
+    - 'too many sessions ... {closing|evicting|removing} {the oldest|oldest}'
+    - 'no more {sessions|connections} to {close|clean|expire|drain}'
   cases:
     says:
       - '2026-11-22 16:47:12 UTC [9454] app@shop FATAL:  remaining connection slots are reserved for non-replication superuser connections'
@@ -955,6 +971,9 @@
     - 'thread pool is full of'
     - 'NetworkInterfaceExceededTimeLimit'
     - 'heartbeatMessage'
+    - 'no idle connections to {close|evict|remove|reap}'
+    - 'pool timeout {set to|is} <ms>'
+    - '{out|taken|busy|in use|leased|borrowed}, 0 {waiting|queued|pending}'
   cases:
     says:
       - 'java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not available, request timed out after 30000ms.'
@@ -1338,7 +1357,8 @@
   phrases:
     any:
       - 'hot {shard|partition|key|region|range|spot|node}'
-      - 'hotspot'
+      - '{read|write|shard|partition|key|region|range|tablet|load|detected} ... hotspot'
+      - 'hotspot ... {detected|shard|partition|key|region|range|tablet|node}'
       - 'hot-spot'
       - 'skewed partition'
       - 'partition skew'
@@ -1362,6 +1382,7 @@
     - '{HotSpot(TM)|OpenJDK|hotspot_pid|sun.jvm.hotspot|.hotspot.}'
     - 'HotSpot 64-Bit'
     - 'Java HotSpot'
+    - 'hot {key|shard|partition|region} {detection|detector|scheduler} {enabled|started}'
   cases:
     says:
       - 'WARN  BigTableWriter.java:171 - Writing large partition shop/orders:42 (123.456MiB) to sstable'

@@ -321,7 +321,7 @@
       - '{tlsv1|sslv3|tls|ssl} alert'
       - 'SSL alert number'
       - 'SSL routines'
-      - 'wrong version number'
+      - '{ssl|tls|openssl|handshake|ssl3_get_record} ... wrong version number'
       - 'received fatal alert'
       - 'authentication handshake failed'
       - 'first record does not look like a TLS handshake'
@@ -369,6 +369,8 @@
     - 'certificate required=no'
     - 'authentication handshake failed: {context canceled|context deadline exceeded|EOF|read tcp|write tcp}'
     - 'tls: {OpenSSL|LibreSSL|BoringSSL|GnuTLS}'
+    - '{gift|training|medical|birth|insurance|exemption} certificate'
+    - 'tls: {off|loaded|reloaded}'
   cases:
     says:
       - '{"level":"warn","msg":"rejected connection","remote-addr":"10.0.0.2:56218","error":"remote error: tls: bad certificate"}'
