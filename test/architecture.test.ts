@@ -28,7 +28,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'logs',
   ],
   matching: ['signals', 'patterns', 'safety', 'logs'],
-  diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'logs'],
+  diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
   scan: ['facts', 'nodes', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],
   nodes: ['logs'],

@@ -359,7 +359,7 @@
       - 'stopping {all|child} {services|workers|children|processes|components}'
       - 'exiting with {status|code} 0'
       - '{asked|told} to stop {after|at|by|now}'
-      - '{asked|told} to {stop|shut down|terminate}'
+      - 'killed with signal 15'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:

@@ -831,6 +831,8 @@
       - 'server reached MaxRequestWorkers'
       - 'server reached MaxClients'
   unless:
+    - '{bind|listen}(... cannot assign requested address'
+    - 'listen tcp ... cannot assign requested address'
     - 'max file descriptors [4096] for elasticsearch process is too low'
     - 'too many open connections: 0'
     - 'file descriptor limit alarm cleared'

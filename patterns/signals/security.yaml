@@ -98,6 +98,7 @@
       - 'ticket expired'
       - '{BADSIG|BADKEY}'
       - 'failed to verify TSIG'
+      - '{rejected|refused}: unknown {device|key|identity|fingerprint}'
     vault:
       - 'invalid role or secret ID'
     etcd:
@@ -181,6 +182,7 @@
       - 'ospf_check_md5 checksum mismatch'
       - 'ospf_check_auth: ... mismatch'
   unless:
+    - 'account locked after'
     - 'Can''t contact'
     - 'credentials inherited from'
     - 'too many connections'

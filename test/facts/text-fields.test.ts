@@ -20,6 +20,7 @@ describe('reading fields out of text', () => {
     ['put ok lag=12 key=k17', { lag: 12, key: 'k17' }],
     ['request took 3.2s, queue depth: 40', { 'request took': 3200, depth: 40 }],
     ['fsync took 1245 ms in total', { 'fsync took': 1245 }],
+    ['job done {"jobId":"86","ms":1028}', { jobId: 86, ms: 1028 }],
     ['heap used 80%', { 'heap used': 80 }],
     ['order o-17 shipped', { order: 'o-17' }],
     ['wrote 12MB after 1m30s', { wrote: 12e6, after: 90_000 }],

@@ -60,9 +60,9 @@ async function killWhileBusy(lab, [host]) {
 }
 
 const all = {
-  'rolling-restart': restartEach([...AGENTS, 'gateway'], { settleSeconds: 5 }),
-  'traffic-growth': planned('traffic grows by 70 % in three steps', growTraffic),
-  'scale-out': planned('a fourth agent is added', addAgent, { spare: ['agent4'], seconds: 20 }),
+  'healthy-rolling-restart': restartEach([...AGENTS, 'gateway'], { settleSeconds: 5 }),
+  'healthy-traffic-growth': planned('traffic grows by 70 % in three steps', growTraffic),
+  'healthy-scale-out': planned('a fourth agent is added', addAgent, { spare: ['agent4'], seconds: 20 }),
   crash: crash('agent2'),
   pause: pause('projects1'),
   isolation: cutOff('agent3'),

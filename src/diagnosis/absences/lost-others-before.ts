@@ -23,5 +23,7 @@ export function lostOthersBefore(input: Case, node: Node, { fromMs }: Span): boo
       lost.has(observer) && MISSING.has(signal) && Math.abs(timeMs - fromMs) <= MISSED_NEAR_MS,
   );
   if (mutual.some(({ signal }) => signal === 'connection-timeout')) return true;
-  return new Set(mutual.map(({ observer }) => observer)).size >= AT_LEAST;
+  // One without a log cannot say so.
+  const unheard = mutual.length > 0 ? [...lost].filter(({ speakers }) => speakers.length === 0) : [];
+  return new Set([...mutual.map(({ observer }) => observer), ...unheard]).size >= AT_LEAST;
 }

@@ -119,7 +119,10 @@ function pauseIn(
   const waking = observationsOf(input, WAKING, awakening).filter((seen) => !isOfLeaver(lives, seen));
   // A heartbeat that was late by milliseconds is no word about a silence of seconds.
   const hasWords = waking.some(
-    (seen) => PAUSE_WORDS.includes(seen.signal) && (toldMs(seen) ?? LEAST_PAUSE_MS) >= LEAST_PAUSE_MS,
+    (seen) =>
+      PAUSE_WORDS.includes(seen.signal) &&
+      !(seen.signal === 'heartbeat-late' && lostOthersBefore(input, node, span)) &&
+      (toldMs(seen) ?? LEAST_PAUSE_MS) >= LEAST_PAUSE_MS,
   );
   const missed = missedIn(input, node, span);
   if (missed.some(({ signal }) => signal === 'connection-refused')) return undefined;

@@ -104,21 +104,24 @@ function reportsInTurn(
 function failuresInTurn(
   own: readonly Observation[],
   activity: NodeActivity,
-  { startMs, readyMs, endMs, ending }: Life,
+  { startMs, readyMs, endMs, lastLine }: Life,
 ): Observation[] | undefined {
   const span = { fromMs: Math.max(startMs, readyMs ?? 0) + 1, toMs: endMs };
-  const told = observationsOf({ observations: own }, ['startup-failed'], span).filter(
+  const all = observationsOf({ observations: own }, ['startup-failed'], span).filter(
     ({ subjects }) => subjects.length === 0,
   );
+  // Where a failure is the last word before a new start, each time that it was said was the end of a process.
+  const last = all.find(({ file, line }) => file === lastLine?.file && line === lastLine.line);
+  const told = last ? all.filter(({ templateId }) => templateId === last.templateId) : all;
   const isSaidAgain = told.every((seen, i) => {
     const before = told[i - 1];
     if (before === undefined) return true;
     const isApart = seen.timeMs - before.timeMs >= APART_MS && seen.templateId === before.templateId;
     const between = activity.count(before.timeMs + 1, seen.timeMs);
     // A process that goes on trying says nothing else; another one begins anew.
-    return isApart && (between > 1 || ending === 'failed-start') && between <= MOST_WORDS;
+    return isApart && (last !== undefined || (between > 1 && between <= MOST_WORDS));
   });
-  const failed = isSaidAgain && !goesOnAsBefore(activity, told) ? told : fatalOf(own, told);
+  const failed = isSaidAgain && !goesOnAsBefore(activity, told) ? told : fatalOf(own, all);
   const [first] = failed;
   if (first === undefined) return undefined;
   const ready = observationsOf({ observations: own }, ['process-ready'], { ...span, fromMs: first.timeMs });

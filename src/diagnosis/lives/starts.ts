@@ -99,6 +99,7 @@ function clustersOf(
     if (seen.signal === FIRST_LINES_AGAIN)
       again.set(seen.templateId, (again.get(seen.templateId) ?? 0) + seen.weight);
   const amid = beginAmid(own);
+  const [veryFirst] = observationsOf({ observations: own }, [FIRST_LINES]);
   const rare = lines.filter(
     (seen) =>
       seen.signal !== FIRST_LINES_AGAIN ||
@@ -121,7 +122,7 @@ function clustersOf(
       isLost(cluster) ||
       (opensWithStart && firstKindsIn(cluster) >= SURE_FIRST);
     if (first && begins) {
-      const talk = isKnown(first.before) ? [] : chatter;
+      const talk = isKnown(first.before) || first.templateId === veryFirst?.templateId ? [] : chatter;
       starts.push(talk.find((seen) => leadsUpTo(own, seen, first)) ?? first);
       chatter.length = 0;
     } else if (first?.signal === FIRST_LINES_AGAIN) chatter.push(first);
