@@ -76,7 +76,10 @@ function withSteady(calm: Proposal): Proposal {
 
 /** The same with what complaints in unknown words may mean. */
 function withGuesses(known: Proposal): Proposal {
-  const guesses = guessedLosses(known.input);
+  // While a member is restarted as planned, the others say much of each other.
+  const guesses = guessedLosses(known.input).filter(
+    ({ timeMs }) => !known.input.nodes.some((node) => known.model.isExcused(node, timeMs)),
+  );
   if (guesses.length === 0) return known;
   const places = placesOf(guesses);
   const guessed = proposeWith(known.input, guesses)

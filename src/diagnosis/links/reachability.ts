@@ -195,7 +195,7 @@ export function outagesOf(edges: readonly Edge[]): Outage[] {
 
 /**
  * The fewest nodes that explain all pairs of an outage: a greedy vertex cover. Ties go to the node that more others
- * complain of. A pair that nobody else is involved in has both ends as its cover when both complain.
+ * complain of, then to the one in more records. A pair that nobody else is involved in has both ends as its cover when both complain.
  */
 export function coverOf(outage: Outage): Node[] {
   const links = outage.edges.filter((edge) => edge.seen.signal !== 'request-timeout');
@@ -211,7 +211,10 @@ export function coverOf(outage: Outage): Node[] {
       for (const node of [pair.a, pair.b])
         degree.set(node, (degree.get(node) ?? 0) + 1 + (isComplainedOf(node, pair) ? 0.1 : 0));
     }
-    const [best] = [...degree].sort((x, y) => y[1] - x[1])[0] ?? [];
+    const [best] =
+      [...degree].sort(
+        (x, y) => y[1] - x[1] || shareOf(links, y[0], cover) - shareOf(links, x[0], cover),
+      )[0] ?? [];
     if (!best) break;
     const [only] = pairs;
     if (pairs.length === 1 && only && only.mutual && cover.length === 0) return [only.a, only.b];

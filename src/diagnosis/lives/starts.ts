@@ -99,7 +99,11 @@ function clustersOf(
     if (seen.signal === FIRST_LINES_AGAIN)
       again.set(seen.templateId, (again.get(seen.templateId) ?? 0) + seen.weight);
   const amid = beginAmid(own);
-  const [veryFirst] = observationsOf({ observations: own }, [FIRST_LINES]);
+  // Nothing of a start comes before the line with which the first one began.
+  const opening = observationsOf({ observations: own }, ['process-started', 'process-ready'], {
+    toMs: firstMs + OPENING_MS,
+  });
+  const [veryFirst] = opening.length > 0 ? observationsOf({ observations: own }, [FIRST_LINES]) : [];
   const rare = lines.filter(
     (seen) =>
       seen.signal !== FIRST_LINES_AGAIN ||

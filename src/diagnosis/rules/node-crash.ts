@@ -12,6 +12,7 @@ import {
 } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { startsInVain } from '../lives/starts-in-vain.ts';
+import { isNotice } from '../stated-fault.ts';
 import { clock, duration } from '../wording.ts';
 
 const LOOP_STARTS = 3;
@@ -192,7 +193,7 @@ function testimonies(model: ClusterModel, absence: Absence): Observation[] {
   const told =
     missed.length > 0 || span.toMs - span.fromMs < LONG_AWAY_MS
       ? missed
-      : saidOfIt(['request-failed', 'retry']);
+      : saidOfIt(['request-failed', 'retry']).filter((seen) => !isNotice(seen));
   const moment = { fromMs: span.fromMs, toMs: absence.fromMs + SAME_MOMENT_MS };
   const wasBack = observationsOf(model.input, ['peer-reachable'], moment).some(({ subjects }) =>
     subjects.includes(absence.node),

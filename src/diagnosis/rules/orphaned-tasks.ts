@@ -23,6 +23,10 @@ const SAME_STEP_MS = 1_000;
 /** Tasks that a worker had in hand when its process ended, and that nobody took over for long while newer ones were done. */
 export function orphanedTasks({ input, lives }: ClusterModel): Hypothesis[] {
   return (input.tasks?.pools ?? []).flatMap((pool) => {
+    const families = workersOf(input, pool.attempts).map(({ family }) => family);
+    // A fellow whose log is too long to follow may have taken them.
+    if (input.nodes.some(({ name, family }) => families.includes(family) && !input.tasks?.mentions.has(name)))
+      return [];
     const left = leftTasks(input, pool);
     const ended = workersOf(input, pool.attempts)
       .flatMap((node) => lives.get(node) ?? [])

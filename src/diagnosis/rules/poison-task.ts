@@ -32,7 +32,7 @@ export function poisonTask({ input }: ClusterModel): Hypothesis[] {
     const workers = workersOf(input, tries);
     return {
       pattern: 'poison-message',
-      culprits: workers,
+      culprits: [],
       nodes: whoNames(input, tries),
       startMs,
       endMs,

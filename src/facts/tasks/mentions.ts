@@ -36,11 +36,14 @@ export function mentionsOf({ kinds }: FactCollector): Mentions | undefined {
   return mentions;
 }
 
+/** One word with a digit in it: ids are told in titles, where no sentence of a log may stand. */
+const ID = /^(?=\D*\d)[\w:./@-]{1,64}$/;
+
 /** Each id of a record with its name. */
 function idsIn({ event }: Pending): Map<string, string> {
   const ids = new Map<string, string>();
   for (const [name, value] of valuesOf(event)) {
-    const isId = typeof value === 'string' ? /\d/.test(value) : isWorkName(name);
+    const isId = typeof value === 'string' ? ID.test(value) : isWorkName(name);
     if (isId && roleOfField(name).kind !== 'ignored' && !isRequestName(name)) ids.set(String(value), name);
   }
   return ids;

@@ -1,6 +1,6 @@
 import type { RuleCases } from '../describe-rule.ts';
 import { starts, task, tasks, workers } from '../worker-logs.ts';
-import { service } from '../write-log.ts';
+import { every, service } from '../write-log.ts';
 
 // The cases are written for this test.
 
@@ -24,6 +24,13 @@ export const orphanedTasks: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'a fellow does whose log is too long to follow',
+      logs: workers({
+        1: restarts,
+        2: [tasks(2, 2, 120), task('t9x1', 70, 71), every(0.05, 1, 120, 'debug "polled"')],
+      }),
+    },
     {
       name: 'a fellow takes it over',
       logs: workers({ 1: restarts, 2: [tasks(2, 2, 120), task('t9x1', 70, 71)] }),
