@@ -40,6 +40,7 @@ export function orphanedTasks({ input, lives }: ClusterModel): Hypothesis[] {
       );
       if (own.length === 0) return [];
       const untilMs = Math.max(...own.map(({ nextMs }) => nextMs));
+      if (doneBetween(pool, endMs, untilMs).length < OTHERS) return [];
       const isOver = untilMs < input.endMs;
       return {
         pattern: 'orphaned-task',
@@ -72,7 +73,7 @@ function leftTasks(input: Case, pool: WorkerPool): (Attempt & { nextMs: number }
         ...others.flatMap((said) => stepsAfter(said, attempt)),
       );
       const isLong = nextMs - fromMs >= Math.max(LEFT_MS, TIMES_USUAL * pool.usualMs);
-      return isLong && doneBetween(pool, fromMs, nextMs).length >= OTHERS ? { ...attempt, nextMs } : [];
+      return isLong ? { ...attempt, nextMs } : [];
     }),
   );
 }
