@@ -13,7 +13,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   prompts: ['logs'],
   tools: ['analysis', 'traces', 'histories', 'matching', 'memory', 'store', 'patterns', 'safety', 'logs'],
   traces: ['statistics', 'templates', 'safety', 'logs'],
-  histories: ['safety', 'logs'],
+  histories: ['statistics', 'safety', 'logs'],
   analysis: [
     'statistics',
     'traces',

@@ -1,6 +1,7 @@
 import { observationsOf } from '../diagnosis/case.ts';
 import type { Diagnosis } from '../diagnosis/diagnose.ts';
 import type { ClusterModel } from '../diagnosis/hypothesis.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import type { Finding, TimelineEntry } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -139,16 +140,6 @@ function alsoNames(names: readonly string[]): string {
   if (names.length === 0) return '';
   const more = names.length > 4 ? ` and ${names.length - 4} more` : '';
   return `; so did ${names.slice(0, 4).join(', ')}${more}`;
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group) group.push(item);
-    else groups.set(keyOf(item), [item]);
-  }
-  return groups;
 }
 
 function inOrder(turns: readonly TimelineEntry[]): TimelineEntry[] {

@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from './case.ts';
 import { onePerRecord } from './complaints.ts';
 import { quotesStatus } from './server-error.ts';
@@ -20,17 +21,10 @@ export function guessedLosses(input: Case): Observation[] {
     input.observations.filter(({ tone, signal }) => tone === 'bad' && !VAGUE.includes(signal)),
   );
   const vague = observationsOf(input, VAGUE).filter((seen) => !told.has(placeOf(seen)));
-  const pairs = new Map<string, Observation[]>();
-  for (const seen of onePerRecord([...vague, ...(input.unworded?.() ?? [])]).sort(
-    (a, b) => a.timeMs - b.timeMs,
-  )) {
-    const [subject, ...more] = seen.subjects;
-    if (subject === undefined || more.length > 0 || seen.untimed || quotesStatus(seen)) continue;
-    const key = `${seen.observer.name}\0${subject.name}`;
-    const known = pairs.get(key);
-    if (known) known.push(seen);
-    else pairs.set(key, [seen]);
-  }
+  const ofOne = onePerRecord([...vague, ...(input.unworded?.() ?? [])])
+    .filter((seen) => seen.subjects.length === 1 && !seen.untimed && !quotesStatus(seen))
+    .sort((a, b) => a.timeMs - b.timeMs);
+  const pairs = groupBy(ofOne, ({ observer, subjects }) => `${observer.name}\0${subjects[0]?.name}`);
   return [...pairs.values()]
     .map((said) => episodesOf(said, CALM_MS))
     .flatMap((spells) => (spells.length > SPELLS ? [] : spells.filter((spell) => isLoss(input, spell))))

@@ -17,9 +17,9 @@ const TIMES_RATE = 2;
 const MIN_HOT = 20;
 /** A value is hot where it takes so much of the records, and so many times its usual share. */
 const HOT_SHARE = 0.4;
+const TIMES_USUAL = 2.5;
 /** Where records are few, one stretch tells little: a hot time is over when so little is left of all of it. */
 const FADED = 0.3;
-const TIMES_USUAL = 2.5;
 /** Below one half it stands out all the more. */
 const HALF = 0.55;
 const TIMES_USUAL_BELOW = 3.5;

@@ -20,7 +20,23 @@ describeRule('tasks that two workers hold', {
       logs: takenAgain(8),
     },
   ],
-  quiet: [{ name: 'the first was done with them', logs: takenAgain(1) }],
+  quiet: [
+    { name: 'the first was done with them', logs: takenAgain(1) },
+    {
+      name: 'the first had failed, and clears up later',
+      logs: workers({
+        1: [
+          tasks(1, 2, 120),
+          ...[60, 70, 80].flatMap((s) => [
+            task(`t9x${s}`, s),
+            `${s + 1} error "paper torn" "task":"t9x${s}"`,
+            `${s + 9} info "scraps swept" "task":"t9x${s}"`,
+          ]),
+        ],
+        2: [tasks(2, 2, 120), ...[60, 70, 80].map((s) => task(`t9x${s}`, s + 5, s + 6))],
+      }),
+    },
+  ],
 });
 
 const crossed = (then: string) =>

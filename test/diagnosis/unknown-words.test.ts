@@ -53,6 +53,12 @@ describeRule('what sounds like a shortage', {
   patterns: ['connection-exhaustion'],
   fires: [
     {
+      name: 'each member finds the disk full at its start',
+      pattern: 'disk-full',
+      startS: 0,
+      logs: ring(...[1, 2].map(() => ['0.1 warn "write failed: No space left on device"'])),
+    },
+    {
       name: 'it is said long after the start',
       pattern: 'connection-exhaustion',
       startS: 60,

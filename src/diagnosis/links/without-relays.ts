@@ -1,3 +1,4 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import { placeOf } from '../case.ts';
 import type { Edge, Outage } from './reachability.ts';
 
@@ -8,9 +9,7 @@ const AT_ONCE_MS = 1_500;
  * speaker, who misses that other too, has no complaint of the first alone.
  */
 export function withoutRelays(outage: Outage): Outage {
-  const records = new Map<string, Edge[]>();
-  for (const edge of outage.edges)
-    records.set(placeOf(edge.seen), [...(records.get(placeOf(edge.seen)) ?? []), edge]);
+  const records = groupBy(outage.edges, ({ seen }) => placeOf(seen));
   const plain = [...records.values()].filter(({ length }) => length === 1).flat();
   const pairs = new Set(plain.map(pairOf));
   const isRelay = (edge: Edge, lost: Edge): boolean =>

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { isNotice } from '../stated-fault.ts';
 import type { Life } from './lives.ts';
@@ -20,13 +21,10 @@ const STARTING_MS = 5_000;
  * of a process that then runs on, and that is mere news or is said at the first start of several nodes.
  */
 export function withoutSettings(input: Case, lives: ReadonlyMap<Node, readonly Life[]>): Case {
-  const kinds = new Map<string, Observation[]>();
-  for (const seen of observationsOf(input, SHORTAGES)) {
-    const key = `${seen.signal} ${seen.templateId}`;
-    const known = kinds.get(key);
-    if (known) known.push(seen);
-    else kinds.set(key, [seen]);
-  }
+  const kinds = groupBy(
+    observationsOf(input, SHORTAGES),
+    ({ signal, templateId }) => `${signal} ${templateId}`,
+  );
   const settings = new Set([...kinds.values()].filter((said) => isSetting(said, lives)).flat());
   return settings.size === 0
     ? input
@@ -47,5 +45,10 @@ function isSetting(said: readonly Observation[], lives: ReadonlyMap<Node, readon
   const wentOn = starts.filter(({ ending }) => ending !== 'panic' && ending !== 'failed-start');
   if (said.every(isNotice)) return wentOn.length > 0;
   const isGrave = said.some(({ level }) => level === 'error' || level === 'fatal');
-  return !isGrave && wentOn.filter((life) => life === lives.get(life.node)?.[0]).length > 1;
+  // Nodes that share a volume all find it full.
+  return (
+    !isGrave &&
+    said[0]?.signal !== 'no-space' &&
+    wentOn.filter((life) => life === lives.get(life.node)?.[0]).length > 1
+  );
 }

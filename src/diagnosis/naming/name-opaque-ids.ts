@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 
@@ -16,18 +17,13 @@ export function nameOpaqueIds(input: Case): Case {
   const unnamed = observationsOf(input, [...UNREACHABLE, ...BACK]).filter(
     ({ subjects }) => subjects.length === 0,
   );
-  if (!unnamed.some((seen) => idsIn(seen).length > 0)) return input;
-  const missed = new Map<string, Observation[]>();
-  for (const seen of observationsOf(input, UNREACHABLE))
-    for (const id of idsIn(seen)) {
-      const records = missed.get(id);
-      if (records) records.push(seen);
-      else missed.set(id, [seen]);
-    }
+  if (!unnamed.some(idIn)) return input;
+  const missed = groupBy(observationsOf(input, UNREACHABLE), idIn);
+  missed.delete(undefined);
   const owners = new Map([...missed].map(([id, records]) => [id, soleOther(input, records)]));
   const named = new Map<Observation, Observation>();
   for (const seen of unnamed) {
-    const [owner] = idsIn(seen).flatMap((id) => owners.get(id) ?? []);
+    const owner = owners.get(idIn(seen));
     if (owner !== undefined && owner !== seen.observer)
       named.set(seen, { ...seen, subjects: [owner], named: [...seen.named, owner] });
   }
@@ -37,9 +33,9 @@ export function nameOpaqueIds(input: Case): Case {
 }
 
 /** The id that the wording gives for the peer, else the only one that the record holds. */
-function idsIn({ attrs, text }: Observation): string[] {
+function idIn({ attrs, text }: Observation): string | undefined {
   const ids = [...new Set((attrs.peer ?? text).match(OPAQUE))];
-  return ids.length === 1 ? ids : [];
+  return ids.length === 1 ? ids[0] : undefined;
 }
 
 /** The one node of the witnesses' software that is not among them; two of one software must be. */

@@ -1,6 +1,9 @@
 import type { WorkerPool } from '../../facts/tasks/worker-pools.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { median } from '../../statistics/quantile.ts';
+import { factsOf, observationsOf } from '../case.ts';
+import { factBase } from '../fact-base.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import {
   attemptsByTask,
   doneBetween,
@@ -8,10 +11,7 @@ import {
   proofsOfAttempts,
   whoNames,
   workersOf,
-} from '../attempts.ts';
-import { factsOf, observationsOf } from '../case.ts';
-import { factBase } from '../fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
+} from '../task-attempts.ts';
 import { clock, duration } from '../wording.ts';
 
 /** What is shared in a moment is copied: one member takes over another's data. */

@@ -1,5 +1,7 @@
 import type { Mentions } from '../../facts/tasks/mentions.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import type { Case } from '../case.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import {
   attemptsByTask,
   doneBetween,
@@ -7,9 +9,7 @@ import {
   proofsOfAttempts,
   whoNames,
   workersOf,
-} from '../attempts.ts';
-import type { Case } from '../case.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+} from '../task-attempts.ts';
 import { clock, duration } from '../wording.ts';
 
 /** A task lies so long, and so many times as long as one takes, before it counts as left. */

@@ -1,4 +1,7 @@
 import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import { type Case, observationsOf, placeOf, placesOf } from '../case.ts';
+import { NAMED_ERRORS } from '../endless-tries.ts';
+import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import {
   attemptsByTask,
   doneBetween,
@@ -6,10 +9,7 @@ import {
   proofsOfAttempts,
   whoNames,
   workersOf,
-} from '../attempts.ts';
-import { type Case, observationsOf, placeOf, placesOf } from '../case.ts';
-import { NAMED_ERRORS } from '../endless-tries.ts';
-import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
+} from '../task-attempts.ts';
 import { clock } from '../wording.ts';
 
 /** Queues that give up do so after fewer tries. */

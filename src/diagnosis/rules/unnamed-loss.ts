@@ -36,6 +36,8 @@ const RECORDS = 4;
 /** The last complaints may come just after the other end is back. */
 const BACK_MS = 2_000;
 const STRENGTH = 0.5;
+/** A quiet log of which nothing says that its node serves anybody is hardly more than a bystander's. */
+const BYSTANDER = 0.35;
 
 /**
  * Several nodes lose connections at one time and never say to whom, while no other trouble between nodes is known. By
@@ -85,6 +87,8 @@ function lossOf(
 ): Hypothesis[] {
   const way = WAYS.find(({ signals }) => episode.some(({ signal }) => signals.includes(signal)));
   if (way === undefined) return [];
+  const mayServe =
+    mute.kind !== undefined || mute.ports.size > 0 || witnesses.some(({ family }) => family === mute.family);
   const startMs = episode[0]?.timeMs ?? 0;
   return [
     {
@@ -97,7 +101,7 @@ function lossOf(
       summary: `From ${clock(startMs)} on their connections ${way.how}. They do not say to whom: ${mute.name} alone wrote nothing meanwhile, but it may be one whose log is not here.`,
       proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
       support: placesOf(episode).size,
-      strength: STRENGTH,
+      strength: mayServe ? STRENGTH : BYSTANDER,
     },
   ];
 }

@@ -104,13 +104,18 @@ function attemptsOf(
         if (course.begins.has(mention.slot)) {
           attempt = { worker, id, taken: mention, last: mention, outcome: 'open' };
           attempts.push(attempt);
-        } else if (attempt && attempt.outcome !== 'done') {
+        } else if (attempt && goesOnWith(attempt, outcomeOf(mention, course))) {
           attempt.last = mention;
           attempt.outcome = outcomeOf(mention, course);
         }
       }
     }
   return attempts.sort((a, b) => a.taken.timeMs - b.taken.timeMs);
+}
+
+/** Whether a further record is still of an attempt: after a failure only a usual step is, or another failure; not its clearing up. */
+function goesOnWith({ outcome }: Attempt, next: Attempt['outcome']): boolean {
+  return outcome !== 'done' && !(outcome === 'failed' && next === 'other');
 }
 
 function outcomeOf({ slot, isProblem }: Mention, { goesOn, ends }: Course): Attempt['outcome'] {

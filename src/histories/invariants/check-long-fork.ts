@@ -1,6 +1,6 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import { AnomalyList } from '../anomaly-list.ts';
 import type { Check } from '../check.ts';
-import { groupBy } from '../group-by.ts';
 import type { Operation } from '../operation.ts';
 import type { HistoryRequest } from '../request.ts';
 import { externalReads, readTransactions } from '../transactions/transaction.ts';

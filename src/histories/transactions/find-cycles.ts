@@ -1,5 +1,5 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Budget } from '../budget.ts';
-import { groupBy } from '../group-by.ts';
 import { type Dependency, PROCESS, REALTIME, RW, WR, WW } from './dependencies.ts';
 import { type Edge, Graph } from './graph.ts';
 

@@ -1,5 +1,5 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import type { AnomalyList } from '../anomaly-list.ts';
-import { groupBy } from '../group-by.ts';
 import { sameAs } from '../same-as.ts';
 import { textOf, type Value } from '../value.ts';
 import { type Pair, processOrder, realtimeOrder } from './client-orders.ts';

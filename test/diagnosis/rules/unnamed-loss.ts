@@ -13,7 +13,7 @@ const sites = (complaint: string, hub = '', from = 60) => ({
       ),
     ]),
   ),
-  'hub.log': service('hub')('0 info "table loaded"', hub),
+  'hub.log': service('hub')('0 info "listening on port 7000"', hub),
 });
 const ofHub = { culprits: ['hub'], startS: 60 };
 
@@ -34,6 +34,10 @@ export const unnamedLoss: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'the silent one serves nobody',
+      logs: { ...sites('connection refused'), 'hub.log': service('hub')('0 info "schedule loaded"') },
+    },
     { name: 'nobody is silent', logs: sites('connection refused', every(5, 1, 90, 'info "table saved"')) },
     {
       name: 'it was stopped',

@@ -2,18 +2,15 @@ import { sightingOf } from '../facts/sighting.ts';
 import type { Mention } from '../facts/tasks/mentions.ts';
 import type { Attempt, WorkerPool } from '../facts/tasks/worker-pools.ts';
 import type { Node } from '../nodes/node-directory.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import type { Case } from './case.ts';
 import type { Proof } from './hypothesis.ts';
 
+// What the rules about tasks share: who made which attempts, and the lines that show it.
+
 /** The attempts at each task of a pool, in order of time. */
 export function attemptsByTask({ attempts }: WorkerPool): Attempt[][] {
-  const tasks = new Map<string, Attempt[]>();
-  for (const attempt of attempts) {
-    const known = tasks.get(attempt.id);
-    if (known) known.push(attempt);
-    else tasks.set(attempt.id, [attempt]);
-  }
-  return [...tasks.values()];
+  return [...groupBy(attempts, ({ id }) => id).values()];
 }
 
 /** The nodes that made some attempts. */
