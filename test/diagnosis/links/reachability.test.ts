@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
-import { coverOf, edgesOf, outagesOf } from '../../../src/diagnosis/links/reachability.ts';
+import { coverOf } from '../../../src/diagnosis/links/cover.ts';
+import { edgesOf, outagesOf } from '../../../src/diagnosis/links/reachability.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
