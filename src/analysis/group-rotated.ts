@@ -1,5 +1,6 @@
 import type { LogFile } from '../logs/event.ts';
 import { readEvents } from '../logs/read-events.ts';
+import { groupBy } from '../statistics/group-by.ts';
 
 /** A piece is searched so far for a time. */
 const FIRST_LINES = 200;
@@ -9,11 +10,7 @@ const FIRST_LINES = 200;
  * of containers, numbers that grow), so first records do, where each piece has one with a time.
  */
 export async function groupRotated(files: readonly LogFile[]): Promise<LogFile[][]> {
-  const bySource = new Map<string, LogFile[]>();
-  for (const file of files) {
-    const { name, source = name } = file;
-    bySource.set(source, [...(bySource.get(source) ?? []), file]);
-  }
+  const bySource = groupBy(files, ({ name, source = name }) => source);
   const logs: LogFile[][] = [];
   for (const pieces of bySource.values()) logs.push(pieces.length > 1 ? await oldestFirst(pieces) : pieces);
   return logs;

@@ -2,6 +2,7 @@ import { dirname } from 'node:path/posix';
 import type { Case } from '../diagnosis/case.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import type { SpeakerScan } from '../scan/speaker-scan.ts';
+import { groupBy } from '../statistics/group-by.ts';
 
 /** Logs that end so close to each other were taken at one moment. */
 const AT_ONCE_MS = 2_000;
@@ -68,9 +69,7 @@ function acquainted(input: Case, speakersOf: SpeakersOf): Node[][] {
       before = before && other ? joined(before, one) : one;
     }
   }
-  const circles = new Map<Node, Node[]>();
-  for (const node of input.nodes) circles.set(rootOf(node), [...(circles.get(rootOf(node)) ?? []), node]);
-  return [...circles.values()];
+  return [...groupBy(input.nodes, rootOf).values()];
 }
 
 /** What nodes have in common (a kind of software, an address, one whom they name) → those that do. */

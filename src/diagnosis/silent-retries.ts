@@ -1,5 +1,5 @@
-import type { Node } from '../nodes/node-directory.ts';
-import { type Observation, observationsOf } from './case.ts';
+import { groupBy } from '../statistics/group-by.ts';
+import { observationsOf } from './case.ts';
 import { FAILED, firstOfEach, onePerRecord } from './complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { countOf, episodesOf } from './stated-fault.ts';
@@ -14,9 +14,7 @@ const LEAST_USUAL = 10;
 
 /** One that fails many times more often than it usually writes at all: it tries again and again, whether or not it says so. */
 export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
-  const byCaller = new Map<Node, Observation[]>();
-  for (const seen of onePerRecord(observationsOf(input, FAILED)))
-    byCaller.set(seen.observer, [...(byCaller.get(seen.observer) ?? []), seen]);
+  const byCaller = groupBy(onePerRecord(observationsOf(input, FAILED)), ({ observer }) => observer);
   return [...byCaller].flatMap(([caller, failures]) =>
     episodesOf(failures, 5_000).flatMap((episode) => {
       const first = episode[0];

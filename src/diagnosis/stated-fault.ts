@@ -1,4 +1,5 @@
 import type { Node } from '../nodes/node-directory.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import { type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { endOfTrouble } from './end-of-trouble.ts';
@@ -36,13 +37,13 @@ const CALM_MS = 30_000;
 
 /** Hypotheses for a stated fault: one a node and episode. */
 export function statedFaults(model: ClusterModel, fault: StatedFault): Hypothesis[] {
-  const byNode = new Map<Node, Observation[]>();
-  for (const seen of observationsOf(model.input, fault.signals)) {
-    if (!fault.always && model.isExcused(seen.observer, seen.timeMs)) continue;
-    if (fault.unless?.(seen, model) || isEcho(model, seen)) continue;
-    const node = fault.place ? fault.place(seen) : placeOf(model, seen);
-    byNode.set(node, [...(byNode.get(node) ?? []), seen]);
-  }
+  const stated = observationsOf(model.input, fault.signals).filter(
+    (seen) =>
+      (fault.always || !model.isExcused(seen.observer, seen.timeMs)) &&
+      !fault.unless?.(seen, model) &&
+      !isEcho(model, seen),
+  );
+  const byNode = groupBy(stated, (seen) => (fault.place ? fault.place(seen) : placeOf(model, seen)));
   const found: Hypothesis[] = [];
   const needed = neededIn(model.input, fault.atLeast);
   for (const [node, list] of byNode) {

@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import type { Speaker } from './display-names.ts';
 import type { IdentityHints } from './identity-hints.ts';
 
@@ -10,9 +11,7 @@ export interface HintedSpeaker extends Speaker {
 export function groupSpeakers(
   speakers: readonly HintedSpeaker[],
 ): { lead: HintedSpeaker; members: HintedSpeaker[] }[] {
-  const bySource = new Map<string, HintedSpeaker[]>();
-  for (const speaker of speakers)
-    bySource.set(speaker.source, [...(bySource.get(speaker.source) ?? []), speaker]);
+  const bySource = groupBy(speakers, ({ source }) => source);
   const groups: { lead: HintedSpeaker; members: HintedSpeaker[] }[] = [];
   const stems = new Set([...bySource.keys()].map(stemOf));
   for (const [source, all] of bySource) {

@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import { familyOf, type Node, type NodeDirectory } from './node-directory.ts';
 
@@ -14,11 +15,10 @@ export function addNumberedAddresses(directory: NodeDirectory, speakers: readonl
     for (const values of speaker.hints.self.values()) for (const name of values.keys()) note(addresses, name);
     for (const host of speaker.hints.addresses.keys()) note(addresses, host);
   }
-  const families = new Map<string, Node[]>();
-  for (const node of directory.nodes) {
-    const name = calledOf(node);
-    if (/\d$/.test(name)) families.set(familyOf(name), [...(families.get(familyOf(name)) ?? []), node]);
-  }
+  const families = groupBy(
+    directory.nodes.filter((node) => /\d$/.test(calledOf(node))),
+    (node) => familyOf(calledOf(node)),
+  );
   const mute = directory.nodes.filter(({ speakers }) => speakers.length === 0);
   const free = [...addresses.keys()].filter((address) => !mute.some(({ hosts }) => hosts.has(address)));
   const claimed = new Set(directory.nodes.flatMap(({ hosts }) => [...hosts]));

@@ -28,6 +28,10 @@ export const UNREACHABLE = [
   'member-suspected',
   'member-removed',
 ];
+/** What a machine answers for a process that has ended. */
+export const CLOSED = ['connection-refused', 'connection-reset'];
+/** What is said of one that gives no answer at all. */
+export const WAITED = ['connection-timeout', 'request-timeout'];
 /** Signals of a node that still works but has lost its peers: what a cut-off node says and a paused one cannot. */
 const CUT_OFF = [
   'peer-unreachable',

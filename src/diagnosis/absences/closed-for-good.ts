@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, isAfter, observationsAbout, observationsOf } from '../case.ts';
+import { type Case, isAfter, type Observation, observationsAbout } from '../case.ts';
+import { CLOSED, cutOffWords, WAITED } from './absences.ts';
 
 const AFTER_MS = 60_000;
 const CLOCKS_MS = 500;
@@ -11,10 +12,15 @@ const AT_LEAST = 2;
  * it began to listen; it was refused before that.
  */
 export function isClosedForGood(input: Case, node: Node, lastMs: number, servesSinceMs: number): boolean {
-  const after = { fromMs: Math.max(lastMs - CLOCKS_MS, servesSinceMs), toMs: lastMs + AFTER_MS };
-  const closed = observationsOf(input, ['connection-refused', 'connection-reset'], after).filter(
-    ({ observer, subjects }) => observer !== node && subjects.includes(node),
+  const fromMs = Math.max(lastMs - CLOCKS_MS, servesSinceMs);
+  const told = observationsAbout(input, node).filter(
+    ({ observer, timeMs }) => observer !== node && timeMs >= fromMs,
   );
+  const reset = told.filter(({ signal, timeMs }) => CLOSED.includes(signal) && timeMs <= lastMs + AFTER_MS);
+  const closed =
+    reset.length > 0 || cutOffWords(input, node, lastMs - AFTER_MS, lastMs).length > 0
+      ? reset
+      : lostAtOnce(told, lastMs);
   const [first] = closed;
   if (first === undefined) return false;
   const refused = closed.filter(({ signal }) => signal === 'connection-refused').length;
@@ -22,5 +28,13 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
   return !observationsAbout(input, node).some(
     (seen) =>
       (seen.signal === 'peer-reachable' || seen.signal === 'connection-established') && isAfter(seen, first),
+  );
+}
+
+/** What others say of losing a node within a moment of its last record: no timeout is so quick. */
+function lostAtOnce(told: readonly Observation[], lastMs: number): Observation[] {
+  if (told.some(({ signal }) => signal === 'no-route' || WAITED.includes(signal))) return [];
+  return told.filter(
+    ({ signal, timeMs }) => signal === 'peer-unreachable' && timeMs > lastMs && timeMs <= lastMs + CLOCKS_MS,
   );
 }

@@ -1,60 +1,57 @@
+import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
-import { type Absence, UNREACHABLE } from './absences.ts';
+import { type Absence, CLOSED, UNREACHABLE, WAITED } from './absences.ts';
 import { isClosedForGood } from './closed-for-good.ts';
+import { missedToEnd } from './missed-to-end.ts';
 import { refusedSilences } from './refused-silences.ts';
 import { isOnlyWaitedFor } from './silent-nodes.ts';
 
 /** How surprising a silence to the end of the logs must be to be taken for a death. */
-const SILENT_FOR_GOOD = 2;
+export const SILENT_FOR_GOOD = 2;
 
 /** Deaths: lives that ended without a goodbye, and nodes that fell silent for good while others miss them. */
 export function crashesOf(input: Case, lives: ReadonlyMap<Node, readonly Life[]>): Absence[] {
-  const absences: Absence[] = [];
-  for (const [node, own] of lives) {
-    own.forEach((life, i) => {
-      const next = own[i + 1];
-      absences.push(...refusedSilences(input, life));
-      const died = life.ending === 'unclean' || life.ending === 'panic' || life.ending === 'failed-start';
-      if (died) {
-        const toMs = next ? (next.readyMs ?? next.startMs) : undefined;
-        absences.push({
-          node,
-          kind: 'crash',
-          fromMs: life.endMs,
-          toMs,
-          life,
-          silence: undefined,
-          waking: [],
-        });
-      } else if (!next && life.ending === 'running') {
-        const silence = factsOf(input, 'silence').find(
-          (fact) => fact.node === node && fact.after === undefined,
-        );
-        const isSilent = silence && silence.surprise >= SILENT_FOR_GOOD;
-        if (
-          (isSilent &&
-            isMissed(input, node, Math.max(servingSince(life), silence.startMs - NOTICED_BEFORE_MS)) &&
-            !isKeptAsMember(input, node, silence.startMs, SUSPECTED_WITHIN_MS) &&
-            !isOnlyWaitedFor(input, node, silence.startMs)) ||
-          (isClosedForGood(input, node, life.endMs, servingSince(life)) &&
-            !isKeptAsMember(input, node, life.endMs, BROKEN_WITHIN_MS))
-        ) {
-          absences.push({
-            node,
-            kind: 'crash',
-            fromMs: silence?.startMs ?? life.endMs,
-            toMs: undefined,
-            life,
-            silence,
-            waking: [],
-          });
-        }
-      }
-    });
-  }
-  return absences.filter((absence) => !isOutOfOrder(input, absence));
+  return [...lives.values()]
+    .flatMap((own) =>
+      own.flatMap((life, i) => [...refusedSilences(input, life), ...deathOf(input, life, own[i + 1])]),
+    )
+    .filter((absence) => !isOutOfOrder(input, absence));
+}
+
+function deathOf(input: Case, life: Life, next: Life | undefined): Absence[] {
+  const { node, ending, endMs } = life;
+  const toMs = next && (next.readyMs ?? next.startMs);
+  const death: Absence = { node, kind: 'crash', fromMs: endMs, toMs, life, silence: undefined, waking: [] };
+  if (ending !== 'running') return ending === 'orderly' ? [] : [death];
+  if (next !== undefined) return [];
+  const silence = factsOf(input, 'silence').find((fact) => fact.node === node && fact.after === undefined);
+  const isClosed =
+    isClosedForGood(input, node, endMs, servingSince(life)) &&
+    !isKeptAsMember(input, node, endMs, BROKEN_WITHIN_MS);
+  return isClosed || (silence && isSilentForGood(input, life, silence))
+    ? [{ ...death, fromMs: silence?.startMs ?? endMs, silence }]
+    : [];
+}
+
+function isSilentForGood(input: Case, life: Life, { startMs, surprise }: SilenceFact): boolean {
+  const { node } = life;
+  return (
+    surprise >= SILENT_FOR_GOOD &&
+    isMissed(input, node, Math.max(servingSince(life), startMs - NOTICED_BEFORE_MS)) &&
+    !isKeptAsMember(input, node, startMs, SUSPECTED_WITHIN_MS) &&
+    !isOnlyWaitedFor(input, node, startMs) &&
+    !mayStandStill(missedToEnd(input, life))
+  );
+}
+
+/** Whether others wait for it and none finds a connection closed. */
+function mayStandStill(missed: readonly Observation[]): boolean {
+  return (
+    missed.some(({ signal }) => WAITED.includes(signal)) &&
+    !missed.some(({ signal }) => CLOSED.includes(signal))
+  );
 }
 
 /** Whether a node's clock was ahead or behind then: its records lie among those of other times, and their order tells nothing. */

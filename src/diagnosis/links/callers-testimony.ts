@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { WAITED } from '../absences/absences.ts';
 import { isOnlyWaitedFor, lostMessages } from '../absences/silent-nodes.ts';
 import { factsOf, observationsBy } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
@@ -40,8 +41,6 @@ function haveLostEachOther(edges: readonly Edge[]): boolean {
     broken.some(({ observer, subject }) => observer === edge.subject && subject === edge.observer),
   );
 }
-
-const WAITED = ['request-timeout', 'connection-timeout'];
 
 /** Whether a node handles requests while callers give up on it; undefined where its log does not tell. */
 function rateDuring(

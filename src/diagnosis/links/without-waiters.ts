@@ -1,6 +1,5 @@
+import { WAITED } from '../absences/absences.ts';
 import type { Edge, Outage } from './reachability.ts';
-
-const WAITS = new Set(['connection-timeout', 'request-timeout']);
 
 /**
  * Without clients who wait in vain for several members that have lost each other: which of them a client waits for is
@@ -10,7 +9,7 @@ export function withoutWaiters(outage: Outage): Outage {
   const broken = outage.edges.filter((edge) => isOfFellow(edge) && edge.seen.signal !== 'request-timeout');
   const families = new Set(broken.map(({ subject }) => subject.family));
   const waits = outage.edges.filter(
-    (edge) => !isOfFellow(edge) && families.has(edge.subject.family) && WAITS.has(edge.seen.signal),
+    (edge) => !isOfFellow(edge) && families.has(edge.subject.family) && WAITED.includes(edge.seen.signal),
   );
   const idle = waits.filter(({ observer, subject }) =>
     waits.some((other) => other.observer === observer && other.subject !== subject),

@@ -72,13 +72,25 @@ function endsInTurn(
     fromMs: startMs + 1,
     toMs: endMs,
   }).filter((seen, i, all) => seen.templateId === all.at(-1)?.templateId && seen.pid !== all[i - 1]?.pid);
-  const inVain = ends.every((seen, i) => {
-    const before = ends[i - 1];
-    if (before === undefined) return seen.pid !== undefined;
-    const isApart = seen.timeMs - before.timeMs >= APART_MS;
-    return isApart && activity.count(before.timeMs + 1, seen.timeMs) <= MOST_WORDS;
-  });
-  return ends.length >= LEAST_ENDS && inVain ? ends : undefined;
+  return ends[0]?.pid !== undefined && areInVain(activity, ends) ? ends : undefined;
+}
+
+/** How many records lead from each of some last words to the next; undefined unless they are the same words, some time apart. */
+function recordsBetween(activity: NodeActivity, ends: readonly Observation[]): number[] | undefined {
+  const steps = ends.slice(1).map((seen, i) => ({ seen, before: ends[i] ?? seen }));
+  const isSeries = steps.every(
+    ({ seen, before }) => seen.timeMs - before.timeMs >= APART_MS && seen.templateId === before.templateId,
+  );
+  return isSeries
+    ? steps.map(({ seen, before }) => activity.count(before.timeMs + 1, seen.timeMs))
+    : undefined;
+}
+
+function areInVain(activity: NodeActivity, ends: readonly Observation[]): boolean {
+  return (
+    ends.length >= LEAST_ENDS &&
+    (recordsBetween(activity, ends)?.every((count) => count <= MOST_WORDS) ?? false)
+  );
 }
 
 /** The same last record, whose process does not outlive it, time and again with little else between. */
@@ -88,13 +100,7 @@ function reportsInTurn(
   { startMs, endMs }: Life,
 ): Observation[] | undefined {
   const reports = observationsOf({ observations: own }, [CRASH_REPORT], { fromMs: startMs, toMs: endMs });
-  const inVain = reports.every((seen, i) => {
-    const before = reports[i - 1];
-    if (before === undefined) return true;
-    const isApart = seen.timeMs - before.timeMs >= APART_MS && seen.templateId === before.templateId;
-    return isApart && activity.count(before.timeMs + 1, seen.timeMs) <= MOST_WORDS;
-  });
-  return reports.length >= LEAST_ENDS && inVain ? reports : undefined;
+  return areInVain(activity, reports) ? reports : undefined;
 }
 
 /**
@@ -110,17 +116,15 @@ function failuresInTurn(
   const all = observationsOf({ observations: own }, ['startup-failed'], span).filter(
     ({ subjects }) => subjects.length === 0,
   );
-  // Where a failure is the last word before a new start, each time that it was said was the end of a process.
+  // Where a failure is the last word before a new start, or of the log, each time that it was said was the end of a process.
   const last = all.find(({ file, line }) => file === lastLine?.file && line === lastLine.line);
-  const told = last ? all.filter(({ templateId }) => templateId === last.templateId) : all;
-  const isSaidAgain = told.every((seen, i) => {
-    const before = told[i - 1];
-    if (before === undefined) return true;
-    const isApart = seen.timeMs - before.timeMs >= APART_MS && seen.templateId === before.templateId;
-    const between = activity.count(before.timeMs + 1, seen.timeMs);
-    // A process that goes on trying says nothing else; another one begins anew.
-    return isApart && (last !== undefined || (between > 1 && between <= MOST_WORDS));
-  });
+  const word =
+    last ?? all.findLast(({ timeMs, untimed }) => !untimed && timeMs >= activity.lastMs - APART_MS);
+  const told = word ? all.filter(({ templateId }) => templateId === word.templateId) : all;
+  // A process that goes on trying says nothing else; another one begins anew.
+  const isSaidAgain = recordsBetween(activity, told)?.every(
+    (count) => word !== undefined || (count > 1 && count <= MOST_WORDS),
+  );
   const failed = isSaidAgain && !goesOnAsBefore(activity, told) ? told : fatalOf(own, all);
   const [first] = failed;
   if (first === undefined) return undefined;
@@ -154,7 +158,12 @@ const AS_BEFORE = 0.5;
 function goesOnAsBefore(activity: NodeActivity, told: readonly Observation[]): boolean {
   const [fromMs, toMs] = [told[0]?.timeMs ?? 0, told.at(-1)?.timeMs ?? 0];
   const before = activity.count(2 * fromMs - toMs, fromMs - 1);
-  return before > 0 && activity.count(fromMs, toMs) - told.length >= before * AS_BEFORE;
+  const isSilentBetween = told
+    .slice(1)
+    .every(
+      ({ timeMs }, i) => activity.count((timeMs + (told[i]?.timeMs ?? timeMs)) / 2, timeMs - APART_MS) === 0,
+    );
+  return !isSilentBetween && before > 0 && activity.count(fromMs, toMs) - told.length >= before * AS_BEFORE;
 }
 
 function stillborn({ node, endMs }: Life, report: Observation): Life {

@@ -1,5 +1,6 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
+import { CLOSED } from '../absences/absences.ts';
 import type { Observation } from '../case.ts';
 
 // When the lines that a log began with, come again, tell of a start though no banner is known among them.
@@ -29,6 +30,27 @@ export function isAfterDeath(
       .length <= FEW_RETURNS;
   const sameProcess = first.pid !== undefined && first.pid === first.previousPid;
   return (isRefused || (quietMs >= MISSED_MS && missed.length >= FEW_COMPLAINTS)) && isBanner && !sameProcess;
+}
+
+/** Whether all the first lines of a log come again while others miss it, and only since they found its connections closed. */
+export function isSinceClosed(
+  own: readonly Observation[],
+  cluster: readonly Observation[],
+  complaints: readonly Observation[],
+): boolean {
+  const [first] = cluster;
+  if (first === undefined || firstKindsIn(cluster) < SURE_FIRST) return false;
+  const earliest =
+    own.find(({ signal, templateId }) => signal === first.signal && templateId === first.templateId) ?? first;
+  const fromMs = earliest.previous?.timeMs ?? earliest.timeMs;
+  const since = complaints.filter(({ timeMs }) => timeMs >= fromMs);
+  return (
+    first.timeMs - (first.previous?.timeMs ?? first.timeMs) >= GAP_MS &&
+    since.some(
+      ({ signal, timeMs }) => CLOSED.includes(signal) && timeMs <= earliest.timeMs + LONG_QUIET_MS,
+    ) &&
+    since.some(({ timeMs }) => Math.abs(timeMs - first.timeMs) <= MISSED_MS)
+  );
 }
 
 const FEW_COMPLAINTS = 2;

@@ -1,4 +1,4 @@
-import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, isAfter, type Observation, observationsOf } from '../case.ts';
 
 /** What comes of an attempt to connect that fails. */
@@ -15,9 +15,7 @@ export function nameAttempts(input: Case): Case {
     ({ subjects }) => subjects.length === 1,
   );
   if (attempts.length === 0) return input;
-  const byObserver = new Map<Node, Observation[]>();
-  for (const attempt of attempts)
-    byObserver.set(attempt.observer, [...(byObserver.get(attempt.observer) ?? []), attempt]);
+  const byObserver = groupBy(attempts, ({ observer }) => observer);
   const name = (seen: Observation): Observation => {
     if (seen.subjects.length > 0 || !FAILED.includes(seen.signal)) return seen;
     const near = (byObserver.get(seen.observer) ?? []).filter(

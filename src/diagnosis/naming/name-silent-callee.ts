@@ -1,10 +1,9 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
+import { UNREACHABLE, WAITED } from '../absences/absences.ts';
 import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 
-const TIMED_OUT = ['request-timeout', 'connection-timeout'];
 const SURE = 3;
 const LEAST_MS = 5_000;
 /** A caller waits before it gives up, and may give up just after the other is back. */
@@ -24,7 +23,7 @@ type Silence = SilenceFact & { node: Node };
  * never came there stands for a second caller, and tells it from others that are silent because it is.
  */
 export function nameSilentCallee(input: Case): Case {
-  const unnamed = observationsOf(input, TIMED_OUT).filter(
+  const unnamed = observationsOf(input, WAITED).filter(
     (seen) => seen.subjects.length === 0 && !isNamedBeside(input, seen),
   );
   if (unnamed.length < TIMES) return input;

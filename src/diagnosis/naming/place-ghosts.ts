@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 
@@ -23,8 +24,7 @@ export interface Away {
  */
 export function placeGhosts(input: Case, absences: readonly Away[]): Case {
   const places = new Map<Node, Node>();
-  const byNode = new Map<Node, Away[]>();
-  for (const absence of absences) byNode.set(absence.node, [...(byNode.get(absence.node) ?? []), absence]);
+  const byNode = groupBy(absences, ({ node }) => node);
   for (const [ghost, testimonies] of ghostsOf(input)) {
     const isAtOnce = absences.some(
       ({ fromMs }) => Math.abs(fromMs - (testimonies[0]?.timeMs ?? 0)) <= AT_ONCE_MS,

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
@@ -166,11 +167,7 @@ function withoutLateMessages(words: readonly Observation[]): readonly Observatio
 
 function fromWords(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const words = withoutLateMessages(observationsOf(model.input, ['clock-difference']));
-  const byNode = new Map<Node, typeof words>();
-  for (const seen of words) {
-    const node = seen.subjects[0] ?? seen.observer;
-    byNode.set(node, [...(byNode.get(node) ?? []), seen]);
-  }
+  const byNode = groupBy(words, ({ subjects, observer }) => subjects[0] ?? observer);
   return [...byNode].flatMap(([node, list]) => {
     const first = list[0];
     const last = list.at(-1);

@@ -1,3 +1,4 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Reign } from '../leaders/leadership.ts';
 import { clock, duration } from '../wording.ts';
@@ -7,10 +8,7 @@ const AT_LEAST = 4;
 
 /** Leaders that follow each other without lasting: at least four changes within 90 s, planned ones not counted. */
 export function leaderElectionChurn(model: ClusterModel): Hypothesis[] {
-  const byFamily = new Map<string, Reign[]>();
-  for (const reign of model.leadership.reigns) {
-    byFamily.set(reign.leader.family, [...(byFamily.get(reign.leader.family) ?? []), reign]);
-  }
+  const byFamily = groupBy(model.leadership.reigns, ({ leader }) => leader.family);
   return [...byFamily.values()].flatMap((reigns) =>
     churnsIn(reigns.filter((reign, i) => i > 0 && !isPlanned(model, reign))),
   );

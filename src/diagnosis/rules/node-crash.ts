@@ -1,5 +1,6 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
+import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import { stallsOf } from '../absences/stalls.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
@@ -90,9 +91,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     ...missed.slice(0, 6).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
   ];
-  const refused = missed.filter(
-    (seen) => seen.signal === 'connection-refused' || seen.signal === 'connection-reset',
-  ).length;
+  const refused = missed.filter(({ signal }) => CLOSED.includes(signal)).length;
   const strength =
     0.43 +
     (bereft.length > 0 ? 0.12 : 0) +
@@ -164,7 +163,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
       missed.map((seen) => seen.observer),
     ),
     startMs,
-    endMs: last.toMs,
+    endMs: isLastTry(model, series) ? undefined : last.toMs,
     title: `${node.name} crashes at every start`,
     summary: `${node.name} was started ${starts.length} times and died ${series.length} times between ${clock(startMs)} and ${clock(last.toMs ?? last.fromMs)}.`,
     proofs: [
@@ -175,6 +174,15 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     support: series.length + starts.length + missed.length,
     strength: 0.93,
   };
+}
+
+/** Whether the logs end with a start that has not outlived those before it: nothing shows that the loop is over. */
+function isLastTry(model: ClusterModel, series: readonly Absence[]): boolean {
+  const [before, last] = series.slice(-2);
+  const life = last && nextLife(model, last);
+  if (!before || !last || life?.ending !== 'running' || life.readyMs !== undefined) return false;
+  const stepMs = last.fromMs - before.fromMs;
+  return model.input.endMs - life.startMs <= stepMs && life.endMs - life.startMs <= stepMs;
 }
 
 const SAME_MOMENT_MS = 2_000;
@@ -214,10 +222,12 @@ const NOTICED_MS = 2_000;
 function failedMeanwhile(model: ClusterModel, absence: Absence): Observation[] {
   const { node, fromMs, toMs } = absence;
   if (toMs === undefined || nextLife(model, absence) === undefined) return [];
-  const callers = new Map<Observation['observer'], Observation[]>();
-  for (const seen of observationsOf(model.input, UNNAMED))
-    if (seen.observer !== node && seen.subjects.length === 0)
-      callers.set(seen.observer, [...(callers.get(seen.observer) ?? []), seen]);
+  const callers = groupBy(
+    observationsOf(model.input, UNNAMED).filter(
+      ({ observer, subjects }) => observer !== node && subjects.length === 0,
+    ),
+    ({ observer }) => observer,
+  );
   const isMeanwhile = ({ timeMs }: Observation): boolean =>
     timeMs >= fromMs - 500 && timeMs <= toMs + NOTICED_MS;
   return [...callers.values()].flatMap((own) => {
@@ -227,7 +237,6 @@ function failedMeanwhile(model: ClusterModel, absence: Absence): Observation[] {
 }
 
 const HEADLESS = ['leader-lost', 'quorum-lost'];
-const BROKEN = ['connection-reset', 'connection-refused'];
 
 /**
  * What the other members of its software say of the loss without a name: no leader, no quorum; and, where it is away for
@@ -235,7 +244,7 @@ const BROKEN = ['connection-reset', 'connection-refused'];
  */
 function bereaved(model: ClusterModel, absence: Absence): Observation[] {
   const span = { fromMs: absence.fromMs, toMs: absence.toMs ?? model.input.endMs };
-  const signals = span.toMs - span.fromMs >= LONG_AWAY_MS ? [...HEADLESS, ...BROKEN] : HEADLESS;
+  const signals = span.toMs - span.fromMs >= LONG_AWAY_MS ? [...HEADLESS, ...CLOSED] : HEADLESS;
   return observationsOf(model.input, signals, span).filter(
     ({ observer, timeMs, signal, subjects }) =>
       observer !== absence.node &&

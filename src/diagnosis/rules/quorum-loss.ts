@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
 import { observationsAbout, observationsOf } from '../case.ts';
 import {
@@ -197,10 +198,7 @@ const VOTING = ['election-started', 'vote-granted', 'vote-refused', 'role-primar
 
 /** Members of one software; where only some of them vote (servers among their agents), those, and who could not. */
 function familiesOf({ input, crashes, pauses }: ClusterModel): Node[][] {
-  const families = new Map<string, Node[]>();
-  for (const node of input.nodes) {
-    families.set(node.family, [...(families.get(node.family) ?? []), node]);
-  }
+  const families = groupBy(input.nodes, ({ family }) => family);
   const away = [...crashes, ...pauses].map(({ node }) => node);
   const voting = new Set([...observationsOf(input, VOTING).map(({ observer }) => observer), ...away]);
   return [...families.values()].map((members) => {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { neededIn } from '../excerpt.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
@@ -10,11 +11,10 @@ const CALM_MS = 60_000;
 
 /** A group of consumers or workers that is rebalanced again and again, and so does little else. */
 export function restlessGroup(model: ClusterModel): Hypothesis[] {
-  const groups = new Map<string, Observation[]>();
-  for (const seen of observationsOf(model.input, ['group-rebalanced'])) {
-    const key = `${seen.observer.name} ${seen.attrs.word ?? ''}`;
-    groups.set(key, [...(groups.get(key) ?? []), seen]);
-  }
+  const groups = groupBy(
+    observationsOf(model.input, ['group-rebalanced']),
+    ({ observer, attrs }) => `${observer.name} ${attrs.word ?? ''}`,
+  );
   const needed = neededIn(model.input, AT_LEAST);
   return [...groups.values()]
     .flatMap((group) => episodesOf(group, CALM_MS))

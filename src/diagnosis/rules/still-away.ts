@@ -1,4 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { CLOSED, WAITED } from '../absences/absences.ts';
+import { SILENT_FOR_GOOD } from '../absences/crashes.ts';
 import { missedToEnd } from '../absences/missed-to-end.ts';
 import { type Case, factsOf, type Observation, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
@@ -6,12 +8,11 @@ import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 
-const CLOSED = ['connection-refused', 'connection-reset'];
-const WAITED = ['connection-timeout', 'request-timeout'];
 /** A client that has done its work is lost once, and not asked for again. */
 const TIMES = 3;
 const LASTING_MS = 8_000;
 const UNMISSED = 0.35;
+const DROPPED = 0.45;
 const MISSED = 0.55;
 const MISSED_BY_FELLOWS = 0.7;
 
@@ -40,8 +41,20 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
     const isGivenUp = missed.some(
       ({ observer, signal }) => observer.family === node.family && signal === 'connection-timeout',
     );
-    return isAskedFor || isGivenUp ? away(model, node, missed, MISSED) : [];
+    const isCutShort = (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD;
+    if (isAskedFor || isGivenUp || isCutShort) return away(model, node, missed, MISSED);
+    return isDropped(input, node, missed) ? away(model, node, missed, DROPPED) : [];
   });
+}
+
+/** Whether one of several alike was said to be lost, and has had the time to come back or to tell its own side. */
+function isDropped(input: Case, node: Node, missed: readonly Observation[]): boolean {
+  return missed.some(
+    ({ signal, timeMs, observer }) =>
+      signal === 'peer-unreachable' &&
+      timeMs <= input.endMs - LASTING_MS &&
+      input.nodes.some((other) => other !== node && other !== observer && other.family === node.family),
+  );
 }
 
 const EARLY_MS = 15_000;
@@ -72,16 +85,24 @@ function lastSilenceOf(input: Case, node: Node) {
   return factsOf(input, 'silence').find((fact) => fact.node === node && fact.after === undefined);
 }
 
+/** Whether the loss began with connections that the other end closed, not with a wait after which this end did. */
+function isClosedFirst(missed: readonly Observation[]): boolean {
+  const count = (signals: readonly string[]): number =>
+    missed.filter(({ signal }) => signals.includes(signal)).length;
+  return (
+    count(CLOSED) > count(WAITED) &&
+    missed[0]?.attrs.ms === undefined &&
+    missed.slice(0, 2).some(({ signal }) => CLOSED.includes(signal))
+  );
+}
+
 function away(
   { input }: ClusterModel,
   node: Node,
   missed: readonly Observation[],
   strength: number,
 ): Hypothesis {
-  const count = (signals: readonly string[]): number =>
-    missed.filter(({ signal }) => signals.includes(signal)).length;
-  const isClosed =
-    count(CLOSED) > count(WAITED) && missed.slice(0, 2).some(({ signal }) => CLOSED.includes(signal));
+  const isClosed = isClosedFirst(missed);
   const witnesses = distinct(missed.map(({ observer }) => observer));
   const startMs = missed[0]?.timeMs ?? 0;
   const silence = lastSilenceOf(input, node);
