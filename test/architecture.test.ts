@@ -31,7 +31,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
   scan: ['facts', 'nodes', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],
-  nodes: ['logs'],
+  nodes: ['statistics', 'logs'],
   signals: ['patterns', 'logs'],
   templates: ['logs'],
   memory: ['store', 'patterns', 'safety', 'logs'],

@@ -25,20 +25,21 @@ const PEER_TLS = {
   'peer-client-cert-auth': true,
 };
 
-export const system = {
-  name: 'etcd',
+/** The system, without scenarios, with a member on each of `hosts`. */
+export const etcdOn = (hosts) => ({
   packages: ['etcd-server', 'etcd-client'],
   version: ['etcd', '--version'],
   logFormat: 'zap JSON',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'client'], { own: ['/srv'] });
+    lab.members = hosts;
+    await lab.addHosts([...hosts, 'client'], { own: ['/srv'] });
     if (lab.scenario.tls) certify(lab);
-    for (const name of HOSTS) lab.node(name, lab.host(name));
+    for (const name of hosts) lab.node(name, lab.host(name));
   },
   startHost(lab, host) {
     if (host.name === 'client') return;
     const scheme = lab.scenario.tls ? 'https' : 'http';
-    const peers = HOSTS.map((name) => `${name}=${scheme}://${lab.host(name).ip}:2380`).join(',');
+    const peers = lab.members.map((name) => `${name}=${scheme}://${lab.host(name).ip}:2380`).join(',');
     const settings = {
       name: host.name,
       'data-dir': '/srv/etcd',
@@ -61,6 +62,11 @@ export const system = {
     const loop = `for i in $(seq 1 200); do timeout 3 etcdctl --endpoints=${endpoints(lab)} put k$((i % 20)) $i >/dev/null 2>&1; sleep 0.4; done`;
     lab.start(lab.host('client'), ['bash', '-c', loop], { log: null, env: API });
   },
+});
+
+export const system = {
+  ...etcdOn(HOSTS),
+  name: 'etcd',
   scenarios: {
     'healthy-rolling-restart': restartEach(HOSTS),
     'isolate-leader': cutOff(leader),
@@ -143,7 +149,7 @@ const bulk = (lab, count) => [
 ];
 const inData = (host, script) => run(host, ['sh', '-c', `cd /srv/etcd/member && ${script}`]);
 
-const endpoints = (lab) => HOSTS.map((name) => `http://${lab.host(name).ip}:2379`).join(',');
+const endpoints = (lab) => lab.members.map((name) => `http://${lab.host(name).ip}:2379`).join(',');
 
 async function restartWith(lab, host, settings) {
   await stopGently(host);
@@ -154,9 +160,9 @@ async function restartWith(lab, host, settings) {
 /** Moves leadership to the next member. */
 function moveLeader(lab) {
   const from = leader(lab);
-  const to = HOSTS[(HOSTS.indexOf(from) + 1) % HOSTS.length];
+  const to = lab.members[(lab.members.indexOf(from) + 1) % lab.members.length];
   const status = etcdctl(lab, ['endpoint', 'status', '-w', 'simple']).split('\n');
-  const id = status[HOSTS.indexOf(to)].split(', ')[1];
+  const id = status[lab.members.indexOf(to)].split(', ')[1];
   lab.ask(
     lab.host('client'),
     ['etcdctl', `--endpoints=http://${lab.host(from).ip}:2379`, 'move-leader', id],
@@ -164,14 +170,16 @@ function moveLeader(lab) {
   );
 }
 
-function etcdctl(lab, argv) {
+/** What etcdctl answers on the client; undefined when it fails. */
+export function etcdctl(lab, argv) {
   const answer = lab.ask(lab.host('client'), ['etcdctl', `--endpoints=${endpoints(lab)}`, ...argv], {
     env: { ETCDCTL_API: '3' },
   });
   return answer;
 }
 
-function leader(lab) {
+/** The name of the member that leads. */
+export function leader(lab) {
   const rows = JSON.parse(
     run(
       lab.host('client'),
@@ -179,10 +187,10 @@ function leader(lab) {
       { env: API },
     ),
   );
-  return HOSTS[rows.findIndex((row) => row.Status.header.member_id === row.Status.leader)];
+  return lab.members[rows.findIndex((row) => row.Status.header.member_id === row.Status.leader)];
 }
 
 function follower(lab) {
   const first = leader(lab);
-  return HOSTS.find((name) => name !== first);
+  return lab.members.find((name) => name !== first);
 }

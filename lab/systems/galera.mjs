@@ -17,14 +17,14 @@ import { pidsOn, run } from '../network.mjs';
 const HOSTS = ['maria1', 'maria2', 'maria3'];
 const CLIENT = ['--no-defaults', '--socket=/srv/mariadb.sock', '--connect-timeout=3'];
 
-export const system = {
-  name: 'galera',
+/** The system, without scenarios, with a node on each of `hosts`. */
+export const galeraOn = (hosts) => ({
   packages: ['mariadb-server', 'mariadb-client', 'galera-4', 'rsync'],
   version: ['mariadbd', '--version'],
   logFormat: 'MariaDB: "YYYY-MM-DD HH:MM:SS thread [Level] part: message"',
   async prepare(lab) {
-    await lab.addHosts(HOSTS, { own: ['/srv'] });
-    for (const name of HOSTS) {
+    await lab.addHosts(hosts, { own: ['/srv'] });
+    for (const name of hosts) {
       const host = lab.host(name);
       lab.node(name, host);
       if (lab.scenario.diskSize !== undefined) smallDisk(host, '/srv', lab.scenario.diskSize);
@@ -43,7 +43,7 @@ export const system = {
   async startHost(lab, host) {
     const isFirst = !lab.formed;
     lab.formed = true;
-    const addresses = HOSTS.map((name) => lab.host(name).ip).join(',');
+    const addresses = hosts.map((name) => lab.host(name).ip).join(',');
     lab.start(
       host,
       [
@@ -75,7 +75,7 @@ export const system = {
   async ready(lab) {
     for (const host of lab.hosts())
       await lab.until(`${host.name} is synced`, () => stateOf(lab, host) === 'Synced', 80);
-    run(lab.host('maria1'), [
+    run(lab.host(hosts[0]), [
       'mariadb',
       ...CLIENT,
       '-e',
@@ -85,8 +85,13 @@ export const system = {
   load(lab) {
     const sql = `insert into shop.orders (item) values (repeat('x', 800))`;
     const loop = `for i in $(seq 1 400); do timeout 5 mariadb ${CLIENT.join(' ')} -e "${sql}" >/dev/null 2>&1; sleep 0.3; done`;
-    lab.start(lab.host('maria1'), ['bash', '-c', loop], { log: null });
+    lab.start(lab.host(hosts[0]), ['bash', '-c', loop], { log: null });
   },
+});
+
+export const system = {
+  ...galeraOn(HOSTS),
+  name: 'galera',
   scenarios: {
     'healthy-rolling-restart': restartEach(['maria2', 'maria3'], { settleSeconds: 12 }),
     'isolate-node': cutOff('maria2', { seconds: 35, after: 30 }),

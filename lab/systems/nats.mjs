@@ -20,16 +20,17 @@ const HOSTS = ['nats-a', 'nats-b', 'nats-c'];
 const CLIENT = ['/usr/bin/python3', fileURLToPath(new URL('../services/nats_client.py', import.meta.url))];
 const STREAM = { name: 'ORDERS', subjects: ['orders.*'], num_replicas: 3, storage: 'file' };
 
-export const system = {
-  name: 'nats',
+/** The system, without scenarios, with a server on each of `hosts`; `stream` overrides settings of the stream. */
+export const natsOn = (hosts, stream = {}) => ({
   packages: ['nats-server'],
   version: ['nats-server', '--version'],
   logFormat: '"[pid] 2006/01/02 15:04:05.000000 [LVL] message"; Python logging of the client',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'client'], { own: ['/srv'] });
+    lab.members = hosts;
+    await lab.addHosts([...hosts, 'client'], { own: ['/srv'] });
     lab.shareNames();
     for (const host of lab.hosts()) lab.node(host.name, host);
-    for (const host of HOSTS.map(lab.host)) {
+    for (const host of hosts.map(lab.host)) {
       if (lab.scenario.disk) smallDisk(host, '/srv/js', lab.scenario.disk);
       // A server does not ping a route that it writes to: the kernel has to give a dead one up, in some 13 s.
       run(host, ['sysctl', 'net.ipv4.tcp_retries2=5']);
@@ -37,13 +38,20 @@ export const system = {
     }
   },
   startHost(lab, host) {
-    if (HOSTS.includes(host.name)) lab.start(host, ['nats-server', '-c', '/srv/nats.conf']);
+    if (hosts.includes(host.name)) lab.start(host, ['nats-server', '-c', '/srv/nats.conf']);
   },
   async ready(lab) {
     await lab.sleep(6);
-    await lab.until('the stream', () => api(lab, 'STREAM.CREATE.ORDERS', JSON.stringify(STREAM)));
+    await lab.until('the stream', () =>
+      api(lab, 'STREAM.CREATE.ORDERS', JSON.stringify({ ...STREAM, ...stream })),
+    );
   },
-  load: (lab) => startClient(lab, 'publish', ...HOSTS),
+  load: (lab) => startClient(lab, 'publish', ...hosts),
+});
+
+export const system = {
+  ...natsOn(HOSTS),
+  name: 'nats',
   scenarios: {
     'healthy-rolling-restart': restartEach(HOSTS, { settleSeconds: 10 }),
     'healthy-lame-duck': restartEach(['nats-a', 'nats-b'], {
@@ -126,9 +134,10 @@ const startClient = (lab, ...words) => lab.start(lab.host('client'), [...CLIENT,
 
 /** JetStream's answer; undefined when it is an error. */
 const api = (lab, subject, body = '') =>
-  lab.ask(lab.host('client'), [...CLIENT, 'request', HOSTS[0], `$JS.API.${subject}`, body]);
+  lab.ask(lab.host('client'), [...CLIENT, 'request', lab.members[0], `$JS.API.${subject}`, body]);
 
-function leader(lab) {
+/** The name of the server that leads the stream. */
+export function leader(lab) {
   return lab.until(
     'a leader of the stream',
     () => JSON.parse(api(lab, 'STREAM.INFO.ORDERS') ?? '{}').cluster?.leader,
@@ -142,9 +151,9 @@ async function restartWith(lab, host, password) {
 }
 
 function configure(lab, host, password = 'right') {
-  const routes = HOSTS.filter((name) => name !== host.name).map(
-    (name) => `"nats://route:${password}@${lab.host(name).ip}:6222"`,
-  );
+  const routes = lab.members
+    .filter((name) => name !== host.name)
+    .map((name) => `"nats://route:${password}@${lab.host(name).ip}:6222"`);
   const settings = `server_name: ${host.name}
 listen: 0.0.0.0:4222
 ping_interval: "2s"

@@ -4,14 +4,14 @@ import { run } from '../network.mjs';
 
 const HOSTS = ['shard-a1', 'shard-b1', 'shard-c1', 'shard-a2', 'shard-b2', 'shard-c2'];
 
-export const system = {
-  name: 'redis-cluster',
+/** The system, without scenarios, with a server on each of `hosts`: the first half are masters. */
+export const redisClusterOn = (hosts) => ({
   packages: ['redis-server', 'redis-tools'],
   version: ['redis-server', '--version'],
   logFormat: 'redis: "pid:role DD Mon YYYY HH:MM:SS.mmm level message"',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'client'], { own: ['/srv'] });
-    for (const name of HOSTS) lab.node(name, lab.host(name));
+    await lab.addHosts([...hosts, 'client'], { own: ['/srv'] });
+    for (const name of hosts) lab.node(name, lab.host(name));
   },
   startHost(lab, host) {
     if (host.name === 'client') return;
@@ -33,7 +33,7 @@ export const system = {
   async ready(lab) {
     const client = lab.host('client');
     await lab.sleep(1.5);
-    const addresses = HOSTS.map((name) => `${lab.host(name).ip}:6379`);
+    const addresses = hosts.map((name) => `${lab.host(name).ip}:6379`);
     run(
       client,
       ['redis-cli', '--cluster', 'create', ...addresses, '--cluster-replicas', '1', '--cluster-yes'],
@@ -41,15 +41,20 @@ export const system = {
     );
     await lab.until('cluster_state:ok', () =>
       lab
-        .ask(client, ['redis-cli', '-h', lab.host('shard-a1').ip, 'cluster', 'info'])
+        .ask(client, ['redis-cli', '-h', lab.host(hosts[0]).ip, 'cluster', 'info'])
         ?.includes('cluster_state:ok'),
     );
   },
   load(lab) {
-    const first = lab.host('shard-b1').ip;
+    const first = lab.host(hosts[1]).ip;
     const loop = `for i in $(seq 1 600); do timeout 2 redis-cli -c -h ${first} set key:$i v$i >/dev/null 2>&1; sleep 0.2; done`;
     lab.start(lab.host('client'), ['bash', '-c', loop], { log: null });
   },
+});
+
+export const system = {
+  ...redisClusterOn(HOSTS),
+  name: 'redis-cluster',
   scenarios: {
     'healthy-rolling-restart': restartEach(['shard-a2', 'shard-b2', 'shard-c2']),
     'isolate-master': cutOff('shard-a1'),

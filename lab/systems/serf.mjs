@@ -3,14 +3,14 @@ import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mj
 
 const HOSTS = ['oak', 'elm', 'ash', 'fir'];
 
-export const system = {
-  name: 'serf',
+/** The system, without scenarios, with an agent on each of `hosts`. */
+export const serfOn = (hosts) => ({
   packages: ['serf'],
   version: ['serf', 'version'],
   logFormat: 'Go log: "2006/01/02 15:04:05 [LEVEL] part: message"',
   async prepare(lab) {
-    await lab.addHosts(HOSTS, { own: ['/srv'] });
-    for (const name of HOSTS) lab.node(name, lab.host(name));
+    await lab.addHosts(hosts, { own: ['/srv'] });
+    for (const name of hosts) lab.node(name, lab.host(name));
   },
   startHost(lab, host) {
     const key =
@@ -28,26 +28,26 @@ export const system = {
       '-profile=lan',
       '-retry-interval=3s',
       '-log-level=info',
-      ...HOSTS.filter((n) => n !== host.name).map((n) => `-retry-join=${lab.host(n).ip}`),
+      ...hosts.filter((n) => n !== host.name).map((n) => `-retry-join=${lab.host(n).ip}`),
     ]);
   },
   async ready(lab) {
     await lab.until(
       'all joined',
-      () => (lab.ask(lab.host('oak'), ['serf', 'members']) ?? '').split('alive').length > HOSTS.length,
+      () => (lab.ask(lab.host(hosts[0]), ['serf', 'members']) ?? '').split('alive').length > hosts.length,
     );
   },
   load(lab) {
     const loop = 'for i in $(seq 1 100); do serf event deploy $i >/dev/null 2>&1; sleep 2; done';
-    lab.start(lab.host('oak'), ['bash', '-c', loop], { log: null });
+    lab.start(lab.host(hosts[0]), ['bash', '-c', loop], { log: null });
   },
+});
+
+export const system = {
+  ...serfOn(HOSTS),
+  name: 'serf',
   scenarios: {
-    'healthy-rolling-restart': restartEach(HOSTS, {
-      stop: async (lab, host) => {
-        lab.ask(host, ['serf', 'leave']);
-        await lab.sleep(4);
-      },
-    }),
+    'healthy-rolling-restart': restartEach(HOSTS, { stop: leave }),
     'isolate-node': cutOff('elm', { seconds: 30, after: 25 }),
     'node-crash': crash('ash', { match: 'serf agent', seconds: 25 }),
     'process-pause': pause('fir', { match: 'serf agent', seconds: 20 }),
@@ -69,3 +69,9 @@ export const system = {
     },
   },
 };
+
+/** An agent tells the others that it goes, and ends. */
+export async function leave(lab, host) {
+  lab.ask(host, ['serf', 'leave']);
+  await lab.sleep(4);
+}

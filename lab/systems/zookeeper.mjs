@@ -39,15 +39,16 @@ export function startZookeeper(lab, host) {
   ]);
 }
 
-export const system = {
-  name: 'zookeeper',
+/** The system, without scenarios, with a server on each of `hosts`. */
+export const zookeeperOn = (hosts) => ({
   packages: ['zookeeper'],
   version: ['dpkg-query', '-W', 'zookeeper'],
   logFormat: 'log4j: "time [myid:n] - LEVEL [thread:class@line] - message"',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'client'], { own: ['/srv'] });
-    const servers = HOSTS.map((name, i) => `server.${i + 1}=${lab.host(name).ip}:2888:3888\n`).join('');
-    for (const [i, name] of HOSTS.entries()) {
+    lab.members = hosts;
+    await lab.addHosts([...hosts, 'client'], { own: ['/srv'] });
+    const servers = hosts.map((name, i) => `server.${i + 1}=${lab.host(name).ip}:2888:3888\n`).join('');
+    for (const [i, name] of hosts.entries()) {
       const host = lab.host(name);
       if (lab.scenario.disk) smallDisk(host, '/srv/log', lab.scenario.disk);
       writeFile(
@@ -76,6 +77,11 @@ export const system = {
     const writes = 'echo create /lab x; for i in $(seq 1 2000); do echo set /lab $i; sleep 0.4; done';
     lab.start(lab.host('client'), shell(lab, writes), { log: null });
   },
+});
+
+export const system = {
+  ...zookeeperOn(HOSTS),
+  name: 'zookeeper',
   scenarios: {
     'healthy-rolling-restart': restartEach(HOSTS, { settleSeconds: 14 }),
     'isolate-leader': cutOff(leader),
@@ -168,7 +174,7 @@ export const system = {
 };
 
 /** ZooKeeper's command line, reading what `commands` prints. */
-const shell = (lab, commands, hosts = HOSTS) => [
+const shell = (lab, commands, hosts = lab.members) => [
   'bash',
   '-c',
   `(${commands}) | java -Xmx128m -XX:-UsePerfData -cp '/srv:${LIBRARIES}' org.apache.zookeeper.ZooKeeperMain -server ${hosts.map((name) => `${lab.host(name).ip}:2181`).join(',')} >/dev/null 2>&1`,
@@ -197,8 +203,9 @@ async function restartWithPassword(lab, host, password) {
   await lab.startHost(host);
 }
 
-function leader(lab) {
-  return HOSTS.find((name) =>
+/** The name of the server that leads, if one does. */
+export function leader(lab) {
+  return lab.members.find((name) =>
     lab
       .ask(lab.host('client'), [
         'bash',
@@ -211,5 +218,5 @@ function leader(lab) {
 
 function follower(lab) {
   const first = leader(lab);
-  return HOSTS.find((name) => name !== first);
+  return lab.members.find((name) => name !== first);
 }

@@ -401,6 +401,7 @@
       - '{full|up|established|2-way|connected|online} -> {down|deleted|init|dead|lost|failed|offline|disconnected}'
       - '{neighbor|neighbour|nbr|peer|adjacency|session} <peer> ... -> {down|deleted|dead|lost}'
       - '{putting|put|placing} ... {in|into} error state'
+      - 'failed {outgoing|outbound} connection to <peer>'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -697,6 +698,7 @@
     redpanda:
       - 'unresponsive connection to {<peer>}'
   unless:
+    - 'health check cleared'
     - 'could not receive data from WAL stream: ERROR'
     - 'lost {leader|leadership|master|primary}'
     - 'is down for maintenance'
@@ -881,6 +883,7 @@
       - 'path is up'
       - 'has been seen again'
       - '{loading|down|init|connecting|offline|exchange|disconnected} -> {full|up|established|online|connected}'
+      - '{marking|marked} ... as {up|alive|healthy|online|reachable}'
     etcd:
       - 'peer became active'
       - 'peer became active","peer-id":"<peer>"'
@@ -934,6 +937,7 @@
     linux:
       - 'nfs: server <peer> OK'
   unless:
+    - '{message|mail|request|call|response|result|letter} ... came back'
     - 'is responding slowly'
     - 'not be re-enabled'
   cases:
@@ -1342,6 +1346,9 @@
       - '{failed|error|aborted|closed} ({connection timeout|timeout|timed out|connect timeout})'
       - 'no {messages|message|data|packets|traffic|heartbeat|heartbeats|updates} ... {received|seen|heard} in the last <ms>'
       - '{ConnectionTimeout|ConnectTimeout|ReadTimeout|ResponseTimeout} (<ms>'
+      - 'after <n> {retransmits|retransmissions}'
+      - 'too many {retransmits|retransmissions}'
+      - '{closed|failed}: connection-timeout'
     erlang:
       - 'net_tick_timeout'
       - '{error,etimedout}'
@@ -2012,6 +2019,7 @@
       - '{bridge|peer} connected from <any> as <peer>'
       - 'new peer connection from'
       - 'accepted a connection from'
+      - 'established between'
     galera:
       - 'connection established to <peer>'
     zookeeper:

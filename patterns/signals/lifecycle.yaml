@@ -360,6 +360,7 @@
       - 'exiting with {status|code} 0'
       - '{asked|told} to stop {after|at|by|now}'
       - 'killed with signal 15'
+      - 'stopping <word> daemon'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:
@@ -448,6 +449,7 @@
     orderly:
       - 'SIGTERM received, draining'
   unless:
+    - 'rocksdb:'
     - 'shutdown timeout'
     - 'server shutdown in progress'
     - 'shutdown Follower'
@@ -825,6 +827,7 @@
       - 'executable file not found'
       - 'could not bootstrap'
       - '{error|unexpected|unknown|invalid} ... in {config|configuration} file'
+      - 'startup of ... failed'
     etcd:
       - 'discovery failed'
       - 'cannot access data directory'

@@ -203,6 +203,7 @@
       - 'Detected lost partitions'
       - 'partition data has been lost'
   unless:
+    - 'health check cleared'
     - 'replication can continue'
     - 'no longer degraded'
     - 'is degraded: false'

@@ -411,8 +411,6 @@
       - 'now throttling indexing'
       - 'health check of [<any>] took [<ms>] which is above the warn threshold'
     ceph:
-      - 'slow ops'
-      - 'slow requests'
       - 'BLUESTORE_SLOW_OP_ALERT'
       - 'slow operation observed for'
     pulsar:
@@ -429,7 +427,6 @@
     - 'likely from slow disk'
     - 'checkpoint complete'
     - 'appendfsync'
-    - '0 slow ops'
   cases:
     says:
       - '{"level":"warn","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2.504500949s","expected-duration":"1s"}'
@@ -1277,6 +1274,8 @@
       - 'took unusually long'
       - 'is running slowly'
       - 'significantly slower'
+      - 'reporting <n> slow ops'
+      - '<n> slow requests (by'
     etcd:
       - 'apply request took too long...took":"<ms>"'
       - 'apply request took too long'

@@ -252,6 +252,7 @@
       - 'PKIX path validation failed'
       - 'CertificateExpiredException'
       - 'SSLPeerUnverifiedException'
+      - 'certificate invalid (valid from'
   unless:
     # What the other end found, told by the one whose certificate it is (an alert, RFC 8446, 6.2).
     - 'remote error: tls'

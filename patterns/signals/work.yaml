@@ -43,6 +43,8 @@
       - 'failed ... attempt <n>/<n>'
       - 'attempt <n>/<n> failed'
       - 'starting over'
+      - '{retransmit|retransmission} <n> of'
+      - 'retransmitting {request|message}'
     redis:
       - 'Reconnecting to MASTER'
     kafka:

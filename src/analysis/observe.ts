@@ -98,6 +98,9 @@ function namesIn(
     if (id !== undefined && isLoneSpeaker(context.directory)) return [context.directory.byHostName(id)];
   }
   const named = context.directory.mentionedIn(text, observer);
+  const callee =
+    named.length > 1 && isAboutPeer(context, sighting) ? calleeIn(context, text, observer) : undefined;
+  if (callee !== undefined) return named.filter((node) => node === callee || node === observer);
   if (
     named.some((node) => node !== observer) ||
     context.catalogue.signals.get(sighting.signal)?.tone !== 'bad'
@@ -114,6 +117,14 @@ function namesIn(
   return called === undefined || NO_HOST.test(called)
     ? named
     : [...named, context.directory.byHostName(called)];
+}
+
+const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;
+
+/** Of several that a record names, the one to which something was sent: `a: message to b failed`. */
+function calleeIn({ directory }: Telling, text: string, observer: Node): Node | undefined {
+  const [callee, ...more] = directory.mentionedIn(SENT_TO.exec(text)?.[1] ?? '', observer);
+  return more.length === 0 && callee !== observer && callee?.speakers.length ? callee : undefined;
 }
 
 /** `broker 2` of `Fencing broker 2`; undefined for a bare id, which may be that of a node known by its address. */

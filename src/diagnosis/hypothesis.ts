@@ -38,6 +38,8 @@ export interface Hypothesis {
   absorbs?: readonly Hypothesis[];
   /** Some members still reach all: a partition that cuts nobody off wholly. */
   partial?: boolean;
+  /** The groups that a partition left, the largest first. */
+  sides?: readonly Node[][];
   /** A fault in its own right whatever set it off: two leaders mean that fencing is missing. */
   standsAlone?: boolean;
   /** Any fault that lasts may look so: the same work is tried again and again. */

@@ -32,8 +32,8 @@ const SELF =
 /** `I'm 2b13d8312ca4`, `this node is db-2`: what a speaker calls itself in a sentence; a name with a digit in it. */
 const CALLS_ITSELF =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
-/** `read tcp 10.0.0.1:5000->10.0.0.2:2380`: the left side is the speaker's own end. */
-const SOCKET = /(?:tcp[46]?|udp[46]?) \[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{1,5}->/g;
+/** `read tcp 10.0.0.1:5000->10.0.0.2:2380`: the left side is the speaker's own end. Go's JSON escapes the arrow. */
+const SOCKET = /(?:tcp[46]?|udp[46]?) \[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{1,5}-(?:>|\\u003e)/g;
 /**
  * `Listening for connections on 10.0.0.1:4222`, `listening at http://10.0.0.1:8080`, `msg="Listening on"
  * address=10.0.0.1:9093`: where the speaker itself serves.

@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 
@@ -16,14 +17,14 @@ export function addUnspokenAddresses(
   for (const [node, own] of named) {
     const others = [...named].filter(([other]) => other !== node && other.family === node.family);
     if (node.hosts.size > 0 || others.length < 2) continue;
-    const unspoken = new Set(
-      others
-        .flatMap(([, addresses]) => [...addresses])
-        .filter((address) => !own.has(address) && !claimed.has(address)),
-    );
-    const [only] = unspoken;
-    const byAll = only !== undefined && others.every(([, addresses]) => addresses.has(only));
-    if (unspoken.size === 1 && only !== undefined && byAll) directory.addAlias(node, only);
+    const unspokenOf = (addresses: Set<string> | undefined): string[] =>
+      [...(addresses ?? [])].filter((address) => !own.has(address) && !claimed.has(address));
+    const [only] = unspokenOf(others[0]?.[1]);
+    if (
+      only !== undefined &&
+      others.every(([, addresses]) => addresses.has(only) && unspokenOf(addresses).length === 1)
+    )
+      directory.addAlias(node, only);
   }
   for (const [node, address] of meshOf(directory, named)) directory.addAlias(node, address);
 }
@@ -37,16 +38,23 @@ const MESH = 4;
  */
 function meshOf({ nodes }: NodeDirectory, named: ReadonlyMap<Node, ReadonlySet<string>>): Map<Node, string> {
   const lacking = [...named].filter(([{ hosts }]) => hosts.size === 0);
-  const free = [...new Set(lacking.flatMap(([, own]) => [...own]))].filter(
-    (address) =>
-      lacking.filter(([, own]) => own.has(address)).length > 1 &&
-      !nodes.some(({ hosts }) => hosts.has(address)),
+  const mentions = groupBy(
+    lacking.flatMap(([, own]) => [...own]),
+    (address) => address,
+  );
+  const free = [...mentions].flatMap(([address, all]) =>
+    all.length > 1 && !nodes.some(({ hosts }) => hosts.has(address)) ? address : [],
+  );
+  const mesh = new Map<Node, string>();
+  if (free.length > lacking.length) return mesh;
+  const placed = [...named].filter(
+    ([{ hosts }, own]) =>
+      [...hosts].some((host) => mentions.has(host)) && free.every((address) => own.has(address)),
   );
   const open = lacking
     .map(([node, own]) => ({ node, unspoken: new Set(free.filter((address) => !own.has(address))) }))
     .filter(({ unspoken }) => unspoken.size > 0 && unspoken.size < free.length / 2);
-  const mesh = new Map<Node, string>();
-  if (open.length < MESH || open.length !== free.length) return mesh;
+  if (open.length + placed.length < MESH || open.length !== free.length) return mesh;
   while (mesh.size < open.length) {
     const next = open.find(({ unspoken }) => unspoken.size === 1);
     const [address] = next?.unspoken ?? [];

@@ -25,9 +25,12 @@ export function tellEnd(signals: readonly string[]): boolean {
 /** Formats of glog and its kin, which end the process once they have written a fatal record. */
 const FATAL_ENDS = new Set(['klog', 'cockroach']);
 
-/** Whether a record is the last of its process: what a runtime prints of an unhandled error, or a fatal one of glog. */
-export function endsProcess({ format, level }: LogEvent): boolean {
-  return format === 'crash' || (level === 'fatal' && FATAL_ENDS.has(format));
+/** So do logrus, zap and zerolog; a level that is merely `critical` ends nothing. */
+const FATAL_LEVEL = /level(?:=|":")fatal/;
+
+/** Whether a record is the last of its process: what a runtime prints of an unhandled error, or a fatal one of such a logger. */
+export function endsProcess({ format, level, raw }: LogEvent): boolean {
+  return format === 'crash' || (level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test(raw)));
 }
 
 /** A sighting of what no wording says: a log that begins anew, a process that is another one. */

@@ -4,6 +4,7 @@ import { type CaptureName, parsePhrase } from '../patterns/parse-phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';
 import { anchorOf } from './compiled-phrase.ts';
 import { isFunctionWord } from './function-words.ts';
+import { inPlainWords } from './in-plain-words.ts';
 import { PhraseFinder } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
@@ -13,7 +14,7 @@ import { addSignificantTokens } from './significant-tokens.ts';
 const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
 
 /** What a record is matched by. */
-export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'>;
+export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> & Partial<Pick<LogEvent, 'level'>>;
 
 /** Reads off records which signals of the catalogue they state. */
 export class SignalMatcher {
@@ -68,7 +69,8 @@ export class SignalMatcher {
     this.#matches = [];
     if (this.#cancelled.size > 0) this.#cancelled.clear();
     this.#matchLine(event.raw, 0, rules);
-    if (EVENT_NAME.test(event.message)) this.#matchLine(inWords(event), 0, rules);
+    const plain = inPlainWords(event);
+    if (plain !== undefined) this.#matchLine(plain, 0, rules);
     const rest = event.rest;
     if (rest !== undefined) {
       for (let k = 0; k < rest.length; k++) this.#matchLine(rest[k] ?? '', k + 1, rules);
@@ -149,14 +151,6 @@ export class SignalMatcher {
   #fillPeer(attrs: SignalAttrs, name: string): void {
     if (attrs.peer === undefined && !isFunctionWord(name)) attrs.peer = name;
   }
-}
-
-/** `connection_refused`: a message that is the name of an event. */
-const EVENT_NAME = /^[a-z][a-z0-9]*(?:_[a-z0-9]+)+$/i;
-
-/** A record whose message names an event, with the words of the name apart; each stands where it stood. */
-function inWords({ raw, message }: MatchedRecord): string {
-  return raw.replace(message, message.replaceAll('_', ' '));
 }
 
 function isAttribute(part: { kind: string; capture?: CaptureName }): boolean {

@@ -36,14 +36,18 @@ function wasAwake({ activity }: Case, node: Node, fromMs: number, untilMs: numbe
 }
 
 /** Whether a node ends its silence by giving up another just when a fellow gives up the same one: both were awake, and waited. */
-export function gaveUpWithFellow(input: Case, node: Node, { toMs }: Span): boolean {
+export function gaveUpWithFellow(input: Case, node: Node, { fromMs, toMs }: Span): boolean {
   const near = { fromMs: toMs - WAKING_MS, toMs: toMs + WAKING_MS };
   const given = observationsOf(input, ['connection-timeout'], near);
   const own = given.filter(({ observer }) => observer === node).flatMap(({ subjects }) => subjects);
+  // Two that stood still together give each other up as well, long after the others did.
+  const wakesWithIt = (fellow: Node): boolean =>
+    own.includes(fellow) && !wasAwake(input, fellow, fromMs, toMs);
   return given.some(
     ({ observer, subjects }) =>
       observer !== node &&
       observer.family === node.family &&
+      !wakesWithIt(observer) &&
       subjects.some((other) => other !== node && own.includes(other)),
   );
 }

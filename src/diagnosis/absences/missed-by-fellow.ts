@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
+import { lostMinority } from '../links/lost-minority.ts';
 import { AT_ONCE_MS, BORDER_MS, HEALED_MS, type Span } from './silent-nodes.ts';
 
 // A silent node that a single fellow misses: the trouble may be that of their link, or of the fellow.
@@ -68,6 +69,7 @@ export function isMissedByOutcast(
 ): boolean {
   const fellow = onlyFellow(node, missed);
   if (fellow === undefined) return false;
+  if (lostMinority(input, fellow, { fromMs, toMs: toMs + BORDER_MS }).length > 0) return false;
   return observationsAbout(input, fellow).some(
     ({ observer, signal, timeMs }) =>
       observer !== node &&

@@ -18,7 +18,7 @@ const BACK = new Set(['peer-reachable', 'connection-established', 'replication-r
 const HEARS = new Set(['accusation-heard', 'vote-refused', 'role-replica']);
 const MISSED_FOR_MS = 8_000;
 const WITNESSES = 2;
-const SAME_TIME_MS = 15_000;
+const SAME_TIME_MS = 20_000;
 const BACK_WITHIN_MS = 30_000;
 const BORDER_MS = 1_000;
 const COMPLAINS_LATE_MS = 3_000;
@@ -46,15 +46,16 @@ export function muteSpans(input: Case, node: Node): Span[] {
     const last = episode.at(-1);
     if (!first || !last || !episode.some((seen) => missed.includes(seen))) return [];
     if (new Set(episode.map(({ observer }) => observer)).size < WITNESSES) return [];
-    const back = [...told, ...observationsBy(input, node)]
-      .filter(
-        ({ signal, timeMs, subjects, observer }) =>
-          (BACK.has(signal) || (observer === node && HEARS.has(signal))) &&
-          subjects.length > 0 &&
-          timeMs >= last.timeMs &&
-          timeMs <= last.timeMs + BACK_WITHIN_MS,
-      )
-      .sort((a, b) => a.timeMs - b.timeMs)[0];
+    const back =
+      [...told, ...observationsBy(input, node)]
+        .filter(
+          ({ signal, timeMs, subjects, observer }) =>
+            (BACK.has(signal) || (observer === node && HEARS.has(signal))) &&
+            subjects.length > 0 &&
+            timeMs >= last.timeMs &&
+            timeMs <= last.timeMs + BACK_WITHIN_MS,
+        )
+        .sort((a, b) => a.timeMs - b.timeMs)[0] ?? floodAfter(input, node, last.timeMs);
     // It may wake some time before the others take it back.
     const wokeMs = input.activity.get(node)?.firstAfter(first.timeMs + MISSED_FOR_MS);
     const span = {
@@ -68,6 +69,16 @@ export function muteSpans(input: Case, node: Node): Span[] {
     );
     return otherwise ? [] : [span];
   });
+}
+
+const FLOOD = 8;
+
+/** When a node that nobody says is back works off at once what has waited for it. */
+function floodAfter(input: Case, node: Node, missedMs: number): { timeMs: number } | undefined {
+  const activity = input.activity.get(node);
+  const timeMs = activity?.firstAfter(missedMs);
+  if (activity === undefined || timeMs === undefined || timeMs > missedMs + BACK_WITHIN_MS) return undefined;
+  return activity.count(timeMs, timeMs + BORDER_MS) >= FLOOD ? { timeMs } : undefined;
 }
 
 /** Whether a node wrote nothing in a time, and nothing of trouble in it just after; what it waited for since is new. */

@@ -71,6 +71,9 @@ export function isUnharmed(
 ): boolean {
   if (silence === undefined || silence.surprise < 1) return false;
   if (new Set(missed.map(({ observer }) => observer)).size < 2) return false;
+  // Who is missed only as it speaks again answers to others that have just come back.
+  if (missed.every(({ timeMs }) => timeMs > toMs - BORDER_MS && timeMs > fromMs + MISSED_FOR_MS))
+    return false;
   return !observationsBy(input, node).some(
     ({ tone, signal, subjects, timeMs }) =>
       tone === 'bad' &&

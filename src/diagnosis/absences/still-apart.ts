@@ -29,7 +29,7 @@ export function isStillApart(
     const goesOn = misses(node, other, ...later) && misses(other, node, ...later);
     const hadBegun =
       misses(node, other, fromMs - MOMENT_MS, fromMs + MOMENT_MS) &&
-      misses(other, node, fromMs - RECONNECTED_MS, fromMs);
+      misses(other, node, fromMs - RECONNECTED_MS, fromMs + 2 * MOMENT_MS);
     return misses(node, other, toMs - MOMENT_MS, toMs + MOMENT_MS) && (goesOn || hadBegun);
   });
 }

@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { withoutShards } from './without-shards.ts';
 
 /** A node that took the lead (leader, primary, master) at a time. */
 export interface Reign {
@@ -23,7 +24,7 @@ const SAME_ELECTION_MS = 3_000;
 export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): Leadership {
   const reigns: Reign[] = [];
   const followers = placesOf(observationsOf(input, ['role-replica']));
-  for (const seen of observationsOf(input, ['leader-elected', 'role-primary'])) {
+  for (const seen of withoutShards(observationsOf(input, ['leader-elected', 'role-primary']))) {
     const leader = leaderIn(input, seen);
     // `FOLLOWING - LEADER ELECTION TOOK`: there is a leader now, and it is another one.
     if (!leader || (leader === seen.observer && followers.has(placeOf(seen)))) continue;

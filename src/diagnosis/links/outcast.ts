@@ -1,16 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
+import { lostMinority, OUTCAST_WORDS } from './lost-minority.ts';
 import type { Outage } from './reachability.ts';
 import { strandedIn } from './stranded-node.ts';
-
-const OUTCAST_WORDS = [
-  'leader-lost',
-  'quorum-lost',
-  'leader-stepped-down',
-  'election-started',
-  'partition-detected',
-];
 
 /** Of two that lost each other, the one that lost the cluster with it, where only one did. */
 export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): Node[] {
@@ -26,6 +19,8 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
   const [node, ...others] = cover;
   if (node !== undefined && others.length === 0) {
     if (isRefusing(outage, node)) return cover;
+    const minority = lostMinority(model.input, node, span);
+    if (minority.length > 0) return minority;
     const partner = partnerOf(outage, node);
     return partner && losses(partner) > FAR_MORE * losses(node) ? [partner] : cover;
   }

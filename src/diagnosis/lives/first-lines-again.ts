@@ -1,6 +1,6 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
-import { CLOSED } from '../absences/absences.ts';
+import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import type { Observation } from '../case.ts';
 
 // When the lines that a log began with, come again, tell of a start though no banner is known among them.
@@ -32,23 +32,33 @@ export function isAfterDeath(
   return (isRefused || (quietMs >= MISSED_MS && missed.length >= FEW_COMPLAINTS)) && isBanner && !sameProcess;
 }
 
-/** Whether all the first lines of a log come again while others miss it, and only since they found its connections closed. */
-export function isSinceClosed(
+/**
+ * Whether first lines of a log come again only since others lost it: from another process, or all of them while its
+ * connections are closed.
+ */
+export function isSinceLost(
   own: readonly Observation[],
   cluster: readonly Observation[],
   complaints: readonly Observation[],
 ): boolean {
   const [first] = cluster;
-  if (first === undefined || firstKindsIn(cluster) < SURE_FIRST) return false;
-  const earliest =
-    own.find(({ signal, templateId }) => signal === first.signal && templateId === first.templateId) ?? first;
-  const fromMs = earliest.previous?.timeMs ?? earliest.timeMs;
-  const since = complaints.filter(({ timeMs }) => timeMs >= fromMs);
+  if (first?.signal !== FIRST_LINES_AGAIN || first.timeMs - (first.previous?.timeMs ?? first.timeMs) < GAP_MS)
+    return false;
+  const { signal, templateId, pid, previousPid = pid } = first;
+  const earliest = own.find((seen) => seen.signal === signal && seen.templateId === templateId) ?? first;
+  const since = complaints.filter(({ timeMs }) => timeMs >= (earliest.previous?.timeMs ?? earliest.timeMs));
+  const loss = since.filter(({ timeMs }) => timeMs <= earliest.timeMs + LONG_QUIET_MS);
+  if (
+    pid !== undefined &&
+    pid !== previousPid &&
+    own.some((seen) => seen.signal === 'process-ready' && seen.timeMs < earliest.timeMs)
+  )
+    return loss.some(
+      (seen) => UNREACHABLE.includes(seen.signal) && seen.timeMs >= earliest.timeMs - MISSED_MS,
+    );
   return (
-    first.timeMs - (first.previous?.timeMs ?? first.timeMs) >= GAP_MS &&
-    since.some(
-      ({ signal, timeMs }) => CLOSED.includes(signal) && timeMs <= earliest.timeMs + LONG_QUIET_MS,
-    ) &&
+    firstKindsIn(cluster) >= SURE_FIRST &&
+    loss.some((seen) => CLOSED.includes(seen.signal)) &&
     since.some(({ timeMs }) => Math.abs(timeMs - first.timeMs) <= MISSED_MS)
   );
 }

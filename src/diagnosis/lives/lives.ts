@@ -1,6 +1,7 @@
 import type { Sighting } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
   isAfter,
@@ -16,6 +17,7 @@ import { quietBefore } from './quiet-before.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, missedByRunning, unseenLife } from './unseen-life.ts';
+import { withRemoval } from './with-removal.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -84,7 +86,7 @@ export function livesOf(input: Case, node: Node): Life[] {
       endMs < startMs;
     const end = isPart
       ? ({ ending: 'orderly', endBy: undefined } as const)
-      : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next);
+      : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next, complaints);
     return {
       node,
       startMs,
@@ -95,7 +97,7 @@ export function livesOf(input: Case, node: Node): Life[] {
       lastLine: quiet ? undefined : next?.previous,
     };
   });
-  const all = withFailedStarts(own, activity, seen);
+  const all = withFailedStarts(own, activity, seen).map((life) => withRemoval(input, life));
   const goneMs = (begins ? lostMs : undefined) ?? missedByRunning(input, node, activity.firstMs);
   return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
 }
@@ -134,6 +136,7 @@ function endingOf(
   startMs: number,
   endMs: number,
   next: Observation | undefined,
+  complaints: readonly Observation[],
 ): Pick<Life, 'ending' | 'endBy'> {
   const restarted = next !== undefined;
   const within = { fromMs: Math.max(startMs, endMs - STOP_BEFORE_END_MS), toMs: endMs + 1 };
@@ -152,8 +155,24 @@ function endingOf(
   if (failed && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: failed };
   if (stop) return { ending: 'orderly', endBy: stop };
   if (failed) return { ending: 'failed-start', endBy: failed };
-  if (next !== undefined && isFarewell(next, endMs)) return { ending: 'orderly', endBy: undefined };
+  if (next !== undefined && isFarewell(next, endMs) && !servedOn(complaints, endMs, next))
+    return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
+}
+
+const UNMISSED_MS = 15_000;
+
+/** Whether others found its connections closed only long after its last record: that was no goodbye, however rare its words. */
+function servedOn(complaints: readonly Observation[], lastMs: number, next: Observation): boolean {
+  const lost = complaints.find(
+    ({ signal, timeMs }) => UNREACHABLE.includes(signal) && timeMs >= lastMs - OVERTAKEN_MS,
+  );
+  return (
+    lost !== undefined &&
+    CLOSED.includes(lost.signal) &&
+    lost.timeMs >= lastMs + UNMISSED_MS &&
+    lost.timeMs < next.timeMs
+  );
 }
 
 const BACK_AT_ONCE_MS = 3_000;

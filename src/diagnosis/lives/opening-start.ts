@@ -51,9 +51,12 @@ function isSame(own: readonly Observation[], others: readonly Observation[]): bo
 function isSaidOnce(input: Case, node: Node, lines: readonly Observation[]): boolean {
   const kinds = new Set(lines.map(({ templateId }) => templateId));
   const again = observationsOf(input, [FIRST_LINES_AGAIN], { observer: node });
+  // The last of them may be said once for each peer or port.
+  const isSeldom = ({ templateId }: Observation): boolean =>
+    again.filter((seen) => seen.templateId === templateId).length <= FEW_RETURNS;
   return (
     kinds.size === lines.length &&
-    again.length <= lines.length * FEW_RETURNS &&
+    (again.length <= lines.length * FEW_RETURNS || lines.slice(0, -1).every(isSeldom)) &&
     !observationsBy(input, node).some(
       ({ tone, signal, file, line }) =>
         (tone === 'bad' || signal === 'connection-probe' || HAS_RUN.includes(signal)) &&

@@ -25,7 +25,7 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
   }
   const ended = new Set<Life>();
   for (const members of families.values()) {
-    if (members.length === 2) for (const { life } of pairInTurn(members.flat())) ended.add(life);
+    for (const { life } of pairInTurn(members.flat())) ended.add(life);
     for (const { life } of underWay(input, members.flat())) ended.add(life);
     if (members.length < 3) continue;
     for (const round of roundsOf(members)) for (const life of round) ended.add(life);

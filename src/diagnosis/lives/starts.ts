@@ -9,7 +9,7 @@ import {
   GAP_MS,
   isAfterDeath,
   isOpening,
-  isSinceClosed,
+  isSinceLost,
   SURE_FIRST,
 } from './first-lines-again.ts';
 import { HAS_RUN } from './has-run.ts';
@@ -124,7 +124,7 @@ function clustersOf(
     const begins =
       isStart(own, cluster, openings, coarseMs, starts.at(-1)?.timeMs) ||
       isAfterDeath(own, cluster, complaints) ||
-      isSinceClosed(own, cluster, complaints) ||
+      isSinceLost(own, cluster, complaints) ||
       isLost(cluster) ||
       (opensWithStart && firstKindsIn(cluster) >= SURE_FIRST);
     if (first && begins) {

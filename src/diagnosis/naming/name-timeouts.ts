@@ -44,7 +44,7 @@ function sourcesOf(input: Case): Map<Node, Source> {
     const [node, ...others] = input.nodes.filter(
       (other) => other.family === follower.family && !followers.has(other),
     );
-    const next = chosen.find(({ observer }) => observer.family === follower.family);
+    const next = chosen.find(({ observer }) => observer !== node && observer.family === follower.family);
     if (node !== undefined && others.length === 0)
       sources.set(follower, { node, untilMs: next?.timeMs ?? Number.POSITIVE_INFINITY });
   }

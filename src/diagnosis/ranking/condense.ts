@@ -16,7 +16,12 @@ const AWAY = new Set(['network-partition', 'node-crash', 'crash-loop', 'process-
  */
 export function condense(ranked: readonly Ranked[]): Ranked[] {
   const repeats = groupsOf(ranked, faultOf).filter((group) => group.length >= REPEATS);
-  const once = fold(ranked, repeats, withOccurrences);
+  const single = fold(ranked, repeats, withOccurrences);
+  const once = fold(
+    single,
+    groupsOf(single, (one) => stoppedWith(one, single)),
+    together,
+  );
   const told = once.filter((one) => !isRetelling(one) || once.some(({ causedBy }) => causedBy === one));
   const alike = groupsOf(told, (one) =>
     one.causedBy ? `${told.indexOf(one.causedBy)} ${harmOf(one)}` : sharedWith(one, told),
@@ -45,6 +50,37 @@ function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
     other.hypothesis.culprits[0]?.family === culprits[0]?.family &&
     overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS);
   return `with ${all.findIndex(isAlike)}`;
+}
+
+const STOPS = new Map([
+  ['node-crash', 'went down'],
+  ['process-pause', 'stood still'],
+]);
+
+/** Fellows that die or stand still at one moment, as a third bears out and for no cause that the logs tell, have one fault: its key. */
+function stoppedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
+  const { pattern, startMs, culprits, nodes } = one.hypothesis;
+  const isAlike = (other: Ranked): boolean =>
+    faultOf(other) !== undefined &&
+    other.hypothesis.pattern === pattern &&
+    other.hypothesis.culprits.length === 1 &&
+    other.hypothesis.occurrences === undefined &&
+    other.hypothesis.culprits[0]?.family === culprits[0]?.family &&
+    other.hypothesis.nodes.some(
+      (node) => nodes.includes(node) && ![...culprits, ...other.hypothesis.culprits].includes(node),
+    ) &&
+    Math.abs(other.hypothesis.startMs - startMs) <= SAME_TIME_MS &&
+    overlap(other.hypothesis, one.hypothesis, 0);
+  return STOPS.has(pattern) && isAlike(one) ? `${all.findIndex(isAlike)}` : undefined;
+}
+
+function together(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
+  const joined = withOthers(first, all);
+  return {
+    ...joined,
+    title: `${listNames(joined.culprits)} ${STOPS.get(first.pattern)} together`,
+    summary: `${first.summary} The same befell ${listNames(joined.culprits.slice(1))} at that moment: look for what they share (a machine, a rack, a command, a request).`,
+  };
 }
 
 function faultOf({ causedBy, confidence, hypothesis }: Ranked): string | undefined {

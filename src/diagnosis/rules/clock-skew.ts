@@ -18,7 +18,7 @@ export function clockSkew(model: ClusterModel): Hypothesis[] {
   ]) {
     const sizeMs = fact.kind === 'clock-offset' ? fact.offsetMs : fact.jumpMs;
     if (Math.abs(sizeMs) < AT_LEAST_MS || disordered.has(fact.node)) continue;
-    if (fact.kind === 'clock-offset' && isWaiting(model, fact)) continue;
+    if (fact.kind === 'clock-offset' && (isWaiting(model, fact) || isOneTick(fact))) continue;
     const known = byNode.get(fact.node) ?? { facts: [], worstMs: 0 };
     known.facts.push(fact);
     if (Math.abs(sizeMs) > Math.abs(known.worstMs)) known.worstMs = sizeMs;
@@ -26,6 +26,11 @@ export function clockSkew(model: ClusterModel): Hypothesis[] {
   }
   const found = [...byNode].map(([node, { facts, worstMs }]) => fromFacts(node, facts, worstMs));
   return [...found, ...fromWords(model, found)];
+}
+
+/** Times to the second differ by one whenever it turns between two records. */
+function isOneTick({ offsetMs, sightings }: NodeFact & { kind: 'clock-offset' }): boolean {
+  return Math.abs(offsetMs) <= 1_000 && sightings.every(({ timeMs = 0 }) => timeMs % 1_000 === 0);
 }
 
 const WAITS = [

@@ -52,12 +52,26 @@ const LAG: StatedFault = {
   over: ['replication-resumed'],
   atLeast: 2,
   strength: [0.35, 0.75],
-  unless: ({ subjects, timeMs }, model) => subjects.some((node) => model.isExcused(node, timeMs)),
+  unless: ({ subjects, timeMs }, model) =>
+    subjects.length > 0
+      ? subjects.some((node) => model.isExcused(node, timeMs))
+      : isAnyRestarted(model, timeMs),
   title: (who, episode) =>
     episode.some((seen) => seen.signal === 'replication-lag')
       ? `replication to ${who} fell behind`
       : `replication with ${who} broke off`,
 };
+
+/** Whether one of several alike is being restarted as planned: its copies are missing, and not every record says whose. */
+function isAnyRestarted({ lives, isExcused, isForming }: ClusterModel, timeMs: number): boolean {
+  return [...lives].some(
+    ([node, own]) =>
+      isExcused(node, timeMs) &&
+      !isForming(node, timeMs) &&
+      own.at(-1)?.ending === 'running' &&
+      [...lives.keys()].some((other) => other !== node && other.family === node.family),
+  );
+}
 
 /** Only a new copy helps, whatever cut it off. */
 const STRANDED: StatedFault = {

@@ -14,7 +14,9 @@ import { lostBothWays } from '../links/lost-both-ways.ts';
 import { outcastOf } from '../links/outcast.ts';
 import type { Edge, Outage } from '../links/reachability.ts';
 import { recoveriesOf, returnsTold } from '../links/recoveries.ts';
+import { sidesOf } from '../links/sides.ts';
 import { isSurvivor } from '../links/survivor.ts';
+import { tellSides } from '../links/tell-sides.ts';
 import { isToldBack } from '../links/told-back.ts';
 import { whoLostWhom } from '../links/who-lost-whom.ts';
 import { withoutAnswered } from '../links/without-answered.ts';
@@ -49,7 +51,9 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
   );
   const outage = endOfWaiting(withoutAnswered(model, withoutForwarded(model, withoutHearsay(whole))), waits);
   const lost = withoutWaiters(outage);
-  const cover = withoutRefused(model, outage, outcastOf(model, lost, coverOf(lost)));
+  const sides = sidesOf(lost.edges);
+  const parted = sides.length > 0 ? sides.slice(1).flat() : outcastOf(model, lost, coverOf(lost));
+  const cover = withoutRefused(model, outage, parted);
   const dead: Node[] = [];
   const cut: Node[] = [];
   for (const node of cover) {
@@ -60,7 +64,12 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
   if (cut.length > 0) {
     const edges = outage.edges.filter((edge) => cut.includes(edge.observer) || cut.includes(edge.subject));
     const partition = partitionOf(model, edges, cut);
-    if (partition) found.push(narrowToLink(model, partition, lost.edges));
+    if (partition)
+      found.push(
+        sides.length > 0 && dead.length === 0
+          ? tellSides(model, partition, sides)
+          : narrowToLink(model, partition, lost.edges),
+      );
   }
   for (const node of dead) {
     const lines = new Set(

@@ -1,6 +1,7 @@
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
 import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
+import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { stallsOf } from '../absences/stalls.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
@@ -136,6 +137,7 @@ function deathMs(
   lost: Observation | undefined,
 ): number {
   if (lost === undefined || lost.timeMs > (toMs ?? lost.timeMs)) return fromMs;
+  if (settledWithFellows(model, node, fromMs, lost.timeMs)) return lost.timeMs;
   const stall = stallsOf(model).find((each) => each.node === node && Math.abs(each.startMs - fromMs) < 1_000);
   return stall && stall.dueMs < lost.timeMs - NOTICED_LATE_MS ? stall.dueMs : lost.timeMs;
 }

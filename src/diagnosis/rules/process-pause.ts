@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import type { Absence } from '../absences/absences.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { PAUSE_WORDS } from '../absences/long-silences.ts';
+import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
@@ -80,7 +81,12 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
   const startMs = Math.max(
     absence.fromMs,
     noticed ? absence.fromMs : toldSinceMs(absence),
-    Math.min(noticed ? noticed.timeMs - waitedMs(noticed) : absence.fromMs, unusualSinceMs(absence)),
+    Math.min(
+      noticed ? noticed.timeMs - waitedMs(noticed) : absence.fromMs,
+      noticed && settledWithFellows(model, node, absence.fromMs, noticed.timeMs)
+        ? noticed.timeMs
+        : unusualSinceMs(absence),
+    ),
   );
   // Who writes seldom may have been silent before it stood still.
   const limits =

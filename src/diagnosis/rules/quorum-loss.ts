@@ -11,6 +11,7 @@ import {
   proofOf,
 } from '../hypothesis.ts';
 import { leaderlessAfter } from '../leaders/leaderless.ts';
+import { listSides } from '../links/tell-sides.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
@@ -27,7 +28,8 @@ const FATES: Record<string, string> = {
 /** Half or more of the members of one kind dead, cut off or standing still at one time: too few are left to decide. */
 export function quorumLoss(model: ClusterModel): Hypothesis[] {
   const losses = lossesOf(model);
-  const counted = [...countLosses(model, groupsOf(losses)), ...countLosses(model, pausedTogether(model))];
+  const whole = losses.filter(({ pattern, partial }) => pattern in FATES && !partial);
+  const counted = [...countLosses(model, groupsOf(whole)), ...countLosses(model, pausedTogether(model))];
   const told = counted.flatMap(({ absorbs = [] }) => absorbs);
   return [
     ...counted,
@@ -37,10 +39,7 @@ export function quorumLoss(model: ClusterModel): Hypothesis[] {
 
 function lossesOf(model: ClusterModel): Hypothesis[] {
   const losses = [...nodeCrash(model), ...networkPartition(model)].filter(
-    (other) =>
-      (other.pattern === 'node-crash' || other.pattern === 'network-partition') &&
-      other.strength >= LIKELY &&
-      !other.partial,
+    ({ pattern, strength }) => pattern !== 'crash-loop' && strength >= LIKELY,
   );
   return losses.sort((a, b) => a.startMs - b.startMs);
 }
@@ -108,13 +107,20 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
       const goneHere = (all && dead.length > 0 ? dead : gone).filter((node) => members.includes(node));
       if (members.length < 3 || goneHere.length < 2) continue;
       if (goneHere.length < members.length / 2 && !isSaidLost(model, group, members, goneHere)) continue;
+      if (
+        group.some(({ sides }) => sides) &&
+        observationsOf(model.input, [...VOTING, 'quorum-lost']).length === 0
+      )
+        continue;
       found.push(hypothesisOf(model, group, goneHere, members));
     }
   }
   return found;
 }
 
-/** Whether those who are left say that the quorum is lost: not every member need have a vote. */
+const FAILOVER_MS = 5_000;
+
+/** Whether those who are left say that the quorum is lost, for longer than a failover takes: not every member need have a vote. */
 function isSaidLost(
   model: ClusterModel,
   group: readonly Hypothesis[],
@@ -124,7 +130,14 @@ function isSaidLost(
   const startMs = Math.min(...group.map((loss) => loss.startMs));
   const span = { fromMs: startMs - 1_000, toMs: startMs + TOGETHER_MS };
   const said = observationsOf(model.input, ['quorum-lost'], span).filter(
-    ({ observer }) => members.includes(observer) && !gone.includes(observer),
+    ({ observer, timeMs }) =>
+      members.includes(observer) &&
+      !gone.includes(observer) &&
+      observationsOf(model.input, ['quorum-regained'], {
+        observer,
+        fromMs: timeMs,
+        toMs: timeMs + FAILOVER_MS,
+      }).length === 0,
   );
   return distinct(said.map(({ observer }) => observer)).length >= Math.min(2, members.length - gone.length);
 }
@@ -150,14 +163,17 @@ function hypothesisOf(
   const named = words.filter(
     (seen) => seen.signal === 'quorum-lost' || seen.signal === 'leader-stepped-down',
   );
+  const sides = group.length === 1 ? group[0]?.sides : undefined;
   return {
     pattern: 'quorum-loss',
     culprits: gone,
     nodes: distinct(gone, members),
     startMs,
     endMs: Number.isFinite(endMs) ? endMs : undefined,
-    title: `quorum lost: ${listNames(gone)} gone${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
-    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, so that nothing could be decided.`,
+    title: sides
+      ? `quorum lost: none of ${sides.length} sides has a majority`
+      : `quorum lost: ${listNames(gone)} gone${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
+    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, so that nothing could be decided.${sides ? ` ${listSides(sides)}` : ''}`,
     proofs: [...named.slice(0, 3), ...words.slice(0, 4)]
       .map((seen) => proofOf(seen, 4))
       .concat(group.flatMap((loss) => mostTelling(loss.proofs))),
@@ -194,15 +210,19 @@ function groupsOf(losses: readonly Hypothesis[]): Hypothesis[][] {
 }
 
 /** What only those say who have a vote. */
-const VOTING = ['election-started', 'vote-granted', 'vote-refused', 'role-primary', 'role-replica'];
+const BALLOTS = ['election-started', 'vote-granted', 'vote-refused'];
+const VOTING = [...BALLOTS, 'role-primary', 'role-replica'];
 
 /** Members of one software; where only some of them vote (servers among their agents), those, and who could not. */
 function familiesOf({ input, crashes, pauses }: ClusterModel): Node[][] {
   const families = groupBy(input.nodes, ({ family }) => family);
-  const away = [...crashes, ...pauses].map(({ node }) => node);
-  const voting = new Set([...observationsOf(input, VOTING).map(({ observer }) => observer), ...away]);
+  const voting = new Set(observationsOf(input, VOTING).map(({ observer }) => observer));
+  const ballots = observationsOf(input, BALLOTS);
+  const away = new Set([...crashes, ...pauses].map(({ node }) => node));
   return [...families.values()].map((members) => {
-    const voters = members.filter((node) => voting.has(node));
-    return voters.length >= 3 ? voters : members;
+    // Where only winners tell of elections, the silence of a member says nothing of its vote.
+    const areTold = ballots.some(({ observer }) => members.includes(observer) && !away.has(observer));
+    const voters = members.filter((node) => away.has(node) || voting.has(node));
+    return areTold && voters.length >= 3 ? voters : members;
   });
 }

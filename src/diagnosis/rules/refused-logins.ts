@@ -27,7 +27,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
       countOf(episode) < neededIn(model.input, betweenNodes(episode) ? AT_LEAST : AT_LEAST + 1) ||
       episode.every((seen) => isStarting(model, seen)) ||
       episode.every((seen) => isOfStop(model, seen)) ||
-      episode.every((seen) => isOfHandover(model, seen)) ||
+      (areMoments(episode) && episode.every((seen) => isOfHandover(model, seen))) ||
       cameTooLate(model, first, last) ||
       isGuessing(model.input, episode)
     )
@@ -132,6 +132,12 @@ function cameTooLate(
     [...outages, ...away].some(
       ({ startMs, endMs }) => startMs <= first.timeMs - HELD_UP_MS && first.timeMs <= endMs + MOMENT_MS,
     )
+  );
+}
+
+function areMoments(episode: readonly Observation[]): boolean {
+  return episodesOf(episode, MOMENT_MS).every(
+    (part) => (part.at(-1)?.timeMs ?? 0) - (part[0]?.timeMs ?? 0) <= MOMENT_MS,
   );
 }
 

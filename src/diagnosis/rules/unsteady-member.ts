@@ -13,6 +13,9 @@ const OTHER_LOST = new Set(LOST);
 const OTHER_BACK = new Set(BACK);
 const LOSSES = 3;
 const CALM_MS = 10_000;
+/** Losses no further apart are one link that comes and goes, and that says more than each of its cuts. */
+const BRISK_MS = 60_000;
+const BRISK = 0.18;
 /** Two losses further apart than this are two stories. */
 const APART_MS = 3_600_000;
 
@@ -61,6 +64,7 @@ function flapping(model: ClusterModel, node: Node, series: readonly Observation[
   if (!first || !last || losses.length < LOSSES) return undefined;
   // Losses in quick turn are one outage, which others weigh from both ends.
   if (hasLog(model, node) && episodesOf(losses, CALM_MS).length < LOSSES) return undefined;
+  const isBrisk = hasLog(model, node) && episodesOf(losses, BRISK_MS).length === 1;
   return {
     pattern: 'membership-flapping',
     culprits: [node],
@@ -74,6 +78,6 @@ function flapping(model: ClusterModel, node: Node, series: readonly Observation[
     summary: `${listNames([first.observer])} lost ${node.name} ${losses.length} times from ${clock(first.timeMs)} to ${clock(last.timeMs)} and found it again in between.${hasLog(model, node) ? '' : ' Its own log is not among the files.'}`,
     proofs: series.slice(0, 8).map((seen) => proofOf(seen, MEMBER_LOST.has(seen.signal) ? 4 : 3)),
     support: series.length,
-    strength: Math.min(0.85, 0.5 + 0.05 * (losses.length - 1)),
+    strength: Math.min(0.85, 0.5 + 0.05 * (losses.length - 1) + (isBrisk ? BRISK : 0)),
   };
 }

@@ -15,6 +15,7 @@ import {
   OPEN_BRACKET,
   PIPE,
   SPACE,
+  TAB,
 } from './text.ts';
 
 const MAX_CHARS = 120;
@@ -52,6 +53,7 @@ function isSetApart(text: string, start: number, end: number, word: number): boo
   const after = codeAt(text, end);
   if (before === OPEN_BRACKET)
     return after === CLOSE_BRACKET || (after === SPACE && codeAt(text, end + 1) === CLOSE_BRACKET);
+  if (before === TAB && after === TAB) return true;
   if (before === LESS) return after === GREATER;
   if (start > 0 && !isSpace(before) && before !== PIPE) return false;
   const shouted = isUpper(codeAt(text, start + 1));

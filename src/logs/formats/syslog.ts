@@ -15,6 +15,7 @@ import {
   OPEN_BRACKET,
   SPACE,
   skipSpaces,
+  TAB,
   tokenEnd,
 } from './text.ts';
 import { unwrap } from './unwrap.ts';
@@ -85,6 +86,8 @@ const isLetterOrDigit = (c: number): boolean => isLetter(c) || isDigit(c);
 /** Reads `Jan 31 10:11:12 host tag[pid]: message`; the time is already read and ends at `context.time.end`. */
 export function readSyslog(text: string, context: FormatContext): ReadResult {
   if (codeAt(text, context.time.end) !== SPACE) return undefined;
+  // No syslog puts a tab behind the host: these are columns of a program's own, the first a part of it.
+  if (codeAt(text, tokenEnd(text, context.time.end + 1)) === TAB) return undefined;
   return readHostAndTag(text, context.time.end, { timeMs: context.time.ms }, context);
 }
 

@@ -39,11 +39,11 @@ describe('absences', () => {
       absences(cluster(etcd(start(0, 1), work(1, 60)), misses(61, 90, 1, 'connect: connection refused'))),
     ).toEqual(['crash etcd1 59-']);
   });
-  it('are none where fellows who keep a list of members do not miss a node that a client waits for', () => {
+  it('are none where fellows who keep a list of members do not miss a node that a client loses', () => {
     const welcome = '2 info "member joined the cluster" "peer":"etcd1"';
     const shop = service('shop')(
       every(1, 0, 120, 'info "order taken"'),
-      '75 error "request timed out" "peer":"etcd1"',
+      '75 error "lost connection to etcd1"',
     );
     const silent = etcd(start(0, 1), work(1, 60));
     expect(absences({ ...cluster(silent, welcome), 'shop.log': shop })).toEqual([]);

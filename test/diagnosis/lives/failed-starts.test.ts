@@ -38,6 +38,16 @@ describe('a process that is started in vain', () => {
     const shop = service('shop')('0 info "server starting"', work, tries);
     expect(diagnoseLogs({ 'shop.log': shop }).map(({ pattern }) => pattern)).not.toContain('crash-loop');
   });
+  it.each([
+    ['is in a crash loop that lasts', 'error "cannot start the server"', true],
+    ['is in a crash loop that lasts', 'fatal "no such key: routerid"', true],
+    ['is in none', 'critical "no such key: routerid"', false],
+    ['is in none', 'error "no such key: routerid"', false],
+  ])('%s where its log ends in %s time and again', (_, words, isLoop) => {
+    const shop = service('shop')('0 info "server starting"', work, every(4, 54, 74, words));
+    const loops = diagnoseLogs({ 'shop.log': shop }).filter(({ pattern }) => pattern === 'crash-loop');
+    expect(loops.map(({ end }) => end ?? 'lasts')).toEqual(isLoop ? ['lasts'] : []);
+  });
   it('is in a crash loop where its runtime says each time that it ends while it starts', () => {
     const end = 'ERROR! the settings are no good\nRuntime terminating during boot ({badarg,[]})\n';
     const shop = `${service('shop')('0 info "server starting"', work)}\n${end.repeat(4)}`;

@@ -20,6 +20,14 @@ const workers = (lastWords: string) => ({
   'mill2.log': service('mill2')(every(0.2, 0, 60, 'info "sheet pressed"'), lastWords),
 });
 
+const behindProxy = (error: string) => ({
+  ...workers(''),
+  'edge.log': service('edge')(
+    every(1, 0, 200, 'info "passed on"'),
+    every(1, 62, 66, `error "call of mill2: ${error}"`),
+  ),
+});
+
 export const stillAway: RuleCases = {
   patterns: ['process-pause'],
   fires: [
@@ -38,8 +46,16 @@ export const stillAway: RuleCases = {
       first: false,
       logs: workers(''),
     },
+    {
+      name: 'a proxy waits in vain for a busy worker that fell silent',
+      pattern: 'process-pause',
+      culprits: ['mill2'],
+      startS: 62,
+      logs: behindProxy('connection timed out'),
+    },
   ],
   quiet: [
+    { name: 'the machine of the silent worker refuses the proxy', logs: behindProxy('connection refused') },
     {
       name: 'the member misses them too',
       logs: members(TIMED_OUT, says('failed to heartbeat to kv1: read tcp: i/o timeout')),

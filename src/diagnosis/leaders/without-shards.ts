@@ -1,0 +1,39 @@
+import { groupBy } from '../../statistics/group-by.ts';
+import type { Observation } from '../case.ts';
+
+/** Nobody wins so many elections of one group in so short a time. */
+const LEADS = 4;
+const AT_ONCE_MS = 1_000;
+const LAST_WORDS = 24;
+
+/**
+ * Claims of leadership without those of partitions, ranges and placement groups, of which each member leads some at all
+ * times: a kind of claim that a member makes several times at once. `claims` are in order of time.
+ */
+export function withoutShards(claims: readonly Observation[]): Observation[] {
+  const sharded = new Set<Observation>();
+  for (const kindOf of [({ templateId }: Observation) => `${templateId}`, endingOf]) {
+    for (const kind of groupBy(
+      claims,
+      (seen) => `${seen.observer.family} ${seen.signal} ${kindOf(seen)}`,
+    ).values()) {
+      if ([...groupBy(kind, ({ observer }) => observer).values()].some(areAtOnce))
+        for (const seen of kind) sharded.add(seen);
+    }
+  }
+  return claims.filter((seen) => !sharded.has(seen));
+}
+
+/** A long state of the shard before the words gives one claim many templates. */
+function endingOf({ text }: Observation): string {
+  return text.slice(-LAST_WORDS);
+}
+
+function areAtOnce(own: readonly Observation[]): boolean {
+  return own.some((seen, i) => {
+    const next = own
+      .slice(i, i + LEADS)
+      .filter(({ timeMs, untimed }) => !untimed && timeMs - seen.timeMs < AT_ONCE_MS);
+    return new Set(next.map(({ text }) => text)).size === LEADS;
+  });
+}

@@ -1,0 +1,62 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
+import { observationsAbout } from '../case.ts';
+import { type ClusterModel, distinct, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
+
+const NAMED = 8;
+
+/** A partition told by its sides, the largest first. Members that lost nobody, and whom nobody lost, are a bridge between them. */
+export function tellSides(model: ClusterModel, partition: Hypothesis, sides: readonly Node[][]): Hypothesis {
+  const [largest = []] = sides;
+  const summary = `${partition.summary} ${listSides(sides)}`;
+  const bridge = bridgeOf(model, sides.flat(), partition.startMs);
+  if (bridge.length === 0) {
+    const isCut = partition.pattern === 'network-partition' && sides.length > 2;
+    const title = isCut
+      ? `${sides.flat().length} members fell apart into ${sides.length} sides`
+      : partition.title;
+    return { ...partition, title, summary, sides };
+  }
+  return {
+    ...partition,
+    pattern: 'asymmetric-partition',
+    nodes: distinct(partition.nodes, bridge),
+    partial: true,
+    title: `${listNames(partition.culprits)} lost ${listNames(largest)} while nobody lost ${listNames(bridge)}`,
+    summary: `${summary} ${listNames(bridge)} missed none of them: only the links between the sides were cut.`,
+  };
+}
+
+/** `Sides: a, b and c | d and e.` */
+export function listSides(sides: readonly Node[][]): string {
+  return `Sides: ${sides.map((side) => listNames(side, NAMED)).join(' | ')}.`;
+}
+
+function bridgeOf(model: ClusterModel, parted: readonly Node[], timeMs: number): Node[] {
+  return model.input.nodes.filter(
+    (node) =>
+      node.family === parted[0]?.family &&
+      !parted.includes(node) &&
+      !model.isExcused(node, timeMs) &&
+      !isDead(model, node, timeMs) &&
+      isKnownAndNotMissed(model, node, parted, timeMs),
+  );
+}
+
+const AROUND_MS = 30_000;
+
+function isKnownAndNotMissed(
+  { input }: ClusterModel,
+  node: Node,
+  by: readonly Node[],
+  timeMs: number,
+): boolean {
+  const told = observationsAbout(input, node).filter(({ observer }) => by.includes(observer));
+  return (
+    told.length > 0 &&
+    !told.some(
+      (seen) =>
+        UNREACHABLE.includes(seen.signal) && seen.timeMs >= timeMs && seen.timeMs <= timeMs + AROUND_MS,
+    )
+  );
+}
