@@ -53,7 +53,9 @@ export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
 
 /** Finds out who is who among some speakers, and gathers what each node wrote. */
 function readNodes(scan: LogScan, catalogue: Catalogue, speakers: readonly SpeakerScan[]): Reading {
-  const directory = resolveNodes(speakers);
+  const directory = resolveNodes(speakers, (key) =>
+    [...(scan.speakers.get(key)?.facts.kinds.keys() ?? [])].map((id) => scan.miner.resolve(id)),
+  );
   const speakersOf = new Map<Node, SpeakerScan[]>();
   const collectors = new Map<Node, FactCollector>();
   for (const node of directory.nodes.filter((each) => each.speakers.length > 0)) {
@@ -62,7 +64,6 @@ function readNodes(scan: LogScan, catalogue: Catalogue, speakers: readonly Speak
     collectors.set(node, collect(node, own));
     if (own.some((speaker) => speaker.formats.has('access-log'))) node.datesByRequest = true;
   }
-  findFamilies(collectors, (id) => scan.miner.resolve(id));
   return { scan, catalogue, directory, speakersOf, collectors };
 }
 
@@ -173,28 +174,6 @@ function collect(node: Node, speakers: readonly SpeakerScan[]): FactCollector {
   const all = new FactCollector(node.name, speakers[0]?.source ?? node.name);
   for (const speaker of speakers) all.merge(speaker.facts);
   return all;
-}
-
-const ALIKE = 0.5;
-const ENOUGH_KINDS = 6;
-const MAX_COMPARED = 300;
-
-/** Nodes whose kinds of records are mostly the same run one software: they get one family. */
-function findFamilies(collectors: ReadonlyMap<Node, FactCollector>, finalId: (id: number) => number): void {
-  const kinds = [...collectors]
-    .slice(0, MAX_COMPARED)
-    .map(([node, collector]) => ({ node, ids: new Set([...collector.kinds.keys()].map(finalId)) }));
-  kinds.forEach(({ node, ids }, i) => {
-    for (const other of kinds.slice(0, i)) {
-      const smaller = Math.min(ids.size, other.ids.size);
-      if (smaller < ENOUGH_KINDS) continue;
-      let shared = 0;
-      for (const id of ids) if (other.ids.has(id)) shared++;
-      if (shared / smaller < ALIKE) continue;
-      node.family = other.node.family;
-      break;
-    }
-  });
 }
 
 /** The node that wrote a record of a file. */

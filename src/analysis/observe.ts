@@ -82,7 +82,7 @@ function namesIn(
   const { peer } = sighting.attrs;
   if (peer !== undefined) {
     const port = addressesIn(text).find((mention) => mention.host === peer)?.port;
-    const address = port === undefined ? peer : `${peer}:${port}`;
+    const address = port === undefined ? peer : `${peer.includes(':') ? `[${peer}]` : peer}:${port}`;
     const named = context.directory.resolve(address, observer);
     const upstream = named?.speakers.length === 0 ? context.directory.upstreamIn(text, observer) : undefined;
     if (upstream?.hosts.size === 0) return [upstream];

@@ -1,6 +1,8 @@
+import { isIP } from 'node:net';
+import { ipv6In } from './ipv6.ts';
 import { matchesIn } from './matches-in.ts';
 
-/** An IPv4 address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
+/** An address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
 export interface AddressMention {
   host: string;
   port: number | undefined;
@@ -26,7 +28,7 @@ function addressesOfBytes(text: string): AddressMention[] {
   }));
 }
 
-/** All IPv4 addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
+/** All addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
 export function addressesIn(text: string): AddressMention[] {
   const found = text.includes('://{') ? addressesOfBytes(text) : [];
   for (const match of matchesIn(text, IPV4)) {
@@ -34,7 +36,26 @@ export function addressesIn(text: string): AddressMention[] {
     if (isNodeAddress(host))
       found.push({ host, port: match[2] ? Number(match[2]) : undefined, at: match.index });
   }
+  found.push(...ipv6In(text));
   return found;
+}
+
+/** Whether a name is an IPv4 or IPv6 address. */
+export function isAddress(name: string): boolean {
+  return isIP(name) !== 0;
+}
+
+/** An address without its last number. */
+export function networkOf(address: string): string {
+  return address.slice(0, Math.max(address.lastIndexOf('.'), address.lastIndexOf(':')) + 1);
+}
+
+/** `ip-10-0-3-17.ec2.internal`, `10-0-3-17.shop.pod`: how clouds and Kubernetes name what has no name. */
+const SPELT = /^(?:ip-)?((?:10|100|172|192)(?:-\d{1,3}){3})(?:\.|$)/;
+
+/** The address that a host name spells. */
+export function addressSpeltBy(name: string): string | undefined {
+  return SPELT.exec(name)?.[1]?.replaceAll('-', '.');
 }
 
 /** This machine itself, by its usual addresses; others of 127.* tell apart the nodes of a cluster on one machine. */
@@ -58,6 +79,8 @@ export function isPublicAddress(host: string): boolean {
 
 /** The bare host of `scheme://host:port/path`, `host:port` or `name@host`; lower case, brackets and quotes removed. */
 export function hostOf(text: string): string {
+  const [address] = ipv6In(text);
+  if (address !== undefined) return address.host;
   let host = text.replace(/^[a-z][a-z0-9+.-]{0,20}:\/\//i, '').replace(/["'[\]()<>]/g, '');
   const slash = host.indexOf('/');
   if (slash === 0) host = host.slice(1);

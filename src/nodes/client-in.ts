@@ -2,7 +2,7 @@
 const ACCESS = /^(?:[\w.-]{1,80}:\d{1,5} )?([\w.:-]{3,80}) \S{1,80} \S{1,80} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:/;
 
 /** `[client 10.0.0.9:51234] AH01102: ...`, `..., client: 10.0.0.9, server: ...`: the same in Apache's and nginx's logs of errors. */
-const CLIENT = /(?:\[client |, client: )([\da-f.]{7,45})(?::\d{1,5}\]|\]|,)/;
+const CLIENT = /(?:\[client |, client: )([\da-f.]{7,45}|[\da-f:]{7,39})(?::\d{1,5}\]|\]|,)/;
 
 /** Who asked, where a record is of a request that its speaker served; an address or a host name. */
 export function clientIn(text: string): string | undefined {

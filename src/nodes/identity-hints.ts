@@ -1,4 +1,5 @@
-import { type AddressMention, addressesIn, hostOf, isNodeAddress } from './address.ts';
+import { type AddressMention, addressesIn, hostOf, isAddress, isNodeAddress } from './address.ts';
+import { withStandIns } from './ipv6.ts';
 import { matchesIn } from './matches-in.ts';
 import { servedPortsIn } from './served-ports.ts';
 import { peerToldTwice } from './told-endpoints.ts';
@@ -28,7 +29,7 @@ const MAX_UPSTREAMS = 200;
 
 /** Keys that systems use for their own id, name or address. Group 1: the key, group 2: the value. */
 const SELF =
-  /(?<![a-z0-9-])((?:local|my)[-_ .]?(?:member[-_]?id|node[-_]?id|peer[-_]?id|server[-_]?id|address|addr|id|name|host)|laddr|myid|(?:sentinel|node|server|member) id is|pnn is|(?:initial[-_])?advertise(?:[-_](?:peer|client|rpc|http|sql))?[-_](?:urls?|addr(?:ess)?|host)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|node[-_. ]?(?:name|id)|broker[-_. ]?id|member[-_]name|raft[-_]?id)"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80})/gi;
+  /(?<![a-z0-9-])((?:local|my)[-_ .]?(?:member[-_]?id|node[-_]?id|peer[-_]?id|server[-_]?id|address|addr|id|name|host)|laddr|myid|(?:sentinel|node|server|member) id is|pnn is|instance uuid|(?:initial[-_])?advertise(?:[-_](?:peer|client|rpc|http|sql))?[-_](?:urls?|addr(?:ess)?|host)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|node[-_. ]?(?:name|id)|broker[-_. ]?id|member[-_]name|raft[-_]?id)"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80})/gi;
 /** `I'm 2b13d8312ca4`, `this node is db-2`: what a speaker calls itself in a sentence; a name with a digit in it. */
 const CALLS_ITSELF =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
@@ -56,7 +57,8 @@ const NAME_ADDRESS =
 const ID_AT_ADDRESS =
   /(?:to|for|server|sid|peer|id) (\d{1,4}) (?:at|on) [\w ]{0,30}\/?[\w.-]{0,60}?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/g;
 /** An id directly followed by an address and a port. */
-const ID_ADDRESS = /(?<![\w])([0-9a-f]{12,40}) (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})[: ]\d{2,5}/g;
+const ID_ADDRESS =
+  /(?<![\w-])([0-9a-f]{12,40}|[0-9a-f-]{36}) (?:at )?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})[: ]\d{2,5}/g;
 /** `node=01hq7 addr=10.0.0.1:9094`, `"peer":"b-2","address":"10.0.0.2"`: a name or an id, and next to it its address. */
 const NAME_BESIDE_ADDRESS =
   /(?<![a-z])(?:peer|member|node|server|replica|broker|instance)(?:[-_ .]?(?:id|name))?"?[=:] ?"?(?=[^\s",]{0,63}[a-z])([\w.-]{2,64})"?,? "?(?:peer|member|node|server|remote)?[-_ .]?(?:addr|address|ip|endpoint)"?[=:] ?"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.])/gi;
@@ -128,6 +130,17 @@ export function newIdentityHints(): IdentityHints {
  */
 export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): boolean {
   const before = namesKnown(hints);
+  const plain = withStandIns(line);
+  if (plain === undefined) readLine(hints, line, timeMs);
+  else {
+    const told = newIdentityHints();
+    readLine(told, plain.text, timeMs);
+    mergeIdentityHints(hints, told, plain.restore);
+  }
+  return namesKnown(hints) > before;
+}
+
+function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   const own = new Set<string>();
   for (const match of matchesIn(line, SELF)) {
     const key = (match[1] ?? '').toLowerCase().replace(/[-_ .]/g, '');
@@ -151,7 +164,6 @@ export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0
   }
   for (const port of servedPortsIn(line)) hints.ports.add(port);
   readPairs(hints, line, own, addresses);
-  return namesKnown(hints) > before;
 }
 
 function namesKnown({ self, pairs, ports, upstreams, addresses }: IdentityHints): number {
@@ -233,7 +245,7 @@ function nameOf(value: string, key: string): string | undefined {
     /^(?:null|none|nil|undefined|localhost|true|false|default|unknown|-+|\*)$/.test(host)
   )
     return undefined;
-  if (/^[\d.]+$/.test(host) && (!/^\d+(?:\.\d+){3}$/.test(host) || !isNodeAddress(host))) return undefined;
+  if (/^[\d.]+$/.test(host) && (!isAddress(host) || !isNodeAddress(host))) return undefined;
   return host;
 }
 
@@ -252,17 +264,20 @@ function count(counts: Map<string, number>, key: string, limit: number): void {
   else if (counts.size < limit) counts.set(key, 1);
 }
 
-/** Adds what another part of the same speaker's log said. */
-export function mergeIdentityHints(into: IdentityHints, from: IdentityHints): void {
-  for (const [key, values] of from.self) {
-    const known = mapOf(into.self, key);
-    for (const [value, n] of values) known.set(value, (known.get(value) ?? 0) + n);
-  }
-  for (const [pair, n] of from.pairs) into.pairs.set(pair, (into.pairs.get(pair) ?? 0) + n);
-  for (const [pair, n] of from.before) into.before.set(pair, (into.before.get(pair) ?? 0) + n);
-  for (const [host, n] of from.addresses) into.addresses.set(host, (into.addresses.get(host) ?? 0) + n);
+/** Adds what another part of the same speaker's log said; `named`: what each of its names stands for. */
+export function mergeIdentityHints(
+  into: IdentityHints,
+  from: IdentityHints,
+  named = (name: string) => name,
+): void {
+  const add = (sums: Map<string, number>, counts: ReadonlyMap<string, number>): void => {
+    for (const [name, n] of counts) sums.set(named(name), (sums.get(named(name)) ?? 0) + n);
+  };
+  for (const [key, values] of from.self) add(mapOf(into.self, key), values);
+  for (const kind of ['pairs', 'before', 'addresses'] as const) add(into[kind], from[kind]);
   for (const port of from.ports) into.ports.add(port);
   for (const endpoint of from.endpoints)
-    if (into.endpoints.size < MAX_ADDRESSES) into.endpoints.add(endpoint);
-  into.upstreams.push(...from.upstreams.slice(0, MAX_UPSTREAMS));
+    if (into.endpoints.size < MAX_ADDRESSES) into.endpoints.add(named(endpoint));
+  for (const { address, timeMs } of from.upstreams.slice(0, MAX_UPSTREAMS))
+    into.upstreams.push({ address: named(address), timeMs });
 }

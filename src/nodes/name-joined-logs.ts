@@ -1,3 +1,4 @@
+import { isAddress } from './address.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 import { ownNames } from './own-names.ts';
@@ -5,7 +6,6 @@ import { ownNames } from './own-names.ts';
 /** `pods(2)`: the second of several logs in one file, whose name tells no node. */
 export const JOINED = /\(\d+\)$/;
 
-const ADDRESS = /^\d+(?:\.\d+){3}$/;
 const ID = /^#|^[0-9a-f-]{8,}$/;
 
 /** Calls the nodes whose logs share a file by what they call themselves: a name, else an address. */
@@ -21,6 +21,6 @@ export function nameJoinedLogs(
       directory.resolve(name) === node &&
       own.every(([other, others]) => other === node || !others.has(name));
     const free = [...names].filter(isFree);
-    node.name = free.find((name) => !ADDRESS.test(name)) ?? free[0] ?? node.name;
+    node.name = free.find((name) => !isAddress(name)) ?? free[0] ?? node.name;
   }
 }

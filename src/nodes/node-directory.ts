@@ -1,4 +1,4 @@
-import { addressesIn, hostOf } from './address.ts';
+import { addressesIn, addressSpeltBy, hostOf, isAddress } from './address.ts';
 import { isCommonWord } from './is-common-word.ts';
 import { matchesIn } from './matches-in.ts';
 import { localPortsIn } from './served-ports.ts';
@@ -46,12 +46,14 @@ export class NodeDirectory {
     this.nodes.push(node);
     for (const speaker of speakers) this.bySpeaker.set(speaker, node);
     this.byAlias.set(name.toLowerCase(), node);
+    const address = addressSpeltBy(name);
+    if (address !== undefined) this.addAlias(node, address);
     return node;
   }
 
   /** Adds a further name; an address may belong to several nodes of one machine, any other name to one. */
   addAlias(node: Node, alias: string): void {
-    if (/^\d+(?:\.\d+){3}$/.test(alias)) {
+    if (isAddress(alias)) {
       node.hosts.add(alias);
       const nodes = this.byHost.get(alias) ?? [];
       if (!nodes.includes(node)) this.byHost.set(alias, [...nodes, node]);
@@ -120,7 +122,7 @@ export class NodeDirectory {
   atAddress(host: string, port: number | undefined, near?: Node): Node {
     const nodes = this.byHost.get(host) ?? [];
     if (port !== undefined && nodes.length > 0 && this.isAnothersPort(nodes, port))
-      return this.byHostName(`${host}#${port}`);
+      return this.byHostName(`${host.includes(':') ? `[${host}]` : host}#${port}`);
     if (nodes.length === 1 && nodes[0]) return nodes[0];
     if (nodes.length > 1) return this.choose(nodes, port, near);
     const local = host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined;
@@ -225,7 +227,7 @@ export class NodeDirectory {
 
 /** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */
 const UPSTREAM =
-  /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?([\w.:/@-]{3,120})/i;
+  /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:]{3,39}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
 /** The member of a record that names whom its speaker calls. */
 const OTHER_END =
   /(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?"?([a-z][\w-]{0,40}\d)(?![\w.-])/i;
@@ -256,5 +258,6 @@ export function workloadOf(name: string): string {
 
 /** `redis` of `redis3`: numbered members of one kind. */
 export function familyOf(name: string): string {
+  if (addressSpeltBy(name) !== undefined) return name;
   return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d+|[-_.][a-z])$/, '');
 }

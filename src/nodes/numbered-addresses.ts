@@ -1,8 +1,7 @@
 import { groupBy } from '../statistics/group-by.ts';
+import { isAddress, networkOf } from './address.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import { familyOf, type Node, type NodeDirectory } from './node-directory.ts';
-
-const ADDRESS = /^\d+(?:\.\d+){3}$/;
 
 /**
  * Members numbered 1..n whose own address no line gives, and n addresses that lines name and nobody claims: numbered
@@ -46,7 +45,7 @@ function networksNamedBy(family: readonly Node[], speakers: readonly HintedSpeak
 const calledOf = ({ service, name }: Node): string => service ?? name;
 
 function note(addresses: Map<string, number>, name: string): void {
-  if (ADDRESS.test(name)) addresses.set(name, 1);
+  if (isAddress(name)) addresses.set(name, 1);
 }
 
 /** An address beside those of the members, a client's; where there are more, the numbers may be others'. */
@@ -82,7 +81,7 @@ function alignByNumber(
     );
     const [offset = 0] = offsets;
     if (offsets.size > 1 || (offsets.size === 0 && !isAlone(directory, family, here.size))) continue;
-    const wantedBy = (by: number): string[] => lacking.map((node) => `${network}.${numberOf(node) + by}`);
+    const wantedBy = (by: number): string[] => lacking.map((node) => `${network}${numberOf(node) + by}`);
     const fits = (by: number): boolean => wantedBy(by).every((address) => here.has(address));
     const wanted = wantedBy(offset);
     // Where each may as well have the address after its own, the numbers tell nothing.
@@ -103,10 +102,6 @@ function networksOf(addresses: readonly string[]): Map<string, Set<string>> {
   return networks;
 }
 
-function networkOf(address: string): string {
-  return address.slice(0, address.lastIndexOf('.'));
-}
-
 function lastOf(address: string): number {
-  return Number(address.slice(address.lastIndexOf('.') + 1));
+  return Number(address.slice(networkOf(address).length));
 }

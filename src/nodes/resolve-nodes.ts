@@ -1,4 +1,6 @@
+import { isAddress } from './address.ts';
 import { displayNames } from './display-names.ts';
+import { findFamilies, type KindsOf } from './find-families.ts';
 import { groupSpeakers, type HintedSpeaker } from './group-speakers.ts';
 import { nameJoinedLogs } from './name-joined-logs.ts';
 import { familyOf, type Node, NodeDirectory } from './node-directory.ts';
@@ -15,7 +17,7 @@ const CLEAR_SHARE = 0.7;
  * Finds out which speakers and names are one node: records of one file under one name belong together; names a
  * speaker gives itself are its own unless another claims them too; names that lines put side by side are one node.
  */
-export function resolveNodes(speakers: readonly HintedSpeaker[]): NodeDirectory {
+export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsOf = () => []): NodeDirectory {
   const directory = new NodeDirectory();
   const groups = groupSpeakers(speakers);
   const names = displayNames(groups.map((group) => group.lead));
@@ -41,11 +43,12 @@ export function resolveNodes(speakers: readonly HintedSpeaker[]): NodeDirectory 
   addNamedFellows(directory, speakers);
   addUnheardMembers(directory, members, pairsOf(speakers));
   addServedAddresses(directory, members);
+  findFamilies([...members.keys()], kindsOf);
   addUnspokenAddresses(directory, members);
   addNumberedAddresses(directory, speakers);
   for (const kind of ['before', 'pairs'] as const)
     for (const [name, address] of pairsOf(speakers, kind))
-      if (ADDRESS.test(address)) directory.addBeside(name, address);
+      if (isAddress(address)) directory.addBeside(name, address);
   return directory;
 }
 
@@ -59,7 +62,7 @@ function addOwnNames(directory: NodeDirectory, members: ReadonlyMap<Node, Hinted
   }
   const told = new Map(pairsOf([...members.values()].flat(), 'before'));
   for (const [name, nodes] of claims) {
-    if (nodes.size > 1 && !ADDRESS.test(name)) continue;
+    if (nodes.size > 1 && !isAddress(name)) continue;
     for (const node of nodes)
       if (nodes.size === 1 || isItsOwn(name, told.get(node.name.toLowerCase())))
         directory.addAlias(node, name);
@@ -68,7 +71,7 @@ function addOwnNames(directory: NodeDirectory, members: ReadonlyMap<Node, Hinted
 
 /** Whether an address that several claim may be a node's: not where all name it beside another (it quotes a fellow's error). */
 function isItsOwn(address: string, told: string | undefined): boolean {
-  return told === undefined || told === address || !ADDRESS.test(told);
+  return told === undefined || told === address || !isAddress(told);
 }
 
 function pairsOf(speakers: readonly HintedSpeaker[], kind: 'pairs' | 'before' = 'pairs'): [string, string][] {
@@ -88,7 +91,7 @@ function addNamedFellows(directory: NodeDirectory, speakers: readonly HintedSpea
   for (const [name, address] of pairsOf(speakers)) {
     const family = familyOf(name);
     const isFree = known(directory, name) === undefined && known(directory, address) === undefined;
-    if (family === name.toLowerCase() || !ADDRESS.test(address) || !isFree) continue;
+    if (family === name.toLowerCase() || !isAddress(address) || !isFree) continue;
     families.set(family, (families.get(family) ?? new Map<string, string>()).set(address, name));
   }
   const lacking = new Map<string, number>();
@@ -105,8 +108,6 @@ function addNamedFellows(directory: NodeDirectory, speakers: readonly HintedSpea
     }
   }
 }
-
-const ADDRESS = /^\d+(?:\.\d+){3}$/;
 
 /** `id ↔ address` and `name ↔ address` pairs: what one side resolves to, the other side is too. */
 function addPairs(directory: NodeDirectory, speakers: readonly HintedSpeaker[]): void {
@@ -153,7 +154,7 @@ function clearPairs(totals: ReadonlyMap<string, number>): [string, string][] {
 }
 
 function known(directory: NodeDirectory, name: string): Node | undefined {
-  if (ADDRESS.test(name)) {
+  if (isAddress(name)) {
     const there = directory.nodes.filter((node) => node.hosts.has(name));
     return there.length === 1 ? there[0] : undefined;
   }

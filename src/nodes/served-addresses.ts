@@ -1,3 +1,4 @@
+import { hostOf, networkOf } from './address.ts';
 import type { IdentityHints } from './identity-hints.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 
@@ -16,6 +17,11 @@ export function addServedAddresses(
     claimed.add(host);
   };
   for (const [port, hosts] of endpointsOf(members)) {
+    for (const node of members.keys()) {
+      const host =
+        node.hosts.size === 0 && node.ports.has(port) ? neighbourOf(directory, node, hosts) : undefined;
+      if (host !== undefined) claim(node, host);
+    }
     const free = [...hosts].filter((host) => !claimed.has(host));
     const servers = [...members.keys()].filter((node) => node.hosts.size === 0 && node.ports.has(port));
     if (servers.length === 0) {
@@ -25,6 +31,18 @@ export function addServedAddresses(
     for (const [node, host] of inOrder(servers, free))
       if (!namesAddress(members.get(node) ?? [], host)) claim(node, host);
   }
+}
+
+/** Of the machines at which its port is called, that of the one node that is named after it: `sentinel-ash` runs beside `ash`. */
+function neighbourOf(
+  { nodes }: NodeDirectory,
+  { name }: Node,
+  called: ReadonlySet<string>,
+): string | undefined {
+  const [host, ...more] = nodes
+    .filter((other) => other.name.endsWith(`-${name}`) || other.name.startsWith(`${name}-`))
+    .flatMap(({ hosts }) => [...hosts].filter((each) => called.has(each)));
+  return more.length === 0 ? host : undefined;
 }
 
 /** So many servers of one port are seldom anything else than a family of as many members. */
@@ -60,7 +78,7 @@ function inOrder(nodes: readonly Node[], hosts: readonly string[]): [Node, strin
   const byAddress = [...hosts].sort((a, b) => numberOf(a) - numberOf(b));
   if (nodes.length !== hosts.length) return [];
   const steps = byNumber.map(({ name }, i) => numberOf(byAddress[i] ?? '') - numberOf(name));
-  const networks = new Set(hosts.map((host) => host.slice(0, host.lastIndexOf('.'))));
+  const networks = new Set(hosts.map(networkOf));
   if (nodes.length > 1 && (networks.size > 1 || steps.some((step) => step !== steps[0]))) return [];
   return byNumber.map((node, i) => [node, byAddress[i] ?? '']);
 }
@@ -78,7 +96,7 @@ function endpointsOf(
   for (const speakers of members.values()) {
     for (const { hints } of speakers) {
       for (const endpoint of hints.endpoints) {
-        const [host = '', port] = endpoint.split(':');
+        const [host, port] = [hostOf(endpoint), endpoint.slice(endpoint.lastIndexOf(':') + 1)];
         endpoints.set(Number(port), (endpoints.get(Number(port)) ?? new Set<string>()).add(host));
       }
     }

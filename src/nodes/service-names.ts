@@ -1,8 +1,8 @@
+import { isAddress } from './address.ts';
 import { familyOf, type NodeDirectory, workloadOf } from './node-directory.ts';
 
 /** Compose numbers the instances of a service, Prometheus and Loki label them with a port: `orders-1`, `orders:9100`. */
 const INSTANCE = /^(.{2,}?)(?:[-_]\d{1,3}|:\d{2,5})$/;
-const ADDRESS = /^[\d.]+$/;
 
 /** Others call a service by its name, not by that of its instance: where only one instance speaks, both are one node. */
 export function addServiceNames(directory: NodeDirectory): void {
@@ -10,7 +10,7 @@ export function addServiceNames(directory: NodeDirectory): void {
   const found = directory.nodes.flatMap((node) => {
     const name = node.name.toLowerCase();
     const service = INSTANCE.exec(name)?.[1] ?? workloadOf(name);
-    if (service === name || ADDRESS.test(service)) return [];
+    if (service === name || isAddress(service)) return [];
     instances.set(service, (instances.get(service) ?? 0) + 1);
     return [{ node, service }];
   });

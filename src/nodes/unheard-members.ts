@@ -1,3 +1,4 @@
+import { isAddress } from './address.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 import { ownNames } from './own-names.ts';
@@ -21,8 +22,7 @@ export function addUnheardMembers(
   for (const [id, address] of pairs) {
     const family = families.get(id.length);
     if (family === undefined || !ID.test(id) || directory.resolve(id) !== undefined) continue;
-    if (!/^\d+(?:\.\d+){3}$/.test(address) || directory.nodes.some(({ hosts }) => hosts.has(address)))
-      continue;
+    if (!isAddress(address) || directory.nodes.some(({ hosts }) => hosts.has(address))) continue;
     const node = directory.atAddress(address, undefined);
     node.family = family;
     directory.addAlias(node, id);

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Observation } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import type { Edge } from './reachability.ts';
@@ -6,20 +7,13 @@ import type { Edge } from './reachability.ts';
 /** How often one node came back and trouble with it came again, as the one of its fellows tells who saw most. */
 export function flapsOf(edges: readonly Edge[], recovered: readonly Observation[], node: Node): number {
   const own = edges.filter((edge) => edge.observer === node || edge.subject === node);
-  const fellows = distinct(own.map(({ observer, subject }) => (observer === node ? subject : observer)));
-  return Math.max(
-    0,
-    ...fellows.map((fellow) =>
-      returnsOf(
-        own.filter(({ observer, subject }) => observer === fellow || subject === fellow),
-        recovered.filter(
-          ({ observer, subjects }) =>
-            (observer === node && (subjects.length === 0 || subjects.includes(fellow))) ||
-            (observer === fellow && subjects.includes(node)),
-        ),
-      ),
-    ),
-  );
+  const fellows = groupBy(own, ({ observer, subject }) => (observer === node ? subject : observer));
+  const told = recovered.filter(({ observer, subjects }) => observer === node || subjects.includes(node));
+  const toldOf = (fellow: Node): Observation[] =>
+    told.filter(({ observer, subjects }) =>
+      observer === node ? subjects.length === 0 || subjects.includes(fellow) : observer === fellow,
+    );
+  return Math.max(0, ...[...fellows].map(([fellow, between]) => returnsOf(between, toldOf(fellow))));
 }
 
 /** Where the first absence takes so much of the whole time, the rest is its aftermath: old suspicions that run out. */
@@ -49,18 +43,13 @@ const LEAST_COMPLAINTS = 3;
  * all the time, or ever more seldom.
  */
 export function bunchesOf(edges: readonly Edge[], node: Node): number {
-  const observers = distinct(edges.map(({ observer }) => observer)).filter((observer) => observer !== node);
-  return Math.max(
-    0,
-    ...observers.map((observer) => {
-      // Requests that wait side by side give up in bunches by themselves.
-      const own = edges.filter(
-        (edge) =>
-          edge.observer === observer && edge.subject === node && edge.seen.signal !== 'request-timeout',
-      );
-      return bunchesIn([...new Set(own.map(({ timeMs }) => timeMs))]);
-    }),
+  // Requests that wait side by side give up in bunches by themselves.
+  const told = edges.filter(
+    ({ observer, subject, seen }) =>
+      subject === node && observer !== node && seen.signal !== 'request-timeout',
   );
+  const each = [...groupBy(told, ({ observer }) => observer).values()];
+  return Math.max(0, ...each.map((own) => bunchesIn(distinct(own.map(({ timeMs }) => timeMs)))));
 }
 
 function bunchesIn(times: readonly number[]): number {

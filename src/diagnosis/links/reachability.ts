@@ -28,10 +28,6 @@ export function edgesOf(
 ): Edge[] {
   const answers = observationsOf(input, ['upstream-failed', 'overload']).filter(quotesServerError);
   const answered = placesOf(answers);
-  const refusals = observationsOf(input, ['tls-failure', 'auth-failure']);
-  const dropped = observationsOf(input, ['replication-lag']);
-  const connected = observationsOf(input, ['connection-established', 'member-joined']);
-  const stops = observationsOf(input, ['process-stopping']);
   const leavers = observationsOf(input, ['member-left']).filter(({ subjects }) => subjects.length === 0);
   const edges: Edge[] = [];
   for (const seen of observationsOf(input, [...UNREACHABLE, 'partition-detected'])) {
@@ -40,11 +36,12 @@ export function edgesOf(
     if (isExplained(seen.observer, seen.timeMs) || answered.has(placeOf(seen))) continue;
     for (const subject of seen.subjects.slice(0, 3)) {
       if (isExplained(subject, seen.timeMs)) continue;
-      if (isReadySoon(connected, seen, subject) || hasLeft(leavers, seen, subject)) continue;
-      if (isBetween(stops, seen, subject, STOPPED_NEAR_MS)) continue;
-      if (isAnswering(answers, seen, subject) || isRefusedLogin(refusals, seen, subject)) continue;
+      if (isReadySoon(input, seen, subject) || hasLeft(leavers, seen, subject)) continue;
+      if (isBetween(input, ['process-stopping'], seen, subject, STOPPED_NEAR_MS)) continue;
+      if (isAnswering(answers, seen, subject) || isRefusedLogin(input, seen, subject)) continue;
       if (CLOSED.has(seen.signal) && isHandover(seen.observer, subject, seen.timeMs)) continue;
-      if (CLOSED.has(seen.signal) && isBetween(dropped, seen, subject, DROPPED_NEAR_MS)) continue;
+      if (CLOSED.has(seen.signal) && isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS))
+        continue;
       if (seen.signal === 'connection-reset' && isShedding(input, subject, seen.timeMs)) continue;
       edges.push({ observer: seen.observer, subject, timeMs: seen.timeMs, seen });
     }
@@ -124,28 +121,19 @@ const TAKEN_BACK_BY = new Map([
 ]);
 
 /** Whether one is there a moment later: who has just been chosen leader needs one to listen, who is rumoured dead to refute it. */
-function isReadySoon(
-  connected: readonly Observation[],
-  { signal, observer, timeMs }: Observation,
-  subject: Node,
-): boolean {
+function isReadySoon(input: Case, { signal, observer, timeMs }: Observation, subject: Node): boolean {
   const back = TAKEN_BACK_BY.get(signal);
   if (back === undefined) return false;
-  return connected.some(
-    (other) =>
-      other.signal === back &&
-      other.observer === observer &&
-      other.subjects.includes(subject) &&
-      other.timeMs >= timeMs &&
-      other.timeMs <= timeMs + READY_WITHIN_MS,
+  return observationsOf(input, [back], { observer, fromMs: timeMs, toMs: timeMs + READY_WITHIN_MS }).some(
+    ({ subjects }) => subjects.includes(subject),
   );
 }
 
 const REFUSED_NEAR_MS = 20_000;
 
 /** Whether the two refuse each other's logins about that time: then the network between them works. */
-function isRefusedLogin(refusals: readonly Observation[], seen: Observation, subject: Node): boolean {
-  return isBetween(refusals, seen, subject, REFUSED_NEAR_MS);
+function isRefusedLogin(input: Case, seen: Observation, subject: Node): boolean {
+  return isBetween(input, ['tls-failure', 'auth-failure'], seen, subject, REFUSED_NEAR_MS);
 }
 
 /** Whoever says of another that it is being stopped says next that it is gone. */
@@ -164,17 +152,17 @@ function isShedding(input: Case, observer: Node, timeMs: number): boolean {
 
 /** Whether one of two nodes states something of the other about the time of a testimony. */
 function isBetween(
-  stated: readonly Observation[],
+  input: Case,
+  signals: readonly string[],
   { observer, timeMs }: Observation,
   subject: Node,
   nearMs: number,
 ): boolean {
-  return stated.some(
-    (other) =>
-      Math.abs(other.timeMs - timeMs) <= nearMs &&
-      ((other.observer === observer && other.subjects.includes(subject)) ||
-        (other.observer === subject && other.subjects.includes(observer))),
-  );
+  const states = (one: Node, other: Node): boolean =>
+    observationsOf(input, signals, { observer: one, fromMs: timeMs - nearMs, toMs: timeMs + nearMs }).some(
+      ({ subjects }) => subjects.includes(other),
+    );
+  return states(observer, subject) || states(subject, observer);
 }
 
 /** What a change of roles does to connections. */

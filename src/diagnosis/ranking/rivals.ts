@@ -22,10 +22,16 @@ const WORTH_A_DOUBT = 0.3;
  * the logs say against it and the observation that would decide.
  */
 export function rivalsOf(model: ClusterModel, ranked: readonly Ranked[]): Rival[] {
-  const found = new Set(ranked.map((one) => one.hypothesis.pattern));
+  const found = new Set(
+    ranked
+      .flatMap(({ hypothesis }) => [hypothesis, ...(hypothesis.absorbs ?? [])])
+      .map(({ pattern }) => pattern),
+  );
   const rivals: Rival[] = [];
   const causes = ranked.filter((one, i) => !one.causedBy && (i === 0 || one.confidence >= WORTH_A_DOUBT));
   for (const { hypothesis } of causes.slice(0, MOST_CAUSES)) {
+    if (causes.find((one) => one.hypothesis.pattern === hypothesis.pattern)?.hypothesis !== hypothesis)
+      continue;
     const confusable = model.input.catalogue.patterns.get(hypothesis.pattern)?.confusable ?? [];
     const fresh = confusable
       .filter(({ pattern }) => !found.has(pattern))

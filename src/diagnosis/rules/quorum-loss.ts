@@ -174,9 +174,10 @@ function hypothesisOf(
       ? `quorum lost: none of ${sides.length} sides has a majority`
       : `quorum lost: ${listNames(gone)} gone${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
     summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, so that nothing could be decided.${sides ? ` ${listSides(sides)}` : ''}`,
-    proofs: [...named.slice(0, 3), ...words.slice(0, 4)]
-      .map((seen) => proofOf(seen, 4))
-      .concat(group.flatMap((loss) => mostTelling(loss.proofs))),
+    proofs: [
+      ...[...named.slice(0, 3), ...words.slice(0, 4)].map((seen, i) => proofOf(seen, i < 2 ? 4 : 2.5)),
+      ...group.flatMap((loss) => mostTelling(loss.proofs)),
+    ],
     absorbs: group.filter((loss) => loss.culprits.every((node) => gone.includes(node))),
     support: words.length + group.reduce((sum, loss) => sum + loss.support, 0),
     strength: Math.min(
