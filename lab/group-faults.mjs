@@ -47,6 +47,9 @@ export function groupFaults(hosts, { racks, leader, quorum = true, match, ...tim
   };
 }
 
+/** Those of `scenarios` that are named. */
+export const only = (names, scenarios) => Object.fromEntries(names.map((name) => [name, scenarios[name]]));
+
 /** No fault: a new host is made a member (`join`, which starts it), then an old one goes for good (`leave`). */
 export const replaceMember = (oldName, newName, { join, leave }) =>
   planned(`${newName} added as a new member, then ${oldName} decommissioned for good`, async (lab) => {

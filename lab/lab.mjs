@@ -22,6 +22,7 @@ export function createLab(system, scenario, network, out) {
     },
     hosts: () => [...network.hosts.values()],
     startHost: (host) => system.startHost(lab, host),
+    startLoad: () => system.load?.(lab),
     /** Names a node of the truth: where it is and which log under `logs/` is its. */
     node: (name, host, log = `${name}.log`) => {
       lab.nodes[name] = { ip: host.ip, log: `logs/${log}` };

@@ -14,7 +14,8 @@ import {
 import { dirname, join } from 'node:path';
 
 const NET = '10.90.1';
-const HOLD = ['sh', '-c', 'mount -t proc proc /proc; echo up; exec sleep 3600'];
+const HOLD = ['sh', '-c', 'mount -t proc proc /proc; echo up; exec "$@" sleep 3600', 'sh'];
+const REAP = ['env', '--ignore-signal=CHLD'];
 
 /** Starts the namespace that holds the bridge. Returns the network; `dir` is where hosts keep their files. */
 export async function startNetwork(dir) {
@@ -28,11 +29,11 @@ export async function startNetwork(dir) {
 /**
  * Adds a host with the next address.
  * `own` lists folders (absolute paths) that it has for itself alone, empty at first; `copied` such that begin as a
- * copy of the machine's.
+ * copy of the machine's. With `reaps`, orphans that end leave no zombies, as under a real init.
  */
-export async function addHost(network, name, { own = [], copied = [] } = {}) {
+export async function addHost(network, name, { own = [], copied = [], reaps = false } = {}) {
   const number = network.hosts.size + 1;
-  const holder = await holdNamespaces(['--net', '--uts']);
+  const holder = await holdNamespaces(['--net', '--uts'], reaps);
   const host = {
     name,
     holder,
@@ -159,7 +160,7 @@ function commandLine(pid) {
 }
 
 /** A process that holds new namespaces; it dies with this one, and takes all that runs in them with it. */
-function holdNamespaces(kinds) {
+function holdNamespaces(kinds, reaps = false) {
   const argv = [
     '--pdeathsig',
     'KILL',
@@ -170,6 +171,7 @@ function holdNamespaces(kinds) {
     '--kill-child',
     ...kinds,
     ...HOLD,
+    ...(reaps ? REAP : []),
   ];
   const child = spawn('setpriv', argv, { stdio: ['ignore', 'pipe', 'inherit'] });
   return new Promise((resolve, reject) => {

@@ -68,11 +68,15 @@ async function record(out) {
   const network = await startCleanNetwork();
   const lab = createLab(system, together(scenarios), network, out);
   await system.prepare(lab);
-  for (const host of lab.hosts()) await lab.startHost(host);
+  for (const host of lab.hosts()) {
+    const delay = lab.scenario.startDelays?.[host.name];
+    if (delay) await lab.sleep(delay);
+    await lab.startHost(host);
+  }
   await system.ready?.(lab);
   lab.say('cluster up');
   const upMs = Date.now();
-  for (let i = 0; i < loads; i += 1) await system.load?.(lab);
+  for (let i = 0; i < loads; i += 1) await lab.startLoad();
   const faults = [];
   for (const scenario of scenarios) {
     await lab.sleep(scenario.before ?? (faults.length === 0 ? 18 : CALM_SECONDS));

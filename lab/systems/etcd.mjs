@@ -15,7 +15,8 @@ import {
   slowDisk,
   stopGently,
 } from '../faults.mjs';
-import { run } from '../network.mjs';
+import { pidsOn, run } from '../network.mjs';
+import { fullRestart, leftStopped, rebuild, staggeredStart } from '../operations.mjs';
 
 const HOSTS = ['etcd-a', 'etcd-b', 'etcd-c'];
 const PEER_TLS = {
@@ -56,7 +57,7 @@ export const etcdOn = (hosts) => ({
     lab.start(host, ['etcd', ...Object.entries(settings).map(([key, value]) => `--${key}=${value}`)]);
   },
   async ready(lab) {
-    await lab.until('all members healthy', () => etcdctl(lab, ['endpoint', 'health']) !== undefined);
+    await lab.until('all members healthy', () => isUp(lab));
   },
   load(lab) {
     const loop = `for i in $(seq 1 200); do timeout 3 etcdctl --endpoints=${endpoints(lab)} put k$((i % 20)) $i >/dev/null 2>&1; sleep 0.4; done`;
@@ -138,6 +139,16 @@ export const system = {
         { env: API },
       );
     }),
+    'healthy-member-rebuilt': rebuild(follower, '/srv/etcd', {
+      stop: async (lab, host) => {
+        await leave(lab, host);
+        await lab.until(`the end of ${host.name}`, () => pidsOn(host).length === 0);
+      },
+      start: join,
+    }),
+    'healthy-staggered-start': staggeredStart(HOSTS),
+    'healthy-full-restart': fullRestart(HOSTS, { isUp }),
+    'healthy-left-stopped': leftStopped(follower),
   },
 };
 
@@ -193,4 +204,25 @@ export function leader(lab) {
 function follower(lab) {
   const first = leader(lab);
   return lab.members.find((name) => name !== first);
+}
+
+/** A host is made a member, and started. */
+export async function join(lab, host) {
+  const add = ['member', 'add', host.name, `--peer-urls=http://${host.ip}:2380`];
+  await lab.until(`${host.name} is added`, () => etcdctl(lab, add));
+  lab.members = [...lab.members, host.name];
+  host.settings = { 'initial-cluster-state': 'existing' };
+  await lab.startHost(host);
+}
+
+/** A member that is removed ends by itself. */
+export async function leave(lab, host) {
+  lab.members = lab.members.filter((name) => name !== host.name);
+  const rows = etcdctl(lab, ['member', 'list']).split('\n');
+  const [id] = rows.find((row) => row.includes(host.name)).split(',');
+  await lab.until(`${host.name} is removed`, () => etcdctl(lab, ['member', 'remove', id]));
+}
+
+function isUp(lab) {
+  return etcdctl(lab, ['endpoint', 'health']) !== undefined;
 }

@@ -13,9 +13,11 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { pidsOn, run } from '../network.mjs';
+import { fullRestart, leftStopped, plannedOn, rebuild, stopBy } from '../operations.mjs';
 
 const HOSTS = ['maria1', 'maria2', 'maria3'];
-const CLIENT = ['--no-defaults', '--socket=/srv/mariadb.sock', '--connect-timeout=3'];
+const SOCKET = ['--no-defaults', '--socket=/srv/mariadb.sock'];
+const CLIENT = [...SOCKET, '--connect-timeout=3'];
 
 /** The system, without scenarios, with a node on each of `hosts`. */
 export const galeraOn = (hosts) => ({
@@ -133,6 +135,14 @@ export const system = {
       heal: () => {},
     },
     'disk-full': { ...fillDisk('maria1', '/srv', { seconds: 30 }), diskSize: '200m' },
+    'healthy-full-restart': fullRestart(HOSTS.toReversed(), {
+      stopLoad: (lab) => stopBy('SIGTERM', 'bash -c')(lab, lab.host(HOSTS[0])),
+      start: startInTurn,
+      isUp: (lab) => lab.hosts().every((host) => stateOf(lab, host) === 'Synced'),
+    }),
+    'healthy-member-rebuilt': rebuild('maria3', '/srv/db', { seconds: 25 }),
+    'healthy-backup': plannedOn('maria3', '{culprits} desynced, dumped, and synced again', backUp),
+    'healthy-left-stopped': leftStopped('maria2'),
   },
 };
 
@@ -140,4 +150,20 @@ function stateOf(lab, host) {
   if (pidsOn(host, 'mariadbd').length === 0) return undefined;
   const query = "show status like 'wsrep_local_state_comment'";
   return lab.ask(host, ['mariadb', ...CLIENT, '-N', '-e', query])?.split('\t')[1];
+}
+
+/** The first node, which was stopped last, founds the cluster anew; the others join one at a time. */
+async function startInTurn(lab, host) {
+  lab.formed = host.name !== HOSTS[0];
+  await lab.startHost(host);
+  await lab.until(`${host.name} is synced`, () => stateOf(lab, host) === 'Synced');
+}
+
+/** A desynced node may fall behind without holding up the others. */
+async function backUp(lab, host) {
+  const desync = (value) => run(host, ['mariadb', ...CLIENT, '-e', `set global wsrep_desync = ${value}`]);
+  desync('on');
+  run(host, ['mariadb-dump', ...SOCKET, '--lock-all-tables', '--result-file=/srv/shop.sql', 'shop']);
+  await lab.sleep(15);
+  desync('off');
 }

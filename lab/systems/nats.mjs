@@ -15,10 +15,14 @@ import {
   stopGently,
 } from '../faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { fullRestart, maintenance, staggeredStart, stopBy } from '../operations.mjs';
 
 const HOSTS = ['nats-a', 'nats-b', 'nats-c'];
 const CLIENT = ['/usr/bin/python3', fileURLToPath(new URL('../services/nats_client.py', import.meta.url))];
 const STREAM = { name: 'ORDERS', subjects: ['orders.*'], num_replicas: 3, storage: 'file' };
+
+/** The server sends its clients away, hands over what it leads, and ends. */
+const lameDuck = stopBy('SIGUSR2');
 
 /** The system, without scenarios, with a server on each of `hosts`; `stream` overrides settings of the stream. */
 export const natsOn = (hosts, stream = {}) => ({
@@ -127,6 +131,9 @@ export const system = {
       },
       heal: (lab) => signal(lab.host('client'), 'SIGTERM', 'display'),
     },
+    'healthy-full-restart': fullRestart(HOSTS, { stop: lameDuck, isUp: leader }),
+    'healthy-staggered-start': staggeredStart(HOSTS),
+    'healthy-member-maintenance': maintenance('nats-b', { stop: lameDuck }),
   },
 };
 

@@ -11,14 +11,15 @@ const SCHEMA = {
 };
 const INSERT = JSON.stringify(['Stock', { op: 'insert', table: 'Item', row: { name: 'x'.repeat(500) } }]);
 
-export const system = {
-  name: 'ovsdb',
+/** The system, without scenarios, with a server on each of `hosts`. */
+export const ovsdbOn = (hosts) => ({
   packages: ['openvswitch-common'],
   version: ['ovsdb-server', '--version'],
   logFormat: 'Open vSwitch: "time|sequence|module|LEVEL|message"',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'client'], { own: ['/srv', '/run'] });
-    for (const name of HOSTS) {
+    lab.members = hosts;
+    await lab.addHosts([...hosts, 'client'], { own: ['/srv', '/run'] });
+    for (const name of hosts) {
       const host = lab.host(name);
       lab.node(name, host);
       lab.collect(host, '/srv/server.log', `${name}.log`);
@@ -27,19 +28,24 @@ export const system = {
     }
   },
   startHost(lab, host) {
-    if (!HOSTS.includes(host.name)) return;
+    if (!hosts.includes(host.name)) return;
     const logs = ['--log-file=/srv/server.log', '-vconsole:off', '-vfile:info'];
     lab.start(host, ['ovsdb-server', '--remote=ptcp:6641', '--unixctl=/run/ctl', ...logs, DB], { log: null });
   },
   async ready(lab) {
-    for (const name of HOSTS)
+    for (const name of hosts)
       await lab.until(`${name} is in the cluster`, () => status(lab, name).includes('cluster member'));
   },
   load(lab) {
-    const servers = HOSTS.map((name) => `tcp:${lab.host(name).ip}:6641`).join(',');
+    const servers = hosts.map((name) => `tcp:${lab.host(name).ip}:6641`).join(',');
     const loop = `for i in $(seq 1 300); do ovsdb-client --timeout=3 transact ${servers} '${INSERT}'; sleep 0.4; done`;
     lab.start(lab.host('client'), ['bash', '-c', loop], { log: null });
   },
+});
+
+export const system = {
+  ...ovsdbOn(HOSTS),
+  name: 'ovsdb',
   scenarios: {
     'healthy-rolling-restart': restartEach(HOSTS),
     'isolate-leader': cutOff(leader),
@@ -59,7 +65,7 @@ export const system = {
 
 function createDatabase(lab, host) {
   const address = (name) => `tcp:${lab.host(name).ip}:6644`;
-  const [first] = HOSTS;
+  const [first] = lab.members;
   if (host.name === first) {
     const schema = writeFile(host, '/srv/schema.json', JSON.stringify(SCHEMA));
     run(host, ['ovsdb-tool', 'create-cluster', DB, schema, address(first)]);
@@ -70,10 +76,11 @@ function status(lab, name) {
   return lab.ask(lab.host(name), ['ovs-appctl', '-t', '/run/ctl', 'cluster/status', 'Stock']) ?? '';
 }
 
-function leader(lab) {
-  return HOSTS.find((name) => status(lab, name).includes('Role: leader')) ?? HOSTS[0];
+/** The name of the server that leads. */
+export function leader(lab) {
+  return lab.members.find((name) => status(lab, name).includes('Role: leader')) ?? lab.members[0];
 }
 
 function follower(lab) {
-  return HOSTS.findLast((name) => status(lab, name).includes('Role: follower')) ?? HOSTS[2];
+  return lab.members.findLast((name) => status(lab, name).includes('Role: follower')) ?? lab.members[2];
 }

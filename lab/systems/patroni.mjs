@@ -1,6 +1,7 @@
 // Patroni: three PostgreSQL servers that Patroni keeps, over one ZooKeeper server.
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { fullRestart, leftStopped, plannedOn, stopBy } from '../operations.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const HOSTS = ['db-a', 'db-b', 'db-c'];
@@ -14,6 +15,12 @@ const replica = (lab) => {
   const first = leader(lab);
   return HOSTS.find((name) => name !== first);
 };
+const leaderLast = (lab) => {
+  const last = leader(lab);
+  return [...HOSTS.filter((name) => name !== last), last];
+};
+/** Patroni stops its PostgreSQL itself. */
+const stopPatroni = stopBy('SIGTERM', '/usr/bin/patroni');
 
 const settings = (name, ip, lab) => `scope: shop
 name: ${name}
@@ -60,7 +67,7 @@ export const system = {
   version: ['patroni', '--version'],
   logFormat: 'Patroni: Python logging "time LEVEL: message"; PostgreSQL stderr; ZooKeeper log4j',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'zk', 'client'], { own: ['/srv', '/run'] });
+    await lab.addHosts([...HOSTS, 'zk', 'client'], { own: ['/srv', '/run'], reaps: lab.scenario.reaps });
     lab.shareNames();
     for (const name of HOSTS) {
       const host = lab.host(name);
@@ -166,5 +173,24 @@ export const system = {
         ),
       heal: () => {},
     },
+    // Without `reaps`, Patroni waits for ever for the zombie of a PostgreSQL that it has stopped.
+    'healthy-switchover': plannedOn(
+      replica,
+      'patronictl switchover to {culprits}',
+      (lab, host) => patronictl(host, 'switchover', '--master', leader(lab), '--candidate', host.name),
+      { seconds: 20, reaps: true },
+    ),
+    'healthy-member-rebuilt': plannedOn(
+      replica,
+      '{culprits} wiped and rebuilt by patronictl reinit',
+      (_lab, host) => patronictl(host, 'reinit', host.name, '--wait'),
+      { reaps: true },
+    ),
+    'healthy-full-restart': fullRestart(leaderLast, { stop: stopPatroni, isUp: leader, reaps: true }),
+    'healthy-left-stopped': leftStopped(replica, { stop: stopPatroni, reaps: true }),
   },
 };
+
+function patronictl(host, verb, ...words) {
+  run(host, ['patronictl', '-c', '/srv/patroni.yml', verb, 'shop', ...words, '--force'], { seconds: 60 });
+}

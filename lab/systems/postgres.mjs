@@ -13,10 +13,12 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
+import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
 
 const HOSTS = ['db1', 'db2', 'db3'];
 const BIN = '/usr/lib/postgresql/15/bin';
 const DATA = '/srv/pg/data';
+const PRIMARY = 'host=db1 user=copy password=copy';
 const CLIENT = fileURLToPath(new URL('../services/sql_client.py', import.meta.url));
 const AS = { user: 'postgres', env: { HOME: '/srv' } };
 
@@ -36,6 +38,9 @@ hot_standby_feedback = on
 wal_sender_timeout = 8s
 wal_receiver_timeout = 8s
 ${lab.scenario.tls ? `ssl = on\nssl_cert_file = '${TLS.own}'\nssl_key_file = '/srv/pg/key.pem'\n` : ''}${lab.scenario.settings ?? ''}`;
+
+const isUp = (lab) => sql(lab, 'db1', 'select count(*) from pg_stat_replication') === '2';
+const stop = (_lab, host) => stopFast(host);
 
 export const system = {
   name: 'postgres',
@@ -63,17 +68,14 @@ export const system = {
       lab.start(host, [`${BIN}/postgres`, '-D', DATA], AS);
   },
   async ready(lab) {
-    await lab.until(
-      'two standbys',
-      () => sql(lab, 'db1', 'select count(*) from pg_stat_replication') === '2',
-    );
+    await lab.until('two standbys', () => isUp(lab));
   },
   load(lab) {
     startClient(lab, 'writer', ['db1']);
     startClient(lab, 'watcher', HOSTS);
   },
   scenarios: {
-    'healthy-rolling-restart': restartEach(['db2', 'db3'], { stop: (_lab, host) => stopFast(host) }),
+    'healthy-rolling-restart': restartEach(['db2', 'db3'], { stop }),
     'healthy-busy-day': planned('many clients, a vacuum, a checkpoint, an index', async (lab) => {
       const bench = (...more) => [
         `${BIN}/pgbench`,
@@ -203,6 +205,9 @@ export const system = {
       },
       heal: (lab) => lab.shareNames(),
     },
+    'healthy-member-rebuilt': rebuild('db3', DATA, { stop, start: copyPrimary }),
+    'healthy-full-restart': fullRestart(HOSTS.toReversed(), { stop, isUp }),
+    'healthy-backup': plannedOn('db1', 'a base backup of {culprits}, verified, and a dump', backUp),
   },
 };
 
@@ -222,10 +227,18 @@ async function startPrimary(lab, host) {
 }
 
 async function copyPrimary(lab, host) {
-  const from = 'host=db1 user=copy password=copy';
   run(
     host,
-    [`${BIN}/pg_basebackup`, '-D', DATA, '-R', '-c', 'fast', '-d', `${from} application_name=${host.name}`],
+    [
+      `${BIN}/pg_basebackup`,
+      '-D',
+      DATA,
+      '-R',
+      '-c',
+      'fast',
+      '-d',
+      `${PRIMARY} application_name=${host.name}`,
+    ],
     AS,
   );
   system.startHost(lab, host);
@@ -269,4 +282,10 @@ function startClient(lab, role, names, seconds = 1200) {
 async function stopFast(host) {
   signal(host, 'SIGINT', `${BIN}/postgres`);
   for (let i = 0; i < 60 && pidsOn(host).length > 0; i += 1) await new Promise((r) => setTimeout(r, 200));
+}
+
+function backUp(_lab, host) {
+  run(host, [`${BIN}/pg_basebackup`, '-D', '/srv/backup', '-c', 'fast', '-r', '4M', '-d', PRIMARY], AS);
+  run(host, [`${BIN}/pg_verifybackup`, '/srv/backup'], AS);
+  run(host, [`${BIN}/pg_dumpall`, '-h', '/srv/pg', '-f', '/srv/dump.sql'], AS);
 }

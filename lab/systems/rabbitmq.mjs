@@ -16,9 +16,11 @@ import {
   stopGently,
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { decommission, fullRestart, plannedOn, stopBy } from '../operations.mjs';
 
 const HOSTS = ['mq1', 'mq2', 'mq3'];
 const CLIENT = fileURLToPath(new URL('../services/amqp_client.py', import.meta.url));
+const QUORUM = '[{<<"x-queue-type">>,longstr,<<"quorum">>}]';
 const AS = {
   env: {
     HOME: '/srv',
@@ -31,19 +33,19 @@ const AS = {
   },
 };
 
-export const system = {
-  name: 'rabbitmq',
+/** The system, without scenarios, with a node on each of `hosts` (mq1, mq2…); `queue` holds the arguments of the queue. */
+export const rabbitmqOn = (hosts, queue = QUORUM) => ({
   packages: ['rabbitmq-server', 'python3-pika'],
   version: ['dpkg-query', '-W', 'rabbitmq-server'],
   logFormat: 'rabbitmq: "time [level] <pid> message"',
   async prepare(lab) {
-    await lab.addHosts([...HOSTS, 'client'], { own: ['/srv', '/var/lib/rabbitmq', '/var/log/rabbitmq'] });
+    await lab.addHosts([...hosts, 'client'], { own: ['/srv', '/var/lib/rabbitmq', '/var/log/rabbitmq'] });
     lab.shareNames();
-    for (const host of HOSTS.map((name) => lab.host(name))) {
+    for (const host of hosts.map((name) => lab.host(name))) {
       if (lab.scenario.disk) smallDisk(host, '/srv/mnesia', lab.scenario.disk);
-      const peers = HOSTS.map(
-        (name, i) => `cluster_formation.classic_config.nodes.${i + 1} = rabbit@${name}\n`,
-      ).join('');
+      const peers = hosts
+        .map((name, i) => `cluster_formation.classic_config.nodes.${i + 1} = rabbit@${name}\n`)
+        .join('');
       writeFile(
         host,
         '/srv/rabbitmq.conf',
@@ -66,16 +68,21 @@ export const system = {
   async ready(lab) {
     const running = () =>
       control(lab, 'cluster_status --formatter json')?.match(/"running_nodes":\[[^\]]*\]/)?.[0] ?? '';
-    await lab.until('three running nodes', () => running().split(',').length === 3, 50);
+    await lab.until('all nodes running', () => running().split(',').length === hosts.length, 50);
     control(
       lab,
-      `eval rabbit_amqqueue:declare({resource,<<"/">>,queue,<<"orders">>},true,false,${lab.scenario.queue ?? QUORUM},none,<<"lab">>).`,
+      `eval rabbit_amqqueue:declare({resource,<<"/">>,queue,<<"orders">>},true,false,${lab.scenario.queue ?? queue},none,<<"lab">>).`,
     );
   },
   load(lab) {
     startClient(lab, 'publisher', 'mq1');
     if (lab.scenario.consumer !== null) startClient(lab, lab.scenario.consumer ?? 'consumer', 'mq2');
   },
+});
+
+export const system = {
+  ...rabbitmqOn(HOSTS),
+  name: 'rabbitmq',
   scenarios: {
     'healthy-rolling-restart': restartEach(['mq2', 'mq3'], { settleSeconds: 14 }),
     'isolate-node': cutOff('mq2', { seconds: 30 }),
@@ -157,10 +164,23 @@ export const system = {
         await lab.sleep(3);
       }
     }),
+    'healthy-decommission': decommission('mq3', leave),
+    'healthy-full-restart': fullRestart(HOSTS.toReversed(), {
+      stopLoad,
+      stop: shutDown,
+      isUp: (lab) => HOSTS.every((name) => control(lab, `-n rabbit@${name} await_startup`) !== undefined),
+    }),
+    'healthy-drain-revive': plannedOn(
+      'mq3',
+      '{culprits} drained, and revived 30 s later',
+      async (lab, host) => {
+        operate(host, 'rabbitmq-upgrade', 'drain');
+        await lab.sleep(30);
+        operate(host, 'rabbitmq-upgrade', 'revive');
+      },
+    ),
   },
 };
-
-const QUORUM = '[{<<"x-queue-type">>,longstr,<<"quorum">>}]';
 
 /** Asks the first node; undefined when it does not answer. */
 const control = (lab, command) => {
@@ -197,4 +217,25 @@ async function restartWithCookie(lab, host, cookie) {
     ]);
   }
   await lab.startHost(host);
+}
+
+/** Runs one of RabbitMQ's tools on a host; throws when it fails. */
+function operate(host, tool, ...words) {
+  run(host, [`/usr/lib/rabbitmq/bin/${tool}`, ...words], { user: 'rabbitmq', seconds: 60, ...AS });
+}
+
+function shutDown(_lab, host) {
+  operate(host, 'rabbitmqctl', 'shutdown');
+}
+
+/** The publisher ends first, so that the consumer empties the queue. */
+async function stopLoad(lab) {
+  for (const role of ['publisher', 'consumer']) await stopBy('SIGTERM', role)(lab, lab.host('client'));
+}
+
+/** The node gives up its replicas of queues, is stopped and forgotten. */
+function leave(lab, host) {
+  operate(host, 'rabbitmq-queues', 'shrink', `rabbit@${host.name}`);
+  shutDown(lab, host);
+  operate(lab.host('mq1'), 'rabbitmqctl', 'forget_cluster_node', `rabbit@${host.name}`);
 }

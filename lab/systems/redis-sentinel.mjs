@@ -14,6 +14,7 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
+import { decommission, fullRestart, maintenance, stopBy, terminate } from '../operations.mjs';
 
 const HOSTS = ['cache1', 'cache2', 'cache3'];
 const APPENDING = 'appendonly yes\n';
@@ -50,11 +51,7 @@ export const system = {
     lab.start(host, ['redis-sentinel', '/srv/sentinel.conf'], { log: `sentinel-${host.name}.log` });
   },
   async ready(lab) {
-    await lab.until('two replicas', () =>
-      lab
-        .ask(lab.host('client'), ['redis-cli', '-h', lab.host('cache1').ip, 'info', 'replication'])
-        ?.includes('connected_slaves:2'),
-    );
+    await lab.until('two replicas', () => isUp(lab));
   },
   load(lab) {
     const loop = `for i in $(seq 1 300); do h=$(timeout 1 redis-cli -h ${lab.host('cache3').ip} -p 26379 sentinel get-master-addr-by-name main | head -1); timeout 1 redis-cli -h $h set k$i $i >/dev/null 2>&1; sleep 0.3; done`;
@@ -157,6 +154,9 @@ export const system = {
       },
       { settings: APPENDING },
     ),
+    'healthy-decommission': decommission('cache2', leave, { seconds: 0, after: 2 }),
+    'healthy-full-restart': fullRestart(HOSTS.toReversed(), { stopLoad: stopClientAndSentinels, isUp }),
+    'healthy-member-maintenance': maintenance('cache2', { before: 14 }),
   },
 };
 
@@ -168,3 +168,24 @@ const redis = (lab, host, command, password) =>
     ...(password ? ['-a', password] : []),
     ...command.split(' ').map((word) => word.replace('""', '')),
   ]);
+
+function isUp(lab) {
+  return lab
+    .ask(lab.host('client'), ['redis-cli', '-h', lab.host('cache1').ip, 'info', 'replication'])
+    ?.includes('connected_slaves:2');
+}
+
+/** The sentinels go before any server, lest they fail over. */
+async function stopClientAndSentinels(lab) {
+  await terminate(lab, lab.host('client'));
+  for (const name of HOSTS) await stopBy('SIGTERM', 'redis-sentinel')(lab, lab.host(name));
+}
+
+/** A replica and its sentinel are stopped; the other sentinels are reset 30 s apart, as the manual asks. */
+async function leave(lab, host) {
+  await terminate(lab, host);
+  for (const other of HOSTS.filter((name) => name !== host.name).map(lab.host)) {
+    redis(lab, other, '-p 26379 sentinel reset main');
+    await lab.sleep(30);
+  }
+}

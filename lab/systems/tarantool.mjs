@@ -15,19 +15,19 @@ import { run, writeFile } from '../network.mjs';
 
 const HOSTS = ['tar1', 'tar2', 'tar3'];
 
-export const system = {
-  name: 'tarantool',
+/** The system, without scenarios, with a member on each of `hosts`; the first is the master. */
+export const tarantoolOn = (hosts) => ({
   packages: ['tarantool'],
   version: ['tarantool', '--version'],
   logFormat: 'Tarantool: "YYYY-MM-DD HH:MM:SS.mmm [pid] fiber/id/name level> message"',
   async prepare(lab) {
-    await lab.addHosts(HOSTS, { own: ['/srv'] });
-    const members = HOSTS.map((name) => `'${lab.host(name).ip}:3301'`).join(', ');
-    for (const name of HOSTS) {
+    await lab.addHosts(hosts, { own: ['/srv'] });
+    const members = hosts.map((name) => `'${lab.host(name).ip}:3301'`).join(', ');
+    for (const name of hosts) {
       lab.node(name, lab.host(name));
       if (lab.scenario.diskSize !== undefined) smallDisk(lab.host(name), '/srv/wal', lab.scenario.diskSize);
       const settings = `${lab.scenario.settings ?? ''}${lab.scenario.diskSize ? "wal_dir = '/srv/wal', " : ''}`;
-      writeFile(lab.host(name), '/srv/member.lua', program(members, name === 'tar1', settings));
+      writeFile(lab.host(name), '/srv/member.lua', program(members, name === hosts[0], settings));
     }
   },
   startHost(lab, host) {
@@ -37,6 +37,11 @@ export const system = {
     await lab.sleep(12);
   },
   load() {},
+});
+
+export const system = {
+  ...tarantoolOn(HOSTS),
+  name: 'tarantool',
   scenarios: {
     'healthy-rolling-restart': restartEach(HOSTS, { settleSeconds: 10 }),
     'isolate-replica': cutOff('tar3', { seconds: 35, after: 30 }),

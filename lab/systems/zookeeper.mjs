@@ -16,6 +16,7 @@ import {
   stopGently,
 } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
+import { decommission, fullRestart, maintenance, staggeredStart, terminate } from '../operations.mjs';
 
 const HOSTS = ['zk1', 'zk2', 'zk3'];
 const LIBRARIES = ['slf4j-log4j12', 'log4j-1.2', 'zookeeper']
@@ -170,6 +171,12 @@ export const system = {
         await lab.sleep(1.5);
       }
     }),
+    'healthy-decommission': decommission(follower, leave, {
+      settings: 'reconfigEnabled=true\nstandaloneEnabled=false\nskipACL=yes\n',
+    }),
+    'healthy-staggered-start': staggeredStart(HOSTS),
+    'healthy-member-maintenance': maintenance(follower),
+    'healthy-full-restart': fullRestart(HOSTS, { isUp: leader }),
   },
 };
 
@@ -219,4 +226,12 @@ export function leader(lab) {
 function follower(lab) {
   const first = leader(lab);
   return lab.members.find((name) => name !== first);
+}
+
+/** The server is taken out of the ensemble by `reconfig`, then stopped. */
+async function leave(lab, host) {
+  lab.members = lab.members.filter((name) => name !== host.name);
+  run(lab.host('client'), shell(lab, `echo reconfig -remove ${HOSTS.indexOf(host.name) + 1}; echo quit`));
+  await lab.sleep(3);
+  await terminate(lab, host);
 }

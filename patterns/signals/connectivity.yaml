@@ -402,6 +402,8 @@
       - '{neighbor|neighbour|nbr|peer|adjacency|session} <peer> ... -> {down|deleted|dead|lost}'
       - '{putting|put|placing} ... {in|into} error state'
       - 'failed {outgoing|outbound} connection to <peer>'
+      - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down:'
+      - 'marking {host|server|node|backend|destination} {down|dead|offline}'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -884,6 +886,7 @@
       - 'has been seen again'
       - '{loading|down|init|connecting|offline|exchange|disconnected} -> {full|up|established|online|connected}'
       - '{marking|marked} ... as {up|alive|healthy|online|reachable}'
+      - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} up:'
     etcd:
       - 'peer became active'
       - 'peer became active","peer-id":"<peer>"'

@@ -620,6 +620,7 @@
       - 'no longer hold the lock'
       - 'no longer the active'
       - 'lost the active role'
+      - 'no longer the sync site'
     etcd:
       - 'stepped down to follower since quorum is not active'
       - 'failed to revoke lease'

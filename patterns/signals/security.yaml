@@ -99,6 +99,7 @@
       - '{BADSIG|BADKEY}'
       - 'failed to verify TSIG'
       - '{rejected|refused}: unknown {device|key|identity|fingerprint}'
+      - ': 401; response'
     vault:
       - 'invalid role or secret ID'
     etcd:

@@ -43,6 +43,8 @@ export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsO
   addNamedFellows(directory, speakers);
   addUnheardMembers(directory, members, pairsOf(speakers));
   addServedAddresses(directory, members);
+  // Among those who are named alike, then among all of one software.
+  addUnspokenAddresses(directory, members);
   findFamilies([...members.keys()], kindsOf);
   addUnspokenAddresses(directory, members);
   addNumberedAddresses(directory, speakers);

@@ -51,7 +51,9 @@ export function isSinceLost(
   if (
     pid !== undefined &&
     pid !== previousPid &&
-    own.some((seen) => seen.signal === 'process-ready' && seen.timeMs < earliest.timeMs)
+    own.some(
+      (seen) => ['process-started', 'process-ready'].includes(seen.signal) && seen.timeMs < earliest.timeMs,
+    )
   )
     return loss.some(
       (seen) => UNREACHABLE.includes(seen.signal) && seen.timeMs >= earliest.timeMs - MISSED_MS,

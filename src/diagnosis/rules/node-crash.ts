@@ -1,8 +1,15 @@
-import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
-import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
+import { CLOSED } from '../absences/absences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { stallsOf } from '../absences/stalls.ts';
+import {
+  bereaved,
+  failedMeanwhile,
+  LONG_AWAY_MS,
+  nextLife,
+  SAME_MOMENT_MS,
+  testimonies,
+} from '../absences/witnesses-of-death.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
   type ClusterModel,
@@ -14,13 +21,10 @@ import {
 } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { startsInVain } from '../lives/starts-in-vain.ts';
-import { isNotice } from '../stated-fault.ts';
 import { clock, duration } from '../wording.ts';
 
 const LOOP_STARTS = 3;
 const LOOP_WINDOW_MS = 120_000;
-/** Who restarts a process on purpose has it back sooner. */
-const LONG_AWAY_MS = 8_000;
 /** So long the logs must go on after a death that nothing else proves; after one that the process states itself. */
 const UNPROVEN_MS = 15_000;
 const LAST_MOMENT_MS = 3_000;
@@ -93,6 +97,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
   ];
   const refused = missed.filter(({ signal }) => CLOSED.includes(signal)).length;
+  const isUnnoticed = missed.length + bereft.length === 0 && wasQuiet(model, absence);
   const strength =
     0.43 +
     (bereft.length > 0 ? 0.12 : 0) +
@@ -101,7 +106,9 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     (missed.length > 0 ? 0.15 : 0) +
     (refused > 0 ? 0.1 : 0) +
     (next ? 0.05 : -0.05) +
-    (next?.startBy?.before === 'talk' && next.startMs - absence.fromMs >= LONG_AWAY_MS ? 0.15 : 0);
+    (next?.startBy?.before === 'talk' && !isUnnoticed && next.startMs - absence.fromMs >= LONG_AWAY_MS
+      ? 0.15
+      : 0);
   const young = life?.startBy !== undefined && absence.fromMs - life.startMs < 15_000;
   // What a process says in its last moment may be of the stop that ends the logs.
   const leftMs = model.input.endMs - absence.fromMs;
@@ -109,7 +116,8 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const unproven =
     !isBack && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
   const startMs = panic?.timeMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
-  const mayBePlanned = !panic && recovery.length === 0 && isBack && next.startMs - startMs < LONG_AWAY_MS;
+  const mayBePlanned =
+    !panic && recovery.length === 0 && isBack && (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
   const how = panic ? 'died' : 'stopped without a goodbye';
   return {
     pattern: 'node-crash',
@@ -126,6 +134,11 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     support: missed.length + proofs.length,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
+}
+
+/** Whether a node wrote nothing for long before its last words too: then its silence does not tell how long it was away. */
+function wasQuiet({ input }: ClusterModel, { node, fromMs }: Absence): boolean {
+  return input.activity.get(node)?.count(fromMs - UNPROVEN_MS, fromMs - SAME_MOMENT_MS) === 0;
 }
 
 const NOTICED_LATE_MS = 5_000;
@@ -185,79 +198,4 @@ function isLastTry(model: ClusterModel, series: readonly Absence[]): boolean {
   if (!before || !last || life?.ending !== 'running' || life.readyMs !== undefined) return false;
   const stepMs = last.fromMs - before.fromMs;
   return model.input.endMs - life.startMs <= stepMs && life.endMs - life.startMs <= stepMs;
-}
-
-const SAME_MOMENT_MS = 2_000;
-
-/**
- * What others say of a dead node: from its last words until it is back. Where its last words were those of a return from
- * an earlier trouble, the complaints of that moment are not of its death.
- */
-function testimonies(model: ClusterModel, absence: Absence): Observation[] {
-  const span = { fromMs: absence.fromMs - 500, toMs: (absence.toMs ?? model.input.endMs) + 1_000 };
-  const saidOfIt = (signals: readonly string[]): Observation[] =>
-    observationsOf(model.input, signals, span).filter(
-      (seen) => seen.observer !== absence.node && seen.subjects.includes(absence.node),
-    );
-  const missed = saidOfIt(UNREACHABLE);
-  const told =
-    missed.length > 0 || span.toMs - span.fromMs < LONG_AWAY_MS
-      ? missed
-      : saidOfIt(['request-failed', 'retry']).filter((seen) => !isNotice(seen));
-  const moment = { fromMs: span.fromMs, toMs: absence.fromMs + SAME_MOMENT_MS };
-  const wasBack = observationsOf(model.input, ['peer-reachable'], moment).some(({ subjects }) =>
-    subjects.includes(absence.node),
-  );
-  const later = told.filter(({ timeMs }) => timeMs > moment.toMs);
-  return wasBack && later.length > 0 ? later : told;
-}
-
-const UNNAMED = [...UNREACHABLE, 'request-failed'];
-const OFTEN = 5;
-const NEARLY_ALL = 0.9;
-const NOTICED_MS = 2_000;
-
-/**
- * What a caller fails at without a word of whom it called, where it fails so while the node is away and hardly ever else:
- * a node that started anew just when the failures ended was the one it needed.
- */
-function failedMeanwhile(model: ClusterModel, absence: Absence): Observation[] {
-  const { node, fromMs, toMs } = absence;
-  if (toMs === undefined || nextLife(model, absence) === undefined) return [];
-  const callers = groupBy(
-    observationsOf(model.input, UNNAMED).filter(
-      ({ observer, subjects }) => observer !== node && subjects.length === 0,
-    ),
-    ({ observer }) => observer,
-  );
-  const isMeanwhile = ({ timeMs }: Observation): boolean =>
-    timeMs >= fromMs - 500 && timeMs <= toMs + NOTICED_MS;
-  return [...callers.values()].flatMap((own) => {
-    const meanwhile = own.filter(isMeanwhile);
-    return meanwhile.length >= Math.max(OFTEN, own.length * NEARLY_ALL) ? meanwhile : [];
-  });
-}
-
-const HEADLESS = ['leader-lost', 'quorum-lost'];
-
-/**
- * What the other members of its software say of the loss without a name: no leader, no quorum; and, where it is away for
- * longer than a planned restart takes, a broken connection.
- */
-function bereaved(model: ClusterModel, absence: Absence): Observation[] {
-  const span = { fromMs: absence.fromMs, toMs: absence.toMs ?? model.input.endMs };
-  const signals = span.toMs - span.fromMs >= LONG_AWAY_MS ? [...HEADLESS, ...CLOSED] : HEADLESS;
-  return observationsOf(model.input, signals, span).filter(
-    ({ observer, timeMs, signal, subjects }) =>
-      observer !== absence.node &&
-      (subjects.length === 0 || HEADLESS.includes(signal)) &&
-      observer.family === absence.node.family &&
-      !model.isExcused(observer, timeMs) &&
-      !model.isForming(observer, timeMs),
-  );
-}
-
-function nextLife(model: ClusterModel, absence: Absence) {
-  const own = model.lives.get(absence.node) ?? [];
-  return absence.life ? own[own.indexOf(absence.life) + 1] : undefined;
 }

@@ -106,7 +106,13 @@ function lossOf(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   const lost = (told.length > 0 ? told : newlyLost(model, span)).filter(({ observer }) =>
     sayers.includes(observer),
   );
-  const gone = distinct(lost.flatMap(({ subjects }) => subjects)).filter((node) => !sayers.includes(node));
+  // A client is told that there is no quorum, and not who is missing.
+  const away = [...model.crashes, ...model.pauses].filter(
+    ({ fromMs, toMs = last.timeMs }) => fromMs <= first.timeMs && toMs >= first.timeMs,
+  );
+  const gone = distinct(
+    lost.length > 0 ? lost.flatMap(({ subjects }) => subjects) : away.map(({ node }) => node),
+  ).filter((node) => !sayers.includes(node));
   const count = countOf(episode);
   const said = count === 1 ? 'One record says so' : `${count} records say so`;
   return {

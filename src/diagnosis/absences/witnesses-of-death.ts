@@ -1,0 +1,86 @@
+import { groupBy } from '../../statistics/group-by.ts';
+import { type Observation, observationsOf } from '../case.ts';
+import type { ClusterModel } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
+import { isNotice } from '../stated-fault.ts';
+import { type Absence, CLOSED, UNREACHABLE } from './absences.ts';
+
+// What the logs of others tell of a death.
+
+/** Who restarts a process on purpose has it back sooner. */
+export const LONG_AWAY_MS = 8_000;
+export const SAME_MOMENT_MS = 2_000;
+
+/**
+ * What others say of a dead node: from its last words until it is back. Where its last words were those of a return from
+ * an earlier trouble, the complaints of that moment are not of its death.
+ */
+export function testimonies(model: ClusterModel, absence: Absence): Observation[] {
+  const span = { fromMs: absence.fromMs - 500, toMs: (absence.toMs ?? model.input.endMs) + 1_000 };
+  const saidOfIt = (signals: readonly string[]): Observation[] =>
+    observationsOf(model.input, signals, span).filter(
+      (seen) => seen.observer !== absence.node && seen.subjects.includes(absence.node),
+    );
+  const missed = saidOfIt(UNREACHABLE);
+  const told =
+    missed.length > 0 || span.toMs - span.fromMs < LONG_AWAY_MS
+      ? missed
+      : saidOfIt(['request-failed', 'retry']).filter((seen) => !isNotice(seen));
+  const moment = { fromMs: span.fromMs, toMs: absence.fromMs + SAME_MOMENT_MS };
+  const wasBack = observationsOf(model.input, ['peer-reachable'], moment).some(({ subjects }) =>
+    subjects.includes(absence.node),
+  );
+  const later = told.filter(({ timeMs }) => timeMs > moment.toMs);
+  return wasBack && later.length > 0 ? later : told;
+}
+
+const UNNAMED = [...UNREACHABLE, 'request-failed'];
+const OFTEN = 5;
+const NEARLY_ALL = 0.9;
+const NOTICED_MS = 2_000;
+
+/**
+ * What a caller fails at without a word of whom it called, where it fails so while the node is away and hardly ever else:
+ * a node that started anew just when the failures ended was the one it needed.
+ */
+export function failedMeanwhile(model: ClusterModel, absence: Absence): Observation[] {
+  const { node, fromMs, toMs } = absence;
+  if (toMs === undefined || nextLife(model, absence) === undefined) return [];
+  const callers = groupBy(
+    observationsOf(model.input, UNNAMED).filter(
+      ({ observer, subjects }) => observer !== node && subjects.length === 0,
+    ),
+    ({ observer }) => observer,
+  );
+  const isMeanwhile = ({ timeMs }: Observation): boolean =>
+    timeMs >= fromMs - 500 && timeMs <= toMs + NOTICED_MS;
+  return [...callers.values()].flatMap((own) => {
+    const meanwhile = own.filter(isMeanwhile);
+    return meanwhile.length >= Math.max(OFTEN, own.length * NEARLY_ALL) ? meanwhile : [];
+  });
+}
+
+const HEADLESS = ['leader-lost', 'quorum-lost'];
+
+/**
+ * What the other members of its software say of the loss without a name: no leader, no quorum; and, where it is away for
+ * longer than a planned restart takes, a broken connection.
+ */
+export function bereaved(model: ClusterModel, absence: Absence): Observation[] {
+  const span = { fromMs: absence.fromMs, toMs: absence.toMs ?? model.input.endMs };
+  const signals = span.toMs - span.fromMs >= LONG_AWAY_MS ? [...HEADLESS, ...CLOSED] : HEADLESS;
+  return observationsOf(model.input, signals, span).filter(
+    ({ observer, timeMs, signal, subjects }) =>
+      observer !== absence.node &&
+      (subjects.length === 0 || HEADLESS.includes(signal)) &&
+      observer.family === absence.node.family &&
+      !model.isExcused(observer, timeMs) &&
+      !model.isForming(observer, timeMs),
+  );
+}
+
+/** The life that followed a death. */
+export function nextLife(model: ClusterModel, absence: Absence): Life | undefined {
+  const own = model.lives.get(absence.node) ?? [];
+  return absence.life ? own[own.indexOf(absence.life) + 1] : undefined;
+}
