@@ -117,3 +117,27 @@ describe('members that take the lead in turn', () => {
     expect(patterns(5)).toEqual([]);
   });
 });
+
+describe('a cluster that is stopped as a whole', () => {
+  const START = 'info "server starting"';
+  const stopped = (lastSaleS: number, trouble = ''): string[] =>
+    diagnoseLogs({
+      ...cluster(3, (n) => [
+        `0 ${START}\n110 ${START}`,
+        work(80 + 2 * n),
+        ...range(1, n - 1).map((other) => every(0.5, 80.1 + 2 * other, 80 + 2 * n, `warn "lost connection to peer kv${other}"`)),
+        `${80 + 2 * n} info "received SIGTERM, shutting down"`,
+        n === 2 ? trouble : '',
+      ]),
+      'shop.log': service('shop')(`0 ${START}\n115 ${START}`, every(1, 1, lastSaleS, 'info "sold"'), every(1, 116, 150, 'info "sold"')),
+    }).map(({ pattern, culprits }) => `${pattern} ${culprits}`);
+  it('is no fault, though the later miss the earlier and its client says no goodbye', () => {
+    expect(stopped(79)).toEqual([]);
+  });
+  it('hides no client that died long before', () => {
+    expect(stopped(30)).toEqual(['node-crash shop']);
+  });
+  it('hides no full disk', () => {
+    expect(stopped(79, every(0.5, 82, 84, 'error "write: no space left on device"'))).toContain('disk-full kv2');
+  });
+});

@@ -40,28 +40,33 @@ export function silentAfterGoodbye(input: Case, life: Life | undefined): { fromM
   );
 }
 
-const TROUBLE = [
-  'peer-unreachable',
-  'connection-timeout',
-  'no-route',
-  'quorum-lost',
-  'partition-detected',
-  'leader-stepped-down',
-  'no-space',
-  'out-of-memory',
-  'disk-error',
-];
+const OWN_TROUBLE = ['no-route', 'no-space', 'out-of-memory', 'disk-error'];
+const LOSSES = ['peer-unreachable', 'connection-timeout', 'quorum-lost', 'partition-detected', 'leader-stepped-down'];
+const IN_TURN_MS = 30_000;
 
 /** What no stop brings about by itself, so that it counts however shortly before one. */
 const GIVES_UP = ['quorum-lost', 'partition-detected'];
 
-/** A process that stops itself because it is in trouble was not stopped in an orderly way by a person. */
+/**
+ * A process that stops itself because it is in trouble was not stopped in an orderly way by a person. When a whole cluster is
+ * stopped, the later ones miss the earlier: that is no trouble where the first had none.
+ */
 function isDrivenToStop(input: Pick<Case, 'observations'>, stop: Observation): boolean {
-  const { observer, timeMs, file, line } = stop;
-  const before = { observer, fromMs: timeMs - 5_000, toMs: timeMs - 50 };
-  if (observationsOf(input, TROUBLE, before).length > 0) return true;
-  return observationsOf(input, GIVES_UP, { ...before, toMs: timeMs }).some(
-    (seen) => seen.file === file && seen.line < line,
+  const trouble = troubleBefore(input, stop);
+  if (trouble.length === 0) return false;
+  const earlier = observationsOf(input, ['process-stopping'], { fromMs: stop.timeMs - IN_TURN_MS, toMs: stop.timeMs }).filter(({ observer }) => observer !== stop.observer);
+  const [first] = earlier;
+  if (first === undefined || troubleBefore(input, first).length > 0) return true;
+  return trouble.some(
+    ({ signal, subjects }) =>
+      OWN_TROUBLE.includes(signal) ||
+      !earlier.some(({ observer }) => (subjects.length > 0 ? subjects.includes(observer) : observer.family === stop.observer.family)),
+  );
+}
+
+function troubleBefore(input: Pick<Case, 'observations'>, { observer, timeMs, file, line }: Observation): Observation[] {
+  return observationsOf(input, [...OWN_TROUBLE, ...LOSSES], { observer, fromMs: timeMs - 5_000, toMs: timeMs }).filter(
+    (seen) => seen.timeMs <= timeMs - 50 || (GIVES_UP.includes(seen.signal) && seen.file === file && seen.line < line),
   );
 }
 

@@ -145,7 +145,7 @@ function endingOf(
     ['panic', 'oom-killed', 'process-killed'],
     within,
   ).filter((seen) => seen.subjects.length === 0)[0];
-  const stop = lastStop(own, within, next);
+  const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
     ({ timeMs, subjects }) => subjects.length === 0 && !wasReady(own, startMs, timeMs),
   );
@@ -158,6 +158,12 @@ function endingOf(
   if (next !== undefined && isFarewell(next, endMs) && !servedOn(complaints, endMs, next))
     return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
+}
+
+/** A supervisor that is stopped may say nothing; the server that it takes along says goodbye in another log, after its last record. */
+function stopBeside(own: readonly Observation[], endMs: number, next: Observation | undefined): Observation | undefined {
+  const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, (next?.timeMs ?? 0) - OVERTAKEN_MS) };
+  return observationsOf({ observations: own }, ['process-stopping'], after).find(({ file }) => file !== next?.file);
 }
 
 const UNMISSED_MS = 15_000;

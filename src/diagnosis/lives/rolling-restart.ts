@@ -34,7 +34,7 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
     const saysGoodbye = members.flat().some(({ life }) => life.ending === 'orderly');
     const others = [...families.values()].filter((own) => own !== members).flat(2);
     for (const restart of saysGoodbye ? [] : members.flat())
-      if (isAmidDeploys(restart, others)) ended.add(restart.life);
+      if (isAmidDeploys(restart, others) || isAroundMaintenance(restart, others)) ended.add(restart.life);
   }
   return new Set([...ended, ...deployedInTurn([...families.values()])]);
 }
@@ -97,6 +97,17 @@ function isAmidDeploys({ life, downMs, upMs }: Restart, others: readonly Restart
     planned.length === near.length &&
     new Set(planned.map(({ node }) => node)).size >= (upMs - life.endMs < AT_ONCE_MS ? 1 : PLANNED) &&
     planned.every((other) => other.upMs <= downMs || other.downMs >= upMs)
+  );
+}
+
+/** Whether a service went just before several others were stopped in order, all at one time, and came back after them: clients go first. */
+function isAroundMaintenance({ life, downMs, upMs }: Restart, others: readonly Restart[]): boolean {
+  const within = others.filter((other) => other.life.ending === 'orderly' && other.life.endMs >= downMs && other.upMs <= upMs);
+  return (
+    life.ending === 'unclean' &&
+    new Set(within.map(({ node }) => node)).size >= PLANNED &&
+    within.some((other) => other.life.endMs - downMs < NEXT_DEPLOY_MS) &&
+    within.every((one) => within.every((other) => one.life.endMs < other.upMs))
   );
 }
 

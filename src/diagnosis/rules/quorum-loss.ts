@@ -105,7 +105,7 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
       // Where members died, those who only lost them are the survivors.
       const all = members.every((node) => gone.includes(node));
       const goneHere = (all && dead.length > 0 ? dead : gone).filter((node) => members.includes(node));
-      if (members.length < 3 || goneHere.length < 2) continue;
+      if (members.length < 3 || goneHere.length < 2 || goesOn(model, group, members, goneHere)) continue;
       if (goneHere.length < members.length / 2 && !isSaidLost(model, group, members, goneHere)) continue;
       if (
         group.some(({ sides }) => sides) &&
@@ -116,6 +116,15 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
     }
   }
   return found;
+}
+
+const UNREST = ['quorum-lost', 'leader-stepped-down', 'leader-lost', 'election-started'];
+
+/** Whether most of a kind are left and none of them looks for a leader: then more have a vote than said so. */
+function goesOn({ input }: ClusterModel, [first]: readonly Hypothesis[], [voter]: readonly Node[], gone: readonly Node[]): boolean {
+  const left = input.nodes.filter((node) => node.family === voter?.family && !gone.includes(node));
+  const span = { fromMs: (first?.startMs ?? 0) - TOGETHER_MS, toMs: first?.endMs ?? input.endMs };
+  return left.length > gone.length && !observationsOf(input, UNREST, span).some(({ observer }) => left.includes(observer));
 }
 
 const FAILOVER_MS = 5_000;
@@ -154,7 +163,7 @@ function hypothesisOf(
   const span = { fromMs: startMs - 1_000, toMs: Math.min(endMs, model.input.endMs) };
   const words = observationsOf(
     model.input,
-    ['quorum-lost', 'leader-stepped-down', 'leader-lost', 'election-started'],
+UNREST,
     span,
   );
   // Where somebody of the same software is never spoken of, it may be a client: then the members are not counted.
