@@ -700,6 +700,7 @@
     redpanda:
       - 'unresponsive connection to {<peer>}'
   unless:
+    - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down: {0|false|none}'
     - 'health check cleared'
     - 'could not receive data from WAL stream: ERROR'
     - 'lost {leader|leadership|master|primary}'
@@ -1349,7 +1350,7 @@
       - '{failed|error|aborted|closed} ({connection timeout|timeout|timed out|connect timeout})'
       - 'no {messages|message|data|packets|traffic|heartbeat|heartbeats|updates} ... {received|seen|heard} in the last <ms>'
       - '{ConnectionTimeout|ConnectTimeout|ReadTimeout|ResponseTimeout} (<ms>'
-      - 'after <n> {retransmits|retransmissions}'
+      - '{giving up|gave up|timeout|timed out} after <n> {retransmits|retransmissions}'
       - 'too many {retransmits|retransmissions}'
       - '{closed|failed}: connection-timeout'
     erlang:

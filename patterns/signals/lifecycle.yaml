@@ -243,6 +243,7 @@
     mqtt:
       - 'mosquitto version <any> running'
   unless:
+    - 'started <word> client'
     - 'connection to ... started'
     - 'to become ready'
     - 'until ... is ready'
@@ -267,6 +268,8 @@
   phrases:
     bird:
       - '\<INFO> Shutting down'
+    gobgp:
+      - 'stopping gobgpd'
     repmgr:
       - 'repmgrd terminating'
     openldap:

@@ -125,11 +125,17 @@ describe('a cluster that is stopped as a whole', () => {
       ...cluster(3, (n) => [
         `0 ${START}\n110 ${START}`,
         work(80 + 2 * n),
-        ...range(1, n - 1).map((other) => every(0.5, 80.1 + 2 * other, 80 + 2 * n, `warn "lost connection to peer kv${other}"`)),
+        ...range(1, n - 1).map((other) =>
+          every(0.5, 80.1 + 2 * other, 80 + 2 * n, `warn "lost connection to peer kv${other}"`),
+        ),
         `${80 + 2 * n} info "received SIGTERM, shutting down"`,
         n === 2 ? trouble : '',
       ]),
-      'shop.log': service('shop')(`0 ${START}\n115 ${START}`, every(1, 1, lastSaleS, 'info "sold"'), every(1, 116, 150, 'info "sold"')),
+      'shop.log': service('shop')(
+        `0 ${START}\n115 ${START}`,
+        every(1, 1, lastSaleS, 'info "sold"'),
+        every(1, 116, 150, 'info "sold"'),
+      ),
     }).map(({ pattern, culprits }) => `${pattern} ${culprits}`);
   it('is no fault, though the later miss the earlier and its client says no goodbye', () => {
     expect(stopped(79)).toEqual([]);
@@ -137,7 +143,63 @@ describe('a cluster that is stopped as a whole', () => {
   it('hides no client that died long before', () => {
     expect(stopped(30)).toEqual(['node-crash shop']);
   });
+  it('hides no server for the want of which they were restarted', () => {
+    expect(stopped(70, every(1, 70, 80, 'error "dial shop: connection refused"'))).toContain(
+      'node-crash shop',
+    );
+  });
   it('hides no full disk', () => {
-    expect(stopped(79, every(0.5, 82, 84, 'error "write: no space left on device"'))).toContain('disk-full kv2');
+    expect(stopped(79, every(0.5, 82, 84, 'error "write: no space left on device"'))).toContain(
+      'disk-full kv2',
+    );
+  });
+});
+
+describe('quiet logs that all begin with the same change of the cluster', () => {
+  const change = (s: number): string =>
+    ['switched to another list of voters', 'pipeline set up', 'queue of the sender made']
+      .map((words) => `${s} info "${words}"`)
+      .join('\n');
+  const patterns = (lastWords: string): string[] =>
+    diagnoseLogs(
+      Object.fromEntries(
+        range(1, 3).map((n) => {
+          const later =
+            n === 3
+              ? `${lastWords}\n100 info "server starting"`
+              : every(2, 80, 99, 'warn "dial kv3: connection refused"');
+          return [`kv${n}.log`, service(`kv${n}`)(change(0), change(40), later, '130 info "compacted"')];
+        }),
+      ),
+    ).map(({ pattern, culprits }) => `${pattern} ${culprits}`);
+  it('tell of no restart where it comes again', () => {
+    expect(patterns('79.9 info "received SIGTERM, shutting down"')).toEqual([]);
+  });
+  it('tell of the one that has a banner and no goodbye', () => {
+    expect(patterns('')).toEqual(['node-crash kv3']);
+  });
+});
+
+describe('two of five that are back at once, one after the other and without a goodbye', () => {
+  const crashed = (atStart: string): string[] =>
+    diagnoseLogs(
+      cluster(5, (n) => {
+        const s = 50 + 10 * n;
+        const again = [
+          work(s),
+          `${s + 1} info "server starting"`,
+          `${s + 1.1} info "${atStart}"`,
+          every(1, s + 2, 120, 'info "key stored"'),
+        ];
+        return ['0 info "server starting"', ...(n <= 2 ? again : [work()])];
+      }),
+    ).flatMap(({ culprits }) => culprits ?? []);
+  it('were restarted on purpose', () => {
+    expect(crashed('data loaded')).toEqual([]);
+  });
+  it('crashed, where they say that they were not shut down', () => {
+    expect(
+      crashed('database system was not properly shut down; automatic recovery in progress').sort(),
+    ).toEqual(['kv1', 'kv2']);
   });
 });

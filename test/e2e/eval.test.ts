@@ -69,6 +69,18 @@ describe('recordings at the end of a day of calm', () => {
   });
 });
 
+describe('recordings under other names and addresses', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const totalsOf = (recordings: string) => /^faults:.*/ms.exec(run('misses.mjs', recordings).stdout)?.[0];
+
+  it.each(['ipv6', 'scattered', 'words'])('are diagnosed as they were: %s', { timeout: 120_000 }, (way) => {
+    const golden = join(ROOT, 'test/golden');
+    expect(run('rename.mjs', way, join(folder, way), golden).status).toBe(0);
+    expect(totalsOf(join(folder, way)) ?? 'none').toBe(totalsOf(golden));
+  });
+});
+
 describe('the scripts that judge findings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   beforeAll(() => {

@@ -41,7 +41,13 @@ export function silentAfterGoodbye(input: Case, life: Life | undefined): { fromM
 }
 
 const OWN_TROUBLE = ['no-route', 'no-space', 'out-of-memory', 'disk-error'];
-const LOSSES = ['peer-unreachable', 'connection-timeout', 'quorum-lost', 'partition-detected', 'leader-stepped-down'];
+const LOSSES = [
+  'peer-unreachable',
+  'connection-timeout',
+  'quorum-lost',
+  'partition-detected',
+  'leader-stepped-down',
+];
 const IN_TURN_MS = 30_000;
 
 /** What no stop brings about by itself, so that it counts however shortly before one. */
@@ -54,19 +60,33 @@ const GIVES_UP = ['quorum-lost', 'partition-detected'];
 function isDrivenToStop(input: Pick<Case, 'observations'>, stop: Observation): boolean {
   const trouble = troubleBefore(input, stop);
   if (trouble.length === 0) return false;
-  const earlier = observationsOf(input, ['process-stopping'], { fromMs: stop.timeMs - IN_TURN_MS, toMs: stop.timeMs }).filter(({ observer }) => observer !== stop.observer);
+  const earlier = observationsOf(input, ['process-stopping'], {
+    fromMs: stop.timeMs - IN_TURN_MS,
+    toMs: stop.timeMs,
+  }).filter(({ observer }) => observer !== stop.observer);
   const [first] = earlier;
   if (first === undefined || troubleBefore(input, first).length > 0) return true;
   return trouble.some(
     ({ signal, subjects }) =>
       OWN_TROUBLE.includes(signal) ||
-      !earlier.some(({ observer }) => (subjects.length > 0 ? subjects.includes(observer) : observer.family === stop.observer.family)),
+      !earlier.some(({ observer }) =>
+        subjects.length > 0 ? subjects.includes(observer) : observer.family === stop.observer.family,
+      ),
   );
 }
 
-function troubleBefore(input: Pick<Case, 'observations'>, { observer, timeMs, file, line }: Observation): Observation[] {
-  return observationsOf(input, [...OWN_TROUBLE, ...LOSSES], { observer, fromMs: timeMs - 5_000, toMs: timeMs }).filter(
-    (seen) => seen.timeMs <= timeMs - 50 || (GIVES_UP.includes(seen.signal) && seen.file === file && seen.line < line),
+function troubleBefore(
+  input: Pick<Case, 'observations'>,
+  { observer, timeMs, file, line }: Observation,
+): Observation[] {
+  return observationsOf(input, [...OWN_TROUBLE, ...LOSSES], {
+    observer,
+    fromMs: timeMs - 5_000,
+    toMs: timeMs,
+  }).filter(
+    (seen) =>
+      seen.timeMs <= timeMs - 50 ||
+      (GIVES_UP.includes(seen.signal) && seen.file === file && seen.line < line),
   );
 }
 

@@ -8,11 +8,10 @@ import {
   type NodeActivity,
   type Observation,
   observationsAbout,
-  observationsBy,
   observationsOf,
 } from '../case.ts';
 import { withFailedStarts } from './failed-starts.ts';
-import { beginsLikeFellows, openingStart } from './opening-start.ts';
+import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
@@ -47,7 +46,7 @@ const STOP_BEFORE_END_MS = 30_000;
 export function livesOf(input: Case, node: Node): Life[] {
   const activity = input.activity.get(node);
   if (!activity) return [];
-  const own = observationsBy(input, node);
+  const own = withoutMereReturns(input, node);
   const complaints = observationsAbout(input, node).filter(
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
@@ -161,9 +160,15 @@ function endingOf(
 }
 
 /** A supervisor that is stopped may say nothing; the server that it takes along says goodbye in another log, after its last record. */
-function stopBeside(own: readonly Observation[], endMs: number, next: Observation | undefined): Observation | undefined {
+function stopBeside(
+  own: readonly Observation[],
+  endMs: number,
+  next: Observation | undefined,
+): Observation | undefined {
   const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, (next?.timeMs ?? 0) - OVERTAKEN_MS) };
-  return observationsOf({ observations: own }, ['process-stopping'], after).find(({ file }) => file !== next?.file);
+  return observationsOf({ observations: own }, ['process-stopping'], after).find(
+    ({ file }) => file !== next?.file,
+  );
 }
 
 const UNMISSED_MS = 15_000;

@@ -30,6 +30,7 @@ export function beginsLikeFellows(input: Case, node: Node): boolean {
   const own = openingOf(input, node);
   return (
     own.length > 0 &&
+    !beginsAmid(input, node) &&
     input.nodes.some((other) => other !== node && isSame(own, openingOf(input, other))) &&
     isSaidOnce(input, node, own)
   );
@@ -62,5 +63,37 @@ function isSaidOnce(input: Case, node: Node, lines: readonly Observation[]): boo
         (tone === 'bad' || signal === 'connection-probe' || HAS_RUN.includes(signal)) &&
         lines.some((own) => own.file === file && own.line === line),
     )
+  );
+}
+
+const STARTING_MS = 20_000;
+const NEAR_MS = 3_000;
+const STARTS = ['process-started', 'process-ready'];
+
+/**
+ * What a node states, without the returns of its first lines where these are known to be no start: its software has words for
+ * one, as a start of its own or of a fellow shows, and the log does not begin with them.
+ */
+export function withoutMereReturns(input: Case, node: Node): readonly Observation[] {
+  const own = observationsBy(input, node);
+  // They may be those of a start in vain, which never came as far as these words.
+  const areOfStart = observationsOf(input, STARTS, { observer: node }).some(
+    ({ timeMs }) =>
+      observationsOf(input, [FIRST_LINES_AGAIN], {
+        observer: node,
+        fromMs: timeMs - NEAR_MS,
+        toMs: timeMs + NEAR_MS,
+      }).length > 0,
+  );
+  return !areOfStart && beginsAmid(input, node)
+    ? own.filter(({ signal }) => signal !== FIRST_LINES_AGAIN)
+    : own;
+}
+
+function beginsAmid(input: Case, node: Node): boolean {
+  const firstMs = input.activity.get(node)?.firstMs ?? 0;
+  return (
+    observationsOf(input, STARTS, { observer: node, toMs: firstMs + STARTING_MS }).length === 0 &&
+    observationsOf(input, ['process-started']).some(({ observer }) => observer.family === node.family)
   );
 }

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, observationsAbout } from '../case.ts';
+import { type Case, observationsAbout, observationsOf } from '../case.ts';
 import type { Life } from './lives.ts';
 
 const MAX_DOWN_MS = 60_000;
@@ -25,7 +25,7 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
   }
   const ended = new Set<Life>();
   for (const members of families.values()) {
-    for (const { life } of pairInTurn(members.flat())) ended.add(life);
+    for (const { life } of pairInTurn(input, members.flat())) ended.add(life);
     for (const { life } of underWay(input, members.flat())) ended.add(life);
     if (members.length < 3) continue;
     for (const round of roundsOf(members)) for (const life of round) ended.add(life);
@@ -34,7 +34,8 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
     const saysGoodbye = members.flat().some(({ life }) => life.ending === 'orderly');
     const others = [...families.values()].filter((own) => own !== members).flat(2);
     for (const restart of saysGoodbye ? [] : members.flat())
-      if (isAmidDeploys(restart, others) || isAroundMaintenance(restart, others)) ended.add(restart.life);
+      if (isAmidDeploys(restart, others) || isAroundMaintenance(input, restart, others))
+        ended.add(restart.life);
   }
   return new Set([...ended, ...deployedInTurn([...families.values()])]);
 }
@@ -56,12 +57,19 @@ function underWay({ startMs }: Case, restarts: readonly Restart[]): Restart[] {
   );
 }
 
-/** Two instances without a goodbye that each restarted once, one after the other, and were back at once. */
-function pairInTurn(restarts: readonly Restart[]): Restart[] {
+/** Two instances without a goodbye that each restarted once, one after the other, and were back at once with nothing to mend. */
+function pairInTurn(input: Case, restarts: readonly Restart[]): Restart[] {
   const round = restarts.toSorted((a, b) => a.downMs - b.downMs);
   const [first, second, ...more] = round;
   if (!first || !second || more.length > 0 || second.downMs - first.upMs >= NEXT_DEPLOY_MS) return [];
+  const recovers = ({ node, upMs }: Restart): boolean =>
+    observationsOf(input, ['unclean-shutdown-recovery'], {
+      observer: node,
+      fromMs: upMs,
+      toMs: upMs + QUICK_MS,
+    }).length > 0;
   return isRound(round) &&
+    !round.some(recovers) &&
     round.every(({ life, downMs, upMs }) => life.ending === 'unclean' && upMs - downMs < AT_ONCE_MS)
     ? round
     : [];
@@ -101,13 +109,36 @@ function isAmidDeploys({ life, downMs, upMs }: Restart, others: readonly Restart
 }
 
 /** Whether a service went just before several others were stopped in order, all at one time, and came back after them: clients go first. */
-function isAroundMaintenance({ life, downMs, upMs }: Restart, others: readonly Restart[]): boolean {
-  const within = others.filter((other) => other.life.ending === 'orderly' && other.life.endMs >= downMs && other.upMs <= upMs);
+function isAroundMaintenance(
+  input: Case,
+  { life, downMs, upMs }: Restart,
+  others: readonly Restart[],
+): boolean {
+  const within = others.filter(
+    (other) => other.life.ending === 'orderly' && other.life.endMs >= downMs && other.upMs <= upMs,
+  );
   return (
     life.ending === 'unclean' &&
     new Set(within.map(({ node }) => node)).size >= PLANNED &&
+    !areInNeed(input, within, downMs) &&
     within.some((other) => other.life.endMs - downMs < NEXT_DEPLOY_MS) &&
     within.every((one) => within.every((other) => one.life.endMs < other.upMs))
+  );
+}
+
+const NEEDS = [
+  'connection-refused',
+  'connection-timeout',
+  'request-timeout',
+  'peer-unreachable',
+  'upstream-failed',
+];
+
+/** Whether some failed to reach something before the first of them was stopped: a supervisor restarts them for what they lost. */
+function areInNeed(input: Case, stopped: readonly Restart[], fromMs: number): boolean {
+  const toMs = Math.min(...stopped.map(({ life }) => life.endBy?.timeMs ?? life.endMs)) - 1;
+  return stopped.some(
+    ({ node }) => observationsOf(input, NEEDS, { observer: node, fromMs, toMs }).length > 0,
   );
 }
 

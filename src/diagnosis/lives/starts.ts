@@ -203,7 +203,8 @@ function isStart(
     (seen) => seen.pid !== undefined && seen.pid > 10 && seen.pid === first.previousPid,
   );
   if (sameProcess && !again && !ended) return false;
-  if (banner && (openings.has(banner.templateId) || again || gap)) return true;
+  if (banner && (openings.has(banner.templateId) || again || gap || (ended && endedHere(own, first))))
+    return true;
   if (again && beginsAnew(own, cluster, quietMs)) return true;
   if (gap && cluster.some((seen) => isOpening(own, seen))) return true;
   const ready = cluster.some((seen) => seen.signal === 'process-ready');

@@ -6,6 +6,7 @@ import { type Case, type Observation, observationsOf } from '../case.ts';
 const AT_LEAST = 2;
 /** One testimony is enough in the very moment in which a process ends. */
 const AT_ONCE_MS = 200;
+const CLOSING_MS = 1_000;
 const SHARE = 0.9;
 /** Of those who miss an address, so few may be its own node. */
 const OWN_SHARE = 0.25;
@@ -26,8 +27,9 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
   const places = new Map<Node, Node>();
   const byNode = groupBy(absences, ({ node }) => node);
   for (const [ghost, testimonies] of ghostsOf(input)) {
+    const firstMs = testimonies[0]?.timeMs ?? 0;
     const isAtOnce = absences.some(
-      ({ fromMs }) => Math.abs(fromMs - (testimonies[0]?.timeMs ?? 0)) <= AT_ONCE_MS,
+      ({ fromMs }) => firstMs >= fromMs - AT_ONCE_MS && firstMs <= fromMs + CLOSING_MS,
     );
     if (testimonies.length < AT_LEAST && !isAtOnce) continue;
     const away = new Set(

@@ -118,7 +118,12 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const startMs = panic?.timeMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
   const mayBePlanned =
     !panic && recovery.length === 0 && isBack && (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
-  const how = panic ? 'died' : 'stopped without a goodbye';
+  const isUnseen = absence.fromMs < (model.input.activity.get(node)?.firstMs ?? 0);
+  const how = panic
+    ? 'died'
+    : isUnseen
+      ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
+      : 'stopped without a goodbye';
   return {
     pattern: 'node-crash',
     culprits: [node],

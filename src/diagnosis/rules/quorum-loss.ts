@@ -121,10 +121,18 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
 const UNREST = ['quorum-lost', 'leader-stepped-down', 'leader-lost', 'election-started'];
 
 /** Whether most of a kind are left and none of them looks for a leader: then more have a vote than said so. */
-function goesOn({ input }: ClusterModel, [first]: readonly Hypothesis[], [voter]: readonly Node[], gone: readonly Node[]): boolean {
+function goesOn(
+  { input }: ClusterModel,
+  [first]: readonly Hypothesis[],
+  [voter]: readonly Node[],
+  gone: readonly Node[],
+): boolean {
   const left = input.nodes.filter((node) => node.family === voter?.family && !gone.includes(node));
   const span = { fromMs: (first?.startMs ?? 0) - TOGETHER_MS, toMs: first?.endMs ?? input.endMs };
-  return left.length > gone.length && !observationsOf(input, UNREST, span).some(({ observer }) => left.includes(observer));
+  return (
+    left.length > gone.length &&
+    !observationsOf(input, UNREST, span).some(({ observer }) => left.includes(observer))
+  );
 }
 
 const FAILOVER_MS = 5_000;
@@ -161,11 +169,7 @@ function hypothesisOf(
   const ends = group.map((loss) => loss.endMs ?? Number.POSITIVE_INFINITY);
   const endMs = Math.min(...ends);
   const span = { fromMs: startMs - 1_000, toMs: Math.min(endMs, model.input.endMs) };
-  const words = observationsOf(
-    model.input,
-UNREST,
-    span,
-  );
+  const words = observationsOf(model.input, UNREST, span);
   // Where somebody of the same software is never spoken of, it may be a client: then the members are not counted.
   const isWhole = members.every((node) => gone.includes(node) || isSpokenOf(model, node));
   const died = group.some((loss) => loss.pattern === 'node-crash');

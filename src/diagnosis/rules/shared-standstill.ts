@@ -1,5 +1,6 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { sharedServerOf } from '../absences/shared-server.ts';
 import type { Span } from '../absences/silent-nodes.ts';
 import { factsOf } from '../case.ts';
@@ -37,6 +38,7 @@ export function sharedStandstill(model: ClusterModel): Hypothesis[] {
     const isShared = group.every(({ gapMs }) => sharedMs >= gapMs * SHARED);
     const nodes = distinct(group.map(({ node }) => node));
     if (nodes.length < CLIENTS || sharedMs < LEAST_MS || !isShared) return [];
+    if (isOwnDoing(model, nodes, span)) return [];
     if (!isStillEverywhere(model, span) || !hasPiledUp(model, group)) return [];
     return [standstill(nodes, group, span, sharedServerOf(model.input, nodes, span))];
   });
@@ -62,6 +64,15 @@ function isStillEverywhere({ input, lives }: ClusterModel, { fromMs, toMs }: Spa
     .flat()
     .some(({ startBy, startMs }) => startBy && startMs > fromMs && startMs <= toMs + WAKING_MS);
   return !wrote && !started;
+}
+
+/** Whether members of one cluster had merely finished forming it, or speak again because one of them is stopped. */
+function isOwnDoing(model: ClusterModel, nodes: readonly Node[], { fromMs, toMs }: Span): boolean {
+  if (nodes.some(({ family }) => family !== nodes[0]?.family)) return false;
+  return (
+    nodes.every((node) => settledWithFellows(model, node, fromMs, toMs)) ||
+    nodes.some((node) => model.isExcused(node, toMs + BORDER_MS))
+  );
 }
 
 function hasPiledUp({ input }: ClusterModel, group: readonly Silence[]): boolean {
