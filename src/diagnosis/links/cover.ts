@@ -38,7 +38,7 @@ export function coverOf({ edges }: Outage): Node[] {
 }
 
 /** Whom each node lost. */
-export function lossesIn(edges: readonly Edge[]): Map<Node, Set<Node>> {
+function lossesIn(edges: readonly Edge[]): Map<Node, Set<Node>> {
   const losses = new Map<Node, Set<Node>>();
   for (const { observer, subject } of edges)
     losses.set(observer, (losses.get(observer) ?? new Set()).add(subject));
