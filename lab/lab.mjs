@@ -10,6 +10,8 @@ export function createLab(system, scenario, network, out) {
   const collected = [];
   const lab = {
     scenario,
+    /** A folder that goes with the run. */
+    dir: network.dir,
     timeline: [],
     nodes: {},
     sleep: (seconds) => new Promise((resolve) => setTimeout(resolve, seconds * 1000)),
@@ -67,6 +69,10 @@ export function createLab(system, scenario, network, out) {
         await lab.sleep(0.5);
       }
       throw new Error(`not within ${seconds} s: ${what}`);
+    },
+    /** Programs are looked for in these folders first, on all hosts. */
+    usePrograms: (folders) => {
+      process.env.PATH = [...folders, process.env.PATH].join(':');
     },
     /** Every host knows all others by name. */
     shareNames: () => shareNames(network),

@@ -56,7 +56,8 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
   [/^fzstd$/, /^logs\/files\//, 'bytes are read in one place'],
   [/^node:readline/, /^$/, 'too slow for logs: src/logs/files reads lines'],
   [/^node:child_process$/, /^$/, 'nothing is started'],
-  [/^node:(https?|net|dgram|tls)$/, /^$/, 'nothing goes over the network'],
+  [/^node:(https?|dgram|tls)$/, /^$/, 'nothing goes over the network'],
+  [/^node:net$/, /^nodes\/(address|ipv6)\.ts$/, 'it reads addresses; nothing goes over the network'],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;

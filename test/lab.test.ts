@@ -108,14 +108,16 @@ describe('the README of the lab', () => {
   });
 });
 
-describe.each(systems)('lab/systems/$script.mjs', ({ script, system }) => {
+describe.each(systems)('the script of $script', ({ script, system }) => {
   it('is named as its file', () => {
     expect(system.name).toBe(script);
   });
 
-  it('begins with a planned restart and has faults besides', () => {
-    const [first, ...others] = Object.values(system.scenarios).map((scenario) => scenario.pattern);
-    expect(first).toBe('none');
+  it('begins with a planned restart, itself or in a smaller cluster, and has faults besides', () => {
+    const smaller = systems.find((other) => `${other.script}-wide` === script)?.system ?? system;
+    const [first] = Object.values(smaller.scenarios);
+    const others = Object.values(system.scenarios).map((scenario) => scenario.pattern);
+    expect(first?.pattern).toBe('none');
     expect(others.filter((pattern) => pattern !== 'none').length).toBeGreaterThan(0);
   });
 

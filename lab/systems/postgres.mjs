@@ -16,7 +16,7 @@ import { mountFile, pidsOn, run, signal } from '../network.mjs';
 import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
 
 const HOSTS = ['db1', 'db2', 'db3'];
-const BIN = '/usr/lib/postgresql/15/bin';
+const BIN = '/srv/bin';
 const DATA = '/srv/pg/data';
 const PRIMARY = 'host=db1 user=copy password=copy';
 const CLIENT = fileURLToPath(new URL('../services/sql_client.py', import.meta.url));
@@ -47,8 +47,9 @@ export const system = {
   packages: ['postgresql-15', 'python3-psycopg2'],
   version: [`${BIN}/postgres`, '--version'],
   logFormat: 'PostgreSQL stderr, log_line_prefix "%m [%p] %q%u@%d "; pino JSON of the application',
-  async prepare(lab) {
+  async prepare(lab, programs = '/usr/lib/postgresql/15/bin') {
     await lab.addHosts([...HOSTS, 'client'], { own: ['/srv'] });
+    for (const host of lab.hosts()) run(host, ['ln', '-s', programs, BIN]);
     lab.shareNames();
     if (lab.scenario.tls) certify(lab);
     for (const [i, name] of HOSTS.entries()) {

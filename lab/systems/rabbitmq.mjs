@@ -22,6 +22,7 @@ const HOSTS = ['mq1', 'mq2', 'mq3'];
 const CLIENT = fileURLToPath(new URL('../services/amqp_client.py', import.meta.url));
 const QUORUM = '[{<<"x-queue-type">>,longstr,<<"quorum">>}]';
 const AS = {
+  user: 'daemon',
   env: {
     HOME: '/srv',
     RABBITMQ_CONFIG_FILE: '/srv/rabbitmq',
@@ -38,7 +39,8 @@ export const rabbitmqOn = (hosts, queue = QUORUM) => ({
   packages: ['rabbitmq-server', 'python3-pika'],
   version: ['dpkg-query', '-W', 'rabbitmq-server'],
   logFormat: 'rabbitmq: "time [level] <pid> message"',
-  async prepare(lab) {
+  async prepare(lab, programs = ['/usr/lib/rabbitmq/bin']) {
+    lab.usePrograms(programs);
     await lab.addHosts([...hosts, 'client'], { own: ['/srv', '/var/lib/rabbitmq', '/var/log/rabbitmq'] });
     lab.shareNames();
     for (const host of hosts.map((name) => lab.host(name))) {
@@ -55,14 +57,14 @@ export const rabbitmqOn = (hosts, queue = QUORUM) => ({
       writeFile(host, '/srv/plugins', '[].');
       for (const path of ['/var/lib/rabbitmq', '/srv'])
         writeFile(host, `${path}/.erlang.cookie`, 'LABCOOKIE', 0o400);
-      run(host, ['chown', '-R', 'rabbitmq', '/srv', '/var/lib/rabbitmq', '/var/log/rabbitmq']);
+      run(host, ['chown', '-R', AS.user, '/srv', '/var/lib/rabbitmq', '/var/log/rabbitmq']);
       lab.node(host.name, host);
     }
     lab.node('client', lab.host('client'));
   },
   async startHost(lab, host) {
     if (host.name === 'client') return;
-    lab.start(host, ['/usr/lib/rabbitmq/bin/rabbitmq-server'], { user: 'rabbitmq', ...AS });
+    lab.start(host, ['rabbitmq-server'], AS);
     await lab.sleep(host.name === 'mq1' ? 6 : 1);
   },
   async ready(lab) {
@@ -186,10 +188,7 @@ export const system = {
 const control = (lab, command) => {
   const [verb, ...rest] = command.split(' ');
   const words = verb === 'eval' ? [verb, rest.join(' ')] : [verb, ...rest];
-  return lab.ask(lab.host('mq1'), ['/usr/lib/rabbitmq/bin/rabbitmqctl', ...words], {
-    user: 'rabbitmq',
-    ...AS,
-  });
+  return lab.ask(lab.host('mq1'), ['rabbitmqctl', ...words], AS);
 };
 
 /** A client of the broker on a host; `seconds` ends it, as SIGTERM does. */
@@ -221,7 +220,7 @@ async function restartWithCookie(lab, host, cookie) {
 
 /** Runs one of RabbitMQ's tools on a host; throws when it fails. */
 function operate(host, tool, ...words) {
-  run(host, [`/usr/lib/rabbitmq/bin/${tool}`, ...words], { user: 'rabbitmq', seconds: 60, ...AS });
+  run(host, [tool, ...words], { seconds: 60, ...AS });
 }
 
 function shutDown(_lab, host) {

@@ -5,8 +5,6 @@ export type KindsOf = (speaker: string) => readonly number[];
 
 const ALIKE = 0.5;
 const ENOUGH_KINDS = 6;
-/** A program that says little is known by so many, where the other says them all. */
-const FEW_KINDS = 4;
 const FIRST_KINDS = 3;
 const MAX_COMPARED = 300;
 
@@ -29,7 +27,7 @@ function areAlike(own: ReadonlySet<number>, others: ReadonlySet<number>): boolea
   const smaller = Math.min(own.size, others.size);
   let shared = 0;
   for (const id of own) if (others.has(id)) shared++;
-  return smaller >= ENOUGH_KINDS ? shared >= smaller * ALIKE : smaller >= FEW_KINDS && shared === smaller;
+  return smaller >= ENOUGH_KINDS && shared >= smaller * ALIKE;
 }
 
 /** A primary and its standby have little to say in common but their start. */

@@ -14,3 +14,8 @@ const KIN = {
 export function wordingOf(system) {
   return KIN[system] ?? [system];
 }
+
+/** What is left out together: one software in all its sizes, releases and forks. */
+export function softwareOf(system) {
+  return system.replace(/-(?:wide|text|\d+|sentinel|cluster|mon|osd)\b/g, '').replace('valkey', 'redis');
+}

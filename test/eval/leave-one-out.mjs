@@ -9,7 +9,7 @@
 import { parseArgs } from 'node:util';
 import { analyse } from './analyse.mjs';
 import { outcomeOf } from './judge.mjs';
-import { wordingOf } from './kin.mjs';
+import { softwareOf, wordingOf } from './kin.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { phrasesUsed } from './phrases-used.mjs';
 
@@ -22,7 +22,9 @@ const { values, positionals } = parseArgs({
   },
 });
 
-const incidents = labelledIncidents(positionals).filter((incident) => !incident.long);
+const incidents = labelledIncidents(positionals)
+  .filter((incident) => !incident.long)
+  .map((incident) => ({ ...incident, system: softwareOf(incident.system) }));
 const systems = [...new Set(incidents.map(({ system }) => system))];
 const used = new Map();
 for (const system of systems) used.set(system, await phrasesUsed(ownOf(system)));

@@ -1,0 +1,18 @@
+// RabbitMQ 4: three nodes that keep what they share in Khepri, on Raft, instead of Mnesia.
+import { installFromConda } from '../conda.mjs';
+import { system as rabbitmq } from './rabbitmq.mjs';
+
+// Khepri knows no handling of partitions: a minority always waits.
+const { 'pause-minority': _, ...scenarios } = rabbitmq.scenarios;
+
+export const system = {
+  ...rabbitmq,
+  name: 'rabbitmq-4',
+  packages: ['conda-forge::rabbitmq-server', 'python3-pika'],
+  version: ['rabbitmqctl', 'version'],
+  prepare(lab) {
+    const folder = installFromConda('rabbitmq-server=4.2');
+    return rabbitmq.prepare(lab, [`${folder}/lib/rabbitmq/sbin`, `${folder}/bin`]);
+  },
+  scenarios,
+};
