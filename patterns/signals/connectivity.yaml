@@ -430,7 +430,7 @@
       - 'Unexpected exception in LearnerHandler'
       - 'Unexpected exception, tries=<n>, remaining init limit=<n>, connecting to <peer>'
     redis:
-      - 'connection with master lost'
+      - 'connection with {master|primary} lost'
       - 'connection with replica lost'
       - 'connection with replica <peer> lost'
       - 'connection with slave <peer> lost'
@@ -899,9 +899,9 @@
     redis:
       - 'FAIL state for <any>: <any> is reachable again'
       - 'Clear FAIL state for node'
-      - 'MASTER <-> REPLICA sync: Finished with success'
+      - '{MASTER|PRIMARY} <-> REPLICA sync: Finished with success'
       - 'Synchronization with replica <peer> succeeded'
-      - 'Successful partial resynchronization with master'
+      - 'Successful partial resynchronization with {master|primary}'
       - '-sdown {replica|master|slave|sentinel} <any> <peer>'
     rabbitmq:
       - 'rabbit on node <peer> up'
@@ -1155,7 +1155,7 @@
       - 'Error while reading from socket'
       - 'Failed to read response from the server'
       - 'I/O error reading from MASTER'
-      - 'I/O error trying to sync with MASTER'
+      - 'I/O error trying to sync with {MASTER|PRIMARY}'
       - 'closing client that reached max query buffer length'
     mqtt:
       - 'Socket error on client'
@@ -1363,9 +1363,9 @@
       - 'terminating walreceiver due to timeout'
       - 'canceling authentication due to timeout'
     redis:
-      - 'MASTER timeout: no data nor PING received'
-      - 'Timeout connecting to the MASTER'
-      - 'Timeout receiving bulk data from MASTER'
+      - '{MASTER|PRIMARY} timeout: no data nor PING received'
+      - 'Timeout connecting to the {MASTER|PRIMARY}'
+      - 'Timeout receiving bulk data from {MASTER|PRIMARY}'
       - 'Master did not respond to command during SYNC handshake'
     zookeeper:
       - 'client session timed out, have not heard from server in <ms>'
@@ -2030,7 +2030,7 @@
       - 'Successfully connected to leader'
       - 'Socket connection established'
     redis:
-      - 'Master replied to PING, replication can continue'
+      - '{Master|Primary} replied to PING, replication can continue'
     nats:
       - 'Route connection created'
     mqtt:
@@ -2062,7 +2062,7 @@
       - '{opening|initiating} {socket connection|connection} to server <peer>'
       - '{opening|initiating} connection to <peer>'
     redis:
-      - 'Connecting to MASTER <peer>'
+      - 'Connecting to {MASTER|PRIMARY} <peer>'
   cases:
     says:
       - 'Connecting to 10.0.0.4(10.0.0.4):2181, use_ssl: False'

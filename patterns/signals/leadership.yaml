@@ -240,7 +240,7 @@
       - 'Switching to leader'
     redis:
       - '+elected-leader'
-      - 'Failover election won: I''m the new master'
+      - 'Failover election won: I''m the new {master|primary}'
       - '+switch-master <any> <any> <n> <peer>'
     patroni:
       - 'promoted self to leader by acquiring session lock'
@@ -1181,8 +1181,8 @@
       - 'LEADING - LEADER ELECTION TOOK'
       - '- LEADING'
     redis:
-      - 'MASTER MODE enabled'
-      - 'Failover election won: I''m the new master'
+      - '{MASTER|PRIMARY} MODE enabled'
+      - 'Failover election won: I''m the new {master|primary}'
     postgres:
       - 'selected new timeline ID'
       - 'archive recovery complete'

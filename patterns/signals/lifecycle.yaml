@@ -853,6 +853,7 @@
       - 'could not create any TCP/IP sockets'
       - 'aborting startup due to startup process failure'
       - 'could not locate a valid checkpoint record'
+      - 'database files are incompatible with server'
       - 'lock file "postmaster.pid" already exists'
       - 'data directory <any> has wrong ownership'
       - 'invalid data directory'

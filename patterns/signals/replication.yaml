@@ -118,14 +118,14 @@
       - 'Could not execute <word> event on table'
       - 'purged binary logs containing GTIDs'
     redis:
-      - 'connection with master lost'
-      - 'MASTER aborted replication'
-      - 'MASTER timeout: no data nor PING received'
-      - 'Master is currently unable to PSYNC'
-      - 'Failed trying to load the MASTER synchronization DB from disk'
+      - 'connection with {master|primary} lost'
+      - '{MASTER|PRIMARY} aborted replication'
+      - '{MASTER|PRIMARY} timeout: no data nor PING received'
+      - '{Master|Primary} is currently unable to PSYNC'
+      - 'Failed trying to load the {MASTER|PRIMARY} synchronization DB from disk'
       - 'Can''t send writes to replica'
       - 'Error condition on socket for SYNC'
-      - 'Timeout receiving bulk data from MASTER'
+      - 'Timeout receiving bulk data from {MASTER|PRIMARY}'
     mongodb:
       - 'sync source <any> not available'
       - 'Could not find member to sync from'
@@ -322,10 +322,10 @@
       - 'has caught up with'
       - 'standby "<any>" has now caught up with upstream server'
     redis:
-      - 'MASTER <-> REPLICA sync: Finished with success'
+      - '{MASTER|PRIMARY} <-> REPLICA sync: Finished with success'
       - 'MASTER <-> SLAVE sync: Finished with success'
-      - 'Successful partial resynchronization with master'
-      - 'MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization'
+      - 'Successful partial resynchronization with {master|primary}'
+      - '{MASTER|PRIMARY} <-> REPLICA sync: {Master|Primary} accepted a Partial Resynchronization'
       - 'Synchronization with replica <peer> succeeded'
       - 'Synchronization with slave <peer> succeeded'
     mysql:
@@ -406,6 +406,7 @@
     redis:
       - 'lagging replica'
       - '{cmd=replconf|cmd=psync|cmd=sync} ... scheduled to be closed ASAP'
+      - '{cmd=replconf|cmd=psync|cmd=sync} ... tot-net-in=<any> ... scheduled to be closed ASAP'
     etcd:
       - 'the raft log of follower is too far behind'
       - 'failed to send MsgSnap'
@@ -470,7 +471,7 @@
       - 'full copy required'
       - 'requires a full'
     redis:
-      - 'Full resync from master'
+      - 'Full resync from {master|primary}'
       - 'Full resync requested by replica <peer>'
       - 'Full resync requested by slave <peer>'
       - 'Partial resynchronization not possible'
@@ -697,7 +698,7 @@
   unless:
     - 'no data loss'
     - 'without data loss'
-    - 'no cached master'
+    - 'no cached {master|primary}'
   cases:
     says:
       - '{"t":{"$date":"2026-11-22T10:00:00Z"},"s":"I","c":"ROLLBACK","msg":"Rollback summary","attr":{"rollbackCommandCounts":{"insert":12}}}'

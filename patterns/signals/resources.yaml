@@ -296,7 +296,7 @@
       - 'hostbyte=DID_TRANSPORT_DISRUPTED'
       - 'hostbyte=DID_NO_CONNECT'
   unless:
-    - 'I/O error trying to sync with MASTER'
+    - 'I/O error trying to sync with {MASTER|PRIMARY}'
     - 'I/O error reading from MASTER'
     - 'packets received'
   cases:

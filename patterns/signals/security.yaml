@@ -122,7 +122,7 @@
       - 'NOAUTH Authentication required'
       - 'WRONGPASS'
       - 'MASTER aborted replication with an error: NOAUTH'
-      - 'Unable to AUTH to MASTER'
+      - 'Unable to AUTH to {MASTER|PRIMARY}'
     rabbitmq:
       - 'Connection attempt from disallowed node'
       - 'ACCESS_REFUSED'
@@ -258,7 +258,7 @@
     # What the other end found, told by the one whose certificate it is (an alert, RFC 8446, 6.2).
     - 'remote error: tls'
     - 'tlsv1 alert'
-    - 'sslv3 alert'
+    - '{sslv3|ssl/tls} alert'
     - 'received fatal alert'
     - 'answered ... certificate'
     - 'generated self-signed certificate'
@@ -272,6 +272,7 @@
     silent:
       - '{"level":"warn","msg":"rejected connection","remote-addr":"10.0.0.2:56218","error":"remote error: tls: bad certificate"}'
       - 'SSL routines:ssl3_read_bytes:sslv3 alert certificate expired:SSL alert number 45'
+      - 'could not accept SSL connection: ssl/tls alert certificate expired'
       - 'checkout answered 502: certificate has expired'
 
 - signal: tls-failure

@@ -46,7 +46,7 @@
       - '{retransmit|retransmission} <n> of'
       - 'retransmitting {request|message}'
     redis:
-      - 'Reconnecting to MASTER'
+      - 'Reconnecting to {MASTER|PRIMARY}'
     kafka:
       - 'Error sending fetch request'
       - 'Got error produce response with correlation id <n> on topic-partition <any>, retrying (<n> attempts left)'

@@ -21,7 +21,7 @@ import { sourceOf } from './joined-logs.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partSystems } from './part-systems.ts';
-import { unwordedProblems } from './unworded-problems.ts';
+import { unwordedRecords } from './unworded-records.ts';
 
 /** A case made of a scan, and what the summary needs of each node. */
 export interface BuiltCase {
@@ -116,7 +116,8 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       steady ??= observe(context, told.steady);
       return steady;
     },
-    unworded: () => observe(context, unwordedProblems(collectors, observations)),
+    unworded: () =>
+      observe(context, unwordedRecords(collectors, observations, catalogue, scan.miner.templates())),
     facts: stateFacts(collectors, startMs, endMs),
     tasks: taskLedger([...collectors.values()]),
     activity: new Map(activities.flatMap(([node, activity]) => activityOf(node, activity, startMs))),

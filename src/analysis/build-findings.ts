@@ -117,7 +117,7 @@ const RARELY_RIGHT = 0.25;
 const MOSTLY_RIGHT = 0.6;
 
 /**
- * What its rule states weakly, or what is seldom right, is never grave; a consequence is one step less grave than the
+ * What its rule states weakly, what is guessed, or what is seldom right, is never grave; a consequence is one step less grave than the
  * same thing as a cause.
  */
 function severityOf(
@@ -128,7 +128,11 @@ function severityOf(
   const full = SEVERITIES.indexOf(pattern?.severity ?? 'medium');
   const weak = hypothesis.strength < 0.5 ? 3 : hypothesis.strength < 0.6 ? 1 : 0;
   const gravest = SEVERITIES.indexOf(
-    confidence < RARELY_RIGHT ? 'low' : confidence < SELDOM_RIGHT ? 'medium' : 'critical',
+    confidence < RARELY_RIGHT
+      ? 'low'
+      : confidence < SELDOM_RIGHT || hypothesis.guessed
+        ? 'medium'
+        : 'critical',
   );
   const isLikely = causedBy === undefined && confidence >= MOSTLY_RIGHT && hypothesis.strength >= 0.5;
   const mildest = SEVERITIES.indexOf(isLikely ? 'medium' : 'low');

@@ -55,7 +55,7 @@ export interface Case {
   observations: readonly Observation[];
   /** What belongs to the calm of this system: bad signals that a node states all the time at an even rate. */
   steady: () => Observation[];
-  /** Warnings and errors in unknown words, with the nodes that they name. */
+  /** Records that no phrase knows, by what their single words or their level hint at, with the nodes that they name. */
   unworded?: () => Observation[];
   facts: readonly NodeFact[];
   /** Who had which task when; speakers bear the names of their nodes. */

@@ -1,7 +1,8 @@
 import { buildModel } from './build-model.ts';
 import { type Case, type Observation, placeOf, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
-import { guessedLosses } from './guessed-losses.ts';
+import { guessedLosses } from './guesses/guessed-losses.ts';
+import { guessedTroubles } from './guesses/guessed-troubles.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withoutWordsOfPlans } from './only-trouble.ts';
 import { confidenceOf } from './ranking/confidence.ts';
@@ -76,18 +77,20 @@ function withSteady(calm: Proposal): Proposal {
 
 /** The same with what complaints in unknown words may mean. */
 function withGuesses(known: Proposal): Proposal {
-  // While a member is restarted as planned, the others say much of each other.
-  const guesses = guessedLosses(known.input).filter(
-    ({ timeMs }) => !known.input.nodes.some((node) => known.model.isExcused(node, timeMs)),
-  );
+  const model = { ...known.model, input: known.input };
+  const unworded = known.input.unworded?.() ?? [];
+  const guesses = [...guessedLosses(model, unworded), ...guessedTroubles(model, unworded)];
   if (guesses.length === 0) return known;
   const places = placesOf(guesses);
   const guessed = proposeWith(known.input, guesses)
     .hypotheses.filter(({ proofs }) => proofs.some((proof) => places.has(placeOf(proof))))
+    // That a majority was gone is not concluded from a guess at who was.
+    .filter(({ pattern }) => pattern !== 'quorum-loss')
     .map((hypothesis) => ({
       ...hypothesis,
+      guessed: true,
       strength: Math.min(hypothesis.strength, GUESSED + hypothesis.strength / 20),
-      summary: `${hypothesis.summary} This is inferred from who complains of whom, in words that are not known here: read them.`,
+      summary: `${hypothesis.summary} This is inferred from lines whose wording is not known here: read them.`,
     }));
   return { ...known, hypotheses: [...known.hypotheses, ...guessed] };
 }

@@ -46,6 +46,8 @@ export interface Hypothesis {
   unspecific?: boolean;
   /** Times and numbers speak for it, though not those of a culprit. */
   structural?: boolean;
+  /** It rests on records whose wording is not known: worth reading, and no alarm. */
+  guessed?: boolean;
   /** `background`: true, but nothing to act upon. */
   background?: boolean;
 }

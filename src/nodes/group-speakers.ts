@@ -5,6 +5,8 @@ import type { IdentityHints } from './identity-hints.ts';
 /** A speaker with what its lines said of names. */
 export interface HintedSpeaker extends Speaker {
   hints: IdentityHints;
+  /** When it wrote its first and its last record, where that is known. */
+  facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }
 
 /** Speakers of one file are one node when at most one name stands out among them. */
@@ -22,7 +24,7 @@ export function groupSpeakers(
     const named = list.filter((speaker) => speaker.rawNode !== undefined && speaker.records >= atLeast);
     const lead = named[0] ?? list[0];
     if (!lead) continue;
-    if (named.length <= 1) {
+    if (named.length <= 1 || areReborn(list, named)) {
       groups.push({ lead, members: list });
       continue;
     }
@@ -35,6 +37,20 @@ export function groupSpeakers(
       });
   }
   return groups;
+}
+
+const MEMBER_ID = /^[0-9a-f]{8,16}$/;
+
+/** Whether the names in a log are member ids that follow each other beside records without one: a member that was added anew. */
+function areReborn(list: readonly HintedSpeaker[], named: readonly HintedSpeaker[]): boolean {
+  const spans = named
+    .map(({ facts }) => ({ fromMs: facts?.activity.firstMs ?? 0, toMs: facts?.activity.lastMs ?? 0 }))
+    .sort((a, b) => a.fromMs - b.fromMs);
+  return (
+    list.some(({ rawNode }) => rawNode === undefined) &&
+    named.every(({ rawNode }) => MEMBER_ID.test(rawNode ?? '')) &&
+    spans.slice(1).every(({ fromMs }, i) => fromMs > (spans[i]?.toMs ?? fromMs))
+  );
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { Calibration } from './calibration-schema.ts';
+import type { HintEntry } from './hint-schema.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import type { SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
@@ -6,6 +7,8 @@ import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 /** What to look for: the words systems log, by signal type, the failure patterns, by slug, and the words people use. */
 export interface Catalogue {
   signals: ReadonlyMap<string, SignalEntry>;
+  /** What single words hint at where no phrase of a signal fits. */
+  hints: readonly HintEntry[];
   patterns: ReadonlyMap<string, PatternEntry>;
   words: WordsEntry;
   /** What people write that is no failure. */
@@ -18,19 +21,21 @@ export interface Catalogue {
 interface CompiledCatalogue {
   format: typeof FORMAT;
   signals: SignalEntry[];
+  hints: readonly HintEntry[];
   patterns: PatternEntry[];
   words: WordsEntry;
   ordinary: readonly OrdinaryEntry[];
   calibration?: Calibration | undefined;
 }
 
-const FORMAT = 'dsdebug catalogue 2';
+const FORMAT = 'dsdebug catalogue 3';
 
 /** Writes a catalogue as JSON text for `catalogueFromJson`. */
 export function catalogueToJson(catalogue: Catalogue): string {
   const compiled: CompiledCatalogue = {
     format: FORMAT,
     signals: [...catalogue.signals.values()],
+    hints: catalogue.hints,
     patterns: [...catalogue.patterns.values()],
     words: catalogue.words,
     ordinary: catalogue.ordinary,
@@ -49,6 +54,7 @@ export function catalogueFromJson(json: string): Catalogue {
   }
   return {
     signals: new Map(compiled.signals.map((entry) => [entry.signal, entry])),
+    hints: compiled.hints,
     patterns: new Map(compiled.patterns.map((entry) => [entry.id, entry])),
     words: compiled.words,
     ordinary: compiled.ordinary,

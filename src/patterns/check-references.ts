@@ -1,8 +1,12 @@
 import type { Catalogue } from './catalogue.ts';
 
-/** One line for each signal or pattern that a failure pattern names and the catalogue does not have. */
+/** One line for each signal or pattern that a failure pattern or a hint names and the catalogue does not have. */
 export function checkReferences(catalogue: Catalogue): string[] {
-  const problems: string[] = [];
+  const problems = catalogue.hints.flatMap(({ signal }, index) =>
+    catalogue.signals.has(signal)
+      ? []
+      : `hints.yaml: [${index}].signal: no signal ${signal} in signals/*.yaml`,
+  );
   for (const pattern of catalogue.patterns.values()) {
     const name = `${pattern.category}/${pattern.id}.yaml`;
     pattern.signals.forEach(({ signal }, index) => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type * as z from 'zod';
 import { calibrationFile } from './calibration-schema.ts';
 import type { Catalogue } from './catalogue.ts';
+import { hintsFile } from './hint-schema.ts';
 import { PATTERN_CATEGORIES, type PatternEntry, patternFile } from './pattern-schema.ts';
 import { readYaml } from './read-yaml.ts';
 import { type SignalEntry, signalFile } from './signal-schema.ts';
@@ -20,8 +21,8 @@ export class CatalogueError extends Error {
 }
 
 /**
- * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `words.yaml`,
- * `ordinary.yaml` and `calibration.yaml`; the last three may be missing.
+ * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
+ * `words.yaml`, `ordinary.yaml` and `calibration.yaml`; the last four may be missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogueError that names file, line, entry and key of each problem
  */
@@ -33,12 +34,14 @@ export function readCatalogue(folder: string): Catalogue {
   }
   const signals = readSignals(folder, problems);
   const patterns = readPatterns(folder, problems);
+  const hints = readOne(folder, 'hints.yaml', hintsFile, problems);
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
   const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
   if (problems.length > 0) throw new CatalogueError(problems);
   return {
     signals,
+    hints: hints ?? [],
     patterns,
     words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
     ordinary: ordinary ?? [],

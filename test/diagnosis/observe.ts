@@ -53,6 +53,7 @@ export function caseWith(
   return {
     catalogue: {
       signals: new Map(),
+      hints: [],
       patterns: new Map(),
       words: { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
       ordinary: [],

@@ -16,6 +16,13 @@ it('accepts references to what is there', () => {
   expect(referenceProblems(files)).toEqual([]);
 });
 
+it('reports a hint at an unknown signal', () => {
+  const hints = '- { signal: no-space, words: [[full]], says: [it is full], silent: [it is empty] }';
+  expect(referenceProblems({ 'hints.yaml': hints })).toEqual([
+    'hints.yaml: [0].signal: no signal no-space in signals/*.yaml',
+  ]);
+});
+
 it('reports unknown signals, unknown patterns and a pattern that names itself', () => {
   expect(referenceProblems({ 'node/a.yaml': patternText('a', 'c', 'causes: [a]') })).toEqual([
     'node/a.yaml: signals[0].signal: no signal connection-refused in signals/*.yaml',

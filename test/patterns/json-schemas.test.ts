@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import * as z from 'zod';
 import { calibrationFile } from '../../src/patterns/calibration-schema.ts';
+import { hintsFile } from '../../src/patterns/hint-schema.ts';
 import { patternFile } from '../../src/patterns/pattern-schema.ts';
 import { signalFile } from '../../src/patterns/signal-schema.ts';
 import { ordinaryFile, wordsFile } from '../../src/patterns/word-schema.ts';
@@ -9,6 +10,7 @@ import { ordinaryFile, wordsFile } from '../../src/patterns/word-schema.ts';
 /** Editors check the YAML files against these; `npx vitest run test/patterns -u` writes them anew. */
 it.each([
   ['signals.schema.json', signalFile],
+  ['hints.schema.json', hintsFile],
   ['pattern.schema.json', patternFile],
   ['words.schema.json', wordsFile],
   ['ordinary.schema.json', ordinaryFile],

@@ -161,12 +161,16 @@ function clustersOf(
   return starts;
 }
 
-/** The speakers whose log is cut out of a life: that their first lines come again says nothing. */
+/** The speakers whose log is cut out of a life, or that speak up amid their node's log: that their first lines come again says nothing. */
 function beginAmid(own: readonly Observation[]): Set<string> {
   const amid = placesOf(observationsOf({ observations: own }, ['peer-unreachable', ...HAS_RUN]));
   const firsts = observationsOf({ observations: own }, [FIRST_LINES]).toReversed();
   const first = new Map(firsts.map((seen) => [seen.speaker, seen]));
-  return new Set([...first].flatMap(([speaker, seen]) => (amid.has(placeOf(seen)) ? speaker : [])));
+  const isLate = ({ file, line }: Observation): boolean =>
+    [...first.values()].some((other) => other.file === file && other.line + SURE_FIRST < line);
+  return new Set(
+    [...first].flatMap(([speaker, seen]) => (amid.has(placeOf(seen)) || isLate(seen) ? speaker : [])),
+  );
 }
 
 /** Whether a line may be of the start that a later one tells of: shortly before it, and with no goodbye between. */

@@ -1,5 +1,5 @@
 import { familyOf, type Node } from '../../nodes/node-directory.ts';
-import { type Case, type Observation, observationsOf } from '../case.ts';
+import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 
 /** A name that could not be found so soon after its caller started was perhaps never there. */
 const FOUND_AT_FIRST_MS = 10_000;
@@ -26,10 +26,22 @@ function isOfVanished(input: Case, lookups: readonly Observation[], seen: Observ
   if (sought === undefined || timeMs - firstMs < FOUND_AT_FIRST_MS) return false;
   if (!areFellows(observer, sought) || isWriting(input, sought, timeMs)) return false;
   const near = lookups.filter((other) => Math.abs(other.timeMs - timeMs) <= NEAR_MS);
+  if (isSeenWell(input, sought, near)) return false;
   return near.every((other) => {
     const one = soughtBy(other);
     return one !== undefined && areFellows(observer, one) && !isWriting(input, one, timeMs);
   });
+}
+
+const IN_ROLE = ['leader-seen', 'follower-seen'];
+
+/** Whether another finds a node in its role, or well, between lookups that fail: it is there, however quiet. */
+function isSeenWell(input: Case, node: Node, lookups: readonly Observation[]): boolean {
+  const [fromMs, toMs] = [lookups[0]?.timeMs ?? 0, lookups.at(-1)?.timeMs ?? 0];
+  return observationsAbout(input, node).some(
+    ({ tone, signal, timeMs }) =>
+      (tone === 'good' || IN_ROLE.includes(signal)) && timeMs > fromMs && timeMs < toMs,
+  );
 }
 
 /** Whose name was looked up; undefined where the record names none, or several. */

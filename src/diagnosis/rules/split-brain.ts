@@ -29,11 +29,7 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     if (!before) return;
     const deposed = before.leader;
     if (!isAlive(model, deposed, reign.startMs)) return;
-    const resigned = observationsOf(model.input, RESIGNED, {
-      observer: deposed,
-      fromMs: before.startMs + 1,
-      toMs: model.input.endMs,
-    }).find((seen) => seen.timeMs > before.startMs + 500);
+    const resigned = resignationOf(model, before, reign);
     const untilMs = resigned?.timeMs ?? model.input.endMs;
     if (untilMs - reign.startMs < HANDOVER_MS) return;
     const doubleMs = untilMs - reign.startMs;
@@ -57,7 +53,7 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
       yielded.timeMs < untilMs &&
       reign.seen.some((seen) => seen.signal === 'role-primary');
     if (lost.length === 0 && !contested) return;
-    if (isFenced(before, reign)) return;
+    if (isFenced(model, before, reign)) return;
     found.push({
       pattern: 'split-brain',
       culprits: lost.length > 0 ? [deposed] : [deposed, reign.leader],
@@ -81,9 +77,28 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
   return all.length > 0 ? all : rivalLeaders(model);
 }
 
-/** Terms tell which of two leaders counts: the older one can no longer commit (Raft, Ongaro and Ousterhout 2014). */
-function isFenced(before: Reign, reign: Reign): boolean {
-  return before.term !== undefined && reign.term !== undefined && before.term !== reign.term;
+/** Where a leader lays down its office, or names its successor as the leader. */
+function resignationOf(
+  { input }: ClusterModel,
+  { leader, startMs }: Reign,
+  next: Reign,
+): Observation | undefined {
+  return observationsOf(input, [...RESIGNED, 'leader-elected'], {
+    observer: leader,
+    fromMs: startMs + 1,
+  }).find((seen) =>
+    seen.signal === 'leader-elected' ? next.seen.includes(seen) : seen.timeMs > startMs + 500,
+  );
+}
+
+/**
+ * Terms tell which of two leaders counts: the older one can no longer commit (Raft, Ongaro and Ousterhout 2014). One term is
+ * won twice only in two groups, or by members that each begin alone and join later; old news of it may come at any time.
+ */
+function isFenced({ isForming }: ClusterModel, before: Reign, reign: Reign): boolean {
+  if (before.term === undefined || reign.term === undefined) return false;
+  const isWon = reign.seen.some(({ observer }) => observer === reign.leader);
+  return before.term !== reign.term || !isWon || isForming(reign.leader, reign.startMs);
 }
 
 /** Writes that were thrown away, histories that differ, when the deposed leader comes back to the new one. */

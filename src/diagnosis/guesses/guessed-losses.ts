@@ -1,0 +1,163 @@
+import { isProblem } from '../../logs/is-problem.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { PROBLEM } from '../../scan/unworded-sighting.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
+import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { onePerRecord } from '../complaints.ts';
+import type { ClusterModel } from '../hypothesis.ts';
+import { quotesStatus } from '../server-error.ts';
+import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
+
+/**
+ * Testimony that needs no phrase: a node that after a calm speaks ill of one other, by its level or by single words, is
+ * taken to miss it where something bears that out; and to have it back when it then speaks well of it.
+ */
+export function guessedLosses(model: ClusterModel, unworded: readonly Observation[]): Observation[] {
+  const { input } = model;
+  const complaints = complaintsOf(input, unworded);
+  const spells = spellsOf(input, complaints, ({ subjects }) => subjects[0]?.name ?? '');
+  const isUnplanned = unplannedTest(model, unworded);
+  const hintedGood = new Set(unworded.filter(({ signal }) => signal === 'peer-reachable'));
+  const good = [...hintedGood, ...observationsOf(input, BACK)].sort((a, b) => a.timeMs - b.timeMs);
+  const losses = spells.map((spell) => ({
+    ...spell,
+    hint: spell.records.find((seen) => isHinted(seen) && isUnplanned(seen)),
+    returns: returnsOf(spell, good),
+  }));
+  const worded = observationsOf(input, UNREACHABLE).filter(isUnplanned);
+  return losses
+    .filter((loss) => isShared(loss, losses, worded) || isToldBack(loss) || isLastingLoss(input, loss))
+    .flatMap(({ records, returns }) => [
+      ...records.map(asLoss),
+      ...returns.filter((seen) => hintedGood.has(seen)),
+    ])
+    .filter(isUnplanned);
+}
+
+const BACK = ['peer-reachable', 'connection-established', 'member-joined', 'replication-resumed'];
+
+/** The complaints of one node about one other. */
+interface Loss extends Spell {
+  /** The first whose words hint at a loss. */
+  hint: Observation | undefined;
+  returns: Observation[];
+}
+
+/** Records that speak ill of one other node, and do not say in known words what is wrong. */
+function complaintsOf(input: Case, unworded: readonly Observation[]): Observation[] {
+  const told = placesOf(
+    input.observations.filter(({ tone, signal }) => tone === 'bad' && !VAGUE.includes(signal)),
+  );
+  const vague = observationsOf(input, VAGUE).filter((seen) => !told.has(placeOf(seen)));
+  const unknown = unworded.filter((seen) => seen.signal === PROBLEM || isHinted(seen));
+  return onePerRecord([...unknown.filter((seen) => !isHinted(seen)), ...vague, ...unknown.filter(isHinted)])
+    .map(withoutUnheard)
+    .filter((seen) => seen.subjects.length === 1 && !seen.untimed && !quotesStatus(seen))
+    .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+/** An address that no log claims, beside a node that has a log, is most likely that node's. */
+function withoutUnheard(seen: Observation): Observation {
+  const heard = seen.subjects.filter(({ speakers }) => speakers.length > 0);
+  return heard.length > 0 ? { ...seen, subjects: heard } : seen;
+}
+
+const PLANNED = ['planned-maintenance', 'leadership-transferred'];
+const AT_ONCE_MS = 2_000;
+const SETTLING_MS = 12_000;
+
+/** While a member joins, is restarted as planned or hands over its lead, the others say much of each other. */
+function unplannedTest(
+  { input, isExcused, handovers }: ClusterModel,
+  unworded: readonly Observation[],
+): (seen: Observation) => boolean {
+  const plans = [input, { observations: unworded }].flatMap((said) => observationsOf(said, PLANNED));
+  const momentsMs = [...plans.map(({ timeMs }) => timeMs), ...handovers.map(({ fromMs }) => fromMs)];
+  const isNew = (node: Node, timeMs: number): boolean =>
+    Math.abs(timeMs - (input.activity.get(node)?.firstMs ?? Number.NEGATIVE_INFINITY)) < SETTLING_MS;
+  return ({ timeMs, level, subjects }) =>
+    !input.nodes.some((node) => isExcused(node, timeMs)) &&
+    (isProblem(level) ||
+      !(
+        subjects.some((node) => isNew(node, timeMs)) ||
+        momentsMs.some((ms) => Math.abs(timeMs - ms) <= AT_ONCE_MS)
+      ));
+}
+
+function isHinted({ signal }: Observation): boolean {
+  return UNREACHABLE.includes(signal);
+}
+
+function asLoss(seen: Observation): Observation {
+  return isHinted(seen) ? seen : { ...seen, signal: 'peer-unreachable', tone: 'bad' };
+}
+
+/** Members notice one loss within so long. */
+const TOGETHER_MS = 10_000;
+
+/**
+ * Whether another link of one of its two ends is lost at the same time, or the same link as its other end tells, and one of
+ * them for more than a moment: connections are closed for many reasons.
+ */
+function isShared(loss: Loss, all: readonly Loss[], worded: readonly Observation[]): boolean {
+  const { hint } = loss;
+  if (hint === undefined) return false;
+  const others = all.filter((other) => other.hint !== undefined && isBeside(hint, other.hint));
+  return (
+    (others.length > 0 || worded.some((seen) => isBeside(hint, seen))) && [loss, ...others].some(isEnduring)
+  );
+}
+
+function isBeside(one: Observation, other: Observation): boolean {
+  if (Math.abs(one.timeMs - other.timeMs) > TOGETHER_MS) return false;
+  const [subject, otherSubject] = [one.subjects[0], other.subjects[0]];
+  if (otherSubject === undefined || (one.observer === other.observer && subject === otherSubject))
+    return false;
+  return [one.observer, subject].some((end) => end === other.observer || end === otherSubject);
+}
+
+const MOMENT_MS = 5_000;
+
+function isEnduring({ records, returns, fromMs, toMs }: Loss): boolean {
+  return records.some(isGrave) || Math.max(toMs, returns[0]?.timeMs ?? 0) - fromMs >= MOMENT_MS;
+}
+
+/** Who gives up waiting has waited. */
+function isGrave({ signal, level }: Observation): boolean {
+  return signal === 'connection-timeout' || (isProblem(level) && level !== 'warn');
+}
+
+/** Whether one node alone gives another up, and much later says that it has it again. */
+function isToldBack({ hint, returns: [back] }: Loss): boolean {
+  return hint !== undefined && back !== undefined && isGrave(hint) && back.timeMs - hint.timeMs >= LASTING_MS;
+}
+
+/** What members do when they miss each other. */
+const UNREST = ['election-started', 'leader-lost', 'quorum-lost', 'connection-timeout'];
+
+/** Whether one node alone complains again and again, amid unrest in its cluster, or with errors of a fellow or of one that is silent. */
+function isLastingLoss(input: Case, spell: Spell): boolean {
+  const { first, records, fromMs, toMs } = spell;
+  const [subject] = first.subjects;
+  if (subject === undefined || !isLasting(spell)) return false;
+  const { family } = first.observer;
+  const isFellow = subject.family === family;
+  const isRestless = observationsOf(input, UNREST, { fromMs: fromMs - LASTING_MS, toMs }).some(
+    ({ observer }) => observer.family === family,
+  );
+  if (isRestless && (isFellow || subject.speakers.length === 0)) return true;
+  // A mere warning may be of anything.
+  const hasFailed = records.some(({ signal, level }) => signal !== PROBLEM || level !== 'warn');
+  return hasFailed && (isFellow || input.activity.get(subject)?.count(fromMs, toMs - 1_000) === 0);
+}
+
+/** Good words of the same node about the same other, amid its complaints and first after them. */
+function returnsOf({ first, fromMs, toMs }: Spell, good: readonly Observation[]): Observation[] {
+  const since = good.filter(
+    ({ observer, subjects, timeMs }) =>
+      observer === first.observer &&
+      timeMs > fromMs &&
+      subjects.some((node) => first.subjects.includes(node)),
+  );
+  return since.filter((_, i) => (since[i - 1]?.timeMs ?? fromMs) <= toMs);
+}

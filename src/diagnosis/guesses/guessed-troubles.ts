@@ -1,0 +1,35 @@
+import { isProblem } from '../../logs/is-problem.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
+import type { Case, Observation } from '../case.ts';
+import type { ClusterModel } from '../hypothesis.ts';
+import { isLasting, type Spell, spellsOf } from './spells.ts';
+
+/**
+ * Troubles other than lost peers (a full disk, a refused login) that single words hint at, after a calm and outside of
+ * planned restarts: in a warning or an error, or again and again.
+ */
+export function guessedTroubles(
+  { input, isExcused }: ClusterModel,
+  unworded: readonly Observation[],
+): Observation[] {
+  const hinted = unworded.filter(({ tone, signal }) => tone === 'bad' && !UNREACHABLE.includes(signal));
+  const spells = spellsOf(input, hinted, ({ signal }) => signal);
+  return spells
+    .filter((spell) => !isHearsay(input, spell, spells))
+    .filter(({ toMs }) => !input.nodes.some((node) => isExcused(node, toMs)))
+    .filter((spell) => isLasting(spell) || spell.records.some(isAlarm))
+    .flatMap(({ records }) => records);
+}
+
+/** A wrong secret stays wrong: one refusal says nothing. */
+function isAlarm({ signal, level }: Observation): boolean {
+  return isProblem(level) && signal !== 'auth-failure' && signal !== 'tls-failure';
+}
+
+/** Whether a node tells of what another lacks, which says so itself. */
+function isHearsay({ catalogue }: Case, { first }: Spell, all: readonly Spell[]): boolean {
+  return (
+    catalogue.signals.get(first.signal)?.about === 'self' &&
+    all.some((other) => other.first.signal === first.signal && first.subjects.includes(other.first.observer))
+  );
+}

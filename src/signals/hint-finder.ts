@@ -1,0 +1,30 @@
+import type { HintEntry } from '../patterns/hint-schema.ts';
+
+const MAX_CHARS = 400;
+/** `failed=0`, `0 errors`, `"lost":false`: a word that is counted or denied. */
+const NONE = /(?<![a-z])[a-z]{1,30}"?[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![\w.:=-])0 [a-z]{1,30}/gi;
+/** `timeout=5s`: the name of a setting. */
+const SETTING = /(?<!\w)\w{1,40}=(?=\d)/g;
+/** `Down -> Init`: the state that is over. */
+const LEFT = /(?<!\w)\w{1,30} ?-{1,2}>/g;
+
+/** A function that says which signal the single words of a message hint at; undefined where they hint at none. */
+export function hintFinder(hints: readonly HintEntry[]): (message: string) => string | undefined {
+  const compiled = hints.map(({ signal, words }) => ({ signal, lists: words.map(anyOf) }));
+  return (message) => {
+    const words = wordsOf(message);
+    return compiled.find(({ lists }) => lists.every((list) => list.test(words)))?.signal;
+  };
+}
+
+function anyOf(words: readonly string[]): RegExp {
+  const each = words.map((word) => (word.endsWith('*') ? word.slice(0, -1) : `${word} `));
+  return new RegExp(` (?:${each.join('|')})`);
+}
+
+/** In lower case, with a blank before and after each; `InactivityTimer` and `max_clients` are two, `didn't` is one. */
+function wordsOf(message: string): string {
+  const told = message.slice(0, MAX_CHARS).replace(NONE, ' ').replace(SETTING, ' ').replace(LEFT, ' ');
+  const apart = told.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').replace(/(?<=n)'(?=t)/g, '');
+  return ` ${apart.toLowerCase().replace(/[^a-z0-9]+/g, ' ')} `;
+}

@@ -1,0 +1,38 @@
+import { describe, expect, it } from 'vitest';
+import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
+import { hintFinder } from '../../src/signals/hint-finder.ts';
+
+const { hints } = loadCatalogue();
+const hintIn = hintFinder(hints);
+
+describe.each(hints)('the hint at $signal', ({ signal, says, silent }) => {
+  it.each(says)('is given by: %s', (message) => {
+    expect(hintIn(message)).toBe(signal);
+  });
+
+  it.each(silent)('is not given by: %s', (message) => {
+    expect(hintIn(message)).not.toBe(signal);
+  });
+});
+
+describe('the words of a message', () => {
+  it.each([
+    ['PeerLost(db2)', 'peer-unreachable'],
+    ['state=peer_lost', 'peer-unreachable'],
+    ['db2: Full -> Down', 'peer-unreachable'],
+    ['db2: 3 failed', 'peer-unreachable'],
+    ['db2: timeout after 5s', 'connection-timeout'],
+  ])('count in %s', (message, signal) => {
+    expect(hintIn(message)).toBe(signal);
+  });
+
+  it.each([
+    'download of db2 begins',
+    'failover candidate is db2',
+    'db2: Down -> Init',
+    'db2: 0 failed, lost=0, "dead":false',
+    'db2: timeout=5s',
+  ])('do not count in %s', (message) => {
+    expect(hintIn(message)).toBeUndefined();
+  });
+});
