@@ -4,7 +4,7 @@
 - signal: planned-maintenance
   words:
     - [planned, user initiated, user requested, on request, administrative*, switchover, handover, handing over,
-       for maintenance, maintenance mode, decommission*, draining, graceful*, shutting down, shut down]
+       for maintenance, maintenance mode, decommission*, draining, graceful*]
   says: [draining db1 after a user-initiated failover]
   silent: [db1 failed over]
 
@@ -75,6 +75,14 @@
     - [max, maximum, limit, exhaust*, too many, no more, no free, all busy, is full, ran out]
   says: ['denied: max_connections exceeded']
   silent: [max_connections is 100, client connection has exceeded timeout]
+
+- signal: connections-exhausted
+  words:
+    - [accept, new connection]
+    - [limit, maximum]
+    - [reached, exceeded]
+  says: ["Can't accept new connection: Limit (20) reached"]
+  silent: [will accept up to a maximum of 20 connections]
 
 - signal: slow-disk
   words:

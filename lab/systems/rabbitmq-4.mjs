@@ -2,8 +2,8 @@
 import { installFromConda } from '../conda.mjs';
 import { system as rabbitmq } from './rabbitmq.mjs';
 
-// Khepri knows no handling of partitions: a minority always waits.
-const { 'pause-minority': _, ...scenarios } = rabbitmq.scenarios;
+// Khepri knows no handling of partitions, and queues of this release keep too little in memory for an alarm.
+const { 'pause-minority': _minority, 'memory-alarm': _alarm, ...scenarios } = rabbitmq.scenarios;
 
 export const system = {
   ...rabbitmq,

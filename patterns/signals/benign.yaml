@@ -133,7 +133,9 @@
       - 'configuration updated'
       - 'config reloaded'
       - 'received SIGHUP'
-      - 'SIGHUP received'
+      - '{SIGHUP|SIGHUP[hard,]} received'
+      - 'reconfiguring <word> cache'
+      - 're-reading {configuration|config}'
     postgres:
       - 'received SIGHUP, reloading configuration files'
       - 'parameter "<any>" changed to'

@@ -404,6 +404,7 @@
       - 'failed {outgoing|outbound} connection to <peer>'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down:'
       - 'marking {host|server|node|backend|destination} {down|dead|offline}'
+      - 'state:dead'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -887,6 +888,8 @@
       - 'has been seen again'
       - '{loading|down|init|connecting|offline|exchange|disconnected} -> {full|up|established|online|connected}'
       - '{marking|marked} ... as {up|alive|healthy|online|reachable}'
+      - '{marking|marked} ... alive'
+      - 'detected revived'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} up:'
     etcd:
       - 'peer became active'

@@ -364,6 +364,9 @@
       - '{asked|told} to stop {after|at|by|now}'
       - 'killed with signal 15'
       - 'stopping <word> daemon'
+      - 'preparing {for shutdown|to shut down}'
+      - 'done, served <n>'
+      - 'received, process exiting'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:

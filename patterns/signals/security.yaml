@@ -21,7 +21,7 @@
       - 'invalid {authentication|login|credentials|password|user|token|signature|secret|credential}'
       - '{bad|wrong|incorrect|rejected} credentials'
       - 'incorrect password'
-      - 'wrong password'
+      - '{wrong|bad} password'
       - 'wrong key'
       - 'wrong secret'
       - 'invalid username or password'
@@ -82,7 +82,7 @@
       - 'failed login'
       - 'login has failed'
       - 'login attempt failed'
-      - 'password is wrong'
+      - '{password|secret} is {wrong|incorrect}'
       - 'password incorrect'
       - 'credentials invalid'
       - 'token invalid'
@@ -183,6 +183,8 @@
       - 'ospf_check_md5 checksum mismatch'
       - 'ospf_check_auth: ... mismatch'
   unless:
+    # Nobody was asked.
+    - '{failed to|did not} respond'
     - 'account locked after'
     - 'Can''t contact'
     - 'credentials inherited from'
@@ -281,7 +283,8 @@
   about: peer
   phrases:
     any:
-      - 'tls: <any>'
+      - 'tls: {bad|failed|first record|unknown|expired|revoked|oversized|unsupported|invalid|unexpected|internal error|error|no cipher|no certificates|no supported|handshake failure}'
+      - 'tls: {client didn''t|client offered|client sent|server sent|server selected|protocol version|private key does not|received record}'
       - 'x509: <any>'
       - '{bad|expired|invalid|self-signed|untrusted} certificate'
       - '{bad_certificate|certificate_expired|CERT_HAS_EXPIRED|CERT_NOT_YET_VALID|unknown_ca|certificate_unknown|SELF_SIGNED_CERT_IN_CHAIN|DEPTH_ZERO_SELF_SIGNED_CERT|UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT|ERR_TLS_CERT_ALTNAME_INVALID|handshake_failure|SSLError|SSLHandshakeException|SSLPeerUnverifiedException|SSLException|CertificateException|CertificateExpiredException|TLSV1_ALERT|SSL_ERROR_SSL|EPROTO|CERTIFICATE_VERIFY_FAILED}'
@@ -364,8 +367,6 @@
     cassandra:
       - 'Failed to handshake with peer'
   unless:
-    - 'tls: {disabled|false|true|enabled|none}'
-    - 'tls: "{disabled|false|true|enabled|none}"'
     - 'SSL_ERROR_NONE'
     - 'TLS handshake error ... EOF'
     - 'certificate required: false'
@@ -373,9 +374,7 @@
     - 'certificate required=false'
     - 'certificate required=no'
     - 'authentication handshake failed: {context canceled|context deadline exceeded|EOF|read tcp|write tcp}'
-    - 'tls: {OpenSSL|LibreSSL|BoringSSL|GnuTLS}'
     - '{gift|training|medical|birth|insurance|exemption} certificate'
-    - 'tls: {off|loaded|reloaded}'
   cases:
     says:
       - '{"level":"warn","msg":"rejected connection","remote-addr":"10.0.0.2:56218","error":"remote error: tls: bad certificate"}'
@@ -385,6 +384,7 @@
     silent:
       - '{"msg":"starting with peer TLS","tls-info":"cert = /srv/n1.pem, key = /srv/n1.key, trusted-ca = /srv/ca.pem"}'
       - 'issued a new certificate for db.internal'
+      - 'TLS: Initial packet from [AF_INET]10.0.0.1:1194, sid=bfe829a1 6d56c161'
       - 'http: TLS handshake error from 10.0.0.9:51022: EOF'
       - '10:00:06 gate: client certificate required: no'
       - 'Listener 1: tcp (addr: "0.0.0.0:7200", max_requests: "300", tls: "enabled")'

@@ -21,6 +21,7 @@ import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
 import { nameOtherEnd } from './naming/name-other-end.ts';
+import { nameSecondAddresses } from './naming/name-second-addresses.ts';
 import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
@@ -36,6 +37,7 @@ const FORMING_MS = 12_000;
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
   withTrueTimes,
+  nameSecondAddresses,
   nameOpaqueIds,
   tellVanishedNames,
   tellListedChanges,

@@ -5,6 +5,7 @@ import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import type { ClusterModel } from '../hypothesis.ts';
+import { isRequest } from '../is-request.ts';
 import { quotesStatus } from '../server-error.ts';
 import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
 
@@ -49,7 +50,9 @@ function complaintsOf(input: Case, unworded: readonly Observation[]): Observatio
     input.observations.filter(({ tone, signal }) => tone === 'bad' && !VAGUE.includes(signal)),
   );
   const vague = observationsOf(input, VAGUE).filter((seen) => !told.has(placeOf(seen)));
-  const unknown = unworded.filter((seen) => seen.signal === PROBLEM || isHinted(seen));
+  const unknown = unworded.filter(
+    (seen) => seen.signal === PROBLEM || (isHinted(seen) && (isProblem(seen.level) || !isRequest(seen))),
+  );
   return onePerRecord([...unknown.filter((seen) => !isHinted(seen)), ...vague, ...unknown.filter(isHinted)])
     .map(withoutUnheard)
     .filter((seen) => seen.subjects.length === 1 && !seen.untimed && !quotesStatus(seen))

@@ -154,6 +154,8 @@ function endingOf(
   if (failed && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: failed };
   if (stop) return { ending: 'orderly', endBy: stop };
   if (failed) return { ending: 'failed-start', endBy: failed };
+  const reload = next && reloadBefore(own, next);
+  if (reload) return { ending: 'orderly', endBy: reload };
   if (next !== undefined && isFarewell(next, endMs) && !servedOn(complaints, endMs, next))
     return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
@@ -169,6 +171,14 @@ function stopBeside(
   return observationsOf({ observations: own }, ['process-stopping'], after).find(
     ({ file }) => file !== next?.file,
   );
+}
+
+/** A process that reads its settings again may say all that it says at a start. */
+function reloadBefore(own: readonly Observation[], { timeMs }: Observation): Observation | undefined {
+  return observationsOf({ observations: own }, ['config-reloaded'], {
+    fromMs: timeMs - BACK_AT_ONCE_MS,
+    toMs: timeMs,
+  })[0];
 }
 
 const UNMISSED_MS = 15_000;

@@ -2,6 +2,7 @@ import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../..
 import { isKnown } from '../../scan/words-before.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { isRequest } from '../is-request.ts';
 import { earlierTries } from './earlier-tries.ts';
 import {
   beginsAnew,
@@ -161,16 +162,16 @@ function clustersOf(
   return starts;
 }
 
-/** The speakers whose log is cut out of a life, or that speak up amid their node's log: that their first lines come again says nothing. */
+/** The speakers whose log is cut out of a life or is one of requests, or that speak up amid their node's log: that their first lines come again says nothing. */
 function beginAmid(own: readonly Observation[]): Set<string> {
   const amid = placesOf(observationsOf({ observations: own }, ['peer-unreachable', ...HAS_RUN]));
   const firsts = observationsOf({ observations: own }, [FIRST_LINES]).toReversed();
   const first = new Map(firsts.map((seen) => [seen.speaker, seen]));
-  const isLate = ({ file, line }: Observation): boolean =>
-    [...first.values()].some((other) => other.file === file && other.line + SURE_FIRST < line);
-  return new Set(
-    [...first].flatMap(([speaker, seen]) => (amid.has(placeOf(seen)) || isLate(seen) ? speaker : [])),
-  );
+  const isAmid = (seen: Observation): boolean =>
+    amid.has(placeOf(seen)) ||
+    isRequest(seen) ||
+    [...first.values()].some(({ file, line }) => file === seen.file && line + SURE_FIRST < seen.line);
+  return new Set([...first].flatMap(([speaker, seen]) => (isAmid(seen) ? speaker : [])));
 }
 
 /** Whether a line may be of the start that a later one tells of: shortly before it, and with no goodbye between. */

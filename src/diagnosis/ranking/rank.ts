@@ -250,12 +250,16 @@ function breakCircles(ranked: readonly Ranked[], links: Links): void {
   }
 }
 
-/** A node feels a fault of its own a little before it can name it: such a symptom must be clearly first. */
+/**
+ * A node feels a fault of its own a little before it can name it: such a symptom must be clearly first. Of what befalls it in
+ * one moment its death is the last.
+ */
 function placeInCircleMs({ pattern, startMs, culprits }: Hypothesis, circle: readonly Ranked[]): number {
   const isOneNode = circle.every(({ hypothesis }) =>
     hypothesis.culprits.every((node) => culprits.includes(node)),
   );
-  return startMs + (isOneNode && SYMPTOMS.has(pattern) ? CLEARLY_MS : 0);
+  if (!isOneNode) return startMs;
+  return startMs + (SYMPTOMS.has(pattern) ? CLEARLY_MS : pattern === 'node-crash' ? 1 : 0);
 }
 
 function scoreOf(one: Ranked, all: readonly Ranked[]): number {

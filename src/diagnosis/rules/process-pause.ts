@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { PAUSE_WORDS } from '../absences/long-silences.ts';
@@ -31,21 +32,59 @@ const MOST_IF_OPEN = 0.72;
 
 /** A process that stood still and went on: garbage collection, SIGSTOP, a frozen machine. */
 export function processPause(model: ClusterModel): Hypothesis[] {
-  const found: Hypothesis[] = [];
-  for (const absence of model.pauses.filter(({ toMs }) => toMs !== undefined)) {
-    const last = found.findLast((other) => other.culprits[0] === absence.node);
-    if (last?.endMs !== undefined && absence.fromMs - last.endMs < REPEATED_WITHIN_MS) {
-      last.endMs = absence.toMs;
-      const before = model.pauses.filter(
-        ({ node, fromMs, toMs = fromMs }) =>
-          node === absence.node && toMs > last.startMs && fromMs < absence.fromMs,
-      );
-      last.title = `${absence.node.name} stood still ${before.length + 1} times`;
-      last.support += 1;
-      last.proofs.push(...proofsOf(model, absence).slice(0, 2));
-    } else found.push(pause(model, absence));
+  const over = model.pauses.filter(({ toMs }) => toMs !== undefined);
+  return [...groupBy(over, ({ node }) => node).values()]
+    .flatMap(seriesOf)
+    .flatMap((series) => asOne(model, series));
+}
+
+function seriesOf(pauses: readonly Absence[]): Absence[][] {
+  const all: Absence[][] = [];
+  for (const absence of pauses) {
+    const last = all.at(-1);
+    if (last && absence.fromMs - (last.at(-1)?.toMs ?? 0) < REPEATED_WITHIN_MS) last.push(absence);
+    else all.push([absence]);
   }
-  return found;
+  return all;
+}
+
+const FLAPS = 3;
+
+/** Pauses that follow each other. Where none is told from a cut, all that is known is that the node left and came back. */
+function asOne(model: ClusterModel, series: readonly Absence[]): Hypothesis[] {
+  const [first, ...later] = series;
+  if (first === undefined) return [];
+  const one = pause(model, first);
+  if (later.length === 0) return [one];
+  const isUndecided = series.every((absence) => isOpen(model, absence));
+  return [
+    {
+      ...one,
+      pattern: isUndecided && series.length >= FLAPS ? 'membership-flapping' : one.pattern,
+      endMs: later.at(-1)?.toMs,
+      title: `${first.node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}${series.length} times`,
+      support: one.support + later.length,
+      proofs: [...one.proofs, ...later.flatMap((absence) => proofsOf(model, absence).slice(0, 2))],
+    },
+  ];
+}
+
+/** Whether nothing that a node says on waking tells whether it stood still or its link was cut. */
+function isOpen(model: ClusterModel, absence: Absence): boolean {
+  const { waking } = absence;
+  const missed = missing(model, absence);
+  return (
+    missed.length > 0 &&
+    !waking.some(({ signal }) => BROKEN.includes(signal)) &&
+    ![...waking, ...missed].some(({ signal }) => TELLS_PAUSE.has(signal)) &&
+    givenUpIn(waking).length < 2
+  );
+}
+
+function givenUpIn(waking: readonly Observation[]): Node[] {
+  return distinct(
+    waking.filter(({ signal }) => signal === 'connection-timeout').flatMap(({ subjects }) => subjects),
+  );
 }
 
 function pause(model: ClusterModel, absence: Absence): Hypothesis {
@@ -61,13 +100,9 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
   // Whoever stands still refuses nobody: its machine accepts connections for it.
   const refused = missed.filter((seen) => seen.signal === 'connection-refused').length >= REFUSALS;
   const broken = waking.some((seen) => BROKEN.includes(seen.signal));
-  const gaveUp = distinct(
-    waking.filter(({ signal }) => signal === 'connection-timeout').flatMap(({ subjects }) => subjects),
-  );
   // Somebody took its place meanwhile.
   const replaced = missed.length === 0 && waking.some(({ signal }) => signal === 'role-replica');
-  // Nothing that it says on waking tells whether it stood still or its link was cut.
-  const isOpen = missed.length > 0 && !broken && pauseWords.length === 0 && gaveUp.length < 2;
+  const isUndecided = isOpen(model, absence);
   const strength =
     0.4 +
     (replaced ? 0.2 : 0) +
@@ -75,7 +110,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     (missed.length > 0 ? 0.15 : 0) +
     (missed.length > 0 && broken ? 0.2 : 0) +
     (pauseWords.length > 0 ? 0.2 : 0) +
-    (missed.length === 0 && gaveUp.length > 1 ? 0.25 : 0) -
+    (missed.length === 0 && givenUpIn(waking).length > 1 ? 0.25 : 0) -
     (routeLost.length > 0 || (refused && pauseWords.length === 0) ? 0.45 : 0);
   const noticed = missed.find(({ timeMs }) => timeMs < toMs);
   const startMs = Math.max(
@@ -100,11 +135,11 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     ),
     startMs,
     endMs: absence.toMs,
-    title: `${node.name} stood still ${isOpen ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
+    title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
     summary: `${node.name} wrote nothing from ${clock(absence.fromMs)} to ${clock(toMs)} and then went on without a restart.${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} missed it from ${clock(missed[0]?.timeMs ?? absence.fromMs)} on.` : ''}`,
     proofs: proofsOf(model, absence),
     support: missed.length + waking.length + 2,
-    strength: Math.max(0.05, Math.min(isOpen ? MOST_IF_OPEN : 0.95, strength)),
+    strength: Math.max(0.05, Math.min(isUndecided ? MOST_IF_OPEN : 0.95, strength)),
   };
 }
 
