@@ -50,8 +50,9 @@ export function livesOf(input: Case, node: Node): Life[] {
   const complaints = observationsAbout(input, node).filter(
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
-  const isLost = (cluster: readonly Observation[]): boolean => isAfterLoss(input, node, activity, cluster);
-  const starts = startsOf(own, activity.firstMs, complaints, isLost, beginsLikeFellows(input, node));
+  const wasAway = (cluster: readonly Observation[]): boolean =>
+    isAfterLoss(input, node, activity, cluster) || isAfterGoodbye(own, activity, cluster);
+  const starts = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));
   const [first] = starts;
   const lostMs = first && lostBeforeStart(input, node, first.timeMs);
   const wasSeen = lostMs !== undefined && lostMs > activity.firstMs;
@@ -99,6 +100,26 @@ export function livesOf(input: Case, node: Node): Life[] {
   const all = withFailedStarts(own, activity, seen).map((life) => withRemoval(input, life));
   const goneMs = (begins ? lostMs : undefined) ?? missedByRunning(input, node, activity.firstMs);
   return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
+}
+
+/**
+ * Whether a banner follows a goodbye, and a silence comes before it or the word that it is ready after it. Else the two are of
+ * parts of one process.
+ */
+function isAfterGoodbye(
+  own: readonly Observation[],
+  activity: NodeActivity,
+  cluster: readonly Observation[],
+): boolean {
+  const banner = cluster.find(({ signal }) => signal === 'process-started');
+  if (banner === undefined) return false;
+  const quiet = quietBefore(activity, banner);
+  const isReady = cluster.some((seen) => seen.signal === 'process-ready' && isAfter(seen, banner));
+  if (quiet === undefined && !isReady) return false;
+  const last = { fromMs: (quiet?.fromMs ?? banner.timeMs) - STOP_BEFORE_END_MS, toMs: banner.timeMs };
+  return observationsOf({ observations: own }, ['process-stopping', 'panic'], last).some(
+    ({ file }) => file === banner.file,
+  );
 }
 
 /** Whether others were refused between a start and the record before it: then nobody served, and there the new life begins. */

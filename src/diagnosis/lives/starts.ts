@@ -59,18 +59,18 @@ const TROUBLES = [...UNREACHABLE, 'request-failed', 'member-left'];
 
 /**
  * The first line of each start that a log shows. `own`: what the node states; `firstMs`: when its log begins;
- * `complaints`: what others say ill of it; `isLost`: whether others lost it before such lines; `opensWithStart`: whether
+ * `complaints`: what others say ill of it; `wasAway`: whether it was away before such lines; `opensWithStart`: whether
  * what the log begins with is known to be a start.
  */
 export function startsOf(
   own: readonly Observation[],
   firstMs: number,
   complaints: readonly Observation[],
-  isLost: (cluster: readonly Observation[]) => boolean,
+  wasAway: (cluster: readonly Observation[]) => boolean,
   opensWithStart = false,
 ): Observation[] {
   if (new Set(own.map(({ speaker }) => speaker.split('\0', 1)[0])).size >= PROGRAMS) return [];
-  const starts = oneANode(own, clustersOf(own, firstMs, complaints, isLost, opensWithStart));
+  const starts = oneANode(own, clustersOf(own, firstMs, complaints, wasAway, opensWithStart));
   return [...starts, ...earlierTries(own, starts, complaints)].sort((a, b) => a.timeMs - b.timeMs);
 }
 
@@ -82,7 +82,7 @@ function clustersOf(
   own: readonly Observation[],
   firstMs: number,
   complaints: readonly Observation[],
-  isLost: (cluster: readonly Observation[]) => boolean,
+  wasAway: (cluster: readonly Observation[]) => boolean,
   opensWithStart: boolean,
 ): Observation[] {
   const elections = placesOf(observationsOf({ observations: own }, ELECTIONS));
@@ -126,7 +126,7 @@ function clustersOf(
       isStart(own, cluster, openings, coarseMs, starts.at(-1)?.timeMs) ||
       isAfterDeath(own, cluster, complaints) ||
       isSinceLost(own, cluster, complaints) ||
-      isLost(cluster) ||
+      wasAway(cluster) ||
       (opensWithStart && firstKindsIn(cluster) >= SURE_FIRST);
     if (first && begins) {
       const talk = isKnown(first.before) || first.templateId === veryFirst?.templateId ? [] : chatter;
@@ -165,7 +165,9 @@ function clustersOf(
 /** The speakers whose log is cut out of a life or is one of requests, or that speak up amid their node's log: that their first lines come again says nothing. */
 function beginAmid(own: readonly Observation[]): Set<string> {
   const amid = placesOf(observationsOf({ observations: own }, ['peer-unreachable', ...HAS_RUN]));
-  const firsts = observationsOf({ observations: own }, [FIRST_LINES]).toReversed();
+  const firsts = observationsOf({ observations: own }, [FIRST_LINES])
+    .filter(({ untimed }) => !untimed)
+    .toReversed();
   const first = new Map(firsts.map((seen) => [seen.speaker, seen]));
   const isAmid = (seen: Observation): boolean =>
     amid.has(placeOf(seen)) ||
@@ -208,8 +210,7 @@ function isStart(
     (seen) => seen.pid !== undefined && seen.pid > 10 && seen.pid === first.previousPid,
   );
   if (sameProcess && !again && !ended) return false;
-  if (banner && (openings.has(banner.templateId) || again || gap || (ended && endedHere(own, first))))
-    return true;
+  if (banner && (openings.has(banner.templateId) || again || gap)) return true;
   if (again && beginsAnew(own, cluster, quietMs)) return true;
   if (gap && cluster.some((seen) => isOpening(own, seen))) return true;
   const ready = cluster.some((seen) => seen.signal === 'process-ready');

@@ -36,6 +36,11 @@ describe('names that are not found', () => {
       ),
     ).toEqual(['dns-failure', 'dns-failure']);
   });
+  it('are the fault of the lookup where a third finds the quiet fellow in its role meanwhile', () => {
+    const lookups = [60, 70].map((second) => says(second, store1, 'dns-failure', [store3]));
+    const input = caseWith([store1, ledger], [...lookups, says(65, ledger, 'leader-seen', [store3])]);
+    expect(tellVanishedNames(input)).toBe(input);
+  });
   it('are the fault of the lookup where another software is sought, or the caller has only just begun', () => {
     expect(told([[60, store1, ledger]], [store1, store2])).toEqual(['dns-failure']);
     expect(told([[4, store1, store3]], [store1, store2])).toEqual(['dns-failure']);

@@ -1,0 +1,13 @@
+import { expect, it } from 'vitest';
+import { isRequest } from '../../src/diagnosis/is-request.ts';
+
+it.each(['10.0.0.9 - - "GET /cart HTTP/1.1" 200', 'TCP_MISS/200 14019 GET http://www/68.txt'])(
+  'takes %s for a request',
+  (text) => {
+    expect(isRequest({ text })).toBe(true);
+  },
+);
+
+it.each(['TARGET /srv/data is mounted', 'GET requests are cached'])('does not take %s for one', (text) => {
+  expect(isRequest({ text })).toBe(false);
+});
