@@ -108,7 +108,7 @@
 
 - signal: peer-unreachable
   words:
-    - [lost, losing, down, dead, died, offline, unreachable, unavailable, unhealthy, gone, fail, fails, failed, failing,
+    - [error, lost, losing, down, dead, died, offline, unreachable, unavailable, unhealthy, gone, fail, fails, failed, failing,
        failure, suspect*, broken, missing, expired, evicted, evicting, expel*, cannot, cant, could not, couldnt, unable,
        giving up, gave up, not reachable, not available, not connected, no longer]
   says: [remote node pool2 is lost]
@@ -120,3 +120,9 @@
        resumed, is back]
   says: [remote node pool2 has joined]
   silent: [sending a snapshot to pool2]
+
+- signal: process-stopping
+  words:
+    - [stopped, stopping, exiting, terminating, shutting down, goodbye, bye]
+  says: [Stopped]
+  silent: [stopwatch reset]

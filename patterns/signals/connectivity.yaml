@@ -777,6 +777,7 @@
   about: peer
   phrases:
     any:
+      - 'OpenConfirm -> Established'
       - 'reappeared'
       - 'now responding'
       - 'is responding'
@@ -1243,6 +1244,7 @@
   about: peer
   phrases:
     any:
+      - 'HoldTimer expired'
       - '{hold|keepalive|inactivity|dead} timer expired'
       - '{ETIMEDOUT|ESOCKETTIMEDOUT|WSAETIMEDOUT|SocketTimeoutException|ConnectTimeoutError|ReadTimeoutError|ConnectTimeoutException|ReadTimeoutException|ConnectionTimeoutException|UND_ERR_CONNECT_TIMEOUT|UND_ERR_HEADERS_TIMEOUT|ConnectionTimedOut|CONNECTION_TIMEDOUT|KEEPER_EXCEPTION|KeeperState:Expired|client_request_timeout|TimedOut}'
       - '{connection|connect|read|write|socket|heartbeat|ping|session|operation|handshake|disconnecting|token|peer|link} timed out'
@@ -1477,6 +1479,8 @@
       - 'Lost carrier'
       - 'NETDEV WATCHDOG'
       - 'Link is Down'
+  unless:
+    - 'lookup <any> on <any> dial udp'
   cases:
     says:
       - 'dial tcp 10.96.0.1:443: connect: no route to host'
@@ -1581,6 +1585,7 @@
   about: either
   phrases:
     any:
+      - 'lookup <peer> on <any> {dial udp|dial tcp|read udp|write udp}'
       - 'no such host'
       - '{could not|cannot|can''t|unable to|failed to} resolve host'
       - 'could not resolve hostname'

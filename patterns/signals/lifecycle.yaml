@@ -771,6 +771,7 @@
     hbase:
       - 'ABORTING region server'
   unless:
+    - '{job|JobId|task} <n>: fatal error'
     - 'logical replication launcher'
     - 'autovacuum launcher'
     - 'exited with code 0'

@@ -4,6 +4,7 @@
   about: self
   phrases:
     any:
+      - 'out of {freespace|free space}'
       - 'low on available space'
       - 'low on free space'
       - 'low on disk space'

@@ -16,6 +16,7 @@ import { quietBefore } from './quiet-before.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, missedByRunning, unseenLife } from './unseen-life.ts';
+import { withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withRemoval } from './with-removal.ts';
 
 /** One run of a process, from its start banner to its end. */
@@ -97,7 +98,9 @@ export function livesOf(input: Case, node: Node): Life[] {
       lastLine: quiet ? undefined : next?.previous,
     };
   });
-  const all = withFailedStarts(own, activity, seen).map((life) => withRemoval(input, life));
+  const all = withFailedStarts(own, activity, seen).map((life, i, lives) =>
+    withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]),
+  );
   const goneMs = (begins ? lostMs : undefined) ?? missedByRunning(input, node, activity.firstMs);
   return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
 }

@@ -14,6 +14,7 @@ import {
   SURE_FIRST,
 } from './first-lines-again.ts';
 import { HAS_RUN } from './has-run.ts';
+import { lacksBanner } from './lacks-banner.ts';
 
 const SAME_START_MS = 3_000;
 /** A pause within start-up lines that makes the next line a new start. */
@@ -128,7 +129,7 @@ function clustersOf(
       isSinceLost(own, cluster, complaints) ||
       wasAway(cluster) ||
       (opensWithStart && firstKindsIn(cluster) >= SURE_FIRST);
-    if (first && begins) {
+    if (first && begins && !lacksBanner(own, cluster, opening)) {
       const talk = isKnown(first.before) || first.templateId === veryFirst?.templateId ? [] : chatter;
       starts.push(talk.find((seen) => leadsUpTo(own, seen, first)) ?? first);
       chatter.length = 0;

@@ -26,7 +26,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
     if (
       countOf(episode) < neededIn(model.input, betweenNodes(episode) ? AT_LEAST : AT_LEAST + 1) ||
       episode.every((seen) => isStarting(model, seen)) ||
-      episode.every((seen) => isOfStop(model, seen)) ||
+      (episode.every((seen) => isOfStop(model, seen)) && !rejectsCertificate(model.input, first, last)) ||
       (areMoments(episode) && episode.every((seen) => isOfHandover(model, seen))) ||
       cameTooLate(model, first, last) ||
       isGuessing(model.input, episode)
@@ -149,6 +149,13 @@ function isOfHandover({ input }: ClusterModel, { signal, timeMs }: Observation):
   return (
     signal === 'tls-failure' &&
     observationsOf(input, ['leader-stepped-down', 'role-primary'], moment).length > 0
+  );
+}
+
+/** A certificate that was shown and found wanting is no doing of a stop. */
+function rejectsCertificate(input: Case, first: Observation, last: Observation): boolean {
+  return (
+    observationsOf(input, ['certificate-rejected'], { fromMs: first.timeMs, toMs: last.timeMs }).length > 0
   );
 }
 

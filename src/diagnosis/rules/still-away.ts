@@ -43,6 +43,8 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
     );
     const isCutShort = (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD;
     if (isAskedFor || isGivenUp || isCutShort) return away(model, node, missed, MISSED);
+    // Who was asked for again and again, and then no more, is back.
+    if (placesOf(missed).size >= TIMES && lastMs - first.timeMs >= LASTING_MS) return [];
     return isDropped(input, node, missed) ? away(model, node, missed, DROPPED) : [];
   });
 }
