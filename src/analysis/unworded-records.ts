@@ -14,6 +14,7 @@ import type { Template } from '../templates/template-miner.ts';
 import type { NodeSightings } from './observe.ts';
 
 const MAX_RECORDS = 2_000;
+const MAX_OF_A_KIND = 100;
 
 /**
  * The records of each node that no phrase knows, as sightings of what their single words hint at; warnings and errors
@@ -57,16 +58,18 @@ function rarestOf(kinds: ReadonlyMap<number, Kind>): [number, Kind][] {
   return [...kinds]
     .sort(([, a], [, b]) => a.count - b.count)
     .filter(([, { kept, count, openings }]) => {
-      records += kept.length === count ? count : openings.length;
+      records += kept.length === count ? Math.min(count, MAX_OF_A_KIND) : openings.length;
       return records <= MAX_RECORDS;
     });
 }
 
-/** All records of a kind with their own words where they were kept; else those after its pauses, with the words that all share. */
+/** Records of a kind, evenly taken, with their own words where all were kept; else those after its pauses, with the words that all share. */
 function recordsOf({ kept, count, openings }: Kind, template: string): { spot: Sighting; words: string }[] {
-  return kept.length === count
-    ? kept.map(({ file, event }) => ({ spot: sightingOf(file, event), words: wordsOf(event) }))
-    : openings.map((spot) => ({ spot, words: template }));
+  if (kept.length < count) return openings.map((spot) => ({ spot, words: template }));
+  const stride = Math.ceil(count / MAX_OF_A_KIND);
+  return kept
+    .filter((_, i) => i % stride === 0)
+    .map(({ file, event }) => ({ spot: sightingOf(file, event), words: wordsOf(event) }));
 }
 
 const REASONS = ['err', 'error', 'reason', 'cause'];

@@ -3,6 +3,7 @@ import { type Case, type Observation, placeOf, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { guessedLosses } from './guesses/guessed-losses.ts';
 import { guessedTroubles } from './guesses/guessed-troubles.ts';
+import { mayBeGuessed } from './guesses/may-be-guessed.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withoutWordsOfPlans } from './only-trouble.ts';
 import { confidenceOf } from './ranking/confidence.ts';
@@ -75,7 +76,7 @@ function withSteady(calm: Proposal): Proposal {
   return { input: calm.input, model, hypotheses: [...calm.hypotheses, ...hypotheses] };
 }
 
-/** The same with what complaints in unknown words may mean. */
+/** The same with what records in unknown words may mean. */
 function withGuesses(known: Proposal): Proposal {
   const model = { ...known.model, input: known.input };
   const unworded = known.input.unworded?.() ?? [];
@@ -84,8 +85,7 @@ function withGuesses(known: Proposal): Proposal {
   const places = placesOf(guesses);
   const guessed = proposeWith(known.input, guesses)
     .hypotheses.filter(({ proofs }) => proofs.some((proof) => places.has(placeOf(proof))))
-    // That a majority was gone is not concluded from a guess at who was.
-    .filter(({ pattern }) => pattern !== 'quorum-loss')
+    .filter((hypothesis) => mayBeGuessed(known.input, hypothesis))
     .map((hypothesis) => ({
       ...hypothesis,
       guessed: true,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { describeRule } from './describe-rule.ts';
 import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
 import { app } from './everyday-logs.ts';
-import { every } from './write-log.ts';
+import { every, service } from './write-log.ts';
 
 /** Three members, and what each says besides its work. */
 const members = (one = '', two = '', three = ''): Logs => ({
@@ -98,6 +98,21 @@ describe('a guess from single words', () => {
       'it is said to be planned',
       members(away('hive3'), away('hive3'), '49.5 info "stepping aside, user initiated"'),
     ],
+    [
+      'the only client waits for all members, and nobody speaks of it',
+      {
+        ...members(),
+        'till.log': service('till')(
+          every(1, 0, 120, 'info "card charged"'),
+          ...[1, 2, 3].map((n) => every(4, 50, 70, `error "reply of hive${n} is overdue"`)),
+        ),
+      },
+    ],
+    [
+      'a server drops one caller after the other',
+      members(every(0.5, 50, 70, 'error "visitor 93.1.2.# is inactive"')),
+    ],
+    ['a server drops two callers', members(every(2, 50, 54, 'info "visitor 93.1.2.# is inactive"'))],
     ['a notice speaks once of too little space', members('50 info "spool volume depleted"')],
     ['a secret is wrong for a moment', members(every(0.2, 50, 51, 'warn "hmac of hive3 is wrong"'))],
   ])('is not made where %s', (_, logs) => {

@@ -15,7 +15,10 @@ import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts'
  */
 export function guessedLosses(model: ClusterModel, unworded: readonly Observation[]): Observation[] {
   const { input } = model;
-  const complaints = complaintsOf(input, unworded);
+  const complaints = spellsOf(input, complaintsOf(input, unworded), ({ templateId }) => `${templateId}`)
+    .filter(({ records }) => !isOfCrowd(records))
+    .flatMap(({ records }) => records)
+    .sort((a, b) => a.timeMs - b.timeMs);
   const spells = spellsOf(input, complaints, ({ subjects }) => subjects[0]?.name ?? '');
   const isUnplanned = unplannedTest(model, unworded);
   const hintedGood = new Set(unworded.filter(({ signal }) => signal === 'peer-reachable'));
@@ -57,6 +60,16 @@ function complaintsOf(input: Case, unworded: readonly Observation[]): Observatio
     .map(withoutUnheard)
     .filter((seen) => seen.subjects.length === 1 && !seen.untimed && !quotesStatus(seen))
     .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+const FEW_STRANGERS = 3;
+
+/** Whether like records are of one stranger after the other: callers come and go, and none is missed. */
+function isOfCrowd(records: readonly Observation[]): boolean {
+  const strangers = records.flatMap(({ subjects }) =>
+    subjects.filter(({ speakers }) => speakers.length === 0),
+  );
+  return new Set(strangers).size > FEW_STRANGERS;
 }
 
 /** An address that no log claims, beside a node that has a log, is most likely that node's. */
@@ -116,7 +129,10 @@ function isBeside(one: Observation, other: Observation): boolean {
   const [subject, otherSubject] = [one.subjects[0], other.subjects[0]];
   if (otherSubject === undefined || (one.observer === other.observer && subject === otherSubject))
     return false;
-  return [one.observer, subject].some((end) => end === other.observer || end === otherSubject);
+  if (subject === otherSubject) return true;
+  // That a node loses two callers at one time says nothing of either.
+  const areHeard = [subject, otherSubject].every((node) => node?.speakers.length);
+  return areHeard && [one.observer, subject].some((end) => end === other.observer || end === otherSubject);
 }
 
 const MOMENT_MS = 5_000;
