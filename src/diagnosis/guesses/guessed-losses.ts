@@ -1,5 +1,4 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import { PROBLEM } from '../../scan/unworded-sighting.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
@@ -8,6 +7,7 @@ import type { ClusterModel } from '../hypothesis.ts';
 import { isRequest } from '../is-request.ts';
 import { quotesStatus } from '../server-error.ts';
 import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
+import { unplannedTest } from './unplanned-test.ts';
 
 /**
  * Testimony that needs no phrase: a node that after a calm speaks ill of one other, by its level or by single words, is
@@ -15,11 +15,7 @@ import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts'
  */
 export function guessedLosses(model: ClusterModel, unworded: readonly Observation[]): Observation[] {
   const { input } = model;
-  const complaints = spellsOf(input, complaintsOf(input, unworded), ({ templateId }) => `${templateId}`)
-    .filter(({ records }) => !isOfCrowd(records))
-    .flatMap(({ records }) => records)
-    .sort((a, b) => a.timeMs - b.timeMs);
-  const spells = spellsOf(input, complaints, ({ subjects }) => subjects[0]?.name ?? '');
+  const spells = unusualSpellsOf(input, complaintsOf(input, unworded));
   const isUnplanned = unplannedTest(model, unworded);
   const hintedGood = new Set(unworded.filter(({ signal }) => signal === 'peer-reachable'));
   const good = [...hintedGood, ...observationsOf(input, BACK)].sort((a, b) => a.timeMs - b.timeMs);
@@ -62,6 +58,18 @@ function complaintsOf(input: Case, unworded: readonly Observation[]): Observatio
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 
+/** The spells of each node about each other, where their kind of record is not its everyday either. */
+function unusualSpellsOf(input: Case, complaints: readonly Observation[]): Spell[] {
+  const unusual = new Set(
+    spellsOf(input, complaints, ({ templateId }) => `${templateId}`).flatMap(({ records }) =>
+      isOfCrowd(records) ? [] : records,
+    ),
+  );
+  return spellsOf(input, complaints, ({ subjects }) => subjects[0]?.name ?? '').filter(({ records }) =>
+    records.some((seen) => unusual.has(seen)),
+  );
+}
+
 const FEW_STRANGERS = 3;
 
 /** Whether like records are of one stranger after the other: callers come and go, and none is missed. */
@@ -76,28 +84,6 @@ function isOfCrowd(records: readonly Observation[]): boolean {
 function withoutUnheard(seen: Observation): Observation {
   const heard = seen.subjects.filter(({ speakers }) => speakers.length > 0);
   return heard.length > 0 ? { ...seen, subjects: heard } : seen;
-}
-
-const PLANNED = ['planned-maintenance', 'leadership-transferred'];
-const AT_ONCE_MS = 2_000;
-const SETTLING_MS = 12_000;
-
-/** While a member joins, is restarted as planned or hands over its lead, the others say much of each other. */
-function unplannedTest(
-  { input, isExcused, handovers }: ClusterModel,
-  unworded: readonly Observation[],
-): (seen: Observation) => boolean {
-  const plans = [input, { observations: unworded }].flatMap((said) => observationsOf(said, PLANNED));
-  const momentsMs = [...plans.map(({ timeMs }) => timeMs), ...handovers.map(({ fromMs }) => fromMs)];
-  const isNew = (node: Node, timeMs: number): boolean =>
-    Math.abs(timeMs - (input.activity.get(node)?.firstMs ?? Number.NEGATIVE_INFINITY)) < SETTLING_MS;
-  return ({ timeMs, level, subjects }) =>
-    !input.nodes.some((node) => isExcused(node, timeMs)) &&
-    (isProblem(level) ||
-      !(
-        subjects.some((node) => isNew(node, timeMs)) ||
-        momentsMs.some((ms) => Math.abs(timeMs - ms) <= AT_ONCE_MS)
-      ));
 }
 
 function isHinted({ signal }: Observation): boolean {
