@@ -134,7 +134,6 @@
       - 'config reloaded'
       - 'received SIGHUP'
       - '{SIGHUP|SIGHUP[hard,]} received'
-      - 'reconfiguring <word> cache'
       - 're-reading {configuration|config}'
     postgres:
       - 'received SIGHUP, reloading configuration files'
@@ -156,6 +155,8 @@
       - 'Completed loading of configuration file'
     elasticsearch:
       - 'updating [<any>] from'
+    squid:
+      - 'reconfiguring <word> cache'
   unless:
     - 'voters=()'
   cases:

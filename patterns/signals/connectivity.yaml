@@ -404,7 +404,6 @@
       - 'failed {outgoing|outbound} connection to <peer>'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down:'
       - 'marking {host|server|node|backend|destination} {down|dead|offline}'
-      - 'state:dead'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -700,6 +699,8 @@
       - 'starting degeneration. shutdown host <peer>('
     redpanda:
       - 'unresponsive connection to {<peer>}'
+    nebula:
+      - 'state:dead'
   unless:
     - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down: {0|false|none}'
     - 'health check cleared'
@@ -777,7 +778,6 @@
   about: peer
   phrases:
     any:
-      - 'OpenConfirm -> Established'
       - 'reappeared'
       - 'now responding'
       - 'is responding'
@@ -882,7 +882,6 @@
       - '{peer|node|server|member|broker|replica|agent|worker} <peer> has reconnected'
       - '{peer|node|server|member|broker|replica|agent|worker} <peer> is alive'
       - '{peer|node|server|member|broker|replica|agent|worker} is alive again'
-      - 'detected revived'
       - 're-enabling'
       - 're-enabled node'
       - 'path is up'
@@ -944,6 +943,10 @@
       - 'Reconnected: beegfs'
     linux:
       - 'nfs: server <peer> OK'
+    openbgpd:
+      - 'OpenConfirm -> Established'
+    squid:
+      - 'detected revived'
   unless:
     - '{message|mail|request|call|response|result|letter} ... came back'
     - 'is responding slowly'
@@ -1244,7 +1247,6 @@
   about: peer
   phrases:
     any:
-      - 'HoldTimer expired'
       - '{hold|keepalive|inactivity|dead} timer expired'
       - '{ETIMEDOUT|ESOCKETTIMEDOUT|WSAETIMEDOUT|SocketTimeoutException|ConnectTimeoutError|ReadTimeoutError|ConnectTimeoutException|ReadTimeoutException|ConnectionTimeoutException|UND_ERR_CONNECT_TIMEOUT|UND_ERR_HEADERS_TIMEOUT|ConnectionTimedOut|CONNECTION_TIMEDOUT|KEEPER_EXCEPTION|KeeperState:Expired|client_request_timeout|TimedOut}'
       - '{connection|connect|read|write|socket|heartbeat|ping|session|operation|handshake|disconnecting|token|peer|link} timed out'
@@ -1414,6 +1416,8 @@
       - 'has been quiet for <ms> while there are outstanding requests'
     pulsar:
       - 'after keep-alive timeout'
+    openbgpd:
+      - 'HoldTimer expired'
   unless:
     - 'waiting for reply of binlog'
     - 'timeout has different value'

@@ -365,8 +365,6 @@
       - 'killed with signal 15'
       - 'stopping <word> daemon'
       - 'preparing {for shutdown|to shut down}'
-      - 'done, served <n>'
-      - 'received, process exiting'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:
@@ -454,6 +452,10 @@
       - 'Received SIGTERM, exiting gracefully'
     orderly:
       - 'SIGTERM received, draining'
+    ngircd:
+      - 'done, served <n>'
+    openvpn:
+      - 'received, process exiting'
   unless:
     - 'rocksdb:'
     - 'shutdown timeout'
