@@ -22,7 +22,7 @@ export function createLab(system, scenario, network, out) {
         throw new Error(`no host ${name}; there are ${[...network.hosts.keys()].join(', ')}`);
       return host;
     },
-    hosts: () => [...network.hosts.values()],
+    hosts: () => [...network.hosts.values()].filter(({ aside }) => !aside),
     startHost: (host) => system.startHost(lab, host),
     startLoad: () => system.load?.(lab),
     /** Names a node of the truth: where it is and which log under `logs/` is its. */

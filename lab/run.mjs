@@ -5,7 +5,7 @@
 //   node lab/run.mjs SYSTEM A,B,C OUT      records one long run with these scenarios, calm between them
 //   node lab/run.mjs SYSTEM all OUT        records each scenario into OUT/SYSTEM-NN-SCENARIO
 // Other circumstances: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
-// --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none).
+// --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise (see noise.mjs).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,6 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { createLab } from './lab.mjs';
 import { startNetwork, stopNetwork } from './network.mjs';
+import { startNoise } from './noise.mjs';
 import { truthOf } from './truth.mjs';
 
 const LONGEST_SECONDS = 400;
@@ -23,7 +24,10 @@ const SYSTEMS = new URL('./systems/', import.meta.url);
 const NUMBERS = ['before', 'seconds', 'after', 'load'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: Object.fromEntries([...NUMBERS, 'hit'].map((name) => [name, { type: 'string' }])),
+  options: {
+    ...Object.fromEntries([...NUMBERS, 'hit'].map((name) => [name, { type: 'string' }])),
+    noise: { type: 'boolean' },
+  },
 });
 const [systemName, wanted, target] = positionals;
 if (target === undefined) {
@@ -76,6 +80,7 @@ async function record(out) {
   await system.ready?.(lab);
   lab.say('cluster up');
   const upMs = Date.now();
+  if (values.noise) await startNoise(lab, network);
   for (let i = 0; i < loads; i += 1) await lab.startLoad();
   const faults = [];
   for (const scenario of scenarios) {
@@ -91,7 +96,7 @@ async function record(out) {
 }
 
 /** What the options say of a scenario's circumstances, as parts of a scenario. */
-function circumstancesOf({ hit, ...numbers }) {
+function circumstancesOf({ hit, noise: _, ...numbers }) {
   const parts = Object.entries(numbers).map(([name, text]) => [name, Number(text)]);
   const wrong = parts.find(([, number]) => !(number >= 0));
   if (wrong !== undefined) fail(`--${wrong[0]} takes a number`);

@@ -20,6 +20,7 @@
     mysql:
       - 'closed normally without authentication'
       - 'Got timeout reading communication packets'
+      - 'IP address <any> could not be resolved'
     zookeeper:
       - 'Processing {ruok|srvr|stat|mntr} command from'
     redis:

@@ -1654,6 +1654,9 @@
       - 'could not translate host name "<any>" to address'
   unless:
     - 'unknown host {header|key}'
+    # The name of a caller is looked up by its address; most have none.
+    - 'IP address <any> could not be resolved'
+    - '{reverse lookup|reverse DNS|reverse mapping|PTR lookup}'
     - '{user|customer|product|display} name lookup failed'
     - '{shipping|billing|postal|email} address lookup failed'
   cases:
@@ -1664,6 +1667,7 @@
     silent:
       - 'resolved host db.internal to 10.0.0.4'
       - 'name = node-1 advertise = 10.0.0.1'
+      - "IP address '10.0.0.9' could not be resolved: Temporary failure in name resolution"
 
 - signal: request-timeout
   summary: A request, operation, query or transaction did not complete in time.

@@ -18,6 +18,7 @@ import { lookCloser } from './closer-look/look-closer.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { missingLogs } from './missing-logs.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
+import { quotedOutside, readAround } from './read-around.ts';
 import { scanFiles } from './scan-files.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize, templateReport } from './summarize.ts';
@@ -62,15 +63,20 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     );
   }
   const built = buildCase(pass.scan, catalogue);
-  const diagnosis = diagnose(await lookCloser(built, pass, request, context));
+  const around = await readAround(pass, request, context, vocabulary);
+  const judged = around ? buildCase(around.scan, catalogue) : built;
+  const diagnosis = diagnose(await lookCloser(judged, around ?? pass, request, context), {
+    fromMs: request.sinceMs ?? -Infinity,
+    toMs: request.untilMs ?? Infinity,
+  });
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
   if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
   diagnosis.ranked = condense(diagnosis.ranked);
   const id = `an-${randomBytes(4).toString('hex')}`;
-  const asked = askedOf(request, built, warnings);
+  const asked = askedOf(request, judged, warnings);
   const all = buildFindings(diagnosis.ranked, catalogue, asked, id, {
-    hasProblems: problemsOf(pass.scan),
-    writerOf: writersOf(built),
+    hasProblems: problemsOf((around ?? pass).scan),
+    writerOf: writersOf(judged),
   });
   const findings = all.slice(0, request.maxFindings);
   if (all.length > findings.length) {
@@ -88,8 +94,8 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
       see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
     });
   }
-  warnings.unshift(...missingLogs(findings, built.input.directory));
-  if (built.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
+  warnings.unshift(...missingLogs(findings, judged.input.directory), ...quotedOutside(findings, request));
+  if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
   const timeline = buildTimeline(diagnosis, findings);
   const ruledOut: RuledOut[] = diagnosis.rivals.map(({ wouldTell, ...rival }) => ({
     ...rival,
@@ -113,7 +119,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     ...(warnings.length > 0 && { warnings }),
     ...(omissions.length > 0 && { omissions }),
   };
-  const { directory } = built.input;
+  const { directory } = judged.input;
   const stored: StoredAnalysis = {
     id,
     root: found.root,

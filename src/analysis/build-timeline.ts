@@ -29,7 +29,7 @@ const TURNS: Record<string, string> = {
 };
 
 /** The story across nodes, merged: beginnings and ends of findings and the turns between them. */
-export function buildTimeline({ models }: Diagnosis, findings: readonly Finding[]): TimelineEntry[] {
+export function buildTimeline({ models, asked }: Diagnosis, findings: readonly Finding[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   for (const finding of findings) {
     if (finding.role === 'background' || !finding.start) continue;
@@ -46,7 +46,7 @@ export function buildTimeline({ models }: Diagnosis, findings: readonly Finding[
   const turns = [
     ...models.flatMap(leaderTurns),
     ...together(often(withoutRepeats([...models.flatMap(lifeTurns), ...models.flatMap(signalTurns)]))),
-  ];
+  ].filter(({ time }) => Date.parse(time) >= asked.fromMs && Date.parse(time) <= asked.toMs);
   const first = findings[0]?.start;
   const chosen = nearest(
     withoutRepeats(turns),

@@ -183,6 +183,8 @@ export interface AnalyzeRequest {
   check?: Category[];
   sinceMs?: number;
   untilMs?: number;
+  /** How much is read on either side of these two to judge what is between; with 0 it is as if the logs were cut there. */
+  aroundMs?: number;
   nodes?: string[];
   baselinePaths?: string[];
   /** IANA name for logs that carry no zone; default UTC. */

@@ -24,13 +24,15 @@ export interface Pass {
 
 /**
  * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
- * logs, or stands newest first, is read once more as what it is.
+ * logs, or stands newest first, is read once more as what it is. `known`: which times stand where, from an earlier pass;
+ * lines far from the time asked for are then passed over.
  */
 export async function scanFiles(
   files: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext,
   words: ScanVocabulary,
+  known?: Pass['indexes'],
 ): Promise<Pass> {
   const logs = await groupRotated(files);
   const pass: Pass = {
@@ -52,7 +54,7 @@ export async function scanFiles(
   for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
     const newScan = (): LogScan => new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes);
-    const reads = await scanLog(pieces, request, { ...context, onBytes }, newScan);
+    const reads = await scanLog(pieces, request, { ...context, onBytes, known }, newScan);
     for (const read of reads) {
       pass.files[index] = read.file;
       pass.reports.push(read.report);
@@ -68,19 +70,24 @@ export async function scanFiles(
   return pass;
 }
 
+interface ScanContext extends RunContext {
+  onBytes: (bytes: number) => void;
+  known: Pass['indexes'] | undefined;
+}
+
 /** Reads the pieces of one log into one scan, so that a later piece is not taken for a log that begins. */
 async function scanLog(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
-  context: RunContext & { onBytes?: (bytes: number) => void },
+  context: ScanContext,
   newScan: () => LogScan,
 ): Promise<FilePass[]> {
   const scan = newScan();
   const reads: FilePass[] = [];
   for (const file of pieces) if (!isLate(context)) reads.push(await scanFile(file, request, context, scan));
   if (isLate(context) || reads.every(({ again }) => again === undefined)) return reads;
-  const known = reads.map(({ file, again }) => ({ ...file, ...again }));
-  return scanLog(known, request, { ...context, onBytes: () => undefined }, newScan);
+  const turned = reads.map(({ file, again }) => ({ ...file, ...again }));
+  return scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan);
 }
 
 /** What the pass over one file gave. */
@@ -99,13 +106,14 @@ interface FilePass {
 async function scanFile(
   file: LogFile,
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY, timezone }: AnalyzeRequest,
-  context: RunContext & { onBytes?: (bytes: number) => void },
+  context: ScanContext,
   scan: LogScan,
 ): Promise<FilePass> {
   const isKnown = file.joins !== undefined || file.newestFirst === true;
   const order = new TimeOrder();
   const joined = new JoinedLogs();
   const index = new TimeIndex();
+  const isWanted = context.known?.get(file)?.linesOf([{ fromMs: sinceMs, toMs: untilMs }]);
   let source = sourceOf(file, 1);
   let events = 0;
   let cut = false;
@@ -132,7 +140,8 @@ async function scanFile(
       ...(timezone !== undefined && { timezone }),
       ...(!isKnown && { glimpser: scan.glimpserOf(file.name, source) }),
       ...(context.signal && { signal: context.signal }),
-      ...(context.onBytes && { onBytes: context.onBytes }),
+      ...(isWanted && { isWanted }),
+      onBytes: context.onBytes,
     },
   );
   const joins = isKnown ? [] : joined.lines();

@@ -11,11 +11,13 @@ const LASTING_MS = 10_000;
  * Where trouble began that no rule knows: the first kind of warning or error that came in number and for a while, provided
  * that errors did, and that no node was away as planned.
  */
-export function unexplainedBurst({ models }: Diagnosis): Analysis['unexplained'] {
+export function unexplainedBurst({ models, asked }: Diagnosis): Analysis['unexplained'] {
   const bursts = models.flatMap(({ input, isExcused }) =>
     factsOf(input, 'burst').filter(
       ({ level, count, startMs, endMs }) =>
         isProblem(level) &&
+        endMs >= asked.fromMs &&
+        startMs <= asked.toMs &&
         count >= MANY &&
         endMs - startMs >= LASTING_MS &&
         !input.nodes.some((node) => isExcused(node, startMs)),

@@ -13,6 +13,7 @@ import { hintFinder } from '../signals/hint-finder.ts';
 import type { Template } from '../templates/template-miner.ts';
 import type { NodeSightings } from './observe.ts';
 
+const HARMLESS = 'connection-probe';
 const MAX_RECORDS = 2_000;
 const MAX_OF_A_KIND = 100;
 
@@ -28,7 +29,11 @@ export function unwordedRecords(
 ): NodeSightings[] {
   const hintIn = hintFinder(hints);
   const texts = new Map(templates.map(({ id, text }) => [id, text]));
-  const known = placesOf(worded.filter(({ tone, signal }) => tone !== 'neutral' && !VAGUE.includes(signal)));
+  const known = placesOf(
+    worded.filter(
+      ({ tone, signal }) => (tone !== 'neutral' || signal === HARMLESS) && !VAGUE.includes(signal),
+    ),
+  );
   return [...collectors].map(([observer, { kinds, activity }]) => ({
     observer,
     firstMs: activity.firstMs,

@@ -50,6 +50,8 @@ export interface Hypothesis {
   guessed?: boolean;
   /** `background`: true, but nothing to act upon. */
   background?: boolean;
+  /** It is older than the logs, and explains nothing that begins in them. */
+  isOld?: boolean;
 }
 
 /** What the hypotheses are built from: the case and the model of the cluster over time. */

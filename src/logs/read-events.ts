@@ -1,4 +1,5 @@
 import type { EventReceiver, FileReport, LogEvent, LogFile } from './event.ts';
+import type { LineTaker } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
@@ -19,6 +20,8 @@ export interface ReadEventsOptions extends ReadLinesOptions {
   nowMs?: number;
   /** What spares reading lines wholly that are like many before them. */
   glimpser?: LineGlimpser;
+  /** Other lines are passed over unread. */
+  isWanted?: (line: number) => boolean;
 }
 
 /**
@@ -38,10 +41,13 @@ export async function readEvents(
   const joiner = createRecordJoiner(context, onEvent);
   const newestFirst = file.newestFirst === true;
   const texts = new RecordLines(context, joiner.push, newestFirst);
+  const sieve =
+    options.glimpser && !newestFirst ? new LineSieve(joiner, options.glimpser, context) : undefined;
+  const taker = options.isWanted ? passingOver(options.isWanted, sieve) : sieve;
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), {
     ...(context.isDocument && { maxLineBytes: MAX_DOCUMENT_BYTES }),
     ...options,
-    ...(options.glimpser && !newestFirst && { taker: new LineSieve(joiner, options.glimpser, context) }),
+    ...(taker && { taker }),
   });
   texts.end();
   joiner.end();
@@ -123,4 +129,11 @@ function timeWarnings(
       `${name}: times carry no date; the day was inferred from the file's last change and may be wrong.`,
     );
   return warnings;
+}
+
+function passingOver(isWanted: (line: number) => boolean, next: LineTaker | undefined): LineTaker {
+  return {
+    take: (bytes, start, end, line) => !isWanted(line) || next?.take(bytes, start, end, line) === true,
+    settle: () => next?.settle(),
+  };
 }

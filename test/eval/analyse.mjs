@@ -38,6 +38,8 @@ async function work({ jobs, leaveOut, drop }) {
         maxFindings: 10,
         detail: 'concise',
         maxBytes: 16_384,
+        // A variant is a log that was cut, unless it says that the times are only asked for.
+        ...(!variant.isAsked && { aroundMs: 0 }),
         ...(variant.sinceMs !== undefined && { sinceMs: variant.sinceMs }),
         ...(variant.untilMs !== undefined && { untilMs: variant.untilMs }),
       };

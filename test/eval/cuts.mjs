@@ -4,11 +4,16 @@ import { analyse } from './analyse.mjs';
 import { hasCulprits, isGrave } from './judge.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 
+/** The whole logs are given, with `since` and `until`. */
+const asked = (sinceMs, untilMs) => ({ sinceMs, untilMs, isAsked: true });
 const CUTS = {
   whole: () => ({}),
   'from 12 s before the fault': ({ startMs }) => ({ sinceMs: startMs - 12_000 }),
   'until 2 s before it is healed': ({ endMs }) => (Number.isFinite(endMs) ? { untilMs: endMs - 2_000 } : {}),
   'until 3 s before it begins': ({ startMs }) => ({ untilMs: startMs - 3_000 }),
+  'asked for: 12 s before to 10 s into it': ({ startMs }) => asked(startMs - 12_000, startMs + 10_000),
+  'asked for: until 3 s before it begins': ({ startMs }) => asked(undefined, startMs - 3_000),
+  'asked for: from 12 s after it is healed': ({ endMs }) => asked(endMs + 12_000, undefined),
 };
 
 // A clock that is off cannot be cut by its times.

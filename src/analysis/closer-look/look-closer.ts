@@ -80,7 +80,7 @@ async function readInto(
       if (own && node && template !== undefined) collectorOf(own, node, file.name).add(event, template);
     };
     await readEvents(file, take, {
-      taker: { take: (_bytes, _start, _end, line) => !isWanted(line), settle: () => undefined },
+      isWanted,
       ...(timezone !== undefined && { timezone }),
       ...(context.signal && { signal: context.signal }),
     });

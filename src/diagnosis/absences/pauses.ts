@@ -1,4 +1,3 @@
-import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
@@ -39,6 +38,7 @@ import {
 } from './silent-nodes.ts';
 import { isStillApart } from './still-apart.ts';
 import { toldMs } from './told-duration.ts';
+import { workedOffMuch } from './worked-off-much.ts';
 
 const WAKING = [
   'connection-timeout',
@@ -65,11 +65,6 @@ const TROUBLE_OF_ITS_OWN = [
   'memory-pressure',
   'disk-error',
   'panic',
-];
-/** A process that wakes works off what has come meanwhile, at once or one piece after the other: `least` records. */
-const FLOODS = [
-  { withinMs: 500, least: 4 },
-  { withinMs: 2_000, least: 8 },
 ];
 /** Cut off, both ends complain after like times; one that complains so much later stood still. */
 const LATE_COMPLAINT_MS = 8_000;
@@ -218,12 +213,4 @@ function wokeLate(waking: readonly Observation[], missed: readonly Observation[]
   const lateMs = missed[0] === undefined ? 0 : toMs - missed[0].timeMs;
   if (lateMs >= 1_500 && waking.some((seen) => BROKEN.has(seen.signal))) return true;
   return lateMs >= LATE_COMPLAINT_MS && waking.some((seen) => seen.tone === 'bad');
-}
-
-/** Whether a node writes at once far more than its usual rate when it speaks again. */
-function workedOffMuch(input: Case, node: Node, toMs: number, silence: SilenceFact): boolean {
-  return FLOODS.some(({ withinMs, least }) => {
-    const burst = input.activity.get(node)?.count(toMs - 50, toMs + withinMs) ?? 0;
-    return burst >= least && burst >= (silence.expected / silence.gapMs) * withinMs * 3;
-  });
 }

@@ -11,7 +11,9 @@ export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
         Math.abs(other.startMs - hypothesis.startMs) < 1_000 &&
         hypothesis.culprits.every((node) => other.culprits.includes(node)),
     );
-  for (const hypothesis of [...hypotheses].sort((a, b) => b.strength - a.strength)) {
+  // What is older than the logs gives way to the same thing that begins in them.
+  const weightOf = ({ strength, isOld }: Hypothesis): number => strength - (isOld ? 1 : 0);
+  for (const hypothesis of hypotheses.toSorted((a, b) => weightOf(b) - weightOf(a))) {
     const same = kept.some(
       (other) =>
         other.pattern === hypothesis.pattern &&

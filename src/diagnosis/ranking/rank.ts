@@ -125,7 +125,7 @@ function isEarlier(effect: Hypothesis, cause: Hypothesis, links: Links): boolean
 function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependencies }: Links): boolean {
   if (effect.standsAlone || cause.strength < 0.5 || cause.strength < effect.strength - WEAKER_BY)
     return false;
-  if (!bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
+  if (cause.isOld || !bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
   if (cause.pattern === CLIMBING && cause.culprits.some((node) => effect.culprits.includes(node)))
     return false;
   if (hasTime(effect) && !isNear(cause, effect)) return false;

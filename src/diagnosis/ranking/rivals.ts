@@ -28,7 +28,9 @@ export function rivalsOf(model: ClusterModel, ranked: readonly Ranked[]): Rival[
       .map(({ pattern }) => pattern),
   );
   const rivals: Rival[] = [];
-  const causes = ranked.filter((one, i) => !one.causedBy && (i === 0 || one.confidence >= WORTH_A_DOUBT));
+  const causes = ranked.filter(
+    (one, i) => !one.causedBy && !one.hypothesis.isOld && (i === 0 || one.confidence >= WORTH_A_DOUBT),
+  );
   for (const { hypothesis } of causes.slice(0, MOST_CAUSES)) {
     if (causes.find((one) => one.hypothesis.pattern === hypothesis.pattern)?.hypothesis !== hypothesis)
       continue;

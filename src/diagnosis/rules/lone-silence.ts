@@ -1,5 +1,6 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { factsOf } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
@@ -11,9 +12,12 @@ const LONG_MS = 10_000;
 const SURPRISING = 3.4;
 /** Fewer records than this are no talk that a silence interrupts. */
 const EXPECTED = 40;
+/** So few will do where they are all made up for at its end. */
+const EXPECTED_LATE = 12;
 /** Nodes whose silences are half as long fell silent together. */
 const ALIKE = 0.5;
 const RESTART_MS = 3_000;
+const AT_ONCE_MS = 2_000;
 const STRENGTH = 0.46;
 const AWAITED = 0.56;
 
@@ -25,12 +29,14 @@ export function loneSilence(model: ClusterModel): Hypothesis[] {
   const silences = factsOf(model.input, 'silence');
   return silences
     .filter((one) => isStriking(model, one) && isAlone(silences, one))
-    .map((one) => stoodStill(one, isAwaited(model, one) ? AWAITED : STRENGTH));
+    .map((one) => stoodStill(one, isAwaited(model, one) || isMadeUpFor(model, one) ? AWAITED : STRENGTH));
 }
 
-function isStriking({ lives, pauses, isExcused }: ClusterModel, silence: Silence): boolean {
+function isStriking(model: ClusterModel, silence: Silence): boolean {
+  const { lives, pauses, isExcused } = model;
   const { node, startMs, endMs, gapMs, surprise, expected, after } = silence;
-  if (after === undefined || gapMs < LONG_MS || surprise < SURPRISING || expected < EXPECTED) return false;
+  if (after === undefined || gapMs < LONG_MS || surprise < SURPRISING) return false;
+  if (expected < (isMadeUpFor(model, silence) ? EXPECTED_LATE : EXPECTED)) return false;
   const isRestart = (lives.get(node) ?? []).some(
     ({ startBy, startMs: bornMs }) =>
       startBy !== undefined && bornMs > startMs && bornMs <= endMs + RESTART_MS,
@@ -46,6 +52,13 @@ function isAwaited({ input }: ClusterModel, { node, startMs, endMs }: Silence): 
   return factsOf(input, 'late-transfer').some(
     (late) => late.node === node && late.startMs >= startMs && Math.abs(late.endMs - endMs) <= RESTART_MS,
   );
+}
+
+/** Whether it writes at once about as much as it would have written meanwhile. */
+function isMadeUpFor({ input }: ClusterModel, silence: Silence): boolean {
+  const { node, endMs, expected } = silence;
+  const atOnce = input.activity.get(node)?.count(endMs - 50, endMs + AT_ONCE_MS) ?? 0;
+  return atOnce >= expected / 2 && workedOffMuch(input, node, endMs, silence);
 }
 
 function isAlone(silences: readonly Silence[], { node, startMs, endMs, gapMs }: Silence): boolean {

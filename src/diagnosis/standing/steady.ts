@@ -1,5 +1,5 @@
-import type { TimeBins } from '../facts/time-bins.ts';
-import type { SignalSighting } from '../scan/sighting-log.ts';
+import type { TimeBins } from '../../facts/time-bins.ts';
+import type { SignalSighting } from '../../scan/sighting-log.ts';
 
 const BINS = 24;
 /** Fewer records say nothing of a rate. */

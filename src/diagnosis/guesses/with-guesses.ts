@@ -1,0 +1,30 @@
+import { placeOf, placesOf } from '../case.ts';
+import { caseWith, type Proposal, propose } from '../proposal.ts';
+import { oldComplaints } from '../standing/old-complaints.ts';
+import { guessedLosses } from './guessed-losses.ts';
+import { guessedTroubles } from './guessed-troubles.ts';
+import { mayBeGuessed } from './may-be-guessed.ts';
+
+/** A guess is never convincing: it is about so strong at most, the better ones a little more. */
+const GUESSED = 0.54;
+
+/** A proposal with what records in unknown words may mean. */
+export function withGuesses(known: Proposal): Proposal {
+  const model = { ...known.model, input: known.input };
+  const unworded = known.input.unworded?.() ?? [];
+  const hinted = [...guessedLosses(model, unworded), ...guessedTroubles(model, unworded)];
+  const old = oldComplaints(caseWith(known.input, hinted));
+  const guesses = hinted.filter((seen) => !old.has(seen));
+  if (guesses.length === 0) return known;
+  const places = placesOf(guesses);
+  const guessed = propose(caseWith(known.input, guesses))
+    .hypotheses.filter(({ proofs }) => proofs.some((proof) => places.has(placeOf(proof))))
+    .filter((hypothesis) => mayBeGuessed(known.input, hypothesis))
+    .map((hypothesis) => ({
+      ...hypothesis,
+      guessed: true,
+      strength: Math.min(hypothesis.strength, GUESSED + hypothesis.strength / 20),
+      summary: `${hypothesis.summary} This is inferred from lines whose wording is not known here: read them.`,
+    }));
+  return { ...known, hypotheses: [...known.hypotheses, ...guessed] };
+}

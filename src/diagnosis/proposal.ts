@@ -1,0 +1,32 @@
+import { buildModel } from './build-model.ts';
+import type { Case, Observation } from './case.ts';
+import type { ClusterModel, Hypothesis } from './hypothesis.ts';
+import { ofPlannedStop } from './ranking/of-planned-stop.ts';
+import { sinceRelease } from './ranking/since-release.ts';
+import { RULES } from './rules/index.ts';
+
+/** What the rules make of one system, before it is ranked. */
+export interface Proposal {
+  /** Without what is always there. */
+  input: Case;
+  model: ClusterModel;
+  /** Each has a line that speaks for it. */
+  hypotheses: Hypothesis[];
+}
+
+/** Builds the cluster over time and lets every rule propose. */
+export function propose(input: Case): Proposal {
+  const model = buildModel(input);
+  const hypotheses = RULES.flatMap((rule) => rule(model)).filter(({ proofs }) => proofs.length > 0);
+  return {
+    input,
+    model,
+    hypotheses: hypotheses.map((hypothesis) => ofPlannedStop(model, sinceRelease(model, hypothesis))),
+  };
+}
+
+/** A case with more observations, all in order of time. */
+export function caseWith(input: Case, more: readonly Observation[]): Case {
+  const observations = [...input.observations, ...more];
+  return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
+}
