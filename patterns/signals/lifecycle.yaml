@@ -274,7 +274,7 @@
       - 'repmgrd terminating'
     openldap:
       - 'slapd shutdown'
-      - 'slapd stopped'
+      - 'slapd {stopped|shutting down}'
     any:
       - '{daemon|server|service|node|broker|instance|agent} stopped'
       - '{got|received|caught} signal ... SIGTERM'

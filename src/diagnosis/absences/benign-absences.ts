@@ -3,6 +3,8 @@ import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 
 const SETTLING_MS = 12_000;
+/** By the clock of another machine a node may be missed so long before it says goodbye. */
+const CLOCKS_MS = 2_200;
 
 /** Times when a node was away or not yet serving in an orderly way: before its first start, in planned restarts, after a stop. */
 export function benignAbsences(
@@ -19,7 +21,7 @@ export function benignAbsences(
     const nextSettledMs = next
       ? Math.max(next.readyMs ?? next.startMs, next.startMs) + SETTLING_MS
       : endMs + 1;
-    absences.push({ fromMs: (life.endBy?.timeMs ?? life.endMs) - 200, toMs: nextSettledMs });
+    absences.push({ fromMs: (life.endBy?.timeMs ?? life.endMs) - CLOCKS_MS, toMs: nextSettledMs });
   });
   return absences;
 }
@@ -35,7 +37,7 @@ export function silentAfterGoodbye(input: Case, life: Life | undefined): { fromM
       const backMs = input.activity.get(life.node)?.firstAfter(stop.timeMs + LAST_WORDS_MS) ?? 0;
       if (stop.subjects.length > 0 || backMs - stop.timeMs < AWAY_MS || isDrivenToStop(input, stop))
         return [];
-      return { fromMs: stop.timeMs - 200, toMs: backMs + SETTLING_MS };
+      return { fromMs: stop.timeMs - CLOCKS_MS, toMs: backMs + SETTLING_MS };
     },
   );
 }

@@ -18,7 +18,7 @@ export interface Leadership {
   leaderAt: (timeMs: number) => Node | undefined;
 }
 
-const SAME_ELECTION_MS = 3_000;
+const SAME_ELECTION_MS = 5_000;
 
 /** Reads the changes of leadership off what the nodes say of themselves and of each other. */
 export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): Leadership {

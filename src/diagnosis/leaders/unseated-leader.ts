@@ -23,7 +23,9 @@ export function unseatedLeaders(model: ClusterModel): Hypothesis[] {
       .slice(0, i)
       .some(({ leader }) => leader !== reign.leader && leader.family === reign.leader.family);
     const promoted = reign.seen.find(({ signal }) => signal === 'role-primary');
-    if (!isFirst || promoted === undefined || !followedBefore(model, reign)) return [];
+    // Who wins a term was elected, and has unseated all before it.
+    if (!isFirst || promoted === undefined || reign.term !== undefined) return [];
+    if (!followedBefore(model, reign)) return [];
     const old = soleUnfollowing(model, reign.leader);
     if (old === undefined) return [];
     const again = lifeAfter(model, old, reign.startMs);

@@ -101,7 +101,10 @@ export function livesOf(input: Case, node: Node): Life[] {
   const all = withFailedStarts(own, activity, seen).map((life, i, lives) =>
     withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]),
   );
-  const goneMs = (begins ? lostMs : undefined) ?? missedByRunning(input, node, activity.firstMs);
+  const opensWithStart = begins || (all[0]?.startBy !== undefined && !wasSeen);
+  const goneMs =
+    (opensWithStart ? lostBeforeStart(input, node, all[0]?.startMs ?? 0) : undefined) ??
+    missedByRunning(input, node, activity.firstMs);
   return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
 }
 

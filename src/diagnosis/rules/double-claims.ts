@@ -90,7 +90,10 @@ function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
       observationsOf(input, ['role-replica', 'role-primary']).some(
         (seen) => seen.observer.family === node.family,
       );
-    return pair.some(isMeant) ? [] : [{ fact, pair }];
+    // Before its log begins, nobody knows what a worker did.
+    const isUnheard = (node: Node): boolean =>
+      (input.activity.get(node)?.firstMs ?? 0) > fact.startMs - LASTING_MS;
+    return pair.some(isMeant) || pair.some(isUnheard) ? [] : [{ fact, pair }];
   });
   return facts.map(({ fact, pair }) => {
     const together = facts.filter(
