@@ -18,7 +18,7 @@
   words:
     - [resolv*, dns, lookup, getaddrinfo, gethostbyname, hostname, host name]
     - &failing [fail, fails, failed, failing, failure, cannot, cant, could not, couldnt, unable, error, unknown, not known,
-       not found]
+       not found, did not complete]
   says: [Could not resolve hostname db-2]
   silent: [resolved db-2 to 10.0.0.2]
 
@@ -48,7 +48,7 @@
   words:
     - [disk, disks, space, filesystem, file system, volume, storage]
     - &short
-      [full, insufficient, not enough, out of, exhaust*, exceed*, too low, too little, too many, too much, alarm, depleted,
+      [full, insufficient, not enough, out of, exhaust*, exceed*, too low, too little, too many, too much, alarm, depleted, shortage,
        limit reached, reached the limit, no more, no free, none left]
   says: [Free disk space is insufficient]
   silent: ['disk usage is 12 %']

@@ -702,6 +702,8 @@
     nebula:
       - 'state:dead'
   unless:
+    # A backend that is being set up or discarded has not been asked.
+    - 'sick -------H'
     - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down: {0|false|none}'
     - 'health check cleared'
     - 'could not receive data from WAL stream: ERROR'
@@ -947,6 +949,8 @@
       - 'OpenConfirm -> Established'
     squid:
       - 'detected revived'
+    isc-dhcp:
+      - 'I move from communications-interrupted to normal'
   unless:
     - '{message|mail|request|call|response|result|letter} ... came back'
     - 'is responding slowly'
@@ -1418,6 +1422,8 @@
       - 'after keep-alive timeout'
     openbgpd:
       - 'HoldTimer expired'
+    isc-dhcp:
+      - 'timeout waiting for failover peer'
   unless:
     - 'waiting for reply of binlog'
     - 'timeout has different value'
@@ -1652,6 +1658,8 @@
       - 'could not resolve address'
     postgres:
       - 'could not translate host name "<any>" to address'
+    exim:
+      - 'host lookup {did not complete|for <any> did not complete}'
   unless:
     - 'unknown host {header|key}'
     # The name of a caller is looked up by its address; most have none.
@@ -1661,6 +1669,7 @@
     - '{shipping|billing|postal|email} address lookup failed'
   cases:
     says:
+      - 'defer (-36): host lookup for mx2 did not complete (DNS timeout?)'
       - 'dial tcp: lookup db.internal on 10.0.0.10:53: no such host'
       - 'getaddrinfo ENOTFOUND payments.svc.cluster.local'
       - 'java.net.UnknownHostException: kafka-2: Temporary failure in name resolution'

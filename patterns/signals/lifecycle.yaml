@@ -292,7 +292,8 @@
       - 'received signum 15'
       - 'received signum (15)'
       - 'signal 15 received'
-      - 'signal term received'
+      - 'signal {term|terminated} received'
+      - 'signal {terminated|interrupt} <any> received'
       - 'got signal 15'
       - 'caught signal 15'
       - 'exiting on signal 15'
@@ -456,6 +457,8 @@
       - 'done, served <n>'
     openvpn:
       - 'received, process exiting'
+    gearman:
+      - 'main ] Shutdown complete'
   unless:
     - 'rocksdb:'
     - 'shutdown timeout'

@@ -72,6 +72,8 @@
       - 'Follower sid: <n> : info'
     nats:
       - 'Route connection created'
+    isc-dhcp:
+      - 'I move from communications-interrupted to normal'
   cases:
     says:
       - '[INFO] serf: EventMemberJoin: 3bb17ea6c099 172.22.0.5'
@@ -255,10 +257,14 @@
     rabbitmq:
       - 'aten suspected'
       - 'Leader node <peer> might be down'
+    isc-dhcp:
+      - 'timeout waiting for failover peer'
+      - 'I move from normal to communications-interrupted'
   unless:
     - 'I was suspected'
   cases:
     says:
+      - 'failover peer office: I move from normal to communications-interrupted'
       - '2026/06/07 14:54:40 [INFO] memberlist: Suspect a27e0e34a899 has failed, no acks received'
       - '[Note] WSREP: evs::proto(4a54b3aa, OPERATIONAL) suspecting node: 367fd5aa'
     silent:

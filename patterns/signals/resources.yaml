@@ -174,6 +174,9 @@
       - 'reached its minimum free drive threshold'
     bookkeeper:
       - 'Used space fraction'
+    exim:
+      - '452 Space shortage'
+      - 'spool directory space check failed'
   unless:
     - 'disk resource limit alarm cleared'
     - 'NodeHasNoDiskPressure'
@@ -186,6 +189,7 @@
     - 'disk_full{=|: |":|": }false'
   cases:
     says:
+      - 'SMTP error from remote mail server after end of data: 452 Space shortage, please try later'
       - 'write /srv/data/member/snap/db: no space left on device'
       - 'node condition changed: &NodeCondition{Type:DiskPressure,Status:True,Reason:KubeletHasDiskPressure,}'
       - 'java.io.IOException: No space left on device'

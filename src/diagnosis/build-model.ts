@@ -19,6 +19,7 @@ import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
+import { nameOnlyFellow } from './naming/name-only-fellow.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
 import { nameOtherEnd } from './naming/name-other-end.ts';
 import { nameSecondAddresses } from './naming/name-second-addresses.ts';
@@ -39,6 +40,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   withTrueTimes,
   nameSecondAddresses,
   nameOpaqueIds,
+  nameOnlyFellow,
   tellVanishedNames,
   tellListedChanges,
   forgiveNewcomers,

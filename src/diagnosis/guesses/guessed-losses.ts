@@ -1,10 +1,10 @@
 import { isProblem } from '../../logs/is-problem.ts';
+import { isRequest } from '../../logs/is-request.ts';
 import { PROBLEM } from '../../scan/unworded-sighting.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import type { ClusterModel } from '../hypothesis.ts';
-import { isRequest } from '../is-request.ts';
 import { quotesStatus } from '../server-error.ts';
 import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
 import { unplannedTest } from './unplanned-test.ts';

@@ -1,6 +1,6 @@
 import { placeOf, placesOf } from '../case.ts';
 import { caseWith, type Proposal, propose } from '../proposal.ts';
-import { oldComplaints } from '../standing/old-complaints.ts';
+import { partEveryday } from '../standing/old-trouble.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
@@ -13,8 +13,8 @@ export function withGuesses(known: Proposal): Proposal {
   const model = { ...known.model, input: known.input };
   const unworded = known.input.unworded?.() ?? [];
   const hinted = [...guessedLosses(model, unworded), ...guessedTroubles(model, unworded)];
-  const old = oldComplaints(caseWith(known.input, hinted));
-  const guesses = hinted.filter((seen) => !old.has(seen));
+  const telling = new Set(partEveryday(caseWith(known.input, hinted)).input.observations);
+  const guesses = hinted.filter((seen) => telling.has(seen));
   if (guesses.length === 0) return known;
   const places = placesOf(guesses);
   const guessed = propose(caseWith(known.input, guesses))

@@ -188,16 +188,17 @@ function endingOf(
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
 }
 
-/** A supervisor that is stopped may say nothing; the server that it takes along says goodbye in another log, after its last record. */
+/**
+ * A goodbye after what seems the last record: a supervisor that is stopped says nothing and its server does, in another log;
+ * or times to the second have put the end too early.
+ */
 function stopBeside(
   own: readonly Observation[],
   endMs: number,
   next: Observation | undefined,
 ): Observation | undefined {
   const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, (next?.timeMs ?? 0) - OVERTAKEN_MS) };
-  return observationsOf({ observations: own }, ['process-stopping'], after).find(
-    ({ file }) => file !== next?.file,
-  );
+  return observationsOf({ observations: own }, ['process-stopping'], after)[0];
 }
 
 /** A process that reads its settings again may say all that it says at a start. */

@@ -1,8 +1,8 @@
+import { isRequest } from '../../logs/is-request.ts';
 import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
-import { isRequest } from '../is-request.ts';
 import { earlierTries } from './earlier-tries.ts';
 import {
   beginsAnew,

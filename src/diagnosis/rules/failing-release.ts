@@ -77,6 +77,7 @@ function release(
       ...[...worded, ...failures].slice(0, 4).map((seen) => proofOf(seen, 4)),
     ],
     support: failures.length,
+    ...(worded.length === 0 && { unspecific: true }),
     strength: STRENGTH + (worded.length > 0 ? WORDED : 0),
   };
 }

@@ -41,12 +41,10 @@ export function withOldBeside(fresh: Proposal, { old }: Parted): Proposal {
 /** A proposal with the old trouble in full, for where nothing new began: it may be why the logs were kept. */
 export function withOldInFull(fresh: Proposal, { old, passers }: Parted): Proposal {
   if (old.length === 0) return fresh;
-  const places = placesOf(old);
+  const ofPassers = placesOf(old.filter(({ subjects }) => subjects.some((node) => passers.has(node))));
   const whole = propose(caseWith(fresh.input, old));
   const all = whole.hypotheses.map((one) =>
-    restsOn(one, places) && one.culprits.some((node) => passers.has(node))
-      ? { ...one, strength: Math.min(one.strength, TURNED_AWAY) }
-      : one,
+    restsOn(one, ofPassers) ? { ...one, strength: Math.min(one.strength, TURNED_AWAY) } : one,
   );
   return { ...whole, hypotheses: [...fresh.hypotheses, ...all] };
 }

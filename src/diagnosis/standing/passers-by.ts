@@ -4,7 +4,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsAbout } from '../case.ts';
 import { episodesOf } from '../stated-fault.ts';
 
-const LEAST_CALLS = 4;
+const LEAST_CALLS = 3;
 /** A port that is named for longer is one that it serves, or that of a connection which it uses. */
 const CALL_MS = 5_000;
 /** Such a share of a caller's ports may come twice. */

@@ -54,6 +54,7 @@ function takeBracketed(s: HeaderState, start: number, end: number, close: number
     s.bracket !== undefined &&
     s.bracketsBehindLevel === 2 &&
     isLoggerName(s.bracket) &&
+    !s.bracket.includes(':') &&
     codeAt(text, 0) === OPEN_BRACKET &&
     text.includes(`][${s.bracket}`)
   )

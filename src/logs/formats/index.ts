@@ -121,10 +121,14 @@ function readBracket(text: string, context: FormatContext): ReadResult {
   return readKubectlPrefix(text, context) ?? readCouchbase(text, context) ?? readUntimed(text, 0, context);
 }
 
-/** An indented line continues the record before it, unless a whole date and time follow a few spaces. */
+/** An indented line continues the record before it, unless a whole date and time follow a few spaces, or a level and a time. */
 function readIndented(text: string, context: FormatContext): ReadResult {
   const at = skipSpaces(text, 0);
   if (at > NEWEST_INDENT) return undefined;
+  if (isUpper(codeAt(text, at + 1)) && levelBetween(text, at, lettersEnd(text, at)) !== undefined) {
+    const record = readUntimed(text, at, context);
+    return Array.isArray(record) || record?.timeMs === undefined ? undefined : record;
+  }
   const separator = codeAt(text, at + 4);
   return (separator === MINUS || separator === SLASH) && context.time.readAt(text, at)
     ? readTimed(text, context.time.end, false, context)

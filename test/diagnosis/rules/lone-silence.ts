@@ -16,6 +16,18 @@ const desks = (gaps: Record<number, [number, number]>, back = ''): Logs =>
     }),
   );
 
+/** Three nodes that tell of a check every two seconds; the second has a gap, after which it writes so many at once. */
+const checked = (atOnce: number): Logs =>
+  Object.fromEntries(
+    [1, 2, 3].map((n) => {
+      const checks = (from: number, to: number, stepS = 2): string =>
+        every(stepS, from, to, 'info "caller hung up"');
+      const own =
+        n === 2 ? [checks(1, 50), checks(90, 90 + atOnce / 100, 0.01), checks(91, 140)] : [checks(1, 140)];
+      return [`desk-${n}.log`, service(`desk-${n}`)(start, ...own)];
+    }),
+  );
+
 export const loneSilence: RuleCases = {
   patterns: ['process-pause'],
   fires: [
@@ -27,8 +39,16 @@ export const loneSilence: RuleCases = {
       logs: desks({ 2: [50, 75] }),
       first: false,
     },
+    {
+      name: 'a node that seldom writes, and after a long gap all that it had left out',
+      pattern: 'process-pause',
+      culprits: ['desk-2'],
+      startS: 49,
+      logs: checked(20),
+    },
   ],
   quiet: [
+    { name: 'a node that seldom writes, and after a long gap as seldom', logs: checked(1) },
     { name: 'nodes that have nothing to do at the same time', logs: desks({ 1: [50, 75], 2: [50, 75] }) },
     { name: 'a talkative node with a short gap', logs: desks({ 2: [50, 54] }) },
     {

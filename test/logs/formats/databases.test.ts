@@ -443,6 +443,26 @@ const SAMPLES: Sample[] = [
     message: 'master not discovered',
   },
   {
+    name: 'kvrocks, whose place in the source is no logger before a node',
+    text: '[2024-01-15T10:30:45.123456+00:00][I][storage.cc:407] [storage] Success to load the data from disk',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'info',
+  },
+  {
+    name: 'levels that are flush right',
+    text: '   INFO 2024-01-15 10:30:45.123456 [  main ] Listening\n  ERROR 2024-01-15 10:30:46.000000 [  proc ] lost',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'info',
+    events: 2,
+  },
+  {
+    name: 'an indented level without a time, which continues its record',
+    text: '2024-01-15 10:30:45,123 WARN checks failed:\n  ERROR disk is missing',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'warn',
+    events: 1,
+  },
+  {
     name: 'cockroach v2',
     text: 'E240115 10:30:45.123456 77 server/node.go:12 ⋮ [n3,summaries] 99  store is unavailable',
     time: '2024-01-15T10:30:45.123Z',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isRequest } from '../../src/diagnosis/is-request.ts';
+import { isRequest } from '../../src/logs/is-request.ts';
 
 it.each(['10.0.0.9 - - "GET /cart HTTP/1.1" 200', 'TCP_MISS/200 14019 GET http://www/68.txt'])(
   'takes %s for a request',

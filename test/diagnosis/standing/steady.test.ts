@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { partSteady } from '../../src/diagnosis/standing/steady.ts';
-import { TimeBins } from '../../src/facts/time-bins.ts';
-import { says, speaker } from './observe.ts';
-import { atSecond } from './write-log.ts';
+import { partSteady } from '../../../src/diagnosis/standing/steady.ts';
+import { TimeBins } from '../../../src/facts/time-bins.ts';
+import { says, speaker } from '../observe.ts';
+import { atSecond } from '../write-log.ts';
 
 const node = speaker('n1');
 const SPAN = { startMs: atSecond(0), endMs: atSecond(7_200) };

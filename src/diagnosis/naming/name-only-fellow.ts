@@ -1,0 +1,18 @@
+import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+
+/** What is only ever said of a fellow member. */
+const OF_A_FELLOW = ['member-suspected', 'member-joined'];
+
+/** Of a pair, one that loses or finds a member and names none means the other. */
+export function nameOnlyFellow(input: Case): Case {
+  const places = placesOf(observationsOf(input, OF_A_FELLOW).filter(({ named }) => named.length === 0));
+  if (places.size === 0) return input;
+  const name = (seen: Observation): Observation => {
+    if (seen.named.length > 0 || !places.has(placeOf(seen))) return seen;
+    const fellows = input.directory.nodes.filter(
+      (node) => node !== seen.observer && node.family === seen.observer.family,
+    );
+    return fellows.length === 1 ? { ...seen, subjects: fellows, named: fellows } : seen;
+  };
+  return { ...input, observations: input.observations.map(name) };
+}

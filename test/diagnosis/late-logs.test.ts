@@ -1,0 +1,55 @@
+// The log of one node begins later than the others: it was rotated, or its container is new.
+import { describe, expect, it } from 'vitest';
+import { diagnoseLogs, modelOf, nodeNamed } from './diagnose-logs.ts';
+import { etcdMember, rabbitNode, rabbitStart } from './everyday-logs.ts';
+import { etcd, every, rabbitmq, service } from './write-log.ts';
+
+describe('a log that begins late', () => {
+  it('does not make a leader of its member, beside the one that won the term', () => {
+    const logs = {
+      'etcd1.log': etcd(every(1, 80, 120, 'info "applied request" "index":#')),
+      'etcd2.log': etcdMember(2, '0.6 info "b2 became follower at term 1"'),
+      'etcd3.log': etcdMember(
+        3,
+        '0.6 info "c3 became follower at term 1"',
+        '2 info "c3 became leader at term 2"',
+      ),
+    };
+    expect(diagnoseLogs(logs)).toEqual([]);
+  });
+
+  const withStartAt80 = (said: string): string[] =>
+    diagnoseLogs({
+      'rmq1.log': rabbitNode(1, said),
+      'rmq2.log': rabbitNode(2, said),
+      'rmq3.log': rabbitmq(
+        every(0.2, 73, 80, 'info Feature flags: [x] flag_#'),
+        rabbitStart(80, 'rabbit@rmq3'),
+      ),
+    }).map(({ pattern, culprits }) => `${pattern} ${culprits}`);
+
+  it('tells of a death where it opens with a start, and others lost the node before', () => {
+    expect(withStartAt80('50 info node rabbit@rmq3 down: connection_closed')).toEqual(['node-crash rmq3']);
+  });
+
+  it('tells of none where nobody did', () => expect(withStartAt80('')).toEqual([]));
+});
+
+describe('the last record before a start', () => {
+  const endingAfter = (last: string): string | undefined => {
+    const log = service('shop')(
+      '0 info "service starting"',
+      every(0.5, 1, 50, 'info "basket saved" "n":#'),
+      `50 info "${last}"`,
+      '80 info "service starting"',
+      every(0.5, 81, 120, 'info "basket saved" "n":#'),
+    );
+    const model = modelOf({ 'shop.log': log });
+    return model.lives.get(nodeNamed(model.input, 'shop'))?.[0]?.ending;
+  };
+
+  it('is a goodbye where it is said at no other time', () =>
+    expect(endingAfter('the till is closed for today')).toBe('orderly'));
+  it('is none where it is the request of a scanner', () =>
+    expect(endingAfter('GET /.env HTTP/1.1')).toBe('unclean'));
+});
