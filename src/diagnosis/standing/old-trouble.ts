@@ -43,8 +43,15 @@ export function withOldInFull(fresh: Proposal, { old, passers }: Parted): Propos
   if (old.length === 0) return fresh;
   const ofPassers = placesOf(old.filter(({ subjects }) => subjects.some((node) => passers.has(node))));
   const whole = propose(caseWith(fresh.input, old));
+  const places = placesOf(old);
   const all = whole.hypotheses.map((one) =>
-    restsOn(one, ofPassers) ? { ...one, strength: Math.min(one.strength, TURNED_AWAY) } : one,
+    restsOn(one, places)
+      ? {
+          ...one,
+          strength: restsOn(one, ofPassers) ? Math.min(one.strength, TURNED_AWAY) : one.strength,
+          summary: `${one.summary} It goes on from the beginning of the logs to their end: if your trouble began later, this is not its cause.`,
+        }
+      : one,
   );
   return { ...whole, hypotheses: [...fresh.hypotheses, ...all] };
 }

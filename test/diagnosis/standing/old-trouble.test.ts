@@ -20,9 +20,9 @@ describe('trouble from the first record to the last', () => {
   });
 
   it('is the root cause where nothing else happens', () => {
-    expect(told({ 'news.log': app('news', lookups(1, 120)), 'store.log': app('store') })).toEqual([
-      'root-cause dns-failure news',
-    ]);
+    const logs = { 'news.log': app('news', lookups(1, 120)), 'store.log': app('store') };
+    expect(told(logs)).toEqual(['root-cause dns-failure news']);
+    expect(diagnoseLogs(logs)[0]?.summary).toMatch(/if your trouble began later, this is not its cause/);
   });
 
   it.each([
