@@ -1,4 +1,4 @@
-import type { DuplicateFact } from '../../facts/fact.ts';
+import type { DuplicateFact, SequenceHoleFact } from '../../facts/fact.ts';
 import { isIdName, isRequestName } from '../../facts/field-role.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
@@ -93,7 +93,7 @@ const WAITED_MS = 15_000;
 function losses(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const fact of factsOf(model.input, 'sequence-hole')) {
-    if (fact.missing < 3) continue;
+    if (fact.missing < 3 || lacksLines(model, fact)) continue;
     found.push({
       ...factBase(
         fact,
@@ -119,6 +119,24 @@ function losses(model: ClusterModel): Hypothesis[] {
     });
   }
   return found;
+}
+
+/** Holes that are at most so many times more than those of the other end are of one cause with them. */
+const ALIKE = 3;
+
+/**
+ * Whether the other end lacks values that this one has, too. Nobody receives what was not sent: lines were lost on their way
+ * into the logs (a rate limit, sampling), not messages.
+ */
+function lacksLines({ input }: ClusterModel, { node, field }: NodeFact & SequenceHoleFact): boolean {
+  const holes = factsOf(input, 'sequence-hole').filter((hole) => hole.field === field && hole.sentBy);
+  const missing = (some: readonly SequenceHoleFact[]): number =>
+    some.reduce((sum, hole) => sum + hole.missing, 0);
+  const own = holes.filter((hole) => hole.node === node);
+  const theirs = holes.filter(
+    (hole) => hole.sentBy === node.name && own.some(({ sentBy }) => sentBy === hole.node.name),
+  );
+  return theirs.length > 0 && missing(own) <= missing(theirs) * ALIKE;
 }
 
 /** Whether a node was stopped on purpose meanwhile: what was under way then is refused, and its sender knows. */

@@ -63,6 +63,19 @@ export const messageOrder: RuleCases = {
   ],
   quiet: [
     {
+      name: 'logs of both ends that each lack a few values which the other has',
+      logs: {
+        'orders.log': service('orders')(
+          start,
+          sent(2, 100, (n) => n > 90 && n < 140 && n % 9 === 3),
+        ),
+        'notify.log': service('notify')(
+          start,
+          sent(2.05, 100, (n) => n > 90 && n < 140 && n % 9 === 7).replaceAll('event sent', 'event applied'),
+        ),
+      },
+    },
+    {
       name: 'two kinds of record about each event',
       healthy: true,
       logs: {
