@@ -5,7 +5,7 @@
 //   node lab/run.mjs SYSTEM A,B,C OUT      records one long run with these scenarios, calm between them
 //   node lab/run.mjs SYSTEM all OUT        records each scenario into OUT/SYSTEM-NN-SCENARIO
 // Other circumstances: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
-// --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise (see noise.mjs).
+// --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { createLab } from './lab.mjs';
 import { startNetwork, stopNetwork } from './network.mjs';
-import { startNoise } from './noise.mjs';
+import { NOISES, startNoise } from './noise.mjs';
 import { truthOf } from './truth.mjs';
 
 const LONGEST_SECONDS = 400;
@@ -24,10 +24,7 @@ const SYSTEMS = new URL('./systems/', import.meta.url);
 const NUMBERS = ['before', 'seconds', 'after', 'load'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: {
-    ...Object.fromEntries([...NUMBERS, 'hit'].map((name) => [name, { type: 'string' }])),
-    noise: { type: 'boolean' },
-  },
+  options: Object.fromEntries([...NUMBERS, 'hit', 'noise'].map((name) => [name, { type: 'string' }])),
 });
 const [systemName, wanted, target] = positionals;
 if (target === undefined) {
@@ -80,7 +77,7 @@ async function record(out) {
   await system.ready?.(lab);
   lab.say('cluster up');
   const upMs = Date.now();
-  if (values.noise) await startNoise(lab, network);
+  if (values.noise) await startNoise(lab, network, values.noise);
   for (let i = 0; i < loads; i += 1) await lab.startLoad();
   const faults = [];
   for (const scenario of scenarios) {
@@ -96,7 +93,8 @@ async function record(out) {
 }
 
 /** What the options say of a scenario's circumstances, as parts of a scenario. */
-function circumstancesOf({ hit, noise: _, ...numbers }) {
+function circumstancesOf({ hit, noise = 'always', ...numbers }) {
+  if (!(noise in NOISES)) fail(`--noise takes ${Object.keys(NOISES).join(' or ')}`);
   const parts = Object.entries(numbers).map(([name, text]) => [name, Number(text)]);
   const wrong = parts.find(([, number]) => !(number >= 0));
   if (wrong !== undefined) fail(`--${wrong[0]} takes a number`);

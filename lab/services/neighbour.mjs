@@ -1,14 +1,14 @@
 // A machine beside the cluster: a balancer's checks that connect and hang up, a scanner that speaks HTTP to any port, a
 // forgotten job with an old password. Of these it logs nothing; it logs that its own collector and its mail relay are gone.
-//   node neighbour.mjs ADDRESS:PORT...
+//   node neighbour.mjs FROM_SECOND SECONDS ADDRESS:PORT...
 import { lookup } from 'node:dns/promises';
 import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pino from 'pino';
 
-const RUN_MS = 1_800_000;
 const log = pino({ name: 'newsletter' });
-const targets = process.argv.slice(2).map((text) => text.split(':'));
+const [fromSecond, runSeconds] = process.argv.slice(2, 4).map(Number);
+const targets = process.argv.slice(4).map((text) => text.split(':'));
 
 const sized = (text) => Buffer.concat([Buffer.from([0, 0, 0, text.length + 4]), Buffer.from(text, 'latin1')]);
 const REDIS_LOGIN = 'AUTH reports old\r\n';
@@ -30,7 +30,7 @@ function call([host, port], words) {
 
 /** `spread`: by what share a pause may be longer or shorter. */
 async function repeat(seconds, spread, act) {
-  const endMs = Date.now() + RUN_MS;
+  const endMs = Date.now() + runSeconds * 1000;
   while (Date.now() < endMs) {
     await act();
     await sleep(seconds * 1000 * (1 + spread * (2 * Math.random() - 1)));
@@ -46,6 +46,7 @@ const anyOf = (list) => list[Math.floor(Math.random() * list.length)];
 const guarded = targets.filter(([, port]) => port in LOGINS);
 let issue = 400;
 
+await sleep(fromSecond * 1000);
 await Promise.all([
   ...targets.map(async (target) => {
     await sleep(Math.random() * 3_000);

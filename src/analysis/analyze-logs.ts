@@ -18,7 +18,7 @@ import { lookCloser } from './closer-look/look-closer.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { missingLogs } from './missing-logs.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
-import { quotedOutside, readAround } from './read-around.ts';
+import { readAround, tellOutside } from './read-around.ts';
 import { scanFiles } from './scan-files.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize, templateReport } from './summarize.ts';
@@ -94,7 +94,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
       see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
     });
   }
-  warnings.unshift(...missingLogs(findings, judged.input.directory), ...quotedOutside(findings, request));
+  warnings.unshift(...missingLogs(findings, judged.input.directory), ...tellOutside(diagnosis, findings));
   if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
   const timeline = buildTimeline(diagnosis, findings);
   const ruledOut: RuledOut[] = diagnosis.rivals.map(({ wouldTell, ...rival }) => ({

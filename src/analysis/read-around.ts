@@ -1,5 +1,7 @@
+import type { Diagnosis } from '../diagnosis/diagnose.ts';
 import type { ScanVocabulary } from '../scan/log-scan.ts';
-import type { AnalyzeRequest, Finding, RunContext } from './finding.ts';
+import type { AnalyzeRequest, Evidence, Finding, RunContext } from './finding.ts';
+import { iso } from './iso.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
 
 /** Enough for the calm to compare with, the stop before a start, and the way in which a silence ends. */
@@ -28,18 +30,19 @@ export async function readAround(
   return around.omissions.length === 0 ? around : undefined;
 }
 
-/** A warning where findings quote lines from outside the time asked for. */
-export function quotedOutside(
-  findings: readonly Finding[],
-  { sinceMs = -Infinity, untilMs = Infinity }: AnalyzeRequest,
-): string[] {
-  const ids = findings
-    .filter(({ evidence }) =>
-      evidence.some(({ time = '' }) => Date.parse(time) < Math.floor(sinceMs) || Date.parse(time) > untilMs),
-    )
-    .map(({ id }) => id);
-  if (ids.length === 0) return [];
-  return [
-    `The lines of ${ids.join(', ')} reach beyond the time asked for: ${AROUND_MS / 60_000} minutes on either side were read to judge it. The counts are of that time alone.`,
-  ];
+const MOST_OUTSIDE = 2;
+
+/** Warnings of what lies outside the time asked for: lines that findings quote, and faults that are no findings. */
+export function tellOutside({ asked, outside }: Diagnosis, findings: readonly Finding[]): string[] {
+  const isOutside = ({ time = '' }: Evidence): boolean =>
+    Date.parse(time) < Math.floor(asked.fromMs) || Date.parse(time) > asked.toMs;
+  const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
+  const quoted = `The lines of ${ids.join(', ')} reach beyond the time asked for: ${AROUND_MS / 60_000} minutes on either side were read to judge it. The counts are of that time alone.`;
+  const faults = outside
+    .slice(0, MOST_OUTSIDE)
+    .map(
+      ({ title, startMs }) =>
+        `${startMs < asked.fromMs ? 'Before' : 'After'} the time asked for, from ${iso(startMs)}: ${title}. Widen since and until to see it.`,
+    );
+  return ids.length > 0 ? [quoted, ...faults] : faults;
 }

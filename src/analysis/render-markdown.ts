@@ -15,8 +15,8 @@ export function renderMarkdown(answer: AnalysisAnswer): string {
   if (answer.ruled_out) parts.push(section('Less likely', answer.ruled_out.map(renderRuledOut)));
   if (answer.timeline) {
     const rows = answer.timeline.map(
-      (entry) =>
-        `${clockOf(entry.time, day)} ${entry.node}: ${entry.event}${entry.finding ? ` [${entry.finding}]` : ''}`,
+      ({ time, node, event, finding }) =>
+        `${clockOf(time, day)} ${finding && event.includes(node) ? '' : `${node}: `}${event}${finding ? ` [${finding}]` : ''}`,
     );
     parts.push(section('Timeline', rows));
   }

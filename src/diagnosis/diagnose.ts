@@ -21,6 +21,8 @@ export interface Diagnosis {
   /** Explanations that were weighed and found lighter. */
   rivals: Rival[];
   asked: AskedTime;
+  /** Likely root causes before or after that time. */
+  outside: Hypothesis[];
 }
 
 const ALL_TIME: AskedTime = { fromMs: Number.NEGATIVE_INFINITY, toMs: Number.POSITIVE_INFINITY };
@@ -37,8 +39,8 @@ const ALWAYS_THERE = 0.8;
  */
 export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis {
   const holds = (all: readonly { proposal: Proposal }[], test: (one: Hypothesis, input: Case) => boolean) =>
-    all.some(({ proposal: { hypotheses, input } }) =>
-      hypotheses.some((one) => touches(one, asked) && test(one, input)),
+    all.some(({ proposal: { hypotheses, input, model } }) =>
+      hypotheses.some((one) => test(one, input) && touches(model, one, asked)),
     );
   const calm = systems.map(partEveryday).map((parted) => ({ parted, proposal: propose(parted.input) }));
   const fresh = holds(calm, ({ strength }) => strength >= CONVINCING)
@@ -52,6 +54,7 @@ export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis 
     ranked: inOrder(each.flatMap(({ ranked }) => ranked)),
     rivals: each.flatMap(({ rivals }) => rivals),
     asked,
+    outside: each.flatMap(({ outside }) => outside),
   };
 }
 
@@ -71,16 +74,21 @@ function withSteady(calm: Proposal): Proposal {
 function ranking(
   { input, model, hypotheses }: Proposal,
   asked: AskedTime,
-): Pick<Diagnosis, 'ranked' | 'rivals'> {
+): Pick<Diagnosis, 'ranked' | 'rivals' | 'outside'> {
   const hung = rank(hypotheses, input.catalogue, dependenciesOf(input));
   for (const one of hung) {
     one.traits = traitsOf(one, hung, model);
     const confidence = confidenceOf(one.traits, input.catalogue.calibration);
     one.confidence = withoutWordsOfPlans(confidence, one.hypothesis, input);
   }
-  const ranked = touching(inOrder(hung), asked);
+  const all = inOrder(hung);
+  const ranked = touching(model, all, asked);
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   const causes = roots.map(({ hypothesis }) => hypothesis);
   for (const root of roots) root.hypothesis = sinceFirstSign(model, root.hypothesis, causes);
-  return { ranked, rivals: rivalsOf(model, ranked) };
+  const outside = all
+    .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)
+    .map(({ hypothesis }) => hypothesis)
+    .filter(({ background }) => !background);
+  return { ranked, rivals: rivalsOf(model, ranked), outside };
 }

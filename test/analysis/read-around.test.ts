@@ -56,10 +56,24 @@ describe('since and until', () => {
   });
 
   it.each([
-    ['was over before', 960, 1_100],
-    ['began after', 700, 890],
-  ])('tell nothing of a fault that %s them', async (_, from, to) => {
+    ['was over before', 960, 1_100, /^Before the time asked for, from .*: store-1 crashed/],
+    ['began after', 700, 890, /^After the time asked for/],
+  ])('only warn of a fault that %s them', async (_, from, to, warning) => {
     const { findings, timeline, warnings } = await between(from, to);
-    expect({ findings, timeline, warnings }).toEqual({ findings: [] });
+    expect({ findings, timeline, warnings }).toEqual({
+      findings: [],
+      warnings: [expect.stringMatching(warning)],
+    });
+  });
+
+  it.each([
+    ['stay quiet about complaints that ceased before them', 96, []],
+    ['tell complaints that go on into them', 88, ['dns-failure']],
+  ])('%s, so shortly before the logs end that no end is known', async (_, from, patterns) => {
+    const lookups = every(7, 60, 96, 'error "call failed" "err":"getaddrinfo ENOTFOUND pay.internal"');
+    const log = service('shop')(every(1, 0, 104, 'info "item read" "n":#'), lookups);
+    const request = { ...REQUEST, paths: ['.'], sinceMs: atSecond(from) };
+    const { analysis } = await analyzeLogs(request, { baseFolder: temporaryFolder({ 'shop.log': log }) });
+    expect(analysis.findings.map(({ pattern }) => pattern)).toEqual(patterns);
   });
 });

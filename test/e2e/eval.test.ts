@@ -81,6 +81,28 @@ describe('recordings under other names and addresses', () => {
   });
 });
 
+describe('recordings as logs are collected outside a lab', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  it.each(['rotated', 'lossy'])(
+    'differ, and the healthy ones raise no alarm: %s',
+    { timeout: 120_000 },
+    (way) => {
+      const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
+      expect(run('collect-badly.mjs', way, out, golden).status).toBe(0);
+      const logsOf = (root: string): string => {
+        const logs = join(root, 'etcd-healthy-rolling-restart/logs');
+        return readdirSync(logs)
+          .map((file) => readFileSync(join(logs, file), 'utf8'))
+          .join('');
+      };
+      expect(logsOf(out).length).toBeLessThan(logsOf(golden).length);
+      expect(run('misses.mjs', out).stdout).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
+    },
+  );
+});
+
 describe('the scripts that judge findings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   beforeAll(() => {

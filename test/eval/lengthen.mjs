@@ -6,12 +6,11 @@ import { appendFileSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } 
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { labelledIncidents } from './labelled-incidents.mjs';
+import { linesOf, moved, textOf } from './written-times.mjs';
 
 const STRETCH_MS = 10_000;
 /** A kind of line that a log holds less often is no part of its calm. */
 const USUAL = 5;
-const TIME =
-  /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d|\d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d|(?<="time":)\d{10}/g;
 const HEX_ID = /(?<=(?:trace|span|request)_?id"?[:=]"?)[0-9a-f]{6}/gi;
 /** A number with the name before it: `"seq":17`, `offset=17`, `order-17`. */
 const NAMED_NUMBER = /\b([a-z]\w{0,30}(?:":|=|-(?:\d{1,6}-)?))(\d{1,9})(?![\w.:])/gi;
@@ -31,7 +30,7 @@ for (const incident of labelledIncidents(folders))
   if (incident.name.includes(values.only)) lengthen(incident, join(out, incident.name));
 
 function lengthen({ name, logs, files, faults }, target) {
-  const all = files.map((file) => linesOf(join(logs, file)));
+  const all = files.map((file) => kindsOf(join(logs, file)));
   if (all.some((lines) => lines.at(-1)?.timeMs === 0 && /\d\d:\d\d:\d\d|\b\d{10}/.test(textOf(lines)))) {
     process.stderr.write(`${name} is left out: its times are written in a way that cannot be moved\n`);
     return;
@@ -62,14 +61,9 @@ function plannedAt({ start, timeline }, all) {
     : Math.max(...all.map((lines) => lines.at(-1)?.timeMs ?? 0)) - 2 * STRETCH_MS;
 }
 
-/** Each line with the second in which its record was written. */
-function linesOf(path) {
-  let timeMs = 0;
-  return (readFileSync(path, 'utf8').match(/.*\n/g) ?? []).map((text) => {
-    const [time] = text.match(TIME) ?? [];
-    if (time !== undefined) timeMs = parse(time);
-    return { text, timeMs, kind: text.replace(/\w*\d\w*/g, '') };
-  });
+/** Each line with what it says but for its numbers. */
+function kindsOf(path) {
+  return linesOf(path).map((line) => ({ ...line, kind: line.text.replace(/\w*\d\w*/g, '') }));
 }
 
 function usualOf(calm, lines) {
@@ -102,26 +96,10 @@ function counterSteps(lines, isCalm) {
 /** Lines as the `copy`-th stretch has them; the last has the times and ids of the recording. */
 function asCopy(text, copy, steps) {
   const back = copies - copy;
-  return text
-    .replace(TIME, (time) => writtenLike(time, new Date(parse(time) - back * STRETCH_MS)))
+  return moved(text, -back * STRETCH_MS)
     .replace(HEX_ID, (hex) => (Number.parseInt(hex, 16) ^ back).toString(16).padStart(6, '0'))
     .replace(NAMED_NUMBER, (whole, name, digits) => {
       const step = steps.get(name);
       return step === undefined ? whole : name + (Number(digits) + step * (step > 0 ? copy : -back));
     });
-}
-
-function parse(time) {
-  if (!time.includes(':')) return Number(time) * 1000;
-  return Date.parse(`${time.replace('T', ' ')} GMT`);
-}
-
-function writtenLike(time, date) {
-  if (!time.includes(':')) return String(date.getTime() / 1000);
-  if (time[2] === ' ') return date.toUTCString().slice(5, 25);
-  return date.toISOString().slice(0, 19).replaceAll('-', time[4]).replace('T', time[10]);
-}
-
-function textOf(lines) {
-  return lines.map(({ text }) => text).join('');
 }

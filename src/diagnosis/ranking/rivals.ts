@@ -1,3 +1,4 @@
+import type { Node } from '../../nodes/node-directory.ts';
 import type { Observation } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import type { Ranked } from './rank.ts';
@@ -53,7 +54,7 @@ export function rivalsOf(model: ClusterModel, ranked: readonly Ranked[]): Rival[
 function againstIt(model: ClusterModel, hypothesis: Hypothesis, rival: string, lines: number): string {
   const who = listNames(hypothesis.culprits);
   if (rival === 'node-crash' || rival === 'process-pause') {
-    const refuted = livedOn(model, hypothesis);
+    const refuted = livedOn(model, hypothesis, rival);
     if (refuted.length > 0) return refuted.join('; ');
   }
   const parts = fitsSilence(model, hypothesis, rival);
@@ -67,26 +68,42 @@ function againstIt(model: ClusterModel, hypothesis: Hypothesis, rival: string, l
 }
 
 /** What the silence of the culprits leaves open. */
-function fitsSilence(model: ClusterModel, { culprits, startMs, endMs }: Hypothesis, rival: string): string[] {
+function fitsSilence(model: ClusterModel, hypothesis: Hypothesis, rival: string): string[] {
+  const { culprits } = hypothesis;
   if (culprits.every((node) => node.speakers.length === 0))
     return [`no log of ${listNames(culprits)} itself is here, which would tell`];
   if (rival !== 'node-crash' && rival !== 'process-pause') return [];
   return culprits.slice(0, 3).flatMap((node) => {
-    const wrote = model.input.activity.get(node)?.count(startMs, endMs ?? model.input.endMs);
-    return wrote === 0 ? [`${node.name} wrote nothing meanwhile, which would fit`] : [];
+    return wroteMeanwhile(model, hypothesis, node) === 0
+      ? [`${node.name} wrote nothing meanwhile, which would fit`]
+      : [];
   });
 }
 
-/** Which culprits went on writing in one life: they neither died nor stood still. */
-function livedOn(model: ClusterModel, hypothesis: Hypothesis): string[] {
+/** The last words before a silence and the first after it are not of its time. */
+const BORDER_MS = 500;
+
+function wroteMeanwhile(
+  { input }: ClusterModel,
+  { startMs, endMs }: Hypothesis,
+  node: Node,
+): number | undefined {
+  const toMs = endMs === undefined ? input.endMs : endMs - BORDER_MS;
+  return input.activity.get(node)?.count(Math.min(startMs + BORDER_MS, toMs), toMs);
+}
+
+/** Which culprits went on writing in one life: they did not die, and stood still only if they wrote nothing meanwhile. */
+function livedOn(model: ClusterModel, hypothesis: Hypothesis, rival: string): string[] {
   const toMs = hypothesis.endMs ?? model.input.endMs;
   return hypothesis.culprits.slice(0, 3).flatMap((node) => {
-    const wrote = model.input.activity.get(node)?.count(hypothesis.startMs, toMs) ?? 0;
+    const wrote = wroteMeanwhile(model, hypothesis, node) ?? 0;
     const restarted = (model.lives.get(node) ?? []).some(
       (life) => life.startBy && life.startMs > hypothesis.startMs && life.startMs <= toMs + SLACK_MS,
     );
-    if (wrote === 0 || restarted) return [];
-    return [`${node.name} wrote ${wrote} records meanwhile and did not start anew`];
+    if (restarted) return [];
+    if (wrote > 0) return `${node.name} wrote ${wrote} records meanwhile and did not start anew`;
+    const isBack = hypothesis.endMs !== undefined && (model.input.activity.get(node)?.lastMs ?? 0) >= toMs;
+    return rival === 'node-crash' && isBack ? `${node.name} went on afterwards and did not start anew` : [];
   });
 }
 

@@ -15,3 +15,9 @@ export function statedMeanwhile(
       culprits.includes(observer) || subjects.some((node) => culprits.includes(node)),
   );
 }
+
+/** Records that state a signal of its pattern meanwhile. */
+export function statedFor(model: ClusterModel, hypothesis: Hypothesis): Observation[] {
+  const signals = model.input.catalogue.patterns.get(hypothesis.pattern)?.signals ?? [];
+  return statedMeanwhile(model, hypothesis, [...new Set(signals.map(({ signal }) => signal))]);
+}

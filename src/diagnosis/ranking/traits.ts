@@ -1,8 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Observation } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import type { Ranked } from './rank.ts';
-import { statedMeanwhile } from './stated-meanwhile.ts';
+import { statedFor } from './stated-meanwhile.ts';
 
 /** What every finding has, whatever its pattern, and what its confidence is made of. All are about 0 to 1. */
 export interface Traits {
@@ -39,12 +38,6 @@ export function traitsOf(one: Ranked, all: readonly Ranked[], model: ClusterMode
     consequence: one.causedBy ? 1 : 0,
     support: Math.min(1, Math.log10(1 + hypothesis.support) / Math.log10(MOST_RECORDS)),
   };
-}
-
-/** Records that state a signal of its pattern meanwhile. */
-function statedFor(model: ClusterModel, hypothesis: Hypothesis): Observation[] {
-  const signals = model.input.catalogue.patterns.get(hypothesis.pattern)?.signals ?? [];
-  return statedMeanwhile(model, hypothesis, [...new Set(signals.map(({ signal }) => signal))]);
 }
 
 function isStructural(model: ClusterModel, hypothesis: Hypothesis): boolean {

@@ -1,0 +1,59 @@
+// Recorded incidents as logs are collected outside a lab. Writes labelled incidents (see labelled-incidents.mjs) with the truth
+// unchanged, for misses.mjs to judge; those whose times cannot be moved, and long runs, are left out.
+//   node test/eval/collect-badly.mjs WAY OUT [FOLDER...]
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { labelledIncidents } from './labelled-incidents.mjs';
+import { linesOf, moved, textOf } from './written-times.mjs';
+
+/** The text of one log: `turn` counts the logs of an incident from any of them on, up to `last`. */
+const WAYS = {
+  whole: (lines) => textOf(lines),
+  /** One log begins 8 s before the fault. */
+  rotated: (lines, { turn, startMs }) =>
+    textOf(lines.filter(({ timeMs }) => turn > 0 || timeMs >= startMs - 8_000)),
+  /** They are copied one after the other, within 12 s. */
+  'in-turn': (lines, { turn, last, endMs }) =>
+    textOf(lines.filter(({ timeMs }) => timeMs <= endMs - (12_000 * turn) / Math.max(1, last))),
+  /** Clocks are right, a second ahead, a second behind. */
+  drift: (lines, { turn }) => moved(textOf(lines), [0, 1_000, -1_000][turn % 3]),
+  /** Three records in a hundred are lost. */
+  lossy: (lines) => {
+    let isKept = true;
+    const keeps = ({ isTimed }) => {
+      if (isTimed) isKept = random() > 0.03;
+      return isKept;
+    };
+    return textOf(lines.filter(keeps));
+  },
+};
+
+let seed = 7;
+
+/** The same numbers at each run (Park and Miller 1988). */
+function random() {
+  seed = (seed * 16_807) % 2_147_483_647;
+  return seed / 2_147_483_647;
+}
+
+const [way, out, ...folders] = process.argv.slice(2);
+if (!Object.hasOwn(WAYS, way) || out === undefined) {
+  process.stderr.write(`usage: collect-badly.mjs ${Object.keys(WAYS).join('|')} OUT [FOLDER...]\n`);
+  process.exit(2);
+}
+for (const incident of labelledIncidents(folders)) collect(incident, join(out, incident.name));
+
+function collect({ logs, files, faults: [fault], long }, target) {
+  const all = files.map((file) => linesOf(join(logs, file)));
+  if (long || fault?.pattern === 'clock-skew' || all.some((lines) => lines.at(-1)?.timeMs === 0)) return;
+  const endMs = Math.max(...all.map((lines) => lines.at(-1)?.timeMs ?? 0));
+  const first = Math.floor(random() * files.length);
+  for (const [i, file] of files.entries()) {
+    const turn = (first + i) % files.length;
+    const path = join(target, 'logs', file);
+    mkdirSync(dirname(path), { recursive: true });
+    const known = { turn, last: files.length - 1, startMs: fault?.startMs ?? endMs - 30_000, endMs };
+    writeFileSync(path, WAYS[way](all[i], known));
+  }
+  copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
+}
