@@ -1,5 +1,5 @@
+import { partSteady } from '../diagnosis/background/steady.ts';
 import type { Case, NodeFact, Observation } from '../diagnosis/case.ts';
-import { partSteady } from '../diagnosis/standing/steady.ts';
 import type { Activity } from '../facts/activity.ts';
 import { WARM_UP } from '../facts/column-set.ts';
 import { crossSpeakerFacts } from '../facts/compare-speakers.ts';

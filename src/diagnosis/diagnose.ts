@@ -1,3 +1,5 @@
+import { outsetOf } from './background/old-complaints.ts';
+import { partEveryday, withOldBeside, withOldInFull } from './background/old-trouble.ts';
 import type { Case } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
@@ -10,8 +12,6 @@ import { type Rival, rivalsOf } from './ranking/rivals.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
-import { outsetOf } from './standing/old-complaints.ts';
-import { partEveryday, withOldBeside, withOldInFull } from './standing/old-trouble.ts';
 
 /** What the logs of all nodes say together: root causes first, each consequence hung on its cause. */
 export interface Diagnosis {

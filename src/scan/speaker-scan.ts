@@ -178,17 +178,13 @@ interface RecordKind {
 /** Of a kind that came more often in all logs, a record is no last word. */
 const RARE = 20;
 
-/** What a scanner asks for is rare too, and no goodbye: a request, or a record headed by its caller's address. */
-function isOfCaller({ raw }: LogEvent): boolean {
-  return isRequest({ text: raw }) || /^\d{1,3}(?:\.\d{1,3}){3} - /.test(raw);
-}
-
 /** Keeps of a record what the next one of its speaker is compared with. `kind`: what it says, `ends` that its process ends. */
 export function rememberRecord(speaker: SpeakerScan, event: LogEvent, kind: RecordKind): void {
   const { template, signals, ends } = kind;
   const isPlain = signals.length === 0 && !isProblem(event.level);
   speaker.previousPlain = isPlain ? template.id : undefined;
-  if (isPlain && template.count <= RARE && event.timeMs !== undefined && !isOfCaller(event))
+  // What a scanner asks for is rare too, and no goodbye.
+  if (isPlain && template.count <= RARE && event.timeMs !== undefined && !isRequest({ text: event.raw }))
     speaker.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };
   speaker.previousFile = speaker.file;
   speaker.previousLine = event.line;

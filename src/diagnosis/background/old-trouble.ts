@@ -49,7 +49,7 @@ export function withOldInFull(fresh: Proposal, { old, passers }: Parted): Propos
       ? {
           ...one,
           strength: restsOn(one, ofPassers) ? Math.min(one.strength, TURNED_AWAY) : one.strength,
-          summary: `${one.summary} It goes on from the beginning of the logs to their end: if your trouble began later, this is not its cause.`,
+          summary: `${one.summary} It goes on through all the time that was read: if your trouble began later, this is not its cause.`,
         }
       : one,
   );
@@ -71,6 +71,6 @@ function asBackground(times: readonly Hypothesis[]): Hypothesis {
     background: true,
     isOld: true,
     title: `all the time: ${first.title}`,
-    summary: `${support} records tell of it at an even pace, from the beginning of the logs to their end: it is not what changed in them.`,
+    summary: `${support} records tell of it at an even pace, through all the time that was read: it is not what changed in it.`,
   };
 }

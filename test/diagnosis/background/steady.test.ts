@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { partSteady } from '../../../src/diagnosis/standing/steady.ts';
+import { partSteady } from '../../../src/diagnosis/background/steady.ts';
 import { TimeBins } from '../../../src/facts/time-bins.ts';
 import { says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
