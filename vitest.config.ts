@@ -12,6 +12,8 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
+          // No test replaces a module, so the files share them, and the catalogue is read from its sources once.
+          isolate: false,
           env,
           include: ['test/**/*.test.ts'],
           exclude: ['test/e2e/**'],
