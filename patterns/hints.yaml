@@ -8,6 +8,20 @@
   says: [draining db1 after a user-initiated failover]
   silent: [db1 failed over]
 
+- signal: memory-relieved
+  words:
+    - [memory, heap, ram]
+    - &relieved [cleared, lifted, back below, back under, back to normal, no longer exceed*]
+  says: [memory alarm lifted]
+  silent: [memory is in use]
+
+- signal: overload-relieved
+  words:
+    - [limit, alarm, watermark, threshold]
+    - *relieved
+  says: [open files are back below the limit]
+  silent: [the limit is 1024]
+
 - signal: peer-reachable
   words:
     - [clear, cleared, solved, reachable again, up again, online again, working again, back online, back up]
@@ -33,7 +47,7 @@
 
 - signal: auth-failure
   words:
-    - [auth, authenti*, authoris*, authoriz*, password, credential*, cookie, secret, signature, hmac, decrypt*, digest]
+    - [auth, authenti*, authoris*, authoriz*, password, credential*, cookie, secret, challenge, signature, hmac, decrypt*, digest]
     - *wrong
   says: ['Auth failed for neighbour 10.0.0.2', BadCredentialsException]
   silent: [user app authenticated]
@@ -90,6 +104,88 @@
     - [slow*, too long, stall*, adversely, longer than]
   says: [AOF fsync is taking too long]
   silent: [fsync took 2 ms]
+
+- signal: connections-exhausted
+  words:
+    - [descriptor, descriptors, fd, fds, open files, sockets]
+    - [limit, watermark]
+    - [reached, exceeded, hit, alarm set, alarm raised, nearing]
+  says: [open files limit was hit]
+  silent: [file descriptor limit is 1024]
+
+- signal: pool-exhausted
+  words:
+    - [connection, conn, slot, worker, thread]
+    - [pool, checkout, acquire, acquiring, borrow*]
+    - [timeout, timed out, none free, no idle, empty, starved, starvation]
+  says: [timed out acquiring a connection]
+  silent: [connection returned to the pool]
+
+- signal: disk-error
+  words:
+    - [short write, partial write, write error, read error, io error, i o error]
+    - [disk, file, log, journal, segment, volume, device]
+  says: [short write to the journal file]
+  silent: [write error on the socket]
+
+- signal: startup-failed
+  words:
+    - [boot, startup, start up, bootstrap, initialisation, initialization]
+    - [failed, aborted, aborting]
+  says: [BOOT FAILED]
+  silent: [startup complete]
+
+- signal: conflict
+  words:
+    - [conflict*, concurrent*, serializ*, serialis*, optimistic, compare and swap, cas]
+    - [update, updates, updated, write, writes, modif*, transaction, commit, version, revision]
+    - [conflict*, fail, fails, failed, failure, could not, cannot, abort*, reject*, mismatch*]
+  says: [commit aborted by a concurrent writer]
+  silent: [running 4 concurrent transactions]
+
+- signal: stale-read
+  words:
+    - [stale, outdated, out of date]
+    - [read, reads, value, data, answer, response, result, served, serving, returned]
+  says: [served an outdated value]
+  silent: [removing a stale pid file]
+
+- signal: replication-lag
+  words:
+    - [lag, lags, lagging, falling behind, fell behind, fallen behind, far behind]
+    - [replica*, standby, follower, secondary, slave, mirror, subscriber]
+    - [lags, lagging, behind, high, exceed*, too, above, growing]
+  says: [the mirror has fallen behind]
+  silent: [replica lag is 0.2 s]
+
+- signal: duplicate
+  words:
+    - [message, messages, msg, event, events, job, task, order, payment, record, request, delivery]
+    - [twice, a second time, more than once, processed again, handled again, delivered again, applied again, duplicate*,
+       already processed, already handled, already applied, already delivered, redeliver*]
+  says: [job 17 was run a second time]
+  silent: [job 17 was run]
+
+- signal: message-reordered
+  words:
+    - [message, messages, msg, event, events, update, updates, sequence, seq]
+    - [out of order, out of sequence, wrong order, reordered, went backwards]
+  says: [update 7 came in the wrong order]
+  silent: [update 7 is in order]
+
+- signal: message-dropped
+  words:
+    - [message, messages, msgs, event, events, records, updates]
+    - [missing, never arrived, never received, were lost, was lost, discarded, discarding, dropped, dropping]
+  says: [3 events never arrived]
+  silent: [3 events arrived]
+
+- signal: clock-difference
+  words:
+    - [clock, clocks, time difference, timestamp, timestamps]
+    - [skew*, drift*, out of sync, not in sync, not synchroni*, unsynchroni*, ahead, in the future]
+  says: [the clocks are out of sync]
+  silent: [clock source is tsc]
 
 - signal: connection-refused
   words:

@@ -4,6 +4,7 @@ import { benignAbsences, benignWithoutTimes, silentAfterGoodbye } from './absenc
 import { crashesOf } from './absences/crashes.ts';
 import { pauseToEnd } from './absences/missed-to-end.ts';
 import { pausesOf } from './absences/pauses.ts';
+import { stoppedWhenAlone } from './absences/stopped-when-alone.ts';
 import type { Case } from './case.ts';
 import type { ClusterModel } from './hypothesis.ts';
 import { handoversOf } from './leaders/handovers.ts';
@@ -81,7 +82,7 @@ export function buildModel(given: Case): ClusterModel {
     .map((own) => own.at(-1))
     .filter((last) => !crashes.some(({ life }) => life === last));
   const pauses = [...pausesOf(input, lives), ...living.flatMap((life) => pauseToEnd(input, life))];
-  const isAbsent = absenceTest([...crashes, ...pauses]);
+  const isAbsent = absenceTest([...crashes.filter((crash) => !stoppedWhenAlone(input, crash)), ...pauses]);
   const leadership = leadershipOf(input);
   const handovers = handoversOf(input, leadership);
   const edges = edgesOf(

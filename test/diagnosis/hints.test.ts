@@ -76,6 +76,118 @@ describeRule('hints', {
   quiet: [],
 });
 
+/** What a hint is of, words that hint at it, and words that come near. */
+const TROUBLES = [
+  ['message-duplication', 'job # was run a second time', 'job # was run'],
+  ['message-loss', 'some events never arrived', 'some events arrived'],
+  ['message-reordering', 'update # seems reordered', 'update # came in order'],
+  ['stale-read', 'the answer given is out of date', 'removed an outdated lock'],
+  ['replication-lag', 'the lag of our mirror is growing', 'the mirror has caught up'],
+  [
+    'concurrent-update-conflict',
+    'commit aborted by a concurrent writer',
+    'commit done beside a concurrent writer',
+  ],
+] as const;
+const lasting = (words: string): Logs => members('', every(1, 50, 70, `warn "${words}"`));
+
+describeRule('hints at what befalls data', {
+  patterns: TROUBLES.map(([pattern]) => pattern),
+  fires: TROUBLES.map(([pattern, name]) => ({
+    name,
+    pattern,
+    culprits: ['hive2'],
+    startS: 50,
+    logs: lasting(name),
+  })),
+  quiet: TROUBLES.map(([, , name]) => ({ name, logs: lasting(name) })),
+});
+
+describe('a trouble that is only hinted at', () => {
+  const raised = '50 warn "fd watermark was hit"';
+  const endOf = (said: string): string | undefined => diagnoseLogs(members('', said))[0]?.end;
+
+  it('lasts until the same node says that it is over', () => {
+    expect(endOf(`${raised}\n80 warn "fd watermark lifted"`)).toContain('10:01:20');
+  });
+
+  it('ends with its last record where none says so', () => {
+    expect(endOf(raised)).toContain('10:00:50');
+  });
+});
+
+const loses = (second: number, other: string): string => `${second} warn "lost connection to ${other}"`;
+const parted = (order: string): Logs => ({
+  ...members(loses(50.2, 'hive3'), loses(50.2, 'hive3'), `${loses(50.2, 'hive1')}\n${loses(50.2, 'hive2')}`),
+  'warden.log': app('warden', order),
+});
+
+describeRule('connections that end after an order', {
+  patterns: ['network-partition'],
+  fires: [
+    {
+      name: 'the order was long before',
+      pattern: 'network-partition',
+      culprits: ['hive3'],
+      startS: 50,
+      logs: parted('30 info "user requested a swap of roles"'),
+    },
+  ],
+  quiet: [{ name: 'a third has just given it', logs: parted('50 info "user requested a swap of roles"') }],
+});
+
+const windsDown =
+  '50 info "waggle loop stopped"\n50.1 info "comb store stopped"\n50.2 info "all scouts have stopped flying"';
+const refused = every(2, 50.3, 70, 'warn "hive3: connection refused"');
+/** The third member ends with these words at 50 s, and may start again. */
+const ends = (lastWords: string, ofFellows = refused, ...later: string[]): Logs => ({
+  ...members(ofFellows, ofFellows),
+  'hive3.log': service('hive3')(
+    '0 info "service starting"\n0.3 info "listening"',
+    every(1, 1, 50, 'info "request done" "n":#'),
+    lastWords,
+    ...later,
+  ),
+});
+const again = '75 info "service starting"\n75.3 info "listening"';
+const crashed = { pattern: 'node-crash', culprits: ['hive3'], startS: 50 };
+
+describeRule('a goodbye in unknown words', {
+  patterns: ['node-crash'],
+  fires: [
+    { name: 'one part alone is stopped', ...crashed, logs: ends('50 info "waggle loop stopped"') },
+    {
+      name: 'an error comes first',
+      ...crashed,
+      logs: ends(`49.5 error "queen misplaced"\n${windsDown}`),
+    },
+  ],
+  quiet: [
+    { name: 'its parts are stopped one after the other', logs: ends(windsDown), healthy: true },
+    {
+      name: 'so, and it finishes its work in hand',
+      logs: ends(`${windsDown}\n50.25 info "request done" "n":50`),
+      healthy: true,
+    },
+  ],
+});
+
+const waits = (other: string): string => `50 error "connection to ${other} timed out"\n${loses(50.1, other)}`;
+
+describeRule('a member that ends when it finds itself alone', {
+  patterns: ['network-partition'],
+  fires: [
+    {
+      name: 'it was cut off first',
+      pattern: 'network-partition',
+      culprits: ['hive3'],
+      startS: 50,
+      logs: ends(`${waits('hive1')}\n${waits('hive2')}`, waits('hive3'), again),
+    },
+  ],
+  quiet: [{ name: 'it missed nobody', logs: ends('', waits('hive3'), again) }],
+});
+
 describe('a guess from single words', () => {
   it('says that it is one, and raises no alarm', () => {
     const [first] = diagnoseLogs(cutOff);

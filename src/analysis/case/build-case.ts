@@ -113,6 +113,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
   const observations = observe(context, told.standing);
   joinFellows(directory.nodes, observations);
   let steady: Observation[] | undefined;
+  let unworded: Observation[] | undefined;
   return {
     catalogue,
     directory,
@@ -125,8 +126,13 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       steady ??= observe(context, told.steady);
       return steady;
     },
-    unworded: () =>
-      observe(context, unwordedRecords(collectors, observations, catalogue, scan.miner.templates())),
+    unworded: () => {
+      unworded ??= observe(
+        context,
+        unwordedRecords(collectors, observations, catalogue, scan.miner.templates()),
+      );
+      return unworded;
+    },
     facts: stateFacts(collectors, startMs, endMs),
     tasks: taskLedger([...collectors.values()]),
     activity,

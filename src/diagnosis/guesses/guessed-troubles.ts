@@ -1,12 +1,12 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
-import type { Case, Observation } from '../case.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { isLasting, type Spell, spellsOf } from './spells.ts';
 
 /**
  * Troubles other than lost peers (a full disk, a refused login) that single words hint at, after a calm and outside of
- * planned restarts: in a warning or an error, or again and again.
+ * planned restarts: in a warning or an error, or again and again; and the words that tell of their end.
  */
 export function guessedTroubles(
   { input, isExcused }: ClusterModel,
@@ -14,12 +14,18 @@ export function guessedTroubles(
 ): Observation[] {
   const hinted = unworded.filter(({ tone, signal }) => tone === 'bad' && !UNREACHABLE.includes(signal));
   const spells = spellsOf(input, hinted, ({ signal }) => signal);
-  return spells
+  const troubles = spells
     .filter((spell) => !isHearsay(input, spell, spells))
     .filter(({ toMs }) => !input.nodes.some((node) => isExcused(node, toMs)))
     .filter((spell) => isLasting(spell) || spell.records.some(isAlarm))
     .flatMap(({ records }) => records);
+  const reliefs = observationsOf({ observations: unworded }, RELIEFS).filter((relief) =>
+    troubles.some(({ observer, timeMs }) => observer === relief.observer && timeMs < relief.timeMs),
+  );
+  return [...troubles, ...reliefs];
 }
+
+const RELIEFS = ['memory-relieved', 'overload-relieved'];
 
 /** A wrong secret stays wrong: one refusal says nothing. */
 function isAlarm({ signal, level }: Observation): boolean {

@@ -42,6 +42,7 @@ export function edgesOf(
       if (CLOSED.has(seen.signal) && isHandover(seen.observer, subject, seen.timeMs)) continue;
       if (CLOSED.has(seen.signal) && isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS))
         continue;
+      if (CLOSED.has(seen.signal) && followsOrder(input, seen, subject)) continue;
       if (seen.signal === 'connection-reset' && isShedding(input, subject, seen.timeMs)) continue;
       edges.push({ observer: seen.observer, subject, timeMs: seen.timeMs, seen });
     }
@@ -141,6 +142,16 @@ const STOPPED_NEAR_MS = 1_000;
 
 /** A replica that is too far behind is dropped by its source: the connection is closed, not cut. It finds that once it has read what was sent. */
 const DROPPED_NEAR_MS = 2_000;
+
+const OBEYED_MS = 1_500;
+
+/** Whether a third has just announced planned work, in known words or not: a cut takes a time-out to be noticed. */
+function followsOrder(input: Case, { timeMs, observer }: Observation, subject: Node): boolean {
+  const before = { fromMs: timeMs - OBEYED_MS, toMs: timeMs };
+  return [input, { observations: input.unworded?.() ?? [] }]
+    .flatMap((said) => observationsOf(said, ['planned-maintenance'], before))
+    .some((order) => order.observer !== observer && order.observer !== subject);
+}
 
 /** Whether a server has just said that it is overloaded: it closes connections on purpose. */
 function isShedding(input: Case, observer: Node, timeMs: number): boolean {

@@ -1,6 +1,6 @@
 import type { Sighting } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
@@ -85,9 +85,10 @@ export function livesOf(input: Case, node: Node): Life[] {
       next !== undefined &&
       (next.file !== start?.file || next.timeMs - startMs < OVERTAKEN_MS) &&
       endMs < startMs;
-    const end = isPart
-      ? ({ ending: 'orderly', endBy: undefined } as const)
-      : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next, complaints);
+    const end =
+      isPart || isOfGoodbye(own, start, endMs)
+        ? ({ ending: 'orderly', endBy: undefined } as const)
+        : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next, complaints);
     return {
       node,
       startMs,
@@ -126,6 +127,13 @@ function isAfterGoodbye(
   return observationsOf({ observations: own }, ['process-stopping', 'panic'], last).some(
     ({ file }) => file === banner.file,
   );
+}
+
+/** Whether another process wrote only in the moment of a goodbye: it is a child of the one that stops, and stops with it. */
+function isOfGoodbye(own: readonly Observation[], start: Observation | undefined, endMs: number): boolean {
+  if (start?.signal !== NEW_PROCESS) return false;
+  const moment = { fromMs: endMs - OVERTAKEN_MS, toMs: start.timeMs };
+  return observationsOf({ observations: own }, ['process-stopping'], moment).length > 0;
 }
 
 /** Whether others were refused between a start and the record before it: then nobody served, and there the new life begins. */

@@ -1,28 +1,60 @@
+import { isProblem } from '../../logs/is-problem.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
-import { type Case, observationsAbout } from '../case.ts';
+import { type Case, type Observation, observationsAbout, observationsBy } from '../case.ts';
 import type { Life } from './lives.ts';
 
 const MOMENT_MS = 2_000;
+
+/** A life as one that ended in order, where its last records take leave in unknown words. */
+export function withHintedGoodbye(input: Case, life: Life, next: Life | undefined): Life {
+  const { node, ending, endMs } = life;
+  if (ending !== 'unclean' && ending !== 'running') return life;
+  const isLostThen = observationsAbout(input, node).some(
+    ({ signal, timeMs }) => UNREACHABLE.includes(signal) && Math.abs(timeMs - endMs) <= MOMENT_MS,
+  );
+  // Of a whole cluster that is stopped nobody loses the last; that it starts again shows that it had ended.
+  const hasEnded = isLostThen || next !== undefined;
+  const isOrderly =
+    (isLostThen && isLastWordGoodbye(input, life, next)) || (hasEnded && woundDown(input, life));
+  return isOrderly ? { ...life, ending: 'orderly' } : life;
+}
+
 /** After the time and the ids of a record; more words say which part of the process ends. */
 const FEW_WORDS = 3;
 
-/**
- * A life as one that ended in order, where its last record is hardly more than a word of goodbye, is no everyday
- * talk, and others lose the node just then.
- */
-export function withHintedGoodbye(input: Case, life: Life, next: Life | undefined): Life {
-  const { node, ending, endMs, lastLine } = life;
-  if (ending !== 'unclean' || lastLine === undefined || next?.startBy?.before !== 'rare') return life;
-  const goodbyes = input.catalogue.hints.filter(({ signal }) => signal === 'process-stopping');
+/** Whether its last record is hardly more than a word of goodbye, and no everyday talk. */
+function isLastWordGoodbye({ catalogue }: Case, { lastLine }: Life, next: Life | undefined): boolean {
+  if (lastLine === undefined || next?.startBy?.before !== 'rare') return false;
+  const goodbyes = catalogue.hints.filter(({ signal }) => signal === 'process-stopping');
   const words =
     lastLine.text
       .split(/\d/)
       .at(-1)
       ?.match(/[a-z]{2,}/gi) ?? [];
-  if (words.length > FEW_WORDS || hintFinder(goodbyes)(words.join(' ')) === undefined) return life;
-  const isLostThen = observationsAbout(input, node).some(
-    ({ signal, timeMs }) => UNREACHABLE.includes(signal) && Math.abs(timeMs - endMs) <= MOMENT_MS,
-  );
-  return isLostThen ? { ...life, ending: 'orderly' } : life;
+  return words.length <= FEW_WORDS && hintFinder(goodbyes)(words.join(' ')) !== undefined;
 }
+
+const PARTS = 3;
+const WINDING_MS = 5_000;
+const CALM_MS = 10_000;
+
+/**
+ * Whether it stopped its parts one after the other, as never before, and had not complained: a process that is killed has no
+ * time for that, and one that gives up says why.
+ */
+function woundDown(input: Case, { node, startMs, endMs }: Life): boolean {
+  const own = (input.unworded?.() ?? []).filter(
+    ({ observer, timeMs }) => observer === node && timeMs >= startMs && timeMs <= endMs,
+  );
+  const stops = own.filter(({ signal }) => signal === 'process-stopping');
+  const usual = new Set(stops.filter(({ timeMs }) => timeMs < endMs - WINDING_MS).map(kindOf));
+  const last = stops.filter((seen) => !usual.has(kindOf(seen)));
+  const [first] = last;
+  if (first === undefined || new Set(last.map(kindOf)).size < PARTS) return false;
+  return ![...own, ...observationsBy(input, node)].some(
+    ({ level, timeMs }) => isProblem(level) && timeMs >= first.timeMs - CALM_MS && timeMs <= first.timeMs,
+  );
+}
+
+const kindOf = ({ templateId }: Observation): number => templateId;
