@@ -139,7 +139,7 @@ function together(turns: readonly TimelineEntry[]): TimelineEntry[] {
 function alsoNames(names: readonly string[]): string {
   if (names.length === 0) return '';
   const more = names.length > 4 ? ` and ${names.length - 4} more` : '';
-  return `; so did ${names.slice(0, 4).join(', ')}${more}`;
+  return `; likewise ${names.slice(0, 4).join(', ')}${more}`;
 }
 
 function inOrder(turns: readonly TimelineEntry[]): TimelineEntry[] {

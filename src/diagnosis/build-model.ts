@@ -28,6 +28,7 @@ import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
+import { shareSubjects } from './naming/share-subjects.ts';
 import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
@@ -40,6 +41,7 @@ const FORMING_MS = 12_000;
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
   withTrueTimes,
+  shareSubjects,
   nameSecondAddresses,
   nameOpaqueIds,
   nameOnlyFellow,

@@ -43,7 +43,7 @@ describe('the timeline', () => {
     const later = says(100, other, 'quorum-lost');
     const told = buildTimeline(diagnose([caseWith([node, other, third], [...lost, later])]), []);
     expect(told.map((entry) => `${entry.node} ${entry.event}`)).toEqual([
-      'n1 has no quorum; so did n2, n3',
+      'n1 has no quorum; likewise n2, n3',
       'n2 has no quorum',
     ]);
   });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { describeRule } from './describe-rule.ts';
 import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
 import { app } from './everyday-logs.ts';
 import { every, mysql, postgres, redis } from './write-log.ts';
@@ -96,4 +97,18 @@ describe('a full disk', () => {
       'store',
     ]);
   });
+});
+
+const tooFew = every(1, 60, 66, 'error "write failed: NOT_ENOUGH_REPLICAS"');
+const brokers = (third: string) => ({
+  'broker1.log': app('broker1'),
+  'broker2.log': app('broker2'),
+  'broker3.log': app('broker3', third),
+  'till.log': app('till', tooFew),
+});
+
+describeRule('a client that is told of too few members', {
+  patterns: ['quorum-loss'],
+  fires: [{ name: 'no log says where it heard that', pattern: 'quorum-loss', startS: 60, logs: brokers('') }],
+  quiet: [{ name: 'a member said so, and all members go on writing', logs: brokers(tooFew) }],
 });

@@ -40,8 +40,7 @@ export function edgesOf(
       if (isBetween(input, ['process-stopping'], seen, subject, STOPPED_NEAR_MS)) continue;
       if (isAnswering(answers, seen, subject) || isRefusedLogin(input, seen, subject)) continue;
       if (CLOSED.has(seen.signal) && isHandover(seen.observer, subject, seen.timeMs)) continue;
-      if (CLOSED.has(seen.signal) && isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS))
-        continue;
+      if (CLOSED.has(seen.signal) && isDropped(input, seen, subject)) continue;
       if (CLOSED.has(seen.signal) && followsOrder(input, seen, subject)) continue;
       if (seen.signal === 'connection-reset' && isShedding(input, subject, seen.timeMs)) continue;
       edges.push({ observer: seen.observer, subject, timeMs: seen.timeMs, seen });
@@ -140,8 +139,25 @@ function isRefusedLogin(input: Case, seen: Observation, subject: Node): boolean 
 /** Whoever says of another that it is being stopped says next that it is gone. */
 const STOPPED_NEAR_MS = 1_000;
 
-/** A replica that is too far behind is dropped by its source: the connection is closed, not cut. It finds that once it has read what was sent. */
+/** A replica finds that it was dropped once it has read what was sent. */
 const DROPPED_NEAR_MS = 2_000;
+const EACH_OTHER_MS = 10_000;
+
+/**
+ * Whether a replica is too far behind and is dropped by its source: the connection is closed, not cut. Of two that find
+ * each other behind neither is the slow one.
+ */
+function isDropped(input: Case, seen: Observation, subject: Node): boolean {
+  const near = { fromMs: seen.timeMs - EACH_OTHER_MS, toMs: seen.timeMs + EACH_OTHER_MS };
+  const findsBehind = (observer: Node, other: Node): boolean =>
+    observationsOf(input, ['replication-lag'], { ...near, observer }).some(({ subjects }) =>
+      subjects.includes(other),
+    );
+  return (
+    isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS) &&
+    !(findsBehind(seen.observer, subject) && findsBehind(subject, seen.observer))
+  );
+}
 
 const OBEYED_MS = 1_500;
 

@@ -14,6 +14,7 @@ export function whoLostWhom(edges: readonly Edge[], cut: readonly Node[]): strin
   if (lostThem.length === 0) return `could not reach ${listNames(lostByThem) || 'the others'}`;
   if (lostByThem.length === 0) return `could not be reached by ${listNames(lostThem)}`;
   const mutual = lostThem.length === lostByThem.length && lostThem.every((node) => lostByThem.includes(node));
-  if (mutual) return `could not reach ${listNames(lostThem)}, nor they ${they}`;
+  if (mutual)
+    return `could not reach ${listNames(lostThem)}, nor ${lostThem.length > 1 ? `they ${they}` : 'the other way round'}`;
   return `could not reach ${listNames(lostByThem)}, and ${listNames(lostThem)} could not reach ${they}`;
 }

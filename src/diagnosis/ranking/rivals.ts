@@ -101,7 +101,8 @@ function livedOn(model: ClusterModel, hypothesis: Hypothesis, rival: string): st
       (life) => life.startBy && life.startMs > hypothesis.startMs && life.startMs <= toMs + SLACK_MS,
     );
     if (restarted) return [];
-    if (wrote > 0) return `${node.name} wrote ${wrote} records meanwhile and did not start anew`;
+    if (wrote > 0)
+      return `${node.name} wrote ${wrote === 1 ? 'a record' : `${wrote} records`} meanwhile and did not start anew`;
     const isBack = hypothesis.endMs !== undefined && (model.input.activity.get(node)?.lastMs ?? 0) >= toMs;
     return rival === 'node-crash' && isBack ? `${node.name} went on afterwards and did not start anew` : [];
   });

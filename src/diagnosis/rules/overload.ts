@@ -51,7 +51,7 @@ function retryStorms(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: last.timeMs,
       title: `retries multiplied the load on ${listNames(swamped)}`,
-      summary: `${Math.round(perSecond)} retries and rejections a second from ${clock(first.timeMs)} to ${clock(last.timeMs)}.`,
+      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(nodes)} logged ${Math.round(perSecond)} retries and rejections a second.`,
       proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
       support: count,
       strength: Math.min(

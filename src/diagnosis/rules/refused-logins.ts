@@ -87,7 +87,7 @@ function turnedAway({ input }: ClusterModel): Observation[] {
 function othersThan(culprit: Node, episode: readonly Observation[]): string {
   const ends = distinct(episode.flatMap((seen) => [seen.observer, ...seen.subjects.slice(0, 1)]));
   const others = ends.filter((node) => node !== culprit);
-  return others.length > 0 && others.length <= 2 ? listNames(others) : 'others';
+  return others.length > 0 && others.length <= 2 ? others.map(({ name }) => name).join(' or ') : 'others';
 }
 
 /** Whether both ends are nodes that speak: then two refusals are no slip of a finger. */

@@ -18,13 +18,25 @@ const LONG_LEADERLESS_MS = 60_000;
 
 /** Members that say themselves that too few are left to decide, where the logs of the others are not given. */
 export function statedQuorumLoss(model: ClusterModel): Hypothesis[] {
-  const said = observationsOf(model.input, ['quorum-lost', 'leader-lost', 'leader-stepped-down']).filter(
-    ({ observer, subjects, timeMs }) =>
-      !model.isExcused(observer, timeMs) &&
-      ![observer, ...subjects].some((node) => model.isForming(node, timeMs)) &&
-      isAlone(model, observer, timeMs),
-  );
+  const said = observationsOf(model.input, ['quorum-lost', 'leader-lost', 'leader-stepped-down'])
+    .filter(
+      ({ observer, subjects, timeMs }) =>
+        !model.isExcused(observer, timeMs) &&
+        ![observer, ...subjects].some((node) => model.isForming(node, timeMs)) &&
+        isAlone(model, observer, timeMs),
+    )
+    .filter((seen) => !isPassedOn(model.input, seen));
   return episodesOf(said, CALM_MS).flatMap((episode) => lossOf(model, episode) ?? []);
+}
+
+const PASSED_ON_MS = 2_000;
+
+/** Whether a client only tells what it was just told by a member of a cluster whose logs are there to be counted. */
+function isPassedOn(input: Case, { signal, observer, timeMs }: Observation): boolean {
+  return observationsOf(input, [signal], { fromMs: timeMs - PASSED_ON_MS, toMs: timeMs }).some(
+    ({ observer: { family } }) =>
+      family !== observer.family && input.nodes.filter((node) => node.family === family).length >= COUNTED,
+  );
 }
 
 /** Whether the logs of most of its fellows are missing, or end before it lost them, with no death or pause known. */
