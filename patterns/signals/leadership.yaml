@@ -178,7 +178,7 @@
       - 'leadership acquired'
       - 'entering leader state'
       - 'transition to leader'
-      - 'new {stream|metadata|group|cluster|<word>} leader'
+      - 'new {stream|metadata|group|cluster|<any>} leader'
       - 'new coordinator'
       - 'new controller'
       - 'new master="'
@@ -239,12 +239,12 @@
       - 'candidate -> leader in term: <term>'
       - 'detected a new leader <any> in term <term>'
     nats:
+      - 'RAFT [<any> - <word>] Switching to leader'
       - 'Self is new JetStream cluster metadata leader'
       - 'is new JetStream cluster metadata leader'
       - 'JetStream cluster new metadata leader: <peer>'
       - 'JetStream cluster new stream leader for'
       - 'JetStream cluster new consumer leader for'
-      - 'Switching to leader'
     redis:
       - '+elected-leader'
       - 'Failover election won: I''m the new {master|primary}'

@@ -633,6 +633,8 @@
       - 'bad database, table'
     temporal:
       - 'History is not continuous'
+    tarantool:
+      - 'error applying row'
   unless:
     - 'may be returned transiently'
     - 'no inconsistency'
@@ -641,6 +643,7 @@
     - '{no|found 0|, 0|: 0} scrub errors'
   cases:
     says:
+      - 'E> error applying row: {type: ''INSERT'', replica_id: 1, lsn: 105, space_id: 512}'
       - '2026-12-18 10:05:54 8 [ERROR] Slave SQL: Error ''Duplicate entry ''52'' for key ''PRIMARY'''' on query. Default database: ''shop'''
       - '2026-12-18 10:05:54 8 [ERROR] Slave SQL: Could not execute Write_rows_v1 event on table shop.orders; Duplicate entry ''61'' for key ''PRIMARY'', Error_code: 1062; handler error HA_ERR_FOUND_DUPP_KEY; the event''s master log binlog.000001'
       - '{"level":"fatal","msg":"found data inconsistency with peers","error":"etcdserver: corrupt cluster"}'

@@ -166,7 +166,6 @@
       - 'disk is already full'
     nats:
       - 'insufficient storage resources available'
-      - 'JetStream out of resources'
     galera:
       - 'Could not write to gcache'
     minio:
@@ -428,6 +427,9 @@
     yugabyte:
       - 'Time spent Fsync log took a long time: real <s>s'
       - 'Time spent Append to log took a long time'
+    tarantool:
+      - 'too long WAL write'
+      - 'too long WAL write: <any> rows at LSN <any>: <s> sec'
   unless:
     - 'leader is overloaded likely from slow disk'
     - 'likely from slow disk'
@@ -435,6 +437,7 @@
     - 'appendfsync'
   cases:
     says:
+      - 'W> too long WAL write: 1 rows at LSN 191: 3.028 sec'
       - '{"level":"warn","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2.504500949s","expected-duration":"1s"}'
       - '2026-11-22 16:40:10,123 - WARN  [SyncThread:3:FileTxnLog@394] - fsync-ing the write ahead log in SyncThread:3 took 3024ms which will adversely effect operation latency.'
       - '1:M 01 Mar 2026 14:34:45.007 * Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer without waiting for fsync to complete'
@@ -1335,7 +1338,6 @@
     ceph:
       - 'slow request <s> seconds old'
     tarantool:
-      - 'too long WAL write'
       - 'too long DELETE'
     hazelcast:
       - 'Slow operation detected'

@@ -183,6 +183,8 @@
       - 'ospf_check_md5 checksum mismatch'
       - 'ospf_check_auth: ... mismatch'
   unless:
+    - 'authentication session abandoned'
+    - '{authenticate|authentication} ... client {disconnected|closed the connection|went away}'
     # Nobody was asked.
     - '{failed to|did not} respond'
     - 'account locked after'
@@ -216,6 +218,7 @@
       - 'Refused(''POST 10.0.0.3:7402 /charge -> 401 {"error": "key expired"}'')'
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
     silent:
+      - '{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{"error":"AuthenticationAbandoned: Authentication session abandoned, client has likely disconnected"}}'
       - 'FATAL Unable to validate credentials inherited from the shell environment: Invalid credentials'
       - 'Nov 20 10:00:04 dir1 slapd[402]: conn=1007 op=0 RESULT tag=97 err=0 qtime=0.000011 etime=0.000094 text='
       - 'LOG:  connection authenticated: identity="repl" method=scram-sha-256'

@@ -920,6 +920,8 @@
       - 'Persistent fetch operation Failure'
     doris:
       - 'write bdb failed'
+    nats:
+      - 'JetStream out of resources'
   unless:
     - 'Failed to update statusUpdateNeeded field'
     - 'failed to send out heartbeat'
@@ -932,6 +934,7 @@
     - 'update failed: 0'
   cases:
     says:
+      - '[ERR] JetStream out of resources, will be DISABLED'
       - '{"level":"error","host":"db1","err":"timeout expired","msg":"transaction failed"}'
       - 'Error: Write failed. Insufficient number of drives online'
       - '{"level":"error","ts":"2023-05-02T19:07:41.885Z","msg":"Persistent fetch operation Failure","shard-id":4,"address":"172.23.0.7:7234"}'

@@ -182,7 +182,7 @@ expects:
 contradicts:
   - the copies differ only because one is behind
   - the comparison took the two copies at different positions
-causes: [stale-read, lost-update, replication-lag, crash-loop]
+causes: [stale-read, lost-update, replication-lag, crash-loop, network-partition, asymmetric-partition]
 confusable:
   - { pattern: replication-lag, tell: 'A replica that is behind holds a prefix; a diverged one holds something else.' }
   - { pattern: split-brain, tell: 'If two primaries took writes, that is the cause.' }

@@ -4,6 +4,14 @@ const BACKSLASH = 92;
 
 const NO_BREAK_SPACE = 0xa0;
 
+/** `<`, `>` and `&` as Go's encoding/json writes them behind a backslash. */
+const SIGNS = new Map([
+  ['u003c', 60],
+  ['u003e', 62],
+  ['u0026', 38],
+]);
+const SIGN_LENGTH = 6;
+
 /** Lower case of each code below 256; 0 where the code needs a closer look (white space, controls, backslash). */
 const FOLDED = Uint8Array.from({ length: 256 }, (_, code) => {
   if (code <= SPACE || code === BACKSLASH || code === NO_BREAK_SPACE) return 0;
@@ -12,7 +20,7 @@ const FOLDED = Uint8Array.from({ length: 256 }, (_, code) => {
 
 /**
  * A line in the form in which phrases are compared: ASCII lower case, each run of white space one space.
- * Lines that hold JSON text say the same as their content: `\"` counts as `"`, and `\n`, `\r`, `\t` as white space.
+ * Lines that hold JSON text say the same as their content: `\"` counts as `"`, `\u003e` as `>`, and `\n`, `\r`, `\t` as white space.
  * One instance is filled again and again; it never shrinks.
  */
 export class CanonicalLine {
@@ -49,9 +57,11 @@ export class CanonicalLine {
         codes[length++] = SPACE;
         continue;
       }
-      const last = code === BACKSLASH ? escapeEnd(source, i) : i;
+      const sign = code === BACKSLASH ? SIGNS.get(line.slice(i + 1, i + SIGN_LENGTH)) : undefined;
+      const last = sign !== undefined ? i + SIGN_LENGTH - 1 : code === BACKSLASH ? escapeEnd(source, i) : i;
       const meant = last === i ? code : source[last];
-      if (meant === BACKSLASH || meant === QUOTE) codes[length++] = meant;
+      if (sign !== undefined) codes[length++] = sign;
+      else if (meant === BACKSLASH || meant === QUOTE) codes[length++] = meant;
       else if (length === 0 || codes[length - 1] !== SPACE) codes[length++] = SPACE;
       i = last;
       this.#shift(length, i + 1 - length);

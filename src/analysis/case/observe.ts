@@ -78,7 +78,7 @@ function namesIn(
 ): Node[] {
   const whole = sighting.head === undefined ? sighting.text : `${sighting.head} ${sighting.text}`;
   const others = (client === undefined ? whole : withoutWord(whole, client)).replace(REQUEST, '');
-  const text = withSlashes(withoutLabel(others, sighting.speaker, observer));
+  const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;
   if (peer !== undefined) {
     const port = addressesIn(text).find((mention) => mention.host === peer)?.port;
@@ -151,9 +151,9 @@ function withoutLabel(text: string, speaker: string, { service }: Node): string 
   return service === undefined ? rest : withoutWord(rest, service);
 }
 
-/** A path inside a query (RFC 3986, 2.1): `endpoint=%2Freplicas%2Fdb1` names db1. */
-function withSlashes(text: string): string {
-  return text.includes('%2') ? text.replace(/%2f/gi, '/') : text;
+/** A path inside a query (RFC 3986, 2.1), and what JSON may escape: `endpoint=%2Freplicas%2Fdb1` and `a-\u003edb1` name db1. */
+function unescaped(text: string): string {
+  return text.replace(/%2f|\\\//gi, '/').replace(/\\u003e/g, '>');
 }
 
 const LEADER_WORD = /(?<![a-z])(?:master|primary|leader|wal)(?![a-z])/i;

@@ -24,8 +24,9 @@ const SAME_ELECTION_MS = 5_000;
 export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): Leadership {
   const reigns: Reign[] = [];
   const followers = placesOf(observationsOf(input, ['role-replica']));
-  for (const seen of withoutShards(observationsOf(input, ['leader-elected', 'role-primary']))) {
-    const leader = leaderIn(input, seen);
+  const claims = withoutShards(observationsOf(input, ['leader-elected', 'role-primary']));
+  for (const seen of claims) {
+    const leader = leaderIn({ observations: claims, directory: input.directory }, seen);
     // `FOLLOWING - LEADER ELECTION TOOK`: there is a leader now, and it is another one.
     if (!leader || (leader === seen.observer && followers.has(placeOf(seen)))) continue;
     const last = reigns.findLast((reign) => reign.leader === leader);

@@ -1,5 +1,5 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import type { Observation } from '../case.ts';
+import { type Observation, placeOf } from '../case.ts';
 
 /** Nobody wins so many elections of one group in so short a time. */
 const LEADS = 4;
@@ -8,10 +8,10 @@ const LAST_WORDS = 24;
 
 /**
  * Claims of leadership without those of partitions, ranges and placement groups, of which each member leads some at all
- * times: a kind of claim that a member makes several times at once. `claims` are in order of time.
+ * times: a kind of claim that a member makes several times at once, and claims that name one of several groups. `claims` are in order of time.
  */
 export function withoutShards(claims: readonly Observation[]): Observation[] {
-  const sharded = new Set<Observation>();
+  const sharded = new Set(ofSeveralGroups(claims));
   for (const kindOf of [({ templateId }: Observation) => `${templateId}`, endingOf]) {
     for (const kind of groupBy(
       claims,
@@ -22,6 +22,22 @@ export function withoutShards(claims: readonly Observation[]): Observation[] {
     }
   }
   return claims.filter((seen) => !sharded.has(seen));
+}
+
+/** `region_id=42`, `partition orders-3`, `group: g1`. */
+const GROUP = /(?<![a-z])(?:region|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
+
+/** The claims of each software whose members lead different groups: as a phrase tells them, or a label. */
+function ofSeveralGroups(claims: readonly Observation[]): Observation[] {
+  const groups = new Map<string, string>();
+  for (const seen of claims) {
+    const group = seen.attrs.word ?? GROUP.exec(seen.text)?.[1];
+    if (group !== undefined) groups.set(placeOf(seen), group);
+  }
+  const grouped = claims.filter((seen) => groups.has(placeOf(seen)));
+  return [...groupBy(grouped, ({ observer }) => observer.family).values()]
+    .filter((own) => new Set(own.map((seen) => groups.get(placeOf(seen)))).size > 1)
+    .flat();
 }
 
 /** A long state of the shard before the words gives one claim many templates. */

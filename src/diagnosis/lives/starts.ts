@@ -158,13 +158,22 @@ function clustersOf(
     if (
       last &&
       !goesOn(last, seen) &&
-      (seen.timeMs - last.timeMs > SAME_START_MS || quietMs > QUIET_MS + coarseMs)
+      (seen.timeMs - last.timeMs > SAME_START_MS || quietMs > QUIET_MS + coarseMs || stoppedBetween(own, last, seen))
     )
       close();
     cluster.push(seen);
   }
   close();
   return starts;
+}
+
+/** Whether a process that was ready said goodbye before a banner: however soon that comes, the two are of different lives. */
+function stoppedBetween(own: readonly Observation[], ready: Observation, banner: Observation): boolean {
+  if (ready.signal !== 'process-ready' || banner.signal !== 'process-started') return false;
+  const between = { fromMs: ready.timeMs, toMs: banner.timeMs };
+  return observationsOf({ observations: own }, ['process-stopping'], between).some(
+    ({ file, line }) => file === banner.file && line > ready.line && line < banner.line,
+  );
 }
 
 /** The speakers whose log is cut out of a life or is one of requests, or that speak up amid their node's log: that their first lines come again says nothing. */

@@ -19,13 +19,13 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
     ),
   );
   const found: Hypothesis[] = [];
-  for (const episode of episodesOf(refusals, 45_000)) {
+  for (const whole of episodesOf(refusals, 45_000)) {
+    const episode = sinceFormed(model, whole);
     const first = episode[0];
     const last = episode.at(-1);
     if (!first || !last) continue;
     if (
       countOf(episode) < neededIn(model.input, betweenNodes(episode) ? AT_LEAST : AT_LEAST + 1) ||
-      episode.every((seen) => isStarting(model, seen)) ||
       (episode.every((seen) => isOfStop(model, seen)) && !rejectsCertificate(model.input, first, last)) ||
       (areMoments(episode) && episode.every((seen) => isOfHandover(model, seen))) ||
       cameTooLate(model, first, last) ||
@@ -112,9 +112,15 @@ function isGuessing(input: Case, episode: readonly Observation[]): boolean {
   }
 }
 
-/** While a cluster forms, members refuse each other before users and passwords have been copied. */
-function isStarting(model: ClusterModel, seen: Observation): boolean {
-  return [seen.observer, ...seen.subjects].some((node) => model.isForming(node, seen.timeMs));
+const FORMED_CALM_MS = 15_000;
+
+/** Without refusals that ended by themselves while the cluster formed: members have none of the users and passwords at first. */
+function sinceFormed({ isForming }: ClusterModel, episode: readonly Observation[]): Observation[] {
+  const isStarting = ({ observer, subjects, timeMs }: Observation): boolean =>
+    [observer, ...subjects].some((node) => isForming(node, timeMs));
+  const spells = episodesOf(episode, FORMED_CALM_MS);
+  const first = spells.findIndex((spell) => !spell.every(isStarting));
+  return first < 0 ? [] : spells.slice(first).flat();
 }
 
 const MOMENT_MS = 3_000;
@@ -126,7 +132,8 @@ function cameTooLate(
   first: Observation,
   last: Observation,
 ): boolean {
-  const away = [...pauses, ...crashes].map(({ fromMs, toMs = fromMs }) => ({ startMs: fromMs, endMs: toMs }));
+  // What a process is told as it starts is of its settings.
+  const away = [...pauses, ...crashes.filter(({ node }) => node !== first.observer)].map(({ fromMs, toMs = fromMs }) => ({ startMs: fromMs, endMs: toMs }));
   return (
     last.timeMs - first.timeMs <= MOMENT_MS &&
     [...outages, ...away].some(

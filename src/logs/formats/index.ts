@@ -122,10 +122,14 @@ function readBracket(text: string, context: FormatContext): ReadResult {
   return readKubectlPrefix(text, context) ?? readCouchbase(text, context) ?? readUntimed(text, 0, context);
 }
 
-/** An indented line continues the record before it, unless a whole date and time follow a few spaces, or a level and a time. */
+/** An indented line continues the record before it, unless a whole date and time follow a few spaces, or a level and a time, as text or JSON. */
 function readIndented(text: string, context: FormatContext): ReadResult {
   const at = skipSpaces(text, 0);
   if (at > NEWEST_INDENT) return undefined;
+  if (codeAt(text, at) === OPEN_BRACE) {
+    const record = readJson(text.slice(at), context);
+    return Array.isArray(record) || record?.timeMs === undefined || record.level === undefined ? undefined : record;
+  }
   if (isUpper(codeAt(text, at + 1)) && levelBetween(text, at, lettersEnd(text, at)) !== undefined) {
     const record = readUntimed(text, at, context);
     return Array.isArray(record) || record?.timeMs === undefined ? undefined : record;

@@ -6,7 +6,7 @@ const WORDS: Record<Level, string> = {
   debug: 'debug dbg debu dbug verbose vrb verb fine',
   info: 'info inf information informational note notice log success',
   warn: 'warn wrn warning warni warnin',
-  error: 'error err erro eror severe fail',
+  error: 'error err erro eror syserror severe fail',
   fatal: 'fatal ftl fata crit critical panic pani dpanic emerg emergency alert crt',
 };
 
