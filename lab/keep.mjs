@@ -14,7 +14,7 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { homedir, tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -61,7 +61,8 @@ function removePaths(path) {
   if (!stats.isFile()) return;
   const text = readFileSync(path, 'latin1')
     .replaceAll(ROOT, '/opt/')
-    .replaceAll(join(tmpdir(), 'lab'), '/opt/lab');
+    .replaceAll(join(tmpdir(), 'lab'), '/opt/lab')
+    .replaceAll(`${homedir()}/.`, '/opt/.');
   writeFileSync(path, text, 'latin1');
   utimesSync(path, stats.atime, stats.mtime);
 }

@@ -93,7 +93,8 @@ export const system = {
       pattern: 'concurrent-update-conflict',
       pick: ['pdb-dc1-a', 'pdb-dc2-b'],
       inject: (lab, hosts) => {
-        const sql = 'begin; update wards set beds = beds + 1 where id = 9; do sleep(0.3 + rand() / 2); commit;';
+        const sql =
+          'begin; update wards set beds = beds + 1 where id = 9; do sleep(0.3 + rand() / 2); commit;';
         for (const host of hosts) startSession(lab, host.name, sql, 1);
       },
       heal: (lab) => signal(lab.host('clinic'), 'SIGTERM', 'id = 9'),

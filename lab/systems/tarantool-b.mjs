@@ -62,7 +62,8 @@ export const system = {
     'replica-disk-full': fillDisk('profiles-ro-west', '/srv/data', {
       ...TIMES,
       disk: '32m',
-      notes: 'The WAL has room set aside: the full disk is felt only at the next checkpoint, late in the fault.',
+      notes:
+        'The WAL has room set aside: the full disk is felt only at the next checkpoint, late in the fault.',
     }),
     'wrong-password': {
       ...TIMES,

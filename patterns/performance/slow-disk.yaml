@@ -148,7 +148,7 @@ expects:
 contradicts:
   - the line only guesses at a slow disk ("likely from") and no sync duration is reported
   - reads from memory are as slow as writes
-causes: [latency-spike, consensus-timeout, leader-election-churn, replication-lag, throughput-collapse]
+causes: [latency-spike, consensus-timeout, leader-election-churn, replication-lag, throughput-collapse, asymmetric-partition]
 confusable:
   - { pattern: process-pause, tell: 'After a pause some systems blame the disk; look for a gap in the node''s own log and for reported sync times.' }
   - { pattern: disk-full, tell: 'A full disk refuses writes.' }

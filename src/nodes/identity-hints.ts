@@ -97,7 +97,8 @@ const OWN_ROLE =
  * `local="10.0.0.1:8443" remote="10.0.0.2:8443"`, `fd 19, aka 10.0.0.1:49376, peer of 10.0.0.2:3301`: the speaker's own end
  * of a connection that it tells both ends of.
  */
-const LOCAL_END = /(?<![\w.-])(?:local"?[=:] ?"?[[/]?|fd \d{1,6}, aka )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{2,5}(?!\d)/g;
+const LOCAL_END =
+  /(?<![\w.-])(?:local"?[=:] ?"?[[/]?|fd \d{1,6}, aka )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{2,5}(?!\d)/g;
 
 /** `neighbor 10.0.0.2 on eth0:10.0.0.1`, `interface bond0 (10.0.0.1)`: the address of a network interface of its own. */
 const INTERFACE =

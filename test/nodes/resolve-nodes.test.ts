@@ -165,6 +165,15 @@ describe('resolveNodes', () => {
     expect(named('"db":"db1"')).toEqual(['db1']);
   });
 
+  it('reads the own address from what a descriptor is known as, not from its peer', () => {
+    const directory = resolveNodes([
+      speaker('elm.log', ['unexpected EOF, called on fd 19, aka 10.1.0.7:49376, peer of 10.1.0.9:3301']),
+      speaker('oak.log', ['connected']),
+    ]);
+    expect(directory.resolve('10.1.0.7')?.name).toBe('elm');
+    expect(directory.resolve('10.1.0.9')?.name).not.toBe('elm');
+  });
+
   it('reads the own address from the local end of a connection, not from the remote one', () => {
     const directory = resolveNodes([
       speaker('elm.log', ['msg="Lost a listener" local="10.1.0.7:8443" remote="10.1.0.9:8443"']),

@@ -164,11 +164,13 @@ function hasOtherReason(input: Case, lives: readonly Life[], node: Node, { fromM
   return lives.some(isRestart) || observationsOf(input, TROUBLE_OF_ITS_OWN, range).length > 0;
 }
 
-/** Whether a process found its time-outs run out, and was stopped only then: its supervisor answers to the pause. */
+/** Whether a process found its time-outs run out or its lead gone, and was stopped only then: its supervisor answers to the pause. */
 function wokeBeforeStop(input: Case, life: Life | undefined, wokeMs: number): boolean {
   if (life?.ending !== 'orderly' || life.endBy === undefined) return false;
   const awake = { observer: life.node, fromMs: wokeMs, toMs: life.endBy.timeMs - 1 };
-  return observationsOf(input, ['connection-timeout', ...PAUSE_WORDS], awake).length > 0;
+  return (
+    observationsOf(input, ['connection-timeout', 'leader-stepped-down', ...PAUSE_WORDS], awake).length > 0
+  );
 }
 
 /** Whether a silence is only the time before a log begins: the node was missed while the cluster formed, and not since. */

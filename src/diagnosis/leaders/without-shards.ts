@@ -25,7 +25,8 @@ export function withoutShards(claims: readonly Observation[]): Observation[] {
 }
 
 /** `region_id=42`, `partition orders-3`, `group: g1`. */
-const GROUP = /(?<![a-z])(?:region|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
+const GROUP =
+  /(?<![a-z])(?:region|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
 
 /** The claims of each software whose members lead different groups: as a phrase tells them, or a label. */
 function ofSeveralGroups(claims: readonly Observation[]): Observation[] {

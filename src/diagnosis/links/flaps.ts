@@ -49,7 +49,21 @@ export function bunchesOf(edges: readonly Edge[], node: Node): number {
       subject === node && observer !== node && seen.signal !== 'request-timeout',
   );
   const each = [...groupBy(told, ({ observer }) => observer).values()];
-  return Math.max(0, ...each.map((own) => bunchesIn(distinct(own.map(({ timeMs }) => timeMs)))));
+  const bunches = Math.max(0, ...each.map((own) => bunchesIn(distinct(own.map(({ timeMs }) => timeMs)))));
+  // Members that probe each other in turn miss one in bunches too; the node itself then finds no way out in between.
+  const stranded = edges.filter(({ observer, seen }) => observer === node && seen.signal === 'no-route');
+  return isUnbroken(stranded, told) ? 0 : bunches;
+}
+
+const MOST = 0.6;
+
+/** Whether complaints come without a calm, for most of the time of others. */
+function isUnbroken(some: readonly Edge[], others: readonly Edge[]): boolean {
+  const lengthOf = (list: readonly Edge[]): number => (list.at(-1)?.timeMs ?? 0) - (list[0]?.timeMs ?? 0);
+  return (
+    lengthOf(some) > lengthOf(others) * MOST &&
+    some.every(({ timeMs }, i) => timeMs - (some[i - 1]?.timeMs ?? timeMs) < CALM_MS)
+  );
 }
 
 function bunchesIn(times: readonly number[]): number {

@@ -158,7 +158,9 @@ function clustersOf(
     if (
       last &&
       !goesOn(last, seen) &&
-      (seen.timeMs - last.timeMs > SAME_START_MS || quietMs > QUIET_MS + coarseMs || stoppedBetween(own, last, seen))
+      (seen.timeMs - last.timeMs > SAME_START_MS ||
+        quietMs > QUIET_MS + coarseMs ||
+        stoppedBetween(own, last, seen))
     )
       close();
     cluster.push(seen);

@@ -133,7 +133,9 @@ function cameTooLate(
   last: Observation,
 ): boolean {
   // What a process is told as it starts is of its settings.
-  const away = [...pauses, ...crashes.filter(({ node }) => node !== first.observer)].map(({ fromMs, toMs = fromMs }) => ({ startMs: fromMs, endMs: toMs }));
+  const away = [...pauses, ...crashes.filter(({ node }) => node !== first.observer)].map(
+    ({ fromMs, toMs = fromMs }) => ({ startMs: fromMs, endMs: toMs }),
+  );
   return (
     last.timeMs - first.timeMs <= MOMENT_MS &&
     [...outages, ...away].some(

@@ -128,7 +128,9 @@ function readIndented(text: string, context: FormatContext): ReadResult {
   if (at > NEWEST_INDENT) return undefined;
   if (codeAt(text, at) === OPEN_BRACE) {
     const record = readJson(text.slice(at), context);
-    return Array.isArray(record) || record?.timeMs === undefined || record.level === undefined ? undefined : record;
+    return Array.isArray(record) || record?.timeMs === undefined || record.level === undefined
+      ? undefined
+      : record;
   }
   if (isUpper(codeAt(text, at + 1)) && levelBetween(text, at, lettersEnd(text, at)) !== undefined) {
     const record = readUntimed(text, at, context);

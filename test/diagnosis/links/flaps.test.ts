@@ -26,6 +26,20 @@ describe('bunches of complaints', () => {
     expect(bunchesOf(missed([10, 11, 13, 17, 25, 41, 73]), a)).toBeLessThan(2);
     expect(bunchesOf(missed([10, 15, 20, 25, 40, 45, 50]), a)).toBe(0);
   });
+  const stranded = (seconds: readonly number[]): Edge[] =>
+    seconds.map((second) => ({
+      observer: a,
+      subject: c,
+      timeMs: atSecond(second),
+      seen: says(second, a, 'no-route', [c]),
+    }));
+  it('count where the node itself finds no way out only at the same times', () => {
+    expect(bunchesOf([...missed(three), ...stranded(three)], a)).toBe(3);
+  });
+  it('are none where it finds none in between either', () => {
+    const always = Array.from({ length: 20 }, (_, i) => 10 + 3 * i);
+    expect(bunchesOf([...missed(three), ...stranded(always)], a)).toBe(0);
+  });
   it('are not made of the complaints of several fellows', () => {
     const two = [...missed([10, 12, 14], b), ...missed([30, 32, 34], c)];
     expect(bunchesOf(two, a)).toBe(1);

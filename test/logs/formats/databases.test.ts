@@ -463,6 +463,21 @@ const SAMPLES: Sample[] = [
     events: 1,
   },
   {
+    name: 'JSON that is indented, as Consul prints it',
+    text: '    {"@level":"warn","@message":"first","@timestamp":"2024-01-15T10:30:45.123Z"}\n    {"@level":"info","@message":"second","@timestamp":"2024-01-15T10:30:46.123Z"}',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'warn',
+    message: 'first',
+    events: 2,
+  },
+  {
+    name: 'indented JSON without a level, which continues its record',
+    text: '2024-01-15 10:30:45,123 WARN rejected:\n  {"timestamp":"2024-01-15T10:30:44.000Z","order":7}',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'warn',
+    events: 1,
+  },
+  {
     name: 'cockroach v2',
     text: 'E240115 10:30:45.123456 77 server/node.go:12 ⋮ [n3,summaries] 99  store is unavailable',
     time: '2024-01-15T10:30:45.123Z',
