@@ -13,7 +13,7 @@ const SERVER = 'boothd';
 const KEY = 'the key of the payroll sites';
 const LONG = { seconds: 55, after: 30 };
 /** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
+export const OWN_DEVICES =
   'mkdir /srv/dev && mkdir -m 1777 /srv/dev/shm && cp -a /dev/null /dev/zero /dev/urandom /srv/dev/ && mount --bind /srv/dev /dev';
 
 export const system = {

@@ -182,7 +182,7 @@ export const system = {
 };
 
 /** An empty database; the others copy it. */
-function install(host) {
+export function install(host) {
   const options = ['--datadir=/srv/db', '--auth-root-authentication-method=normal', '--skip-test-db'];
   run(host, ['mariadb-install-db', '--no-defaults', ...options], { seconds: 90, ...AS });
 }

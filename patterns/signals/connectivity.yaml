@@ -1288,6 +1288,7 @@
   about: peer
   phrases:
     any:
+      - '{TLS|SSL} handshake {timeout|timed out}'
       - '{hold|keepalive|inactivity|dead} timer expired'
       - '{ETIMEDOUT|ESOCKETTIMEDOUT|WSAETIMEDOUT|SocketTimeoutException|ConnectTimeoutError|ReadTimeoutError|ConnectTimeoutException|ReadTimeoutException|ConnectionTimeoutException|UND_ERR_CONNECT_TIMEOUT|UND_ERR_HEADERS_TIMEOUT|ConnectionTimedOut|CONNECTION_TIMEDOUT|KEEPER_EXCEPTION|KeeperState:Expired|client_request_timeout|TimedOut}'
       - '{connection|connect|read|write|socket|heartbeat|ping|session|operation|handshake|disconnecting|token|peer|link} timed out'
@@ -1470,6 +1471,7 @@
     - 'heartbeat timeout: <ms>'
   cases:
     says:
+      - 'Get https://kv1:7001/version: net/http: TLS handshake timeout'
       - 'LOG:  failed to connect to PostgreSQL server on "db1:5432", timed out'
       - 'bird: peer_a: Error: Hold timer expired'
       - 'dial tcp 10.0.0.3:2380: i/o timeout'

@@ -1055,6 +1055,8 @@
       - '==> Failed to'
     hikari:
       - 'Exception during pool initialization'
+    mosquitto:
+      - 'Unable to restore persistent database'
   unless:
     - 'WAL streaming'
     - 'failed to start: []'
@@ -1062,6 +1064,7 @@
     - 'failed to initialize CSINode'
   cases:
     says:
+      - 'Error: Unable to restore persistent database. Unrecognised file format.'
       - '29742:S 22 Nov 2026 16:40:16.067 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
       - 'listen tcp 0.0.0.0:8080: bind: address already in use'
       - 'Error: Missing required environment variable DATABASE_URL'
@@ -1109,8 +1112,11 @@
     nomad:
       - 'Exceeded allowed attempts'
       - 'Task restarting in <ms>'
+    pacemaker:
+      - 'Actions: Recover'
   cases:
     says:
+      - 'pacemaker-schedulerd[47]:  notice: Actions: Recover    portal-http    (  node2 )'
       - 'Warning  BackOff  kubelet  Back-off restarting failed container db in pod db-0'
       - 'systemd[1]: db.service: Start request repeated too quickly.'
       - 'E1122 10:00:06.401162    4787 pod_workers.go:191] Error syncing pod f44e45ba, skipping: failed to "StartContainer" for "shop" with CrashLoopBackOff: "back-off 2m40s restarting failed container=shop pod=shop-1_default"'

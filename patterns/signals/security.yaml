@@ -158,6 +158,8 @@
       - 'ACL not found'
       - 'No installed keys could decrypt the message'
     corosync:
+      - 'Unable to decrypt packet from <peer>'
+      - 'Digest does not match. Check crypto key'
       - 'Received message has invalid digest'
       - 'Invalid packet data'
     ceph:
@@ -206,6 +208,7 @@
     - 'Failed password for'
   cases:
     says:
+      - 'corosync[31]:   [KNET  ] rx: Unable to decrypt packet from 10.0.0.4:5405 (size 112)!'
       - '2026-11-20 10:00:04,117 | WARN  | Security Error occurred on connection to: tcp://10.0.0.9:48122, User name [relay] or password is invalid.'
       - 'java.lang.RuntimeException: javax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.'
       - 'Nov 20 10:00:04 dir2 slapd[412]: slap_client_connect: URI=ldap://dir1 DN="cn=sync,dc=example,dc=org" ldap_sasl_bind_s failed (49)'
@@ -286,6 +289,7 @@
   about: peer
   phrases:
     any:
+      - 'SSL connection error'
       - 'tls: {bad|failed|first record|unknown|expired|revoked|oversized|unsupported|invalid|unexpected|internal error|error|no cipher|no certificates|no supported|handshake failure}'
       - 'tls: {client didn''t|client offered|client sent|server sent|server selected|protocol version|private key does not|received record}'
       - 'x509: <any>'
@@ -370,6 +374,15 @@
     cassandra:
       - 'Failed to handshake with peer'
   unless:
+    # The connection under it ended, or the other end did not answer: nobody found anything wanting.
+    - 'unexpected eof while reading'
+    - '{TLS|SSL} handshake {timeout|timed out}'
+    - 'SSL SYSCALL error'
+    - 'SSL connection has been closed unexpectedly'
+    - 'shutdown while in init'
+    - 'SSL_ERROR_ZERO_RETURN'
+    - '{SSL|TLS|OpenSSL|SSL_read|SSL_write} ... {connection reset by peer|broken pipe}'
+    # Said of no handshake that failed.
     - 'failed to send closeNotify alert'
     - 'SSL_ERROR_NONE'
     - 'TLS handshake error ... EOF'
@@ -381,11 +394,14 @@
     - '{gift|training|medical|birth|insurance|exemption} certificate'
   cases:
     says:
+      - 'Slave I/O: error reconnecting to master ''repl@10.0.0.3:3306'' - message: SSL connection error: error:00000000:lib(0)::reason(0)'
       - '{"level":"warn","msg":"rejected connection","remote-addr":"10.0.0.2:56218","error":"remote error: tls: bad certificate"}'
       - '{"err":{"message":"certificate has expired","code":"CERT_HAS_EXPIRED"},"msg":"request failed"}'
       - 'javax.net.ssl.SSLHandshakeException: PKIX path building failed'
       - '10:00:06 gate: cert has expired'
     silent:
+      - 'cannot get the version of member 36808deca690ee84 (Get https://kv1:7001/version: net/http: TLS handshake timeout)'
+      - 'Reading from client: error:0A000126:SSL routines::unexpected eof while reading'
       - 'tls: failed to send closeNotify alert (but connection was closed anyway): write: broken pipe'
       - '{"msg":"starting with peer TLS","tls-info":"cert = /srv/n1.pem, key = /srv/n1.key, trusted-ca = /srv/ca.pem"}'
       - 'issued a new certificate for db.internal'

@@ -81,6 +81,8 @@ const PEER_ID =
 /** `Connecting to MASTER 10.0.0.1:6379`, `primary server: connection to server at "db" (10.0.0.1), port 5432`. */
 const UPSTREAM =
   /(?<![a-z])(?:master|primary|leader)(?: server: connection to server at "[\w.-]{1,60}" \(|[^\w\n]{1,8}(?:with address: \/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?:[: ]\d{2,5})?)/i;
+/** `Connecting to MASTER cache-0.cache:6379`: the same by name. */
+const NAMED_UPSTREAM = /(?<![a-z])to (?:master|primary|leader) ([a-z][\w.-]{0,120}:\d{2,5})(?!\w)/i;
 /** `10.0.0.1:4379: connected to 10.0.0.2:4379`: a line about another that begins with the speaker's own address. */
 const OWN_PREFIX =
   /(?<![\d.>-])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}: (?:connected to|node|peer|lost) \d{1,3}\.\d/g;
@@ -167,7 +169,10 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   const session = SESSION.exec(line)?.[1];
   if (session !== undefined) count(mapOf(hints.self, SESSIONS), session, MAX_VALUES);
   const addresses = addressesIn(line);
-  if (addresses.length > 0) readOwnAddresses(hints, line, own, timeMs);
+  if (addresses.length > 0) readOwnAddresses(hints, line, own);
+  const upstream = (addresses.length > 0 ? UPSTREAM : NAMED_UPSTREAM).exec(line)?.[1];
+  if (upstream !== undefined && hints.upstreams.length < MAX_UPSTREAMS)
+    hints.upstreams.push({ address: upstream, timeMs });
   for (const { host, port } of addresses) {
     count(hints.addresses, host, MAX_ADDRESSES);
     if (port !== undefined && hints.endpoints.size < MAX_ADDRESSES) hints.endpoints.add(`${host}:${port}`);
@@ -182,8 +187,8 @@ function namesKnown({ self, pairs, ports, upstreams, addresses }: IdentityHints)
   return known;
 }
 
-/** Ends of sockets, addresses it listens on, and whom it follows. */
-function readOwnAddresses(hints: IdentityHints, line: string, own: Set<string>, timeMs: number): void {
+/** Ends of sockets, and addresses it listens on. */
+function readOwnAddresses(hints: IdentityHints, line: string, own: Set<string>): void {
   for (const [kind, pattern] of OWN_ADDRESSES) {
     for (const match of matchesIn(line, pattern)) {
       const host = match[1] ?? match[2] ?? '';
@@ -191,10 +196,6 @@ function readOwnAddresses(hints: IdentityHints, line: string, own: Set<string>, 
       own.add(host);
       count(mapOf(hints.self, kind), host, MAX_VALUES);
     }
-  }
-  const upstream = UPSTREAM.exec(line)?.[1];
-  if (upstream !== undefined && hints.upstreams.length < MAX_UPSTREAMS) {
-    hints.upstreams.push({ address: upstream, timeMs });
   }
 }
 

@@ -153,8 +153,14 @@ function isDropped(input: Case, seen: Observation, subject: Node): boolean {
     observationsOf(input, ['replication-lag'], { ...near, observer }).some(({ subjects }) =>
       subjects.includes(other),
     );
+  // A source may tell by its address whom it drops, and by its name whom it has lost.
+  const moment = { fromMs: seen.timeMs - DROPPED_NEAR_MS, toMs: seen.timeMs + DROPPED_NEAR_MS };
+  const dropsUnknown = observationsOf(input, ['replication-lag'], moment).some(
+    ({ observer, subjects: [replica] }) =>
+      (observer === seen.observer || observer === subject) && replica?.speakers.length === 0,
+  );
   return (
-    isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS) &&
+    (dropsUnknown || isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS)) &&
     !(findsBehind(seen.observer, subject) && findsBehind(subject, seen.observer))
   );
 }

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { FIRST_LINES } from '../../scan/unworded-sighting.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { episodesOf, isNotice } from '../stated-fault.ts';
@@ -13,6 +14,7 @@ const LEAST_FELLOWS = 2;
 const CALM_MS = 30_000;
 /** Another's trouble this near is the same. */
 const AROUND_MS = 10_000;
+const CONNECTING_MS = 3_000;
 const STRENGTH = 0.6;
 /** So many other records tell that it works on: there is one thing alone that it does not reach. */
 const AT_WORK = 8;
@@ -52,8 +54,12 @@ function isAlone(
   const isStart = (lives.get(node) ?? []).some(
     ({ startBy, startMs }) => startBy !== undefined && startMs >= near.fromMs && startMs <= last.timeMs,
   );
+  // One of its programs has only just begun its log, and has not connected yet.
+  const begun = observationsOf(input, [FIRST_LINES], { observer: node, fromMs: last.timeMs - CONNECTING_MS });
+  const isNew = begun.some(({ file, line }) => line === 1 && episode.every((seen) => seen.file === file));
   return (
     !isStart &&
+    !isNew &&
     !isExcused(node, first.timeMs) &&
     observationsOf(input, ANSWERED, { ...near, observer: node }).length === 0 &&
     fellows.every((other) => (input.activity.get(other)?.count(near.fromMs, near.toMs) ?? 0) > 0) &&
