@@ -28,11 +28,14 @@ export function withoutShards(claims: readonly Observation[]): Observation[] {
 const GROUP =
   /(?<![a-z])(?:region|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
 
+/** `queue 'billing'`. */
+const NAMED_GROUP = /(?<![a-z])queue '([^']{1,120})'/i;
+
 /** The claims of each software whose members lead different groups: as a phrase tells them, or a label. */
 function ofSeveralGroups(claims: readonly Observation[]): Observation[] {
   const groups = new Map<string, string>();
   for (const seen of claims) {
-    const group = seen.attrs.word ?? GROUP.exec(seen.text)?.[1];
+    const group = seen.attrs.word ?? (GROUP.exec(seen.text) ?? NAMED_GROUP.exec(seen.text))?.[1];
     if (group !== undefined) groups.set(placeOf(seen), group);
   }
   const grouped = claims.filter((seen) => groups.has(placeOf(seen)));

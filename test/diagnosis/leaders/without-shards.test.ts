@@ -17,6 +17,7 @@ function left(first: string, second: string, words: string[] = []): number {
 it('leaves out claims to different groups, by their labels', () => {
   expect(left('became leader [region_id=4]', 'became leader [region_id=9]')).toBe(0);
   expect(left('now leader of partition orders-0', 'now leader of partition orders-1')).toBe(0);
+  expect(left("queue 'billing': candidate -> leader", "queue 'tracking': candidate -> leader")).toBe(0);
 });
 
 it('leaves them out as a phrase tells them', () => {
