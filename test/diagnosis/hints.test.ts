@@ -105,7 +105,7 @@ describeRule('hints at what befalls data', {
 
 describe('a trouble that is only hinted at', () => {
   const raised = '50 warn "fd watermark was hit"';
-  const endOf = (said: string): string | undefined => diagnoseLogs(members('', said))[0]?.end;
+  const endOf = (said: string) => diagnoseLogs(members('', said))[0]?.end;
 
   it('lasts until the same node says that it is over', () => {
     expect(endOf(`${raised}\n80 warn "fd watermark lifted"`)).toContain('10:01:20');
