@@ -1288,7 +1288,6 @@
   about: peer
   phrases:
     any:
-      - '{TLS|SSL} handshake {timeout|timed out}'
       - '{hold|keepalive|inactivity|dead} timer expired'
       - '{ETIMEDOUT|ESOCKETTIMEDOUT|WSAETIMEDOUT|SocketTimeoutException|ConnectTimeoutError|ReadTimeoutError|ConnectTimeoutException|ReadTimeoutException|ConnectionTimeoutException|UND_ERR_CONNECT_TIMEOUT|UND_ERR_HEADERS_TIMEOUT|ConnectionTimedOut|CONNECTION_TIMEDOUT|KEEPER_EXCEPTION|KeeperState:Expired|client_request_timeout|TimedOut}'
       - '{connection|connect|read|write|socket|heartbeat|ping|session|operation|handshake|disconnecting|token|peer|link} timed out'

@@ -20,6 +20,7 @@ import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
+import { nameLaggingReplica } from './naming/name-lagging-replica.ts';
 import { nameOnlyFellow } from './naming/name-only-fellow.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
 import { nameOtherEnd } from './naming/name-other-end.ts';
@@ -28,7 +29,6 @@ import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
-import { shareSubjects } from './naming/share-subjects.ts';
 import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
@@ -41,7 +41,7 @@ const FORMING_MS = 12_000;
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
   withTrueTimes,
-  shareSubjects,
+  nameLaggingReplica,
   nameSecondAddresses,
   nameOpaqueIds,
   nameOnlyFellow,

@@ -24,9 +24,9 @@ export function withoutShards(claims: readonly Observation[]): Observation[] {
   return claims.filter((seen) => !sharded.has(seen));
 }
 
-/** `region_id=42`, `partition orders-3`, `group: g1`. */
+/** `region_id=42`, `partition orders-3`, `group: g1`; not `region=eu-west-1`, which is where a member runs. */
 const GROUP =
-  /(?<![a-z])(?:region|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
+  /(?<![a-z])(?:region(?![=:" ]{1,4}[a-z])|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
 
 /** `queue 'billing'`. */
 const NAMED_GROUP = /(?<![a-z])queue '([^']{1,120})'/i;

@@ -41,7 +41,7 @@ export function edgesOf(
       if (isAnswering(answers, seen, subject) || isRefusedLogin(input, seen, subject)) continue;
       if (CLOSED.has(seen.signal) && isHandover(seen.observer, subject, seen.timeMs)) continue;
       if (CLOSED.has(seen.signal) && isDropped(input, seen, subject)) continue;
-      if (CLOSED.has(seen.signal) && followsOrder(input, seen, subject)) continue;
+      if (CLOSED.has(seen.signal) && followsPlannedWork(input, seen, subject)) continue;
       if (seen.signal === 'connection-reset' && isShedding(input, subject, seen.timeMs)) continue;
       edges.push({ observer: seen.observer, subject, timeMs: seen.timeMs, seen });
     }
@@ -168,11 +168,11 @@ function isDropped(input: Case, seen: Observation, subject: Node): boolean {
 const OBEYED_MS = 1_500;
 
 /** Whether a third has just announced planned work, in known words or not: a cut takes a time-out to be noticed. */
-function followsOrder(input: Case, { timeMs, observer }: Observation, subject: Node): boolean {
+function followsPlannedWork(input: Case, { timeMs, observer }: Observation, subject: Node): boolean {
   const before = { fromMs: timeMs - OBEYED_MS, toMs: timeMs };
   return [input, { observations: input.unworded?.() ?? [] }]
     .flatMap((said) => observationsOf(said, ['planned-maintenance'], before))
-    .some((order) => order.observer !== observer && order.observer !== subject);
+    .some((plan) => plan.observer !== observer && plan.observer !== subject);
 }
 
 /** Whether a server has just said that it is overloaded: it closes connections on purpose. */

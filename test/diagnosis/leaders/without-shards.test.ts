@@ -29,6 +29,10 @@ it('keeps claims to one group', () => {
   expect(left('leads', 'leads', ['_meta_', '_meta_'])).toBe(2);
 });
 
+it('keeps claims of members that run in different regions of a cloud', () => {
+  expect(left('became leader region=eu-west-1', 'became leader region=us-east-2')).toBe(2);
+});
+
 it('keeps claims that differ by their terms alone', () => {
   expect(left('became leader of the group at term 4', 'became leader of the group at term 5')).toBe(2);
 });

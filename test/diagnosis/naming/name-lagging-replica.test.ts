@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { shareSubjects } from '../../../src/diagnosis/naming/share-subjects.ts';
+import { nameLaggingReplica } from '../../../src/diagnosis/naming/name-lagging-replica.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 
@@ -8,7 +8,7 @@ const [b1, b2, b3] = [speaker('b1'), speaker('b2'), speaker('b3')];
 /** Whom a signal in line 1 of b1 is about, where a line tells that others are lost. */
 function meant(signal: string, line: number, ...lost: Node[]): string[] | undefined {
   const said = [says(30, b1, signal, [], { line: 1 }), says(30, b1, 'peer-unreachable', lost, { line })];
-  const { observations } = shareSubjects(caseWith([b1, b2, b3], said));
+  const { observations } = nameLaggingReplica(caseWith([b1, b2, b3], said));
   return observations.find((seen) => seen.signal === signal)?.subjects.map(({ name }) => name);
 }
 

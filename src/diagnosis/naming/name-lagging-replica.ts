@@ -6,7 +6,7 @@ import { distinct } from '../hypothesis.ts';
 const OF_COPIES = new Set(['replication-lag', 'replication-broken']);
 
 /** A record that tells of trouble with a copy means the one other node that another of its phrases names. */
-export function shareSubjects(input: Case): Case {
+export function nameLaggingReplica(input: Case): Case {
   const naming = groupBy(
     input.observations.filter(({ subjects, tone }) => subjects.length > 0 && tone === 'bad'),
     placeOf,
