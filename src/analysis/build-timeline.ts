@@ -39,7 +39,7 @@ export function buildTimeline({ models, asked }: Diagnosis, findings: readonly F
     if (isMinor && finding.start < (cause?.start ?? '')) continue;
     const node = finding.culprits[0] ?? finding.nodes[0] ?? '';
     entries.push({ time: finding.start, node, event: finding.title, finding: finding.id });
-    if (!isMinor && finding.end && finding.end !== finding.start) {
+    if (!isMinor && finding.end && finding.end !== finding.start && !finding.end_unconfirmed) {
       entries.push({ time: finding.end, node, event: `over: ${finding.title}`, finding: finding.id });
     }
   }

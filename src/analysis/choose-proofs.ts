@@ -17,7 +17,8 @@ export function chooseProofs(proofs: readonly Proof[]): Proof[] {
     if (chosen.has(placeOf(proof)) || proof.text.trim() === '') continue;
     const shape = shapeOf(proof.text);
     const own = [...chosen.values()].filter((other) => other.proof.node === proof.node);
-    const isRepeated = own.filter((other) => other.shape === shape).length >= OF_A_KIND;
+    const alike = own.filter((other) => other.shape === shape);
+    const isRepeated = alike.length >= OF_A_KIND || alike.some((other) => areTogether(proof, other.proof));
     const isSameBreath = own.some((other) => areTogether(proof, other.proof));
     const worth = proof.weight - (isRepeated ? REPEATED : 0) - (isSameBreath ? SAME_BREATH : 0);
     chosen.set(placeOf(proof), { proof, shape, worth });

@@ -12,6 +12,7 @@ import { type Rival, rivalsOf } from './ranking/rivals.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
+import { untilMended } from './ranking/until-mended.ts';
 
 /** What the logs of all nodes say together: root causes first, each consequence hung on its cause. */
 export interface Diagnosis {
@@ -86,6 +87,7 @@ function ranking(
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   const causes = roots.map(({ hypothesis }) => hypothesis);
   for (const root of roots) root.hypothesis = sinceFirstSign(model, root.hypothesis, causes);
+  for (const one of ranked) one.hypothesis = untilMended(model, one.hypothesis);
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)
     .map(({ hypothesis }) => hypothesis)

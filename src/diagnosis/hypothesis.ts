@@ -25,6 +25,8 @@ export interface Hypothesis {
   startMs: number;
   /** Undefined while it lasts at the end of the logs. */
   endMs: number | undefined;
+  /** `endMs` is only when it was last told of: it is of a kind that stays, and nothing says that it was mended. */
+  endUnconfirmed?: boolean;
   title: string;
   summary: string;
   proofs: Proof[];

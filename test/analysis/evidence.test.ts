@@ -26,6 +26,10 @@ describe('the lines that are shown first', () => {
     expect(order(['no leader', 'election'], 1)).toEqual([1, 9, 2]);
   });
 
+  it('hold something else of one moment rather than the same words again', () => {
+    expect(order(['no leader', 'no leader', 'election'], 1)).toEqual([1, 9, 3, 2]);
+  });
+
   it('go by weight where each says something new', () => {
     expect(order(['no leader', 'election', 'no quorum'], 1000)).toEqual([1, 2, 3, 9]);
   });

@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /**
- * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, traits }]`.
+ * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, isOver, traits }]`.
  * The wording that the catalogue keeps under the names in `leaveOut` is not known, nor are the phrases in `drop`
  * (`signal\nphrase`), under whatever name they stand.
  */
@@ -64,13 +64,17 @@ async function findingsOf(analyzeLogs, request, baseFolder) {
   try {
     const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder });
     return analysis.findings.map(
-      ({ pattern, severity, confidence, role, culprits, start, occurrences, title }, i) => ({
+      (
+        { pattern, severity, confidence, role, culprits, start, end, end_unconfirmed, occurrences, title },
+        i,
+      ) => ({
         pattern,
         severity,
         confidence,
         role,
         culprits,
         start,
+        isOver: typeof end === 'string' && !end_unconfirmed,
         occurrences,
         title,
         traits: diagnosis.ranked[i].traits,

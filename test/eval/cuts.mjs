@@ -21,8 +21,15 @@ const incidents = labelledIncidents(process.argv.slice(2)).filter(
   ({ long, faults }) => !long && faults.length === 1 && faults[0].pattern !== 'clock-skew',
 );
 const row = (...cells) => process.stdout.write(`| ${cells.join(' | ')} |\n`);
-row(`${incidents.length} faults`, 'pattern accepted', 'right node', 'with an alarm', 'no finding');
-row(...Array(5).fill('---'));
+row(
+  `${incidents.length} faults`,
+  'pattern accepted',
+  'right node',
+  'told to be over',
+  'with an alarm',
+  'no finding',
+);
+row(...Array(6).fill('---'));
 for (const [name, cut] of Object.entries(CUTS)) {
   const answers = await analyse(
     incidents.map((incident) => ({
@@ -35,6 +42,7 @@ for (const [name, cut] of Object.entries(CUTS)) {
     name,
     count(([first], { faults }) => faults[0].accepted.includes(first?.pattern)),
     count(([first], incident) => first && hasCulprits(first, incident.faults[0], incident)),
+    count(([first], { faults }) => faults[0].accepted.includes(first?.pattern) && first.isOver),
     count((findings) => findings.some(isGrave)),
     count((findings) => findings.length === 0),
   );

@@ -1,6 +1,7 @@
 import { escapeMarkup } from '../../safety/escape-markup.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Finding, NextStep } from '../finding.ts';
+import { timeSpan } from './time-span.ts';
 
 const STYLE = `
 body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:72rem;padding:0 1rem;color:#1b1f24;background:#fff}
@@ -107,9 +108,7 @@ function baselineHtml(baseline: AnalysisAnswer['baseline']): string {
 function findingHtml(finding: Finding): string {
   const cause =
     finding.caused_by && finding.caused_by.length > 0 ? ` of ${finding.caused_by.join(', ')}` : '';
-  const end = finding.end === null ? 'the end of the logs' : finding.end;
-  const span = finding.start ? `, ${finding.start}${end ? ` to ${end}` : ''}` : '';
-  const facts = `${finding.pattern} (${finding.category}), ${finding.role}${cause}, confidence ${finding.confidence.toFixed(2)}${span}`;
+  const facts = `${finding.pattern} (${finding.category}), ${finding.role}${cause}, confidence ${finding.confidence.toFixed(2)}${timeSpan(finding)}`;
   const rows = finding.evidence.map((line) => [
     `${line.file}:${line.line}`,
     line.time ?? '',

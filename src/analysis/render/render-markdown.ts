@@ -2,6 +2,7 @@ import type { AnalysisAnswer } from '../answer.ts';
 import type { Evidence, Finding, NextStep, TemplateRow } from '../finding.ts';
 import { renderBaseline } from './render-baseline.ts';
 import { renderOmissions } from './render-omissions.ts';
+import { timeSpan } from './time-span.ts';
 
 /**
  * An analysis as compact Markdown: the verdict, then each finding with its lines, what to do and the next call, then
@@ -72,7 +73,7 @@ function renderFinding(finding: Finding, day: string | undefined): string {
   const area = finding.category === pattern ? '' : ` (${finding.category})`;
   const lines = [
     `## ${id} ${title}`,
-    `${severity} ${pattern}${area}, ${role}${cause}, confidence ${confidence.toFixed(2)}${cause && ' that it is the fault itself'}${span(finding)}`,
+    `${severity} ${pattern}${area}, ${role}${cause}, confidence ${confidence.toFixed(2)}${cause && ' that it is the fault itself'}${timeSpan(finding)}`,
   ];
   if (finding.culprits.length > 0) lines.push(`Fault on: ${finding.culprits.join(', ')}`);
   if (finding.nodes.length > 0) lines.push(`Affected: ${finding.nodes.join(', ')}`);
@@ -134,10 +135,4 @@ function renderTemplates({ templates }: AnalysisAnswer): string[] {
 
 function section(title: string, rows: readonly string[]): string {
   return [`## ${title}`, ...rows.map((row) => `- ${row}`)].join('\n');
-}
-
-function span({ start, end }: Finding): string {
-  if (start === undefined) return '';
-  if (end === null) return `, from ${start}, lasting at the end of the logs`;
-  return end === undefined || end === start ? `, at ${start}` : `, ${start} to ${end}`;
 }

@@ -1,5 +1,6 @@
 import { ORDERLY_STOP } from '../build-timeline.ts';
 import type { Analysis, Finding } from '../finding.ts';
+import { timeSpan } from './time-span.ts';
 
 /** What an omission calls the findings that `check` or `nodes` left out. */
 export const OUTSIDE = 'findings outside the areas or nodes asked for';
@@ -21,7 +22,7 @@ export function verdictOf(analysis: Analysis, most = 800): string {
   const roots = grave.filter((finding) => finding.role === 'root-cause');
   const [first, ...others] = roots.length > 0 ? roots : grave;
   if (first === undefined) return unknownTrouble(analysis) ?? nothingFound(analysis);
-  const what = `${sure(first)}: ${first.title} (${first.pattern}${culprits(first)}${span(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
+  const what = `${sure(first)}: ${first.title} (${first.pattern}${culprits(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
   const rest = others.filter((other) => placeOf(other) !== placeOf(first));
@@ -128,12 +129,4 @@ function sure(finding: Finding): string {
 
 function culprits(finding: Finding): string {
   return finding.culprits.length > 0 ? ` on ${finding.culprits.slice(0, 4).join(', ')}` : '';
-}
-
-function span(finding: Finding): string {
-  if (finding.start === undefined) return '';
-  if (finding.end === null) return `, since ${finding.start} until the logs end`;
-  return finding.end === undefined || finding.end === finding.start
-    ? `, at ${finding.start}`
-    : `, ${finding.start} to ${finding.end}`;
 }

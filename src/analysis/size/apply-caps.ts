@@ -87,9 +87,21 @@ class CutList {
 
 function keepFindings(findings: readonly Finding[], caps: SizeCaps, cuts: CutList): Finding[] {
   const minor = (finding: Finding) => finding.severity === 'low' || finding.severity === 'info';
-  const shown = caps.minorFindings ? findings : findings.filter((finding, i) => i === 0 || !minor(finding));
+  const told = caps.doubtfulFindings ? findings : withoutDoubtful(findings);
+  const shown = caps.minorFindings ? told : told.filter((finding, i) => i === 0 || !minor(finding));
   cuts.add('findings', findings.length - Math.min(shown.length, caps.findings));
   return shown.slice(0, caps.findings);
+}
+
+const SURE = 0.8;
+const DOUBTFUL = 0.25;
+
+/** Beside a sure cause, what explains nothing and is rarely right is nearly always a misreading of that cause's signs. */
+function withoutDoubtful(findings: readonly Finding[]): readonly Finding[] {
+  if (!findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= SURE)) return findings;
+  return findings.filter(
+    ({ role, severity, confidence }) => role !== 'background' || severity !== 'low' || confidence >= DOUBTFUL,
+  );
 }
 
 function cutFinding(finding: Finding, kept: ReadonlySet<string>, caps: SizeCaps, cuts: CutList): Finding {

@@ -3,6 +3,8 @@ export interface SizeCaps {
   findings: number;
   /** Whether findings of severity low or info are shown. */
   minorFindings: boolean;
+  /** Whether background that is rarely right is shown beside a sure cause. */
+  doubtfulFindings: boolean;
   /** Lines a root cause, lines any other finding, and lines one of severity low or info. */
   evidence: number;
   minorEvidence: number;
@@ -29,6 +31,7 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
   concise: {
     findings: 50,
     minorFindings: true,
+    doubtfulFindings: false,
     evidence: 5,
     minorEvidence: 3,
     lowEvidence: 1,
@@ -47,6 +50,7 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
   full: {
     findings: 200,
     minorFindings: true,
+    doubtfulFindings: true,
     evidence: 40,
     minorEvidence: 40,
     lowEvidence: 40,

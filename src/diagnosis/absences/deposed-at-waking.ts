@@ -13,18 +13,21 @@ const LATE_MS = 3_000;
 const REPLACED_AFTER_MS = 10_000;
 
 /**
- * Silences of a leader in which a fellow took its place, and which end with it giving up the lead, while nobody lost a
+ * Silences of a leader in which a fellow took its place, and which end with it giving up the lead or missing a quorum that is there, while nobody lost a
  * connection with it: it stood still. Had it run, it would have given up the lead before another took it, or have said
  * what kept it.
  */
 export function deposedAtWaking(input: Case, node: Node): Span[] {
   const activity = input.activity.get(node);
-  return observationsOf(input, FOLLOWS, { observer: node }).flatMap(({ timeMs: toMs, subjects }) => {
+  const wakings = observationsOf(input, [...FOLLOWS, 'quorum-lost'], { observer: node });
+  return wakings.flatMap(({ signal, timeMs: toMs, subjects }) => {
     // A watcher tells of the roles of others.
     if (subjects.length > 0) return [];
     const silentMs = activity?.lastBefore(toMs - AT_ONCE_MS);
-    if (silentMs === undefined || toMs - silentMs < LEAST_MS || !wasLeading(input, node, silentMs)) return [];
-    const successor = observationsOf(input, LEADS, { fromMs: silentMs, toMs: toMs - LATE_MS }).find(
+    if (silentMs === undefined || toMs - silentMs < LEAST_MS) return [];
+    const isAlone = signal === 'quorum-lost';
+    if (!(isAlone ? isBackAtOnce(input, node, toMs) : wasLeading(input, node, silentMs))) return [];
+    const successor = observationsOf(input, LEADS, { fromMs: silentMs, toMs: toMs - LATE_MS }).findLast(
       ({ observer }) => observer !== node && observer.family === node.family,
     );
     const isTold = observationsAbout(input, node).some(
@@ -34,6 +37,14 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
     if (successor === undefined || isTold) return [];
     return [{ fromMs: Math.max(silentMs, successor.timeMs - REPLACED_AFTER_MS), toMs }];
   });
+}
+
+/** Whether its fellows take part in an election in the moment in which it says that it is alone. */
+function isBackAtOnce(input: Case, node: Node, timeMs: number): boolean {
+  const moment = { fromMs: timeMs - AT_ONCE_MS, toMs: timeMs + AT_ONCE_MS };
+  return observationsOf(input, [...LEADS, 'higher-term-seen'], moment).some(
+    ({ observer }) => observer !== node && observer.family === node.family,
+  );
 }
 
 function wasLeading(input: Case, node: Node, timeMs: number): boolean {

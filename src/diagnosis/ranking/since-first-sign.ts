@@ -1,4 +1,5 @@
 import { stallsOf } from '../absences/stalls.ts';
+import { toldMs } from '../absences/told-duration.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
@@ -11,6 +12,7 @@ const DETECTION_MS = 45_000;
 const SOONER_MS = 3_000;
 const WAITS = ['request-timeout', 'connection-timeout', 'no-route'];
 const SAME_TROUBLE_MS = 15_000;
+const MOMENT_MS = 100;
 const CONVINCING = 0.6;
 
 interface Sign {
@@ -38,7 +40,10 @@ export function sinceFirstSign(
     .filter(({ timeMs }) => timeMs >= startMs - DETECTION_MS && timeMs <= startMs - SOONER_MS)
     .filter((each) => !isOfOther(each) && !model.isExcused(each.proof.node, each.timeMs))
     .sort((a, b) => a.timeMs - b.timeMs);
-  if (sign === undefined) return fault;
+  if (sign === undefined)
+    return opensWithTimeout(model, fault)
+      ? { ...fault, summary: `${fault.summary} Its first sign is a timeout: it began that much earlier.` }
+      : fault;
   return {
     ...fault,
     startMs: sign.timeMs,
@@ -46,6 +51,13 @@ export function sinceFirstSign(
     summary: `${fault.summary} It seems to have begun by ${clock(sign.timeMs)}, when ${sign.proof.node.name} ${sign.what}.`,
     proofs: [...fault.proofs, sign.proof],
   };
+}
+
+/** Whether it is dated by the moment at which one of those it touches gave up waiting, who does not say after how long. */
+function opensWithTimeout({ input }: ClusterModel, { startMs, nodes }: Hypothesis): boolean {
+  return observationsOf(input, ['connection-timeout'], { fromMs: startMs, toMs: startMs + MOMENT_MS }).some(
+    (seen) => nodes.includes(seen.observer) && toldMs(seen) === undefined,
+  );
 }
 
 /** The first of the timeouts that lead up to it, of its culprits or of nobody in particular. */
@@ -58,7 +70,9 @@ function timeouts({ input }: ClusterModel, { startMs, culprits }: Hypothesis): S
   const run = episodesOf(waits, SAME_TROUBLE_MS).at(-1) ?? [];
   const [first] = run;
   if (first === undefined || startMs - (run.at(-1)?.timeMs ?? 0) > SAME_TROUBLE_MS) return [];
-  return [{ timeMs: first.timeMs, what: 'first waited in vain', proof: proofOf(first, 4) }];
+  const waitedMs = toldMs(first) ?? 0;
+  const sign = { timeMs: first.timeMs, what: 'first waited in vain', proof: proofOf(first, 4) };
+  return [sign, { ...sign, timeMs: first.timeMs - waitedMs, what: 'began to wait in vain' }];
 }
 
 /** Busy nodes that fell silent, still were when it was noticed, and went on later. */

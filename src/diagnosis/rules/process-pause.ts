@@ -101,7 +101,8 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
   const refused = missed.filter((seen) => seen.signal === 'connection-refused').length >= REFUSALS;
   const broken = waking.some((seen) => BROKEN.includes(seen.signal));
   // Somebody took its place meanwhile.
-  const replaced = missed.length === 0 && waking.some(({ signal }) => signal === 'role-replica');
+  const replaced =
+    missed.length === 0 && waking.some(({ signal }) => signal === 'role-replica' || signal === 'leader-lost');
   const isUndecided = isOpen(model, absence);
   const strength =
     0.4 +

@@ -11,7 +11,7 @@ describe('renderMarkdown', () => {
   it('begins with the verdict: what, where, when, how sure', () => {
     const [first] = renderMarkdown(answerOf(2)).split('\n');
     expect(first).toBe(
-      '**Root cause: node-3 was cut off (F1) (network-partition on node-3, since 2026-11-02T10:00:32.000Z until the logs end, confidence 0.91). Do first: look at the switch between the racks.**',
+      '**Root cause: node-3 was cut off (F1) (network-partition on node-3, from 2026-11-02T10:00:32.000Z, lasting at the end of the logs, confidence 0.91). Do first: look at the switch between the racks.**',
     );
   });
 

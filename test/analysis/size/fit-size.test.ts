@@ -22,6 +22,26 @@ describe('fitSize', () => {
     expect(answer.summary).toEqual(analysis.summary);
   });
 
+  describe('background that is rarely right', () => {
+    const doubtful = sampleFinding('F2', 1, { role: 'background', severity: 'low', confidence: 0.1 });
+    const answerBeside = (confidence: number, detail: FitOptions['detail']) =>
+      fitSize(
+        sampleAnalysis(1, { findings: [sampleFinding('F1', 1, { confidence }), doubtful] }),
+        options({ detail }),
+      );
+
+    it('is only counted beside a sure cause', () => {
+      const { findings, omissions } = answerBeside(0.9, 'concise');
+      expect(findings).toHaveLength(1);
+      expect(omissions).toContainEqual(expect.objectContaining({ what: 'findings', count: 1 }));
+    });
+
+    it('is shown beside an unsure cause, and in the full answer', () => {
+      expect(answerBeside(0.6, 'concise').findings).toHaveLength(2);
+      expect(answerBeside(0.9, 'full').findings).toHaveLength(2);
+    });
+  });
+
   it('says nothing of omissions when all is there', () => {
     const findings = [sampleFinding('F1', 2, { evidence_count: 2 })];
     expect(fitSize(sampleAnalysis(2, { findings }), options()).omissions).toBeUndefined();

@@ -25,9 +25,32 @@ function startWith(...client: string[]): number {
 describe('the beginning of a partition', () => {
   it('is when a client began to wait in vain', () =>
     expect(startWith(works(0, 160), waits(80, 120))).toBe(80));
+  it('is before a timeout by as long as that says it waited', () =>
+    expect(startWith(works(0, 160), every(4, 90, 120, 'warn "request timed out after 20 s"'))).toBe(70));
   it('is when a busy client fell silent', () => expect(startWith(works(0, 80), works(120, 160))).toBe(80));
   it('is not moved by timeouts that are always there', () =>
     expect(startWith(works(0, 160), waits(1, 160))).toBe(100));
   it('is not moved by a silence that was over before', () =>
     expect(startWith(works(0, 70), works(85, 160))).toBe(100));
+});
+
+describe('a partition that is first told by a timeout', () => {
+  function summaryWith(words: string): string | undefined {
+    const member = (name: string, lost: string): string =>
+      service(name)(
+        every(5, 0, 160, 'info "snapshot saved"'),
+        every(2, 100, 120, `warn "${lost}: ${words}"`),
+      );
+    const logs = {
+      'kv1.log': member('kv1', 'kv3'),
+      'kv2.log': member('kv2', 'kv3'),
+      'kv3.log': member('kv3', 'kv1'),
+    };
+    return diagnoseLogs(logs).find(({ pattern }) => pattern === 'network-partition')?.summary;
+  }
+
+  it('is said to have begun earlier', () =>
+    expect(summaryWith('connection timed out')).toContain('that much earlier'));
+  it('is not where no route is its first sign', () =>
+    expect(summaryWith('no route to host')).not.toContain('earlier'));
 });

@@ -1,0 +1,9 @@
+import type { Finding } from '../finding.ts';
+
+/** When a finding began and ended, as a clause that begins with a comma; nothing where it has no time. */
+export function timeSpan({ start, end, end_unconfirmed: isUnconfirmed }: Finding): string {
+  if (start === undefined) return '';
+  if (end === null) return `, from ${start}, lasting at the end of the logs`;
+  const times = end === undefined || end === start ? `, at ${start}` : `, ${start} to ${end}`;
+  return isUnconfirmed ? `${times}, with no word that it was mended` : times;
+}

@@ -1,0 +1,75 @@
+import { observationsAbout, observationsBy } from '../case.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+
+/** Faults whose end is an event that their rule has seen: a start, a waking, a leader that yields. */
+const SEEN_TO_END = new Set(['node-crash', 'crash-loop', 'process-pause', 'split-brain']);
+const EXHAUSTED = new Set(['connection-exhaustion', 'disk-full', 'memory-exhaustion']);
+/** Faults that stay until somebody mends them, however seldom they are told. */
+const STATES = new Set([
+  ...EXHAUSTED,
+  'asymmetric-partition',
+  'dns-failure',
+  'network-partition',
+  'quorum-loss',
+  'state-divergence',
+  'tls-auth-failure',
+]);
+/** A server that has run out of something still takes connections and wins elections. */
+const RELIEFS = new Set(['memory-relieved', 'overload-relieved', 'process-ready']);
+/** Less calm before the logs end does not show that trouble is over. */
+const CALM_MS = 10_000;
+/** A process that a fault ends is gone so soon after its last word of it. */
+const DIES_WITHIN_MS = 10_000;
+const MOMENT_MS = 1_000;
+/** Trouble that was told so often and so long would have been told on. */
+const STEADY = { records: 5, lastsMs: 10_000 };
+
+/**
+ * A fault with the end that the logs bear out. That it is told no more is not that it is over: its node may have died of
+ * it, the logs may end too soon to tell, or it is of the kind that is said once.
+ */
+export function untilMended(model: ClusterModel, fault: Hypothesis): Hypothesis {
+  const { pattern, startMs, endMs, support } = fault;
+  if (endMs === undefined || SEEN_TO_END.has(pattern)) return fault;
+  const backMs = EXHAUSTED.has(pattern) ? backFromDeathMs(model, fault, endMs) : undefined;
+  if (backMs !== undefined)
+    return { ...fault, endMs: Number.isFinite(backMs) ? Math.max(endMs, backMs) : undefined };
+  if (STATES.has(pattern) && isMended(model, fault, endMs)) return fault;
+  if (model.input.endMs - endMs < CALM_MS) return { ...fault, endMs: undefined };
+  const wasSteady = support >= STEADY.records && endMs - startMs >= STEADY.lastsMs;
+  return STATES.has(pattern) && !wasSteady ? { ...fault, endUnconfirmed: true } : fault;
+}
+
+/** When the last culprit whose process ended amid the fault ran again: never, it may be. Undefined where none ended. */
+function backFromDeathMs(
+  { lives }: ClusterModel,
+  { culprits, startMs }: Hypothesis,
+  endMs: number,
+): number | undefined {
+  const returns = culprits.flatMap((node) => {
+    const own = lives.get(node) ?? [];
+    const last = own.findLastIndex(
+      (life) =>
+        life.ending !== 'running' &&
+        life.endMs >= startMs - MOMENT_MS &&
+        life.endMs <= endMs + DIES_WITHIN_MS,
+    );
+    return last < 0 ? [] : (own[last + 1]?.startMs ?? Number.POSITIVE_INFINITY);
+  });
+  return returns.length > 0 ? Math.max(...returns) : undefined;
+}
+
+/** Whether a culprit says, or it is said of it, that it is well again. */
+function isMended(
+  { input }: ClusterModel,
+  { pattern, culprits, startMs }: Hypothesis,
+  endMs: number,
+): boolean {
+  const sinceMs = Math.max(endMs - MOMENT_MS, startMs + MOMENT_MS);
+  return culprits
+    .flatMap((node) => [...observationsBy(input, node), ...observationsAbout(input, node)])
+    .some(
+      ({ tone, signal, timeMs }) =>
+        timeMs >= sinceMs && (EXHAUSTED.has(pattern) ? RELIEFS.has(signal) : tone === 'good'),
+    );
+}
