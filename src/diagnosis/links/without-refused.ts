@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { isGoneSince } from '../absences/gone-silent.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
 import type { Outage } from './reachability.ts';
 
@@ -7,7 +8,7 @@ const AT_WORK = 5;
 
 /**
  * Those who lost others, and whom nobody lost, are not cut off where the machine of one refuses them and none of the others
- * says a word meanwhile: then these are dead. Not so where somebody else works on and misses none of them.
+ * says a word meanwhile: then these are dead; or where they are fellows that are never heard of again. Not so where somebody else works on and misses none of them.
  */
 export function withoutRefused(model: ClusterModel, outage: Outage, cover: readonly Node[]): readonly Node[] {
   const lost = distinct(outage.edges.map(({ subject }) => subject));
@@ -15,7 +16,11 @@ export function withoutRefused(model: ClusterModel, outage: Outage, cover: reado
   if (lost.some((node) => recordsOf(model, outage, node) > 0)) return cover;
   const others = model.input.nodes.filter((node) => !cover.includes(node));
   if (others.some((node) => recordsOf(model, outage, node) >= AT_WORK)) return cover;
-  return lost.some((node) => looksDead(model, outage, node)) ? lost : cover;
+  const areGone = lost.every(
+    (node) =>
+      cover.some(({ family }) => family === node.family) && isGoneSince(model.input, node, outage.startMs),
+  );
+  return areGone || lost.some((node) => looksDead(model, outage, node)) ? lost : cover;
 }
 
 /** Refused or reset by its machine, and not a word from itself meanwhile. */

@@ -1,6 +1,7 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
+import { goneSilent, isGoneSince } from '../absences/gone-silent.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -64,7 +65,13 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
   if (cut.length > 0) {
     const edges = outage.edges.filter((edge) => cut.includes(edge.observer) || cut.includes(edge.subject));
     const partition = partitionOf(model, edges, cut);
-    if (partition)
+    if (partition && isOneSided(model, edges, cut))
+      found.push(
+        ...cut.map((node) =>
+          goneSilent(model.input, node, testimoniesOf(edges, node), Math.min(partition.strength, UNDECIDED)),
+        ),
+      );
+    else if (partition)
       found.push(
         sides.length > 0 && dead.length === 0
           ? tellSides(model, partition, sides)
@@ -79,6 +86,27 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
       found.push(unreachable(model, outage, node));
   }
   return found;
+}
+
+/** Silence and complaints do not tell a death from a standstill. */
+const UNDECIDED = 0.7;
+
+/**
+ * Whether fellows miss nodes that say nothing to the end of the logs, and nobody speaks of the network. Cut off, these would
+ * have missed their fellows too.
+ */
+function isOneSided({ input }: ClusterModel, edges: readonly Edge[], cut: readonly Node[]): boolean {
+  return cut.every((node) => {
+    const told = testimoniesOf(edges, node);
+    return (
+      told.some(({ observer }) => observer.family === node.family) &&
+      isGoneSince(input, node, told[0]?.timeMs ?? 0)
+    );
+  });
+}
+
+function testimoniesOf(edges: readonly Edge[], node: Node): Observation[] {
+  return edges.flatMap(({ subject, seen }) => (subject === node ? seen : []));
 }
 
 const STARTING_MS = 20_000;

@@ -1,11 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { CLOSED, WAITED } from '../absences/absences.ts';
+import { WAITED } from '../absences/absences.ts';
 import { SILENT_FOR_GOOD } from '../absences/crashes.ts';
+import { goneSilent, lastSilenceOf } from '../absences/gone-silent.ts';
 import { missedToEnd } from '../absences/missed-to-end.ts';
-import { type Case, factsOf, type Observation, placesOf } from '../case.ts';
-import { firstOfEach } from '../complaints.ts';
+import { type Case, type Observation, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 
 /** A client that has done its work is lost once, and not asked for again. */
@@ -27,8 +27,8 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
     if (isDead(model, node, input.endMs)) return [];
     if (first === undefined) return endsEarly(model, node);
     if (pauses.some((pause) => pause.node === node && pause.toMs === undefined))
-      return away(
-        model,
+      return goneSilent(
+        input,
         node,
         missed,
         missed.some(({ signal }) => WAITED.includes(signal)) ? MISSED_BY_FELLOWS : MISSED,
@@ -42,10 +42,10 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
       ({ observer, signal }) => observer.family === node.family && signal === 'connection-timeout',
     );
     const isCutShort = (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD;
-    if (isAskedFor || isGivenUp || isCutShort) return away(model, node, missed, MISSED);
+    if (isAskedFor || isGivenUp || isCutShort) return goneSilent(input, node, missed, MISSED);
     // Who was asked for again and again, and then no more, is back.
     if (placesOf(missed).size >= TIMES && lastMs - first.timeMs >= LASTING_MS) return [];
-    return isDropped(input, node, missed) ? away(model, node, missed, DROPPED) : [];
+    return isDropped(input, node, missed) ? goneSilent(input, node, missed, DROPPED) : [];
   });
 }
 
@@ -81,49 +81,4 @@ function endsEarly({ input, isExcused }: ClusterModel, node: Node): Hypothesis[]
       summary: `Its log ends at ${clock(startMs)} amid its work, and nobody misses it. It hangs or is dead, unless its log was copied before the others.`,
     },
   ];
-}
-
-function lastSilenceOf(input: Case, node: Node) {
-  return factsOf(input, 'silence').find((fact) => fact.node === node && fact.after === undefined);
-}
-
-/** Whether the loss began with connections that the other end closed, not with a wait after which this end did. */
-function isClosedFirst(missed: readonly Observation[]): boolean {
-  const count = (signals: readonly string[]): number =>
-    missed.filter(({ signal }) => signals.includes(signal)).length;
-  return (
-    count(CLOSED) > count(WAITED) &&
-    missed[0]?.attrs.ms === undefined &&
-    missed.slice(0, 2).some(({ signal }) => CLOSED.includes(signal))
-  );
-}
-
-function away(
-  { input }: ClusterModel,
-  node: Node,
-  missed: readonly Observation[],
-  strength: number,
-): Hypothesis {
-  const isClosed = isClosedFirst(missed);
-  const witnesses = distinct(missed.map(({ observer }) => observer));
-  const startMs = missed[0]?.timeMs ?? 0;
-  const silence = lastSilenceOf(input, node);
-  const why = isClosed
-    ? 'Its connections are closed, as those of a process that has ended.'
-    : 'It stands still, or its machine is gone or cut off: look there, these logs cannot tell which.';
-  return {
-    pattern: isClosed ? 'node-crash' : 'process-pause',
-    culprits: [node],
-    nodes: [node, ...witnesses],
-    startMs,
-    endMs: undefined,
-    title: `${node.name} is silent and does not answer`,
-    summary: `${node.name} wrote last at ${clock(input.activity.get(node)?.lastMs ?? startMs)}; ${listNames(witnesses)} missed it from ${clock(startMs)} on. ${why}`,
-    proofs: [
-      ...(silence ? [{ ...silence.before, node, weight: 5 }] : []),
-      ...firstOfEach(missed).map((seen) => proofOf(seen, 4)),
-    ],
-    support: placesOf(missed).size,
-    strength,
-  };
 }
