@@ -732,6 +732,7 @@
     - '{the|a} worker is dead'
     - '{INTENDED_SYSTEM_EXIT|INTENDED_USER_EXIT}'
     - 'dead because all references to the actor were removed'
+    - 'are dead but not yet removable'
   cases:
     says:
       - 'INFO  master.RegionServerTracker: RegionServer ephemeral node deleted, processing expiration [rs-2,16020,1700000000000]'
@@ -795,6 +796,7 @@
       - 'W261122 10:00:06.284464 177 storage/node_liveness.go:559  [n1,liveness-hb] failed node liveness heartbeat: heartbeat failed on epoch increment'
       - 'topology.go:208] "Ignoring topology hints since node is missing label" service="10.0.0.10:80/TCP"'
       - 'core_worker_client_pool.cc:55: Disconnecting core worker client because the worker is dead worker_id=01000000ff'
+      - 'tuples: 0 removed, 86 remain, 0 are dead but not yet removable'
 
 - signal: peer-reachable
   summary: Another member is reachable again or has become so.
@@ -1032,6 +1034,8 @@
       - 'Layer4 connection problem, info: "Connection refused"'
     envoy:
       - 'delayed connect error: 111'
+    mysql:
+      - 'connect to MySQL server on <any> (111)'
   unless:
     - 'connection refused: not authori'
     - 'connection refused: bad user'
@@ -1042,6 +1046,7 @@
       - 'java.net.ConnectException: Connection refused'
       - 'dial tcp 10.0.0.1:2380: connect: connection refused'
       - '2026/11/22 19:37:51 [error] 162#162: *129 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.1, server: , request: "GET /order?id=108 HTTP/1.1", upstream: "http://10.0.0.5:8080/order?id=108", host: "shop"'
+      - 'Can''t connect to MySQL server on ''db1:3306'' (111), Error_code: MY-002003'
     silent:
       - 'connection reset by peer'
       - 'the refund connection was closed'
@@ -1461,6 +1466,8 @@
       - 'HoldTimer expired'
     isc-dhcp:
       - 'timeout waiting for failover peer'
+    mysql:
+      - 'connect to MySQL server on <any> (110)'
   unless:
     - 'waiting for reply of binlog'
     - 'timeout has different value'
@@ -1486,6 +1493,7 @@
       - 'Event Type="ConnectionTimedOut"'
       - 'WARN | Transport Connection to: tcp://10.0.0.2:48076 failed: Channel was inactive for too (>6000) long: tcp://10.0.0.2:48076'
       - 'WARN org.apache.pulsar.common.protocol.PulsarHandler - [/10.0.0.3:4000] Forcing connection to close after keep-alive timeout'
+      - 'Can''t connect to MySQL server on ''db1:3306'' (110), Error_code: MY-002003'
     silent:
       - '2026-12-18 10:00:53 8 [Warning] Timeout waiting for reply of binlog (file: binlog.000001, pos: 467), semi-sync up to file , position 0.'
       - 'using connection settings timeout=30s retries=3'
@@ -1527,6 +1535,8 @@
       - 'Lost carrier'
       - 'NETDEV WATCHDOG'
       - 'Link is Down'
+    mysql:
+      - 'connect to MySQL server on <any> (113)'
   unless:
     - 'veth<any>: Lost carrier'
     - 'docker0: Lost carrier'
@@ -1537,6 +1547,7 @@
     says:
       - 'dial tcp 10.96.0.1:443: connect: no route to host'
       - 'connect EHOSTUNREACH 10.0.0.3:5432'
+      - 'Can''t connect to MySQL server on ''db1:3306'' (113), Error_code: MY-002003'
     silent:
       - 'systemd-networkd[600]: veth12ab: Lost carrier'
       - 'kernel: IPv6: ADDRCONF(NETDEV_UP): veth12ab: link is not ready'

@@ -265,8 +265,7 @@
     elasticsearch:
       - 'elected-as-master'
       - 'elected-as-cluster-manager'
-      - 'master node changed {previous [], current'
-      - 'cluster-manager node changed {previous [], current'
+      - '{master|cluster-manager} node changed {previous [], current [{<peer>}'
       - 'detected_master'
     consul:
       - 'election won: term=<term>'

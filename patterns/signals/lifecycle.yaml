@@ -454,6 +454,7 @@
       - 'killed with signal 15'
       - 'stopping <word> daemon'
       - 'preparing {for shutdown|to shut down}'
+      - 'shutdown triggered'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:
@@ -499,7 +500,7 @@
     cassandra:
       - 'Announcing shutdown'
     elasticsearch:
-      - '"message": "stopped", "cluster.uuid"'
+      - '"message": "{stopping \...|stopped}", "cluster.uuid"'
       - '"message":"stopping \...", "ecs.version"'
       - '{node]|node ]} [...] stopped'
       - '] stopping \...'
@@ -615,6 +616,8 @@
       - '10:00:04 agent: received request to shut down'
       - '10:00:04 agent: SIGTERM: exiting'
       - '10:00:04 agent: the scheduler has shut down'
+      - '==> Vault shutdown triggered'
+      - '{"component": "o.e.n.Node", "node.name": "es1", "message": "stopping ...", "cluster.uuid": "hG2"}'
     silent:
       - 'INFO ContainerManagerImpl: Stopping container with container Id: container_17_0001_01_000002'
       - 'INFO [Broker id=2] Stopped fetchers as part of become-follower for 3 partitions (state.change.logger)'
@@ -702,6 +705,7 @@
     - 'msg_store_transient'
     - 'Message store'
     - 'since clean shutdown file was found'
+    - 'No attempts to commit, rollback or prepare any transactions'
   cases:
     says:
       - '2026-11-22 16:42:09 UTC [9840] LOG:  database system was not properly shut down; automatic recovery in progress'
@@ -710,6 +714,7 @@
       - 'systemd[1]: Starting Crash recovery kernel arming...'
       - 'LOG:  database system was shut down at 2026-11-22 16:31:55 UTC'
       - 'Skipping recovery for all logs since clean shutdown file was found'
+      - 'Crash recovery finished in InnoDB engine. No attempts to commit, rollback or prepare any transactions.'
 
 - signal: panic
   summary: A process ended by itself because of an error it could not handle.
@@ -1062,6 +1067,7 @@
     - 'failed to start: []'
     - 'skip loading plugin'
     - 'failed to initialize CSINode'
+    - 'not a configuration error'
   cases:
     says:
       - 'Error: Unable to restore persistent database. Unrecognised file format.'
@@ -1074,6 +1080,7 @@
       - 'server startup complete'
       - '0 servers failed to begin: []'
       - 'level=info msg="skip loading plugin" error="exec: \"modprobe\": executable file not found in $PATH: skip plugin"'
+      - 'The user is disabled. Make sure this is not a configuration error.'
 
 - signal: crash-loop-noted
   summary: A supervisor says that a process is restarted again and again.

@@ -388,6 +388,7 @@
       - 'page_cleaner: <n>ms intended loop took <ms>'
       - 'InnoDB: page_cleaner'
       - 'A long semaphore wait'
+      - 'Page cleaner took <ms> to flush'
     mongodb:
       - 'serverStatus was very slow'
       - 'Slow WT'
@@ -445,6 +446,7 @@
       - '10:00:06 store: 12 I/O requests taking longer than 15 seconds on disk 2'
       - '[WARN ][o.e.m.f.FsHealthService] [node-1] health check of [/data/nodes/0] took [7213ms] which is above the warn threshold of [5s]'
       - 'W261122 10:00:06.284464 177 storage/engine/rocksdb.go:2027  batch [2/130/0] commit took 1.204s (>= warning threshold 500ms)'
+      - 'Page cleaner took 36188ms to flush 8 and evict 0 pages'
     silent:
       - 'LOG:  checkpoint complete: wrote 946 buffers; write=0.020 s, sync=0.078 s, total=0.117 s'
       - 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
@@ -778,7 +780,6 @@
       - 'run out of connections'
       - 'no more sessions'
       - 'unable to accept connection'
-      - 'failed to accept connection'
       - 'could not accept connection'
       - 'error accepting connection'
       - 'cannot create thread'
@@ -787,6 +788,7 @@
       - 'no worker threads'
       - 'running out of {connections|ports|sockets|threads|filedescriptors}'
       - 'running low on file descriptors'
+      - 'already has the configured maximum of <n> connections'
     postgres:
       - 'sorry, too many clients already'
       - 'remaining connection slots are reserved'
@@ -863,11 +865,13 @@
       - 'http: Accept error: accept tcp [::]:8080: accept4: too many open files; retrying in 1s'
       - 'Proxy fe reached process FD limit (maxsock=4096). Please check ''ulimit-n'' and restart.'
       - '10:00:11 gate: 64 upstream_connections are not enough'
+      - 'Rejected connection from /10.0.0.2, address already has the configured maximum of 40 connections.'
     silent:
       - 'Limiting to approx 3999 file handles (3597 sockets)'
       - '* Increased maximum number of open files to 10032 (it was originally set to 1024).'
       - 'HTTPSessionPool: No free connections in pool. Waiting.'
       - '2026-12-23 05:27:40.595 UTC [20] LOG kernel file descriptor limit: 20000 (hard: 20000); max_client_conn: 100, max expected fd use: 128'
+      - 'failed to accept connection: error="Raft RPC layer closed"'
 
 - signal: pool-exhausted
   summary: A client waits in vain for a connection or worker from its own pool.

@@ -290,7 +290,7 @@
   phrases:
     any:
       - 'SSL connection error'
-      - 'tls: {bad|failed|first record|unknown|expired|revoked|oversized|unsupported|invalid|unexpected|internal error|error|no cipher|no certificates|no supported|handshake failure}'
+      - 'tls: {bad|failed|first record|unknown|expired|revoked|oversized|unsupported|invalid|unexpected|error|no cipher|no certificates|no supported|handshake failure}'
       - 'tls: {client didn''t|client offered|client sent|server sent|server selected|protocol version|private key does not|received record}'
       - 'x509: <any>'
       - '{bad|expired|invalid|self-signed|untrusted} certificate'
@@ -411,6 +411,7 @@
       - 'Listener 1: tcp (addr: "0.0.0.0:7200", max_requests: "300", tls: "enabled")'
       - 'grpc: createTransport failed to connect to {Addr: "10.0.0.7:2379"}. Err: connection error: desc = "transport: authentication handshake failed: context canceled"'
       - 'LOG process up: PgBouncer 1.18.0, adns: c-ares 1.18.1, tls: OpenSSL 3.0.22'
+      - 'remote error: tls: internal error'
 
 - signal: permission-denied
   summary: An operation was refused for lack of rights.

@@ -47,6 +47,11 @@ const UNIT_MS = new Map<string, number>([
 /** Words of durations whose unit the name does not tell; taken for milliseconds. */
 const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.split(' '));
 
+/** Whether a field's name says that it is a duration, and nothing of its unit. */
+export function isBareDuration(name: string): boolean {
+  return DURATION_WORDS.has(name.toLowerCase());
+}
+
 /** Words of stocks: amounts that are held, and that fall again when all is well. */
 const STOCK_WORDS = new Set(
   (

@@ -47,7 +47,7 @@ const LISTENING =
   /(?:listen(?:ing|s|er)?|bound|binding|(?:serving|start(?:ing|ed)?|running)(?![\w -]{0,60} to[ :]))(?: [\w-]{1,20}){0,5}[ ,:]{0,3}(?:on|at|to)(?::?[ \t]{1,16}(?:ipv4 )?(?:address )?|",? ?"?(?:listen_?)?addr(?:ess)?"?[=:] ?"?)["']?(?:[a-z]{2,5}:\/\/)?"?\[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?(?::\d|",? port \d)/gi;
 /** `IP address for this node updated to 10.0.0.1`, `my election bind port: /10.0.0.1:3888`: an address that a speaker calls its own. */
 const OWN_ADDRESS =
-  /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
+  /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?:advertise addrs?: (?:[a-z]{2,8}: )?|publish_address \{(?:[\w.-]{1,80}\/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`: a word directly before an address. */
 const WORD_ADDRESS = /(?<![\w.-])([a-z][\w.-]{1,60}):? \(?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
 /** `name=http://host:port`, as in an initial cluster list. */
@@ -191,7 +191,7 @@ function namesKnown({ self, pairs, ports, upstreams, addresses }: IdentityHints)
 function readOwnAddresses(hints: IdentityHints, line: string, own: Set<string>): void {
   for (const [kind, pattern] of OWN_ADDRESSES) {
     for (const match of matchesIn(line, pattern)) {
-      const host = match[1] ?? match[2] ?? '';
+      const host = match[1] ?? match[2] ?? match[3] ?? '';
       if (!isNodeAddress(host)) continue;
       own.add(host);
       count(mapOf(hints.self, kind), host, MAX_VALUES);

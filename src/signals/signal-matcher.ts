@@ -1,4 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
+import { isProblem } from '../logs/is-problem.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { type CaptureName, parsePhrase } from '../patterns/parse-phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';
@@ -15,6 +16,10 @@ const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
 
 /** A line of a list of settings that a record goes on with, `deadlock_sleep => 0.5`: its words state nothing. */
 const SETTING_NAME = /^\s{0,16}[a-z]\w{0,60}[_.][\w.]{1,80} {1,60}=>? /;
+
+/** `"sanitized config":"{\"detect_deadlocks\": ...`: settings that a record holds as one of its members. */
+const SETTINGS_MEMBER = /(?:config|configuration|settings)"?[:=] ?"?\{/i;
+const MESSAGE_MEMBER = /"@?(?:msg|message)" ?:/;
 
 /** What a record is matched by. */
 export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> & Partial<Pick<LogEvent, 'level'>>;
@@ -33,6 +38,7 @@ export class SignalMatcher {
   #matches: SignalMatch[] = [];
   #found: Rule[] | undefined;
   readonly #cancelled = new Set<string>();
+  readonly #bad = new Set<string>();
 
   constructor(catalogue: Pick<Catalogue, 'signals'>) {
     const uses: PhraseUse[] = [];
@@ -44,7 +50,8 @@ export class SignalMatcher {
       addSignificantTokens(phrase, tokens);
       if (!cancels && phrase.segments.some(({ parts }) => parts.some(isAttribute))) capturing.add(signal);
     };
-    for (const { signal, phrases, unless } of catalogue.signals.values()) {
+    for (const { signal, tone, phrases, unless } of catalogue.signals.values()) {
+      if (tone === 'bad') this.#bad.add(signal);
       for (const source of new Set(Object.values(phrases).flat())) addPhrase(source, signal, false);
       for (const source of unless) addPhrase(source, signal, true);
     }
@@ -83,10 +90,22 @@ export class SignalMatcher {
     }
     const matches = this.#matches;
     if (matches.length > 0 && SETTING_ROW.test(event.message)) return [];
+    if (matches.length > 0 && !isProblem(event.level)) this.#cancelSettings(event.raw);
     if (matches.length > 1) matches.sort(byPosition);
     return this.#cancelled.size === 0
       ? matches
       : matches.filter(({ signal }) => !this.#cancelled.has(signal));
+  }
+
+  /** News that quotes settings tells of no trouble by their names. */
+  #cancelSettings(raw: string): void {
+    const at = this.#matches.some(({ signal }) => this.#bad.has(signal)) ? raw.search(SETTINGS_MEMBER) : -1;
+    if (at < 0) return;
+    const messageAt = raw.search(MESSAGE_MEMBER);
+    for (const { signal, lineOffset, start } of this.#matches) {
+      const isQuoted = lineOffset === 0 && start > at && (messageAt < at || start < messageAt);
+      if (isQuoted && this.#bad.has(signal)) this.#cancelled.add(signal);
+    }
   }
 
   #matchLine(text: string, lineOffset: number, rules: readonly Rule[] | undefined): void {

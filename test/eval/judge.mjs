@@ -23,6 +23,8 @@ export function hasCulprits(finding, fault, incident) {
     plain(node),
     plain(incident.nodes[node]?.log ?? node),
     incident.nodes[node]?.ip ?? node,
+    // Programs call their host by the first label of its full name.
+    plain(node).replace(/^([a-z][\w-]*)\..*/, '$1'),
   ];
   const isOne = (name, nodes) =>
     nodes.flatMap(namesOf).some((known) => name === known || name.split(/[^a-z0-9.]+/).includes(known));

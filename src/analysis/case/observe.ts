@@ -66,6 +66,9 @@ const NO_NODE =
 /** `[req-928d853c-... req-c8f8... studio 6c1f0c7b... - -]`: for which user and project a service of OpenStack works. */
 const REQUEST = /\[(?:None )?req-[0-9a-f-]{36}[^[\]]{0,200}\]/;
 
+/** `Node a reported node b as failing`, `b is down, reported by a`: who passed the word on is not spoken of. */
+const REPORTER = /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|(?:reported|reported failed) by [\w.:@-]{1,80})/gi;
+
 /**
  * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
  * for what failed is not spoken of.
@@ -77,7 +80,7 @@ function namesIn(
   client: string | undefined,
 ): Node[] {
   const whole = sighting.head === undefined ? sighting.text : `${sighting.head} ${sighting.text}`;
-  const others = (client === undefined ? whole : withoutWord(whole, client)).replace(REQUEST, '');
+  const others = (client === undefined ? whole : withoutWord(whole, client)).replace(REQUEST, '').replace(REPORTER, '');
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;
   if (peer !== undefined) {

@@ -16,7 +16,9 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
   const told = observationsAbout(input, node).filter(
     ({ observer, timeMs }) => observer !== node && timeMs >= fromMs,
   );
-  const reset = told.filter(({ signal, timeMs }) => CLOSED.includes(signal) && timeMs <= lastMs + AFTER_MS);
+  const reset = told.filter(
+    (seen) => CLOSED.includes(seen.signal) && seen.timeMs <= lastMs + AFTER_MS && !hasNoAddress(told, seen),
+  );
   const closed =
     reset.length > 0 || cutOffWords(input, node, lastMs - AFTER_MS, lastMs).length > 0
       ? reset
@@ -29,6 +31,11 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
     (seen) =>
       (seen.signal === 'peer-reachable' || seen.signal === 'connection-established') && isAfter(seen, first),
   );
+}
+
+/** Whether a witness could not even look up the node's name by then: it knows nothing of its sockets. */
+function hasNoAddress(told: readonly Observation[], { observer, timeMs }: Observation): boolean {
+  return told.some((seen) => seen.signal === 'dns-failure' && seen.observer === observer && seen.timeMs <= timeMs);
 }
 
 /** What others say of losing a node within a moment of its last record: no timeout is so quick. */

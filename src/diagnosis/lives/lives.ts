@@ -182,7 +182,7 @@ function endingOf(
   const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
     ({ timeMs, subjects }) =>
-      (subjects.length === 0 || endMs - timeMs <= DIES_WITHIN_MS) && !wasReady(own, startMs, timeMs),
+      (subjects.length === 0 || endMs - timeMs <= DIES_WITHIN_MS) && !wasReady(own, startMs, timeMs) && !getsReady(own, timeMs, endMs),
   );
   // One of its processes may die and the node live on.
   const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);
@@ -199,15 +199,18 @@ function endingOf(
 
 /**
  * A goodbye after what seems the last record: a supervisor that is stopped says nothing and its server does, in another log;
- * or times to the second have put the end too early.
+ * or times to the second, or lines without one, have put the end too early.
  */
 function stopBeside(
   own: readonly Observation[],
   endMs: number,
   next: Observation | undefined,
 ): Observation | undefined {
-  const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, (next?.timeMs ?? 0) - OVERTAKEN_MS) };
-  return observationsOf({ observations: own }, ['process-stopping'], after)[0];
+  if (next === undefined) return undefined;
+  const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, next.timeMs) };
+  return observationsOf({ observations: own }, ['process-stopping'], after).find(
+    ({ timeMs, file, line }) => timeMs <= next.timeMs - OVERTAKEN_MS || (file === next.file && line < next.line),
+  );
 }
 
 /** A process that reads its settings again may say all that it says at a start. */
@@ -265,4 +268,9 @@ const READY_FOR_MS = 5_000;
 function wasReady(own: readonly Observation[], startMs: number, timeMs: number): boolean {
   const span = { fromMs: startMs, toMs: timeMs - READY_FOR_MS };
   return observationsOf({ observations: own }, ['process-ready'], span).length > 0;
+}
+
+/** Whether a process is ready after a failure all the same: what failed was a part of it. */
+function getsReady(own: readonly Observation[], timeMs: number, endMs: number): boolean {
+  return observationsOf({ observations: own }, ['process-ready'], { fromMs: timeMs + 1, toMs: endMs }).length > 0;
 }

@@ -1,7 +1,7 @@
 import type { LatencyShiftFact } from '../../facts/fact.ts';
-import { isWaitName } from '../../facts/field-role.ts';
+import { isBareDuration, isWaitName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { factsOf, type NodeFact, observationsOf } from '../case.ts';
+import { type Case, factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { FAILED } from '../complaints.ts';
 import { type Dependencies, dependenciesOf } from '../dependencies.ts';
 import { factBase } from '../fact-base.ts';
@@ -21,7 +21,7 @@ const LONGEST_MS = 60_000;
 
 /** Durations that leave their usual range, laid at the node that the others wait for. */
 export function slowNodes(model: ClusterModel): Hypothesis[] {
-  const facts = factsOf(model.input, 'latency-shift').filter(
+  const facts = factsOf(model.input, 'latency-shift').map((fact) => inTrueUnit(model.input, fact)).filter(
     (fact) =>
       fact.shiftedMs > fact.usualMs * 3 &&
       fact.shiftedMs - fact.usualMs > 50 &&
@@ -69,6 +69,15 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
       },
     ].map((slowness) => atDatabase(model, slowness));
   });
+}
+
+const NS_A_MS = 1e6;
+
+/** A bare number was taken for milliseconds. Where that makes minutes usual and outlasts the logs, it is Go's, of nanoseconds. */
+function inTrueUnit<F extends LatencyShiftFact>({ startMs, endMs }: Case, fact: F): F {
+  const { field, usualMs, shiftedMs, openingMs } = fact;
+  if (!isBareDuration(field) || usualMs < LONGEST_MS || shiftedMs <= endMs - startMs) return fact;
+  return { ...fact, usualMs: usualMs / NS_A_MS, shiftedMs: shiftedMs / NS_A_MS, openingMs: openingMs / NS_A_MS };
 }
 
 const STATEMENTS = 8;

@@ -5,7 +5,10 @@ const QUOTE = 34;
 const BACKSLASH = 92;
 const MAX_DEPTH = 16;
 
-/** Closes a JSON object that was cut off within a string, as collectors cut long records; undefined where that mends nothing. */
+/**
+ * Closes a JSON object that was cut off within a string, as collectors cut long records, or that goes on after a comma on the
+ * next lines, as Elasticsearch prints a stack trace; undefined where that mends nothing.
+ */
 export function mendCutJson(text: string): unknown {
   if (codeAt(text, 0) !== OPEN_BRACE) return undefined;
   const open: string[] = [];
@@ -22,11 +25,11 @@ export function mendCutJson(text: string): unknown {
     else if (c === CLOSE_BRACE || c === CLOSE_BRACKET) open.pop();
     if (open.length > MAX_DEPTH) return undefined;
   }
-  if (!inString) return undefined;
+  if (!inString && !text.endsWith(',')) return undefined;
   // A cut right after a backslash leaves half an escape.
-  const whole = at > text.length ? text.slice(0, -1) : text;
+  const whole = at > text.length || !inString ? text.slice(0, -1) : text;
   try {
-    return JSON.parse(`${whole}"${open.reverse().join('')}`);
+    return JSON.parse(`${whole}${inString ? '"' : ''}${open.reverse().join('')}`);
   } catch {
     return undefined;
   }

@@ -155,6 +155,9 @@ function timeOf(found: Found | undefined, object: JsonObject, context: FormatCon
   return timeOfValue(found.value, context);
 }
 
+/** MySQL's error log as JSON, by `prio`: System, Error, Warning, Note. */
+const MYSQL_LEVELS: readonly Level[] = ['info', 'error', 'warn', 'info'];
+
 function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
   const found = members.level;
   if (found === undefined) return '@t' in object ? 'info' : undefined;
@@ -163,6 +166,7 @@ function levelOfMembers(members: Members, object: JsonObject): Level | undefined
     return levelOfFoundationDb(Number(value));
   if (typeof value === 'string') return levelOfWord(value);
   if (typeof value !== 'number') return undefined;
+  if (key === 'prio' && 'err_code' in object) return MYSQL_LEVELS[value];
   if (/^severity_?number$/i.test(key)) return levelOfOtelNumber(value);
   return levelOfNumber(key === 'levelno' ? value + 10 : value);
 }
