@@ -1,13 +1,13 @@
 // Kafka as another team runs it: four brokers in two racks, by full names, with SCRAM over TLS, two disks each and
 // one log file in a layout of its own. Only the brokers' logs are kept; the jars and clients are those of `kafka`.
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
 import { installFromConda } from '../conda.mjs';
 import { crash, crashLoop, cutOff, fillDisk, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { java } from './kafka.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const BROKERS = ['evt-a01', 'evt-a02', 'evt-b01', 'evt-b02'].map((name) => `${name}.grid.example.net`);
@@ -15,7 +15,6 @@ const [A1, A2, B1, B2] = BROKERS;
 const ZK = 'coord.grid.example.net';
 const CHROOT = `${ZK}:2181/events`;
 const APPLICATION = fileURLToPath(new URL('../services/Turbines.java', import.meta.url));
-const SMALL = ['-Xmx200m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
 const TIMES = { before: 25, seconds: 35, after: 25 };
 
 export const system = {
@@ -168,31 +167,6 @@ async function restartAfter(lab, host, change) {
   change();
   await lab.startHost(host);
 }
-
-function classPath(lab) {
-  const jars = (folder, wanted) => {
-    const path = `${lab.conda}/opt/presto-server/${folder}`;
-    return readdirSync(path).flatMap((name) => (wanted.test(name) ? `${path}/${name}` : []));
-  };
-  return [
-    ...jars('plugin/kafka', /^(?:kafka|jackson|scala|jopt|metrics|lz4|snappy|slf4j-api|zkclient|zookeeper)/),
-    ...jars('plugin/delta', /^scala-library/),
-    ...jars('plugin/redis', /^paranamer/),
-    ...jars('lib', /^jackson-annotations/),
-    '/usr/share/java/slf4j-log4j12.jar',
-    '/usr/share/java/log4j-1.2.jar',
-    lab.dir,
-  ].join(':');
-}
-
-const java = (lab, ...argv) => [
-  '/srv/conda/bin/java',
-  ...SMALL,
-  '-Dlog4j.configuration=file:/srv/log4j.properties',
-  '-cp',
-  classPath(lab),
-  ...argv,
-];
 
 function tool(lab, name, options) {
   const argv = `kafka.admin.${name} --zookeeper ${CHROOT} ${options}`.split(' ');

@@ -244,7 +244,7 @@ function classPath(lab) {
   ].join(':');
 }
 
-const java = (lab, ...argv) => [
+export const java = (lab, ...argv) => [
   '/srv/conda/bin/java',
   ...SMALL,
   '-Dlog4j.configuration=file:/srv/log4j.properties',

@@ -50,14 +50,7 @@ const APPLICATION = fileURLToPath(new URL('../services/library.mjs', import.meta
 /** OpenSearch refuses to run as root. */
 const AS = ['setpriv', '--reuid=nobody', '--regid=nogroup', '--clear-groups'];
 /** It also asks for 65,535 open files. Not every machine can grant so many, and a few hundred are enough here. */
-const LIMITS = `#include <sys/resource.h>
-int getrlimit64(__rlimit_resource_t what, struct rlimit64 *limit) {
-  int result = prlimit64(0, what, 0, limit);
-  if (what == RLIMIT_NOFILE) limit->rlim_cur = limit->rlim_max = 65536;
-  return result;
-}
-int getrlimit(__rlimit_resource_t what, struct rlimit *limit) { return getrlimit64(what, (void *)limit); }
-`;
+const OPEN_FILES = fileURLToPath(new URL('../services/open-files.c', import.meta.url));
 
 export const system = {
   name: 'opensearch',
@@ -77,9 +70,7 @@ export const system = {
       smallDisk(host, '/srv/data', lab.scenario.disk ?? '2g');
       run(host, ['chmod', '755', PERFORMANCE]);
       run(host, ['chown', 'nobody', PERFORMANCE]);
-      run(host, ['gcc', '-D_GNU_SOURCE', '-shared', '-fPIC', '-x', 'c', '-o', '/srv/limits.so', '-'], {
-        input: LIMITS,
-      });
+      run(host, ['gcc', '-shared', '-fPIC', '-o', '/srv/limits.so', OPEN_FILES]);
       configure(lab, host);
     }
   },

@@ -584,8 +584,6 @@
       - 'inconsistent position'
       - 'Vote 0 (success) on <any> is inconsistent with group'
       - 'Local state: <any> does not match group'
-    redis:
-      - 'Replication ID mismatch'
     mongodb:
       - 'oplog diverged'
       - '{oplog|sync source|optime|replication} ... need to rollback'
@@ -655,6 +653,7 @@
       - '10:00:06 shop: Duplicate entry ''52'' for key ''PRIMARY'''
       - 'INFO: Local timeline=1 lsn=0/44464D8'
       - 'WARN  Follower@169 - Got zxid 0x100000001 expected 0x1'
+      - 'Partial resynchronization not accepted: Replication ID mismatch (Replica asked for ''a1'', my replication IDs are ''b2'' and ''c3'')'
 
 - signal: writes-discarded
   summary: Writes that were made are thrown away.

@@ -31,6 +31,7 @@ import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
 import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
+import { withBannerTimes } from './naming/with-banner-times.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
 
 /** Testimonies of a dead or paused node come a little before and long after its absence. */
@@ -40,6 +41,7 @@ const FORMING_MS = 12_000;
 
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
+  withBannerTimes,
   withTrueTimes,
   nameLaggingReplica,
   nameSecondAddresses,

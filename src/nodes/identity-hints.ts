@@ -48,6 +48,9 @@ const LISTENING =
 /** `IP address for this node updated to 10.0.0.1`, `my election bind port: /10.0.0.1:3888`: an address that a speaker calls its own. */
 const OWN_ADDRESS =
   /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?:advertise addrs?: (?:[a-z]{2,8}: )?|publish_address \{(?:[\w.-]{1,80}\/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
+/** A caller that quotes why a server turned it away, and with that the address by which the server knows it. */
+const REFUSED_AS =
+  /(?:error (?:re)?connecting to|could not connect to) .{0,300}?(?:denied for user '[^']{0,64}'@'|entry for (?:replication connection from )?host ")(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`: a word directly before an address. */
 const WORD_ADDRESS = /(?<![\w.-])([a-z][\w.-]{1,60}):? \(?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
 /** `name=http://host:port`, as in an initial cluster list. */
@@ -112,6 +115,7 @@ const BESIDE_LOOPBACK =
 
 const OWN_ADDRESSES: readonly (readonly [string, RegExp])[] = [
   ['socket', SOCKET],
+  ['socket', REFUSED_AS],
   ['listening', LISTENING],
   ['address', OWN_ADDRESS],
   ['prefix', OWN_PREFIX],

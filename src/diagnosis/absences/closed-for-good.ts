@@ -24,7 +24,8 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
       ? reset
       : lostAtOnce(told, lastMs);
   const [first] = closed;
-  if (first === undefined) return false;
+  // Refusals that are over before its last record are of a process that was still starting.
+  if (first === undefined || closed.every(({ timeMs }) => timeMs < lastMs)) return false;
   const refused = closed.filter(({ signal }) => signal === 'connection-refused').length;
   if (refused < AT_LEAST && new Set(closed.map(({ observer }) => observer)).size < AT_LEAST) return false;
   return !observationsAbout(input, node).some(
@@ -35,7 +36,9 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
 
 /** Whether a witness could not even look up the node's name by then: it knows nothing of its sockets. */
 function hasNoAddress(told: readonly Observation[], { observer, timeMs }: Observation): boolean {
-  return told.some((seen) => seen.signal === 'dns-failure' && seen.observer === observer && seen.timeMs <= timeMs);
+  return told.some(
+    (seen) => seen.signal === 'dns-failure' && seen.observer === observer && seen.timeMs <= timeMs,
+  );
 }
 
 /** What others say of losing a node within a moment of its last record: no timeout is so quick. */

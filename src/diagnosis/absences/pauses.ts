@@ -123,6 +123,8 @@ function pauseIn(
   );
   const missed = missedIn(input, node, span);
   if (missed.some(({ signal }) => signal === 'connection-refused')) return undefined;
+  // The machine of a process that stands still answers for its address.
+  if (!hasWords && missed.some(({ signal }) => signal === 'no-route')) return undefined;
   const isOfOwnStart = (seen: Observation): boolean => isOfStart(lives.get(node) ?? [], seen);
   if (!hasWords && missed.length > 0 && missed.every(isOfOwnStart)) return undefined;
   if (!hasWords && !isMute && isBeforeItsLog(input, node, span, missed)) return undefined;

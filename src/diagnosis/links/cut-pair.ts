@@ -53,7 +53,9 @@ export function cutPair(
     return kept.length === 2;
   });
   const isMutual = ends.every((end) => links.some(({ observer }) => observer === end));
-  if (seers.length === 0 && isMutual && following.length === 0) seers.push(...contentFellows(model, ends, around));
+  // Members that elect their leader all have links with each other.
+  const isStar = following.length > 0 && observationsOf(model.input, ['election-started']).length === 0;
+  if (seers.length === 0 && isMutual && !isStar) seers.push(...contentFellows(model, ends, around));
   if (seers.length === 0 || ends.some((end) => isUnheard(model, end, around))) return undefined;
   const isLasting = (endMs ?? model.input.endMs) - startMs >= MUTUAL_FOR_MS;
   return { ends, seers, kept: 'still reached both', shown, strength: isMutual && isLasting ? MUTUAL : 0 };

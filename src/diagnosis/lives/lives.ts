@@ -182,7 +182,9 @@ function endingOf(
   const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
     ({ timeMs, subjects }) =>
-      (subjects.length === 0 || endMs - timeMs <= DIES_WITHIN_MS) && !wasReady(own, startMs, timeMs) && !getsReady(own, timeMs, endMs),
+      (subjects.length === 0 || endMs - timeMs <= DIES_WITHIN_MS) &&
+      !wasReady(own, startMs, timeMs) &&
+      !getsReady(own, timeMs, endMs),
   );
   // One of its processes may die and the node live on.
   const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);
@@ -209,7 +211,8 @@ function stopBeside(
   if (next === undefined) return undefined;
   const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, next.timeMs) };
   return observationsOf({ observations: own }, ['process-stopping'], after).find(
-    ({ timeMs, file, line }) => timeMs <= next.timeMs - OVERTAKEN_MS || (file === next.file && line < next.line),
+    ({ timeMs, file, line }) =>
+      timeMs <= next.timeMs - OVERTAKEN_MS || (file === next.file && line < next.line),
   );
 }
 
@@ -272,5 +275,9 @@ function wasReady(own: readonly Observation[], startMs: number, timeMs: number):
 
 /** Whether a process is ready after a failure all the same: what failed was a part of it. */
 function getsReady(own: readonly Observation[], timeMs: number, endMs: number): boolean {
-  return observationsOf({ observations: own }, ['process-ready'], { fromMs: timeMs + 1, toMs: endMs }).length > 0;
+  const later = observationsOf({ observations: own }, ['process-ready', 'startup-failed'], {
+    fromMs: timeMs,
+    toMs: endMs,
+  });
+  return later.at(-1)?.signal === 'process-ready';
 }

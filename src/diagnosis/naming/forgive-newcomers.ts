@@ -6,6 +6,7 @@ const SETTLES_MS = 12_000;
 /** One that has been let in listens, and has what it lacked, so soon. */
 const LISTENS_MS = 1_000;
 const UNANSWERED = new Set(['peer-unreachable', 'connection-timeout', 'request-timeout']);
+const NOT_YET = new Set([...UNANSWERED, 'connection-refused', 'replication-broken', 'replication-lag']);
 
 /**
  * Without what members say of one that does not answer because it has only just joined: their lists did not hold it at
@@ -21,12 +22,12 @@ export function forgiveNewcomers(input: Case): Case {
   };
   const isArriving = (subject: Node, timeMs: number): boolean =>
     Math.abs(timeMs - (arrivals.get(subject) ?? Number.POSITIVE_INFINITY)) <= LISTENS_MS;
-  const isForgiven = ({ signal, tone, observer, subjects, timeMs }: Observation): boolean =>
+  const isForgiven = ({ signal, observer, subjects, timeMs }: Observation): boolean =>
     subjects.length > 0 &&
     subjects.every(
       (subject) =>
         (UNANSWERED.has(signal) && isNewcomer(observer, subject, timeMs)) ||
-        (tone === 'bad' && isArriving(subject, timeMs)),
+        (NOT_YET.has(signal) && isArriving(subject, timeMs)),
     );
   const observations = input.observations.filter((seen) => !isForgiven(seen));
   return { ...input, observations };

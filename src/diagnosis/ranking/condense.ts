@@ -84,7 +84,8 @@ function together(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
 }
 
 function faultOf({ causedBy, confidence, hypothesis }: Ranked): string | undefined {
-  if (causedBy !== undefined || confidence < LIKELY || hypothesis.background) return undefined;
+  if (causedBy !== undefined || Math.min(confidence, hypothesis.strength) < LIKELY || hypothesis.background)
+    return undefined;
   return `${hypothesis.pattern} ${hypothesis.culprits.map(({ name }) => name).sort()}`;
 }
 

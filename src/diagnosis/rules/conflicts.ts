@@ -1,4 +1,5 @@
-import { factsOf, observationsOf } from '../case.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { factsOf, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { endlessTries } from '../services/endless-tries.ts';
@@ -127,7 +128,11 @@ const STOPPED = 0.8;
  * finds out that it must copy anew, which is ordinary.
  */
 function diverged(model: ClusterModel): Hypothesis[] {
-  return statedFaults(model, DIVERGED).map((fault) => {
+  const broken = placesOf(observationsOf(model.input, ['replication-broken']));
+  // A replica that stops over a difference names its source, but is the one that differs.
+  const place = (seen: Observation): Node =>
+    broken.has(placeOf(seen)) ? seen.observer : (seen.subjects[0] ?? seen.observer);
+  return statedFaults(model, { ...DIVERGED, place }).map((fault) => {
     const near = { fromMs: fault.startMs - BEFORE_MS, toMs: fault.startMs + STOPPED_MS };
     const stopped = fault.culprits.flatMap((observer) =>
       observationsOf(model.input, ['replication-broken'], { observer, ...near }),

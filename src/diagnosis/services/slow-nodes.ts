@@ -21,15 +21,17 @@ const LONGEST_MS = 60_000;
 
 /** Durations that leave their usual range, laid at the node that the others wait for. */
 export function slowNodes(model: ClusterModel): Hypothesis[] {
-  const facts = factsOf(model.input, 'latency-shift').map((fact) => inTrueUnit(model.input, fact)).filter(
-    (fact) =>
-      fact.shiftedMs > fact.usualMs * 3 &&
-      fact.shiftedMs - fact.usualMs > 50 &&
-      fact.count >= 5 &&
-      !(isWaitName(fact.field) && (isOfBacklog(model.input, fact) || isLateAlone(model.input, fact))) &&
-      (fact.startMs - model.input.startMs >= KNOWN_CALM_MS ||
-        fact.endMs - fact.startMs < (model.input.endMs - model.input.startMs) * FOR_A_TIME),
-  );
+  const facts = factsOf(model.input, 'latency-shift')
+    .map((fact) => inTrueUnit(model.input, fact))
+    .filter(
+      (fact) =>
+        fact.shiftedMs > fact.usualMs * 3 &&
+        fact.shiftedMs - fact.usualMs > 50 &&
+        fact.count >= 5 &&
+        !(isWaitName(fact.field) && (isOfBacklog(model.input, fact) || isLateAlone(model.input, fact))) &&
+        (fact.startMs - model.input.startMs >= KNOWN_CALM_MS ||
+          fact.endMs - fact.startMs < (model.input.endMs - model.input.startMs) * FOR_A_TIME),
+    );
   const dependencies = dependenciesOf(model.input);
   const groups: (typeof facts)[] = [];
   for (const fact of [...facts].sort((a, b) => a.startMs - b.startMs)) {
@@ -77,7 +79,12 @@ const NS_A_MS = 1e6;
 function inTrueUnit<F extends LatencyShiftFact>({ startMs, endMs }: Case, fact: F): F {
   const { field, usualMs, shiftedMs, openingMs } = fact;
   if (!isBareDuration(field) || usualMs < LONGEST_MS || shiftedMs <= endMs - startMs) return fact;
-  return { ...fact, usualMs: usualMs / NS_A_MS, shiftedMs: shiftedMs / NS_A_MS, openingMs: openingMs / NS_A_MS };
+  return {
+    ...fact,
+    usualMs: usualMs / NS_A_MS,
+    shiftedMs: shiftedMs / NS_A_MS,
+    openingMs: openingMs / NS_A_MS,
+  };
 }
 
 const STATEMENTS = 8;

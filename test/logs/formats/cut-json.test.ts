@@ -16,6 +16,21 @@ describe('JSON that was cut off', () => {
       expect(mendCutJson(text)).toBeUndefined();
   });
 
+  it('is a record whose stack trace goes on in the next lines, where it ends in a comma', () => {
+    const head =
+      '{"timestamp": "2026-11-20T10:00:10,588+0000", "level": "WARN", "message": "check failed" , ';
+    const trace = [
+      '"stacktrace": ["java.io.IOException: No space left on device",',
+      '"at a.B.c(B.java:1)"] }',
+    ];
+    const whole = '{"timestamp": "2026-11-20T10:00:00,000+0000", "level": "INFO", "message": "started" }';
+    const { events } = eventsOfText([whole, head, ...trace].join('\n'));
+    expect(events.map(({ message, level, rest }) => [message, level, rest])).toEqual([
+      ['started', 'info', undefined],
+      ['check failed', 'warn', trace],
+    ]);
+  });
+
   it('is a record of its own where it bears a time, else it goes on with the record before', () => {
     const whole = '{"time":"2026-11-20T10:00:00Z","level":"warn","msg":"no leader"}';
     const cut = '{"time":"2026-11-20T10:00:10Z","level":"warn","msg":"no lea';

@@ -1,0 +1,50 @@
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { STARTS } from '../../signals/starts.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
+
+const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
+/** A banner ends so few lines before the first record. */
+const LINES_BEFORE = 3;
+/** Records so close together are of one moment. */
+const MOMENT_MS = 100;
+
+/**
+ * Puts a banner that bears no time at the start, or the stop, that follows it in its log. It stands where the log stood,
+ * which is at the record before, however long ago that was.
+ */
+export function withBannerTimes(input: Case): Case {
+  const starts = observationsOf(input, OF_A_START).filter((seen) => !isTimeless(seen));
+  const moved = new Map<Observation, Observation>();
+  for (const banner of observationsOf(input, [...OF_A_START, 'process-stopping']).filter(isTimeless)) {
+    const placed =
+      banner.signal === 'process-stopping' ? atStop(input, banner, starts) : atStart(banner, starts);
+    if (placed !== undefined && placed.timeMs > banner.timeMs) moved.set(banner, placed);
+  }
+  if (moved.size === 0) return input;
+  const observations = input.observations.map((seen) => moved.get(seen) ?? seen);
+  return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
+}
+
+/** Whether a line has no time of its own: it may have been taken for a further line of the record before. */
+function isTimeless({ untimed, head }: Observation): boolean {
+  return untimed || head !== undefined;
+}
+
+function atStart(banner: Observation, starts: readonly Observation[]): Observation | undefined {
+  const next = starts.find(
+    ({ file, line }) => file === banner.file && line > banner.line && line - banner.line <= LINES_BEFORE,
+  );
+  return next && { ...banner, timeMs: next.timeMs, previous: next.previous };
+}
+
+/** A goodbye at the records that follow it, unless these are of the next start. */
+function atStop(
+  { activity }: Case,
+  banner: Observation,
+  starts: readonly Observation[],
+): Observation | undefined {
+  const nextMs = activity.get(banner.observer)?.firstAfter(banner.timeMs + MOMENT_MS);
+  const start = starts.find(({ file, line }) => file === banner.file && line > banner.line);
+  if (nextMs === undefined || start === undefined || nextMs >= start.timeMs - MOMENT_MS) return undefined;
+  return { ...banner, timeMs: nextMs, subjects: [], named: [] };
+}
