@@ -240,7 +240,7 @@ function hypothesisOf(
     support: count,
     strength:
       (strong - (strong - weak) / Math.sqrt(Math.max(1, count - fault.atLeast + 1))) *
-      (fault.weakAsNews && count <= FEW && episode.every(isNotice) ? AS_NEWS : 1),
+      (count <= FEW && episode.every(fault.weakAsNews ? isNotice : isDebugging) ? AS_NEWS : 1),
   };
 }
 
@@ -250,6 +250,11 @@ const AS_NEWS = 0.55;
 /** Whether a record is told as news, not as trouble. */
 export function isNotice({ level }: Observation): boolean {
   return level === 'info' || level === 'debug' || level === 'trace';
+}
+
+/** What is written for developers alone names many a trouble that is handled, or only looked for. */
+function isDebugging({ level }: Observation): boolean {
+  return level === 'debug' || level === 'trace';
 }
 
 function longestOf(episode: readonly Observation[]): Observation {

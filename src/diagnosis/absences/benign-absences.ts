@@ -53,7 +53,7 @@ const LOSSES = [
 const IN_TURN_MS = 30_000;
 
 /** What no stop brings about by itself, so that it counts however shortly before one. */
-const GIVES_UP = ['quorum-lost', 'partition-detected'];
+const GIVES_UP = ['quorum-lost', 'partition-detected', 'connection-timeout'];
 
 /**
  * A process that stops itself because it is in trouble was not stopped in an orderly way by a person. When a whole cluster is

@@ -32,6 +32,7 @@ import {
   isUnconnected,
   isUnharmed,
   lostMessages,
+  routesLost,
   type Span,
   saidItLostAll,
   sentMeanwhile,
@@ -124,7 +125,7 @@ function pauseIn(
   const missed = missedIn(input, node, span);
   if (missed.some(({ signal }) => signal === 'connection-refused')) return undefined;
   // The machine of a process that stands still answers for its address.
-  if (!hasWords && missed.some(({ signal }) => signal === 'no-route')) return undefined;
+  if (!hasWords && routesLost(input, node, span).length > 0) return undefined;
   const isOfOwnStart = (seen: Observation): boolean => isOfStart(lives.get(node) ?? [], seen);
   if (!hasWords && missed.length > 0 && missed.every(isOfOwnStart)) return undefined;
   if (!hasWords && !isMute && isBeforeItsLog(input, node, span, missed)) return undefined;

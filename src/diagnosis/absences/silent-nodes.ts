@@ -37,6 +37,13 @@ export function saidItLostAll(input: Case, node: Node, fromMs: number, missedMs:
   );
 }
 
+/** What says, in a node's silence or as it ends, that no route leads to it or from it. */
+export function routesLost(input: Case, node: Node, { fromMs, toMs }: Span): Observation[] {
+  return observationsOf(input, ['no-route'], { fromMs, toMs: toMs + 1_000 }).filter(
+    ({ observer, subjects }) => observer === node || subjects.includes(node),
+  );
+}
+
 const UNANSWERED = 3;
 
 /**

@@ -16,8 +16,12 @@ export function guessedTroubles(
   const spells = spellsOf(input, hinted, ({ signal }) => signal);
   const troubles = spells
     .filter((spell) => !isHearsay(input, spell, spells))
-    .filter(({ toMs }) => !input.nodes.some((node) => isExcused(node, toMs)))
-    .filter((spell) => isLasting(spell) || spell.records.some(isAlarm))
+    .filter(
+      (spell) =>
+        isMutualRefusal(spell, spells) ||
+        (!input.nodes.some((node) => isExcused(node, spell.toMs)) &&
+          (isLasting(spell) || spell.records.some(isAlarm))),
+    )
     .flatMap(({ records }) => records);
   const reliefs = observationsOf({ observations: unworded }, RELIEFS).filter((relief) =>
     troubles.some(({ observer, timeMs }) => observer === relief.observer && timeMs < relief.timeMs),
@@ -30,6 +34,13 @@ const RELIEFS = ['memory-relieved', 'overload-relieved'];
 /** A wrong secret stays wrong: one refusal says nothing. */
 function isAlarm({ signal, level }: Observation): boolean {
   return isProblem(level) && signal !== 'auth-failure' && signal !== 'tls-failure';
+}
+
+/** Whether two nodes each refuse the other's secret, with an error: no restart brings that about, unless it changed the secret. */
+function isMutualRefusal({ first }: Spell, all: readonly Spell[]): boolean {
+  const refuses = (one: Observation, other: Observation): boolean =>
+    one.signal === 'auth-failure' && isProblem(one.level) && one.subjects.includes(other.observer);
+  return all.some((other) => refuses(first, other.first) && refuses(other.first, first));
 }
 
 /** Whether a node tells of what another lacks, which says so itself. */

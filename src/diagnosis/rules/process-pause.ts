@@ -4,6 +4,7 @@ import type { Absence } from '../absences/absences.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { PAUSE_WORDS } from '../absences/long-silences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
+import { routesLost } from '../absences/silent-nodes.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import {
@@ -91,10 +92,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
   const { node, waking } = absence;
   const toMs = absence.toMs ?? model.input.endMs;
   const missed = missing(model, absence);
-  const routeLost = observationsOf(model.input, ['no-route'], {
-    fromMs: absence.fromMs,
-    toMs: toMs + 1_000,
-  }).filter((seen) => seen.subjects.includes(node) || seen.observer === node);
+  const routeLost = routesLost(model.input, node, { fromMs: absence.fromMs, toMs });
   const pauseWords = [...waking, ...missed].filter(({ signal }) => TELLS_PAUSE.has(signal));
   const surprise = absence.silence?.surprise ?? 0;
   // Whoever stands still refuses nobody: its machine accepts connections for it.
