@@ -88,7 +88,7 @@ function troubleBefore(
   }).filter(
     (seen) =>
       seen.timeMs <= timeMs - 50 ||
-      (GIVES_UP.includes(seen.signal) && (seen.file !== file || seen.line < line)),
+      (GIVES_UP.includes(seen.signal) && (seen.file !== file || seen.line <= line)),
   );
 }
 

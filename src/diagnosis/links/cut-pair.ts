@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead } from '../hypothesis.ts';
 import { type BrokenLink, endsOf, HEARD, isBetween, isMember, LEARNS, UNHEARD_MS } from './link-testimony.ts';
@@ -15,6 +16,7 @@ const LINKED = [
   'election-started',
 ];
 const AROUND_MS = 3_000;
+const HINTED_BEFORE_MS = 10_000;
 
 /** Where members follow one of them, a replica has no link with its fellows that could be kept. */
 const FOLLOWING = ['replication-broken', 'replication-lag'];
@@ -40,6 +42,7 @@ export function cutPair(
   const following = ends.filter(
     (observer) => observationsOf(model.input, FOLLOWING, { observer, ...around }).length > 0,
   );
+  if (isMissedInOtherWords(model, ends, around)) return undefined;
   const shown: Observation[] = [];
   const seers = model.input.nodes.filter((third) => {
     if ([here, there].includes(machineOf(third)) || isTroubled(model, third, around)) return false;
@@ -62,6 +65,20 @@ export function cutPair(
 }
 
 const FELLOWS = 2;
+
+/** Whether several others seem to miss one of the two as well, in words that are not known. */
+function isMissedInOtherWords({ input }: ClusterModel, ends: readonly Node[], around: Span): boolean {
+  const hinted = observationsOf({ observations: input.unworded?.() ?? [] }, UNREACHABLE, {
+    ...around,
+    fromMs: around.fromMs - HINTED_BEFORE_MS,
+  });
+  return ends.some((end) => {
+    const thirds = hinted.filter(
+      ({ observer, subjects }) => !ends.includes(observer) && subjects.includes(end),
+    );
+    return distinct(thirds.map(({ observer }) => observer)).length >= FELLOWS;
+  });
+}
 
 /** Several fellows who miss neither of two, and whom these do not miss: who had lost more than one would say so. */
 function contentFellows(model: ClusterModel, ends: readonly Node[], around: Span): Node[] {

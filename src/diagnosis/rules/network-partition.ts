@@ -31,6 +31,9 @@ const FLAPS = 3;
 const OVER_AFTER_MS = 20_000;
 /** A connection that is made again at once was closed, not cut. */
 const AT_ONCE_MS = 500;
+/** Connections that all end at one blow, and are never spoken of again, were closed: the timers of a cut run out one by one. */
+const ONE_BLOW_MS = 100;
+const CLOSED_AT_ONE_BLOW = 0.45;
 /** A node that is cut off may find out some seconds after the others lost it. */
 const NOTICED_LATER_MS = 15_000;
 /** One refused connection is no death. */
@@ -146,6 +149,7 @@ function partitionOf(
   const isClosed = !edges.some(({ seen }) => WAITED_IN_VAIN.has(seen.signal));
   if (isClosed && endMs !== undefined && endMs >= last.timeMs && endMs - startMs < AT_ONCE_MS)
     return undefined;
+  const isMoment = isClosed && endMs === undefined && last.timeMs - startMs < ONE_BLOW_MS;
   const own = cut.flatMap((node) => cutOffWords(model.input, node, startMs, last.timeMs + NOTICED_LATER_MS));
   const witnesses = distinct(edges.map((edge) => edge.observer));
   const named = observationsOf(model.input, ['partition-detected'], {
@@ -156,7 +160,7 @@ function partitionOf(
     cut.length === 2 && edges.every((edge) => cut.includes(edge.observer) && cut.includes(edge.subject));
   const who = listNames(cut);
   const flapping = returns >= FLAPS;
-  return {
+  const partition: Hypothesis = {
     pattern: flapping ? 'membership-flapping' : 'network-partition',
     culprits: [...cut],
     nodes: distinct(
@@ -192,6 +196,9 @@ function partitionOf(
         ? LOST_BOTH_WAYS
         : callersTestimony(model, edges, cut)),
   };
+  return isMoment && model.input.endMs - last.timeMs > OVER_AFTER_MS
+    ? { ...partition, strength: Math.min(partition.strength, CLOSED_AT_ONE_BLOW) }
+    : partition;
 }
 
 /** Requests that time out say little of the network by themselves; here they say as much as connections. */
