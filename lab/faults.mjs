@@ -249,3 +249,10 @@ function dropBetween(lab, hosts, action, other) {
     hosts.map((host) => host.name),
   );
 }
+
+/** A command line that opens `count` connections to a port of a host and keeps them. */
+export const leak = (host, port, count) => [
+  'bash',
+  '-c',
+  `for i in $(seq ${count}); do exec {fd}<>/dev/tcp/${host.ip}/${port}; done; exec -a leak sleep 300`,
+];

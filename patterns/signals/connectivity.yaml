@@ -733,6 +733,7 @@
     - '{INTENDED_SYSTEM_EXIT|INTENDED_USER_EXIT}'
     - 'dead because all references to the actor were removed'
     - 'are dead but not yet removable'
+    - 'lookup failed for ... falling back'
   cases:
     says:
       - 'INFO  master.RegionServerTracker: RegionServer ephemeral node deleted, processing expiration [rs-2,16020,1700000000000]'
@@ -797,6 +798,7 @@
       - 'topology.go:208] "Ignoring topology hints since node is missing label" service="10.0.0.10:80/TCP"'
       - 'core_worker_client_pool.cc:55: Disconnecting core worker client because the worker is dead worker_id=01000000ff'
       - 'tuples: 0 removed, 86 remain, 0 are dead but not yet removable'
+      - 'memberlist: TCP-first lookup failed for ''lb-01:7946'', falling back to UDP: dial tcp 10.0.0.53:53: connect: network is unreachable'
 
 - signal: peer-reachable
   summary: Another member is reachable again or has become so.
@@ -1543,6 +1545,7 @@
     - 'ADDRCONF(NETDEV_UP)'
     - 'SATA link down'
     - 'lookup <any> on <any> dial udp'
+    - 'lookup failed for ... falling back'
   cases:
     says:
       - 'dial tcp 10.96.0.1:443: connect: no route to host'
@@ -1554,6 +1557,7 @@
       - 'kernel: ata2: SATA link down (SStatus 0 SControl 300)'
       - 'no route matched for GET /orders'
       - 'route to host cache refreshed'
+      - 'memberlist: TCP-first lookup failed for ''lb-01:7946'', falling back to UDP: dial tcp 10.0.0.53:53: connect: network is unreachable'
 
 - signal: partition-detected
   summary: The system itself names a partition of the network or of the cluster.

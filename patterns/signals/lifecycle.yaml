@@ -31,6 +31,7 @@
       - 'initializing server'
       - '{starting,|started,|starting with|started with} pid <n>'
       - '{starting|started} (pid'
+      - '<n>.<n> is starting'
     etcd:
       - 'starting an etcd server'
       - 'etcdmain: etcd Version'
@@ -182,6 +183,7 @@
       - '2026-11-22 16:40:00 UTC [8292] LOG:  starting PostgreSQL 15.20 on x86_64-pc-linux-gnu'
       - '2026-11-02T10:00:00: relayd version 4.2.1 starting'
       - 'Mon Nov  2 10:00:00 2026: Starting Gatekeeper v3.1.0 (build 7)'
+      - 'Apache CouchDB 3.3.1 is starting.'
     silent:
       - 'INFO  [shard 0:main] init - starting prometheus API server'
       - 'INFO  [shard 0] init - Scylla version 5.2.0-0.20230119.34ab98e1 shutdown complete.'

@@ -85,7 +85,6 @@
       - '{available|free|disk} space of <bytes> is {less than|below}'
       - 'map size limit reached'
       - 'running out of storage'
-      - 'no writable volumes'
       - 'out of file resources'
       - 'beyond the configured ... disk'
       - 'backlog quota exceeded'

@@ -100,6 +100,7 @@
       - 'failed to verify TSIG'
       - '{rejected|refused}: unknown {device|key|identity|fingerprint}'
       - ': 401; response'
+      - 'due to error 401'
     vault:
       - 'invalid role or secret ID'
     etcd:
@@ -220,6 +221,7 @@
       - 'Forbidden: access key AK7f31 has expired'
       - 'Refused(''POST 10.0.0.3:7402 /charge -> 401 {"error": "key expired"}'')'
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
+      - 'Retrying POST request to http://db2:5984/reports in 0.0 seconds due to error 401'
     silent:
       - '{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{"error":"AuthenticationAbandoned: Authentication session abandoned, client has likely disconnected"}}'
       - 'FATAL Unable to validate credentials inherited from the shell environment: Invalid credentials'

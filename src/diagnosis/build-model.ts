@@ -28,6 +28,7 @@ import { nameOtherEnd } from './naming/name-other-end.ts';
 import { nameSecondAddresses } from './naming/name-second-addresses.ts';
 import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
+import { nameSuccessor } from './naming/name-successor.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
 import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
@@ -59,6 +60,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameOtherEnd,
   nameCommonEnd,
   nameCandidates,
+  nameSuccessor,
 ];
 
 /** The cluster over time: lives, absences, leadership, and what trouble between nodes these leave unexplained. */

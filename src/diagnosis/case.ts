@@ -90,6 +90,11 @@ export function placeOf({ file, line }: Pick<Observation, 'file' | 'line'>): str
   return `${file}:${line}`;
 }
 
+/** Whether a line has no time of its own: it may have been taken for a further line of the record before. */
+export function isTimeless({ untimed, head }: Observation): boolean {
+  return untimed || head !== undefined;
+}
+
 /** The places of the records that observations were made of, each once. */
 export function placesOf(observations: readonly Observation[]): Set<string> {
   return new Set(observations.map(placeOf));

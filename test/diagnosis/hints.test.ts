@@ -118,7 +118,7 @@ describe('a trouble that is only hinted at', () => {
 
 const loses = (second: number, other: string): string => `${second} warn "lost connection to ${other}"`;
 const parted = (order: string): Logs => ({
-  ...members(loses(50.2, 'hive3'), loses(50.2, 'hive3'), `${loses(50.2, 'hive1')}\n${loses(50.2, 'hive2')}`),
+  ...members(loses(50.2, 'hive3'), loses(50.6, 'hive3'), `${loses(50.2, 'hive1')}\n${loses(50.2, 'hive2')}`),
   'warden.log': app('warden', order),
 });
 

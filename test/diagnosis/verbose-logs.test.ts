@@ -88,3 +88,30 @@ describe('durations without a unit', () => {
   it('are nanoseconds where they would outlast the logs', () =>
     expect(summaryWith(20e6, 2_000e6)).toContain('to 2.0 s'));
 });
+
+describe('a single line that names a fault', () => {
+  const severityAt = (level: string): string | undefined =>
+    diagnoseLogs({ 'kv1.log': kv(starts(0), works(1, 120), `50 ${level} "no space left on device"`) })[0]
+      ?.severity;
+
+  it('is no alarm where it is written for debugging', () => expect(severityAt('debug')).toBe('low'));
+  it('is one where it is an error', () => expect(severityAt('error')).toBe('critical'));
+});
+
+describe('two members that lose each other', () => {
+  const isAlarm = (words: string, laterS: number): boolean =>
+    diagnoseLogs({
+      'kv1.log': kv(
+        starts(0),
+        works(1, 120),
+        `50.2 error "kv2: ${words}"\n${50.2 + laterS} error "kv3: ${words}"`,
+      ),
+      'kv2.log': kv(starts(0), works(1, 120), `${50.2 + laterS} error "kv1: ${words}"`),
+      'kv3.log': kv(starts(0), works(1, 120), `50.2 error "kv1: ${words}"`),
+    }).some(({ role }) => role === 'root-cause');
+
+  it('are not cut off where all connections end at one blow', () =>
+    expect(isAlarm('peer is unreachable', 0)).toBe(false));
+  it('are where they give each other up one by one', () =>
+    expect(isAlarm('peer is unreachable', 2)).toBe(true));
+});

@@ -20,6 +20,12 @@ function hasSiblingLetIn({ input }: ClusterModel, node: Node, episode: readonly 
   });
 }
 
+/** Whether a node's refusals are what keeps it from following its source: it is the one that calls. */
+function isReplica({ input }: ClusterModel, node: Node, episode: readonly Observation[]): boolean {
+  const broken = placesOf(observationsOf(input, ['replication-broken'], { observer: node }));
+  return episode.some((seen) => seen.signal === 'auth-failure' && broken.has(placeOf(seen)));
+}
+
 /** Whether a node finds fault with the certificate of the other end: its own is not the one in question. */
 function looksAtCertificates({ input }: ClusterModel, node: Node, episode: readonly Observation[]): boolean {
   const span = { fromMs: episode[0]?.timeMs ?? 0, toMs: episode.at(-1)?.timeMs ?? 0 };
@@ -88,7 +94,7 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
       (restarted ? 0.6 : 0) +
       named * 0.3 +
       (initiates ? 0.5 : 0) +
-      (hasSiblingLetIn(model, node, episode) ? 0.4 : 0) -
+      (hasSiblingLetIn(model, node, episode) ? (isReplica(model, node, episode) ? 0.8 : 0.4) : 0) -
       (looksAtCertificates(model, node, episode) ? 0.6 : 0)
     );
   };

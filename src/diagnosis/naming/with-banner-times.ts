@@ -1,6 +1,6 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
-import { type Case, type Observation, observationsOf } from '../case.ts';
+import { type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
 
 const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
 /** A banner ends so few lines before the first record. */
@@ -23,11 +23,6 @@ export function withBannerTimes(input: Case): Case {
   if (moved.size === 0) return input;
   const observations = input.observations.map((seen) => moved.get(seen) ?? seen);
   return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
-}
-
-/** Whether a line has no time of its own: it may have been taken for a further line of the record before. */
-function isTimeless({ untimed, head }: Observation): boolean {
-  return untimed || head !== undefined;
 }
 
 function atStart(banner: Observation, starts: readonly Observation[]): Observation | undefined {

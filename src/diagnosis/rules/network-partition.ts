@@ -149,7 +149,9 @@ function partitionOf(
   const isClosed = !edges.some(({ seen }) => WAITED_IN_VAIN.has(seen.signal));
   if (isClosed && endMs !== undefined && endMs >= last.timeMs && endMs - startMs < AT_ONCE_MS)
     return undefined;
-  const isMoment = isClosed && endMs === undefined && last.timeMs - startMs < ONE_BLOW_MS;
+  // Times to the second do not tell a moment.
+  const isMoment =
+    isClosed && endMs === undefined && last.timeMs - startMs < ONE_BLOW_MS && startMs % 1_000 !== 0;
   const own = cut.flatMap((node) => cutOffWords(model.input, node, startMs, last.timeMs + NOTICED_LATER_MS));
   const witnesses = distinct(edges.map((edge) => edge.observer));
   const named = observationsOf(model.input, ['partition-detected'], {

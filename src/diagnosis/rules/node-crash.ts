@@ -10,7 +10,7 @@ import {
   SAME_MOMENT_MS,
   testimonies,
 } from '../absences/witnesses-of-death.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { isTimeless, type Observation, observationsOf } from '../case.ts';
 import {
   type ClusterModel,
   distinct,
@@ -115,7 +115,9 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const isBack = next !== undefined && next.startMs - absence.fromMs >= GAP_MS;
   const unproven =
     !isBack && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
-  const startMs = panic?.timeMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
+  // A cry without a time of its own may stand long after the record that it seems to belong to.
+  const criedMs = panic && (isTimeless(panic) ? Math.max(panic.timeMs, absence.fromMs) : panic.timeMs);
+  const startMs = criedMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
   const isUnseen = absence.fromMs < (model.input.activity.get(node)?.firstMs ?? 0);
   const mayBePlanned =
     !panic && recovery.length === 0 && isBack && (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
