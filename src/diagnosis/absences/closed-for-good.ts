@@ -16,8 +16,10 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
   const told = observationsAbout(input, node).filter(
     ({ observer, timeMs }) => observer !== node && timeMs >= fromMs,
   );
+  const lookups = told.filter(({ signal }) => signal === 'dns-failure');
   const reset = told.filter(
-    (seen) => CLOSED.includes(seen.signal) && seen.timeMs <= lastMs + AFTER_MS && !hasNoAddress(told, seen),
+    (seen) =>
+      CLOSED.includes(seen.signal) && seen.timeMs <= lastMs + AFTER_MS && !hasNoAddress(lookups, seen),
   );
   const closed =
     reset.length > 0 || cutOffWords(input, node, lastMs - AFTER_MS, lastMs).length > 0
@@ -35,10 +37,8 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
 }
 
 /** Whether a witness could not even look up the node's name by then: it knows nothing of its sockets. */
-function hasNoAddress(told: readonly Observation[], { observer, timeMs }: Observation): boolean {
-  return told.some(
-    (seen) => seen.signal === 'dns-failure' && seen.observer === observer && seen.timeMs <= timeMs,
-  );
+function hasNoAddress(lookups: readonly Observation[], { observer, timeMs }: Observation): boolean {
+  return lookups.some((failed) => failed.observer === observer && failed.timeMs <= timeMs);
 }
 
 /** What others say of losing a node within a moment of its last record: no timeout is so quick. */

@@ -8,7 +8,8 @@ const AT_WORK = 5;
 
 /**
  * Those who lost others, and whom nobody lost, are not cut off where the machine of one refuses them and none of the others
- * says a word meanwhile: then these are dead; or where they are fellows that are never heard of again. Not so where somebody else works on and misses none of them.
+ * says a word meanwhile, or where these are fellows that are never heard of again: then they are gone. Not so where somebody
+ * else works on and misses none of them.
  */
 export function withoutRefused(model: ClusterModel, outage: Outage, cover: readonly Node[]): readonly Node[] {
   const lost = distinct(outage.edges.map(({ subject }) => subject));

@@ -11,6 +11,7 @@ export function nameSuccessor(input: Case): Case {
     const [old, ...more] = seen.subjects;
     if (seen.tone !== 'good' || old === undefined || more.length > 0) return seen;
     const lastMs = input.activity.get(old)?.lastMs ?? Number.POSITIVE_INFINITY;
+    if (lastMs >= seen.timeMs) return seen;
     const heir = promotions.findLast(
       ({ observer, timeMs }) => timeMs > lastMs && timeMs <= seen.timeMs && observer.family === old.family,
     )?.observer;

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../../src/analysis/finding.ts';
 import { renderHtml } from '../../../src/analysis/render/render-html.ts';
 import { renderMarkdown } from '../../../src/analysis/render/render-markdown.ts';
+import { verdictOf } from '../../../src/analysis/render/verdict.ts';
 import { fitSize } from '../../../src/analysis/size/fit-size.ts';
 import { sampleAnalysis, sampleFinding } from '../sample-analysis.ts';
 
@@ -8,6 +10,15 @@ const answerOf = (size: number, changes = {}) =>
   fitSize(sampleAnalysis(size, changes), { detail: 'concise', maxBytes: 16_000, call: { paths: ['logs'] } });
 
 describe('renderMarkdown', () => {
+  it('says of an end that nothing confirms that no word tells of a mending', () => {
+    const verdictWith = (changes: Partial<Finding>): string | undefined => {
+      const findings = [sampleFinding('F1', 1, { end: '2026-11-02T10:00:40.000Z', ...changes })];
+      return verdictOf(sampleAnalysis(1, { findings }));
+    };
+    expect(verdictWith({ end_unconfirmed: true })).toContain('with no word that it was mended');
+    expect(verdictWith({})).not.toContain('mended');
+  });
+
   it('begins with the verdict: what, where, when, how sure', () => {
     const [first] = renderMarkdown(answerOf(2)).split('\n');
     expect(first).toBe(
