@@ -72,7 +72,9 @@ function findingOf(
     culprits: hypothesis.culprits.map((node) => node.name),
     nodes: hypothesis.nodes.map((node) => node.name),
     ...(timed && timesOf(hypothesis)),
-    ...(timed && hypothesis.endUnconfirmed && { end_unconfirmed: true }),
+    ...(timed &&
+      hypothesis.endUnconfirmed &&
+      SEVERITIES.indexOf(severity) < SEVERITIES.indexOf('low') && { end_unconfirmed: true }),
     ...(timed && hypothesis.occurrences && { occurrences: hypothesis.occurrences.map(timesOf) }),
     evidence,
     evidence_count: Math.max(hypothesis.support, evidence.length),

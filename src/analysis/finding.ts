@@ -53,7 +53,7 @@ export interface Finding {
   start?: string;
   /** Null while it lasts at the end of the logs. */
   end?: string | null;
-  /** `end` is only when it was last told of: nothing says that it was mended. */
+  /** `end` is only when it was last told of: nothing says that it was mended. Minor findings do not tell. */
   end_unconfirmed?: true;
   /** Each time of a fault that repeats; `start`, `end` and the evidence are of the first. */
   occurrences?: { start: string; end: string | null }[];
