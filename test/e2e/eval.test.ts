@@ -135,7 +135,7 @@ describe('the scripts that judge findings', () => {
   it('print what is found in parts of a recording', () => {
     const { stdout } = run('cuts.mjs', folder);
     expect(stdout).toContain('| until 2 s before it is healed | 1 | 1 | 0 | 1 | 0 |');
-    expect(stdout).toContain('| until 3 s before it begins | 0 | 0 | 0 |');
+    expect(stdout).toContain('| until 3 s before it begins | 0 | 0 | 0 | 0 | 1 |');
   });
 
   it('say so where a folder holds no labelled incident', () => {
