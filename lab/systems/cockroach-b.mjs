@@ -3,7 +3,8 @@
 import { cpSync } from 'node:fs';
 import { installFromConda } from '../conda.mjs';
 import { crash, cutOff, pause, planned, slowDisk } from '../faults.mjs';
-import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { forgetNames, recallNames } from '../names.mjs';
+import { pidsOn, run, signal } from '../network.mjs';
 
 const HOSTS = ['a-01', 'a-02', 'b-01', 'b-02', 'c-01'].map((place) => `crdb-${place}.wms.osprey.internal`);
 const CERTS = '--certs-dir=/srv/certs';
@@ -98,11 +99,10 @@ export const system = {
       pattern: 'dns-failure',
       pick: HOSTS[1],
       inject: (lab, [host]) => {
-        run(host, ['cp', '/etc/hosts', '/srv/hosts']);
-        writeFile(host, '/etc/hosts', `127.0.0.1 localhost\n${host.ip} ${host.name}\n`);
+        forgetNames(host);
         return restart(lab, host);
       },
-      heal: (_lab, [host]) => run(host, ['cp', '/srv/hosts', '/etc/hosts']),
+      heal: (_lab, [host]) => recallNames(host),
     },
     'wrong-certificate': {
       ...TIMES,

@@ -7,7 +7,7 @@ import { installFromConda } from '../conda.mjs';
 import { crash, crashLoop, cutOff, fillDisk, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
-import { java } from './kafka.mjs';
+import { classPath, java } from './kafka.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const BROKERS = ['evt-a01', 'evt-a02', 'evt-b01', 'evt-b02'].map((name) => `${name}.grid.example.net`);

@@ -228,7 +228,7 @@ const login = (user, password) =>
   `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="${password}"`;
 
 /** The connector's jars without its bridges between loggers, what they lack from elsewhere, and the application. */
-function classPath(lab) {
+export function classPath(lab) {
   const jars = (folder, wanted) => {
     const path = `${lab.conda}/opt/presto-server/${folder}`;
     return readdirSync(path).flatMap((name) => (wanted.test(name) ? `${path}/${name}` : []));

@@ -3,7 +3,8 @@
 import { certify, TLS } from '../certificates.mjs';
 import { installFromConda } from '../conda.mjs';
 import { crash, cutOff, fillDisk, limit, pause, planned, restartEach, smallDisk } from '../faults.mjs';
-import { run, signal, writeFile } from '../network.mjs';
+import { forgetNames, recallNames } from '../names.mjs';
+import { run, signal } from '../network.mjs';
 import { terminate } from '../operations.mjs';
 
 const nameOf = (number) => `obj-0${number}.dc2.heron.internal`;
@@ -74,11 +75,10 @@ export const system = {
       pattern: 'dns-failure',
       pick: HOSTS[1],
       inject: (lab, [host]) => {
-        run(host, ['cp', '/etc/hosts', '/srv/hosts']);
-        writeFile(host, '/etc/hosts', `127.0.0.1 localhost\n${host.ip} ${host.name}\n`);
+        forgetNames(host);
         return restartWith(lab, host, TLS.own);
       },
-      heal: (_lab, [host]) => run(host, ['cp', '/srv/hosts', '/etc/hosts']),
+      heal: (_lab, [host]) => recallNames(host),
     },
     'file-limit': {
       ...TIMES,

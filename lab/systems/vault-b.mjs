@@ -3,6 +3,7 @@
 import { certify, TLS } from '../certificates.mjs';
 import { installFromConda } from '../conda.mjs';
 import { crash, crashLoop, cutOff, fillDisk, oneWay, pause, planned, smallDisk } from '../faults.mjs';
+import { forgetNames, recallNames } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
 
@@ -90,12 +91,11 @@ export const system = {
       pattern: 'dns-failure',
       pick: leader,
       inject: async (lab, [host]) => {
-        run(host, ['cp', '/etc/hosts', '/srv/hosts']);
-        writeFile(host, '/etc/hosts', `127.0.0.1 localhost\n${host.ip} ${host.name}\n`);
+        forgetNames(host);
         await terminate(lab, host);
         await lab.startHost(host);
       },
-      heal: (_lab, [host]) => run(host, ['cp', '/srv/hosts', '/etc/hosts']),
+      heal: (_lab, [host]) => recallNames(host),
     },
     'crash-loop': crashLoop(HOSTS[1], {
       before: TIMES.before,

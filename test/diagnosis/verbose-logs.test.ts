@@ -34,6 +34,9 @@ describe('a record that passes on a suspicion', () => {
   it('is not of the one who reported it', () =>
     expect(missedBy('Node kv2 reported node kv3 as not reachable')).toEqual(['kv3']));
 
+  it('is of a node that reports trouble of its own', () =>
+    expect(missedBy('not reachable, as reported by kv2')).toEqual(['kv2']));
+
   it('is of both where both are missed', () =>
     expect(missedBy('Node kv2 and node kv3 are not reachable')).toEqual(['kv2', 'kv3']));
 });

@@ -66,9 +66,9 @@ const NO_NODE =
 /** `[req-928d853c-... req-c8f8... studio 6c1f0c7b... - -]`: for which user and project a service of OpenStack works. */
 const REQUEST = /\[(?:None )?req-[0-9a-f-]{36}[^[\]]{0,200}\]/;
 
-/** `Node a reported node b as failing`, `b is down, reported by a`: who passed the word on is not spoken of. */
+/** `Node a reported node b as failing`, `b reported failed by a`: who passed a suspicion on is not spoken of. */
 const REPORTER =
-  /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|(?:reported|reported failed) by [\w.:@-]{1,80})/gi;
+  /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|reported failed by [\w.:@-]{1,80})/gi;
 
 /**
  * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
@@ -162,7 +162,7 @@ function unescaped(text: string): string {
   return text.replace(/%2f|\\\//gi, '/').replace(/\\u003e/g, '>');
 }
 
-const LEADER_WORD = /(?<![a-z])(?:master|primary(?!'| key)|leader|wal)(?![a-z])/i;
+const LEADER_WORD = /(?<![a-z])(?:master|primary|leader|wal)(?![a-z])/i;
 /** `last-leader= `, `"leader":null`: a record that says that there is none. */
 const NO_LEADER = /(?:master|primary|leader)(?:=|":\s?)(?:""|null|nil|none)?(?=[\s,;)}\]]|$)/i;
 

@@ -13,9 +13,9 @@ const LATE_MS = 3_000;
 const REPLACED_AFTER_MS = 10_000;
 
 /**
- * Silences of a leader in which a fellow took its place, and which end with it giving up the lead or missing a quorum that is there, while nobody lost a
- * connection with it: it stood still. Had it run, it would have given up the lead before another took it, or have said
- * what kept it.
+ * Silences of a leader in which a fellow took its place, and which end with it giving up the lead or missing a quorum that
+ * is there, while nobody lost a connection with it: it stood still. Had it run, it would have given up the lead before another
+ * took it, or have said what kept it.
  */
 export function deposedAtWaking(input: Case, node: Node): Span[] {
   const activity = input.activity.get(node);

@@ -153,6 +153,7 @@ function withOthers(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
     ...first,
     culprits,
     endMs: Number.isFinite(endMs) ? endMs : undefined,
+    endUnconfirmed: Number.isFinite(endMs) && all.some((each) => each.endUnconfirmed),
     title: `${first.title}; likewise ${others.length > 0 ? listNames(others) : 'later'}`,
     summary: `${first.summary} ${all.length - 1} more like it, the last from ${clock(all.at(-1)?.startMs ?? 0)}.`,
     proofs: all.flatMap(({ proofs }) => proofs),
