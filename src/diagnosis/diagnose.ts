@@ -6,13 +6,14 @@ import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withoutWordsOfPlans } from './only-trouble.ts';
 import { caseWith, type Proposal, propose } from './proposal.ts';
+import { afterRestart } from './ranking/after-restart.ts';
 import { confidenceOf } from './ranking/confidence.ts';
 import { inOrder, type Ranked, rank } from './ranking/rank.ts';
-import { type Rival, rivalsOf } from './ranking/rivals.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
 import { untilMended } from './ranking/until-mended.ts';
+import { type Rival, rivalsOf } from './rivals/rivals.ts';
 
 /** What the logs of all nodes say together: root causes first, each consequence hung on its cause. */
 export interface Diagnosis {
@@ -86,7 +87,8 @@ function ranking(
   const ranked = touching(model, all, asked);
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   const causes = roots.map(({ hypothesis }) => hypothesis);
-  for (const root of roots) root.hypothesis = sinceFirstSign(model, root.hypothesis, causes);
+  for (const root of roots)
+    root.hypothesis = afterRestart(model, sinceFirstSign(model, root.hypothesis, causes));
   for (const one of ranked) one.hypothesis = untilMended(model, one.hypothesis);
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)

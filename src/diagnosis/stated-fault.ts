@@ -6,7 +6,7 @@ import { endOfTrouble } from './end-of-trouble.ts';
 import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { quotesStatus } from './server-error.ts';
-import { clock, duration } from './wording.ts';
+import { clock, duration, during } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
 export interface StatedFault {
@@ -235,7 +235,7 @@ function hypothesisOf(
     summary:
       count === 1
         ? `One record of ${listNames(speakers)} says so, at ${clock(first.timeMs)}.`
-        : `${count} records of ${listNames(speakers)} from ${clock(first.timeMs)} to ${clock(last.timeMs)} say so.${longest}`,
+        : `${count} records of ${listNames(speakers)} ${during(first.timeMs, last.timeMs)} say so.${longest}`,
     proofs: pickTelling(episode).map((seen, i) => proofOf(seen, 5 - i * 0.3)),
     support: count,
     strength:

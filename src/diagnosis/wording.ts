@@ -9,3 +9,8 @@ export function duration(ms: number): string {
 export function clock(ms: number): string {
   return new Date(ms).toISOString().slice(11, 19);
 }
+
+/** `from 10:00:01 to 10:00:30`, or `at 10:00:01` where both lie in one second. */
+export function during(fromMs: number, toMs: number): string {
+  return clock(fromMs) === clock(toMs) ? `at ${clock(fromMs)}` : `from ${clock(fromMs)} to ${clock(toMs)}`;
+}

@@ -7,6 +7,7 @@ export const OUTSIDE = 'findings outside the areas or nodes asked for';
 
 /** Most other causes that a verdict names. */
 const MOST_OTHERS = 5;
+const MOST_CONSEQUENCES = 2;
 
 /** So many errors of a node, and such a share of its lines, are worth a word where nothing was found. */
 const MANY_ERRORS = 20;
@@ -27,10 +28,16 @@ export function verdictOf(analysis: Analysis, most = 800): string {
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
   const rest = others.filter((other) => placeOf(other) !== placeOf(first));
   for (let count = MOST_OTHERS; count >= 0; count--) {
-    const whole = what + act + othersOf(first, rest, count);
+    const whole = what + (count > 0 ? ledTo(first, grave) : '') + act + othersOf(first, rest, count);
     if (whole.length <= most) return whole;
   }
   return what.length + act.length <= most ? what + act : what;
+}
+
+/** The gravest of what a cause brought about. */
+function ledTo(cause: Finding, grave: readonly Finding[]): string {
+  const titles = grave.flatMap(({ caused_by, title }) => (caused_by?.includes(cause.id) ? title : []));
+  return titles.length === 0 ? '' : ` What followed: ${titles.slice(0, MOST_CONSEQUENCES).join('; ')}.`;
 }
 
 function unknownTrouble({ unexplained: burst }: Analysis): string | undefined {

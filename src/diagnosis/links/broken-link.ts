@@ -41,6 +41,10 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     strength: Math.max(partition.strength, strength),
     title: `${who} lost ${whom} while ${listNames(seers)} ${kept}`,
     summary: `From ${clock(startMs)} on${lasted} ${who} had no connection with ${whom}. ${listNames(seers)} ${kept}: only some links were cut, not a node.`,
-    proofs: [...partition.proofs, ...shown.slice(0, 3).map((one) => proofOf(one, 3.5))],
+    // That a link was there before tells less than the loss; that it carried something meanwhile tells more.
+    proofs: [
+      ...partition.proofs,
+      ...shown.slice(0, 3).map((one) => proofOf(one, one.timeMs < startMs ? 2.8 : 3.5)),
+    ],
   };
 }

@@ -94,12 +94,22 @@ function harmOf({ hypothesis: { pattern, title, culprits } }: Ranked): string {
   return `${pattern} ${title.replace(listNames(culprits), '').replace(/[\d.]+/g, '')}`;
 }
 
-/** Failures do not climb from another than the node that was away, and that node was not merely slow. */
+/**
+ * Failures do not climb from another than the node that was away, and that node was not merely slow; who does not answer
+ * for a reason of its own was not cut off, and who fails for a known reason has no unknown one.
+ */
 function isRetelling(one: Ranked): boolean {
   const { hypothesis: cause, confidence } = rootOf(one);
-  if (one.confidence >= UNSURE || confidence < SURE || !AWAY.has(cause.pattern)) return false;
-  const { pattern, culprits } = one.hypothesis;
+  if (one.confidence >= UNSURE || confidence < SURE) return false;
+  const { pattern, culprits, unspecific, nodes } = one.hypothesis;
+  if (pattern === 'version-skew' && unspecific) return true;
+  if (!AWAY.has(cause.pattern)) return pattern === 'network-partition';
   const isSameNode = culprits.every((node) => cause.culprits.includes(node));
+  // Who is cut off misses everybody: that proves no death.
+  if (pattern === 'node-crash' && cause.pattern === 'network-partition' && !isSameNode)
+    return (
+      nodes.length > culprits.length && nodes.every((node) => [...culprits, ...cause.culprits].includes(node))
+    );
   return isSameNode ? pattern === 'latency-spike' : pattern === 'cascading-failure';
 }
 

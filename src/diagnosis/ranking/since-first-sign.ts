@@ -42,7 +42,10 @@ export function sinceFirstSign(
     .sort((a, b) => a.timeMs - b.timeMs);
   if (sign === undefined)
     return opensWithTimeout(model, fault)
-      ? { ...fault, summary: `${fault.summary} Its first sign is a timeout: it began that much earlier.` }
+      ? {
+          ...fault,
+          summary: `${fault.summary} Its first sign is a timeout: it began earlier by as long as that waited.`,
+        }
       : fault;
   return {
     ...fault,

@@ -137,7 +137,8 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
       : began !== undefined && backwards
         ? backwards.startMs
         : forwards && backwards
-          ? forwards.endMs
+          ? // Processes that share a log may each be put right in their turn.
+            (facts.findLast((fact) => fact.kind === 'time-forwards') ?? forwards).endMs
           : Math.max(...facts.map((fact) => fact.endMs)),
     title: `the clock of ${node.name} was off by about ${duration(offMs)}`,
     summary: `${kinds.has('time-backwards') ? `Times in its log jump ${leapt ? 'ahead' : 'back'} by ${duration(offMs)}` : `Its times differ from the others' by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,

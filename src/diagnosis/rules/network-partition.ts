@@ -186,6 +186,7 @@ function partitionOf(
         .slice(0, 2)
         .map((seen) => proofOf(seen, 4)),
       ...recovered.slice(-1).map((seen) => proofOf(seen, 2)),
+      proofOf(last.seen, 1.5),
     ],
     ...(pair && { partial: true }),
     support: edges.length + own.length + named.length,

@@ -10,7 +10,7 @@ import {
   SAME_MOMENT_MS,
   testimonies,
 } from '../absences/witnesses-of-death.ts';
-import { isTimeless, type Observation, observationsOf } from '../case.ts';
+import { isTimeless, type Observation, observationsBy, observationsOf, placeOf } from '../case.ts';
 import {
   type ClusterModel,
   distinct,
@@ -88,10 +88,11 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     toMs: (absence.toMs ?? absence.fromMs) + 10_000,
   });
   const next = nextLife(model, absence);
+  const isFatal = endsWithFatal(model, absence);
   const proofs: Proof[] = [
     ...(panic ? [proofOf(panic, 6)] : []),
     ...(next?.startBy ? [proofOf(next.startBy, 3)] : []),
-    ...(life?.lastLine ? [{ ...life.lastLine, node, weight: 3 }] : []),
+    ...(life?.lastLine ? [{ ...life.lastLine, node, weight: isFatal ? 6 : 3 }] : []),
     ...recovery.slice(0, 2).map((seen) => proofOf(seen, 4)),
     ...missed.slice(0, 6).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
@@ -120,18 +121,23 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const startMs = criedMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
   const isUnseen = absence.fromMs < (model.input.activity.get(node)?.firstMs ?? 0);
   const mayBePlanned =
-    !panic && recovery.length === 0 && isBack && (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
+    !panic &&
+    !isFatal &&
+    recovery.length === 0 &&
+    next !== undefined &&
+    (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
   const what =
     isUnseen && recovery.length === 0
       ? 'crashed or was stopped'
       : mayBePlanned
         ? 'crashed or was restarted'
         : 'crashed';
-  const how = panic
-    ? 'died'
-    : isUnseen
-      ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
-      : 'stopped without a goodbye';
+  const how =
+    panic || isFatal
+      ? 'died'
+      : isUnseen
+        ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
+        : 'stopped without a goodbye';
   return {
     pattern: 'node-crash',
     culprits: [node],
@@ -147,6 +153,15 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     support: missed.length + proofs.length,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
+}
+
+/** Whether the last record of a life is of the level with which programs give up. */
+function endsWithFatal({ input }: ClusterModel, { node, life }: Absence): boolean {
+  const last = life?.lastLine;
+  return (
+    last !== undefined &&
+    observationsBy(input, node).some((seen) => seen.level === 'fatal' && placeOf(seen) === placeOf(last))
+  );
 }
 
 /** Whether a node wrote nothing for long before its last words too: then its silence does not tell how long it was away. */

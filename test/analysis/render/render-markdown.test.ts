@@ -19,10 +19,20 @@ describe('renderMarkdown', () => {
     expect(verdictWith({})).not.toContain('mended');
   });
 
+  it('says in the verdict what a cause brought about, unless that is minor', () => {
+    const verdictWith = (changes: Partial<Finding>): string => {
+      const effect = { role: 'consequence' as const, caused_by: ['F1'], title: 'db2 crashed', ...changes };
+      const findings = [sampleFinding('F1', 1), sampleFinding('F2', 1, effect)];
+      return verdictOf(sampleAnalysis(1, { findings }));
+    };
+    expect(verdictWith({ severity: 'high' })).toContain(' What followed: db2 crashed. ');
+    expect(verdictWith({ severity: 'low' })).not.toContain('followed');
+  });
+
   it('begins with the verdict: what, where, when, how sure', () => {
     const [first] = renderMarkdown(answerOf(2)).split('\n');
     expect(first).toBe(
-      '**Root cause: node-3 was cut off (F1) (network-partition on node-3, from 2026-11-02T10:00:32.000Z, lasting at the end of the logs, confidence 0.91). Do first: look at the switch between the racks.**',
+      '**Root cause: node-3 was cut off (F1) (network-partition on node-3, from 2026-11-02T10:00:32.000Z, lasting at the end of the logs, confidence 0.91). What followed: node-3 was cut off (F2). Do first: look at the switch between the racks.**',
     );
   });
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { Hypothesis } from '../../../src/diagnosis/hypothesis.ts';
 import { condense } from '../../../src/diagnosis/ranking/condense.ts';
 import type { Ranked } from '../../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
@@ -66,6 +67,30 @@ describe('consequences', () => {
     expect(
       titles(cut, found('cascading-failure', a, 101, cut), found('latency-spike', b, 101, cut)),
     ).toHaveLength(3);
+  });
+
+  const full = found('disk-full', a, 100);
+  const changed = (one: Ranked, changes: Partial<Hypothesis>): Ranked => ({
+    ...one,
+    hypothesis: { ...one.hypothesis, ...changes },
+  });
+
+  it('are left out where they call a node cut off that has trouble of its own, unless much speaks for it', () => {
+    const away = found('network-partition', a, 101, full);
+    expect(titles(full, away)).toHaveLength(1);
+    expect(titles(full, { ...away, confidence: 0.5 })).toHaveLength(2);
+  });
+
+  it('are left out where they blame a release for failures whose cause is known, unless its words do', () => {
+    const skew = found('version-skew', a, 101, full);
+    expect(titles(full, changed(skew, { unspecific: true }))).toHaveLength(1);
+    expect(titles(full, skew)).toHaveLength(2);
+  });
+
+  it('are left out where they call a node dead that only the one cut off misses', () => {
+    const death = found('node-crash', b, 101, cut);
+    expect(titles(cut, changed(death, { nodes: [b, a] }))).toHaveLength(1);
+    expect(titles(cut, changed(death, { nodes: [b, a, speaker('cedar')] }))).toHaveLength(2);
   });
 
   it('stay where their cause is in doubt', () => {

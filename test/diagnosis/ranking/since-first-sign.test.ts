@@ -50,7 +50,7 @@ describe('a partition that is first told by a timeout', () => {
   }
 
   it('is said to have begun earlier', () =>
-    expect(summaryWith('connection timed out')).toContain('that much earlier'));
+    expect(summaryWith('connection timed out')).toContain('earlier by as long as that waited'));
   it('is not where no route is its first sign', () =>
     expect(summaryWith('no route to host')).not.toContain('earlier'));
 });

@@ -1,0 +1,114 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Observation, observationsAbout, placeOf } from '../case.ts';
+import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
+import { clock } from '../wording.ts';
+
+/** What the logs show of a culprit while its fault lasted. */
+interface Conduct {
+  name: string;
+  /** Records that it wrote; undefined where it has no log. */
+  wrote: number | undefined;
+  /** The first line of each start. */
+  starts: Observation[];
+  /** Whether it wrote again once the fault was over. */
+  isBack: boolean;
+  /** The first record in which another found nothing listening at it, and no route to it. */
+  refused: Observation | undefined;
+  unrouted: Observation | undefined;
+}
+
+/** A fact that does not go with a pattern, in words; undefined where it does not hold. */
+type Refutation = (conduct: Conduct) => string | undefined;
+
+const LOOP_STARTS = 3;
+const MOST_CULPRITS = 3;
+const SLACK_MS = 5_000;
+/** The last words before a silence and the first after it are not of its time. */
+const BORDER_MS = 500;
+
+const startedAnew: Refutation = ({ name, starts }) => {
+  const [first] = starts;
+  if (first === undefined) return undefined;
+  const when = starts.length > 1 ? `${starts.length} times, first at` : 'at';
+  return `${name} started anew ${when} ${clock(first.timeMs)} (${placeOf(first)})`;
+};
+
+const startedOften: Refutation = (conduct) =>
+  conduct.starts.length >= LOOP_STARTS - 1 ? startedAnew(conduct) : undefined;
+
+const startedSeldom: Refutation = ({ name, wrote, starts: { length } }) =>
+  wrote === undefined || length >= LOOP_STARTS - 1
+    ? undefined
+    : `${name} ${length === 0 ? 'did not start anew' : 'started anew only once'}`;
+
+const wroteOn: Refutation = ({ name, wrote = 0, starts }) =>
+  wrote > 0 && starts.length === 0
+    ? `${name} wrote ${wrote === 1 ? 'a record' : `${wrote} records`} meanwhile and did not start anew`
+    : undefined;
+
+const wentOn: Refutation = ({ name, isBack, starts }) =>
+  isBack && starts.length === 0 ? `${name} went on afterwards and did not start anew` : undefined;
+
+const wasRefused: Refutation = ({ name, refused }) =>
+  refused && `the machine of ${name} answered that nothing listens (${placeOf(refused)})`;
+
+const hadNoRoute: Refutation = ({ name, unrouted }) =>
+  unrouted && `the machine of ${name} could not be reached at all (${placeOf(unrouted)})`;
+
+/** What does not go with a pattern, the most decisive first. */
+const AGAINST: Readonly<Record<string, readonly Refutation[]>> = {
+  'node-crash': [wroteOn, wentOn, startedOften],
+  'crash-loop': [startedSeldom],
+  'process-pause': [wroteOn, startedAnew, wasRefused, hadNoRoute],
+  'membership-flapping': [startedOften],
+};
+/** A node may be started anew to mend anything; but where it was found missing, its start tells that from a cut. */
+const DEATHS = new Set(['node-crash', 'crash-loop', 'quorum-loss']);
+const AGAINST_CUT = [startedAnew, wasRefused];
+
+/** What the culprits of a cause did meanwhile that does not go with a rival pattern: a sentence for each that did such. */
+export function refutationsOf(model: ClusterModel, cause: Hypothesis, rival: string): string[] {
+  const isCut = rival === 'network-partition' && DEATHS.has(cause.pattern);
+  const refutations = isCut ? AGAINST_CUT : (AGAINST[rival] ?? []);
+  return conductsOf(model, cause).flatMap((conduct) =>
+    refutations.flatMap((refute) => refute(conduct) ?? []).slice(0, 1),
+  );
+}
+
+/** What the silence of the culprits leaves open. */
+export function leftOpen(model: ClusterModel, cause: Hypothesis, rival: string): string[] {
+  if (cause.culprits.every((node) => node.speakers.length === 0))
+    return [`no log of ${listNames(cause.culprits)} itself is here, which would tell`];
+  const silent = conductsOf(model, cause).filter(({ wrote }) => wrote === 0);
+  if (rival === 'network-partition')
+    return silent.map(
+      ({ name }) => `${name} wrote nothing meanwhile: cut off, it might have missed the others`,
+    );
+  return rival === 'node-crash' || rival === 'process-pause'
+    ? silent.map(({ name }) => `${name} wrote nothing meanwhile, which would fit`)
+    : [];
+}
+
+function conductsOf(model: ClusterModel, cause: Hypothesis): Conduct[] {
+  return cause.culprits.slice(0, MOST_CULPRITS).map((node) => conductOf(model, cause, node));
+}
+
+function conductOf({ input, lives }: ClusterModel, { startMs, endMs }: Hypothesis, node: Node): Conduct {
+  const activity = input.activity.get(node);
+  const toMs = endMs ?? input.endMs;
+  const untilMs = endMs === undefined ? toMs : toMs - BORDER_MS;
+  const toldOf = (signal: string): Observation | undefined =>
+    observationsAbout(input, node).find(
+      (seen) => seen.signal === signal && seen.timeMs >= startMs && seen.timeMs <= toMs,
+    );
+  return {
+    name: node.name,
+    wrote: activity?.count(Math.min(startMs + BORDER_MS, untilMs), untilMs),
+    starts: (lives.get(node) ?? []).flatMap((life) =>
+      life.startBy && life.startMs > startMs && life.startMs <= toMs + SLACK_MS ? life.startBy : [],
+    ),
+    isBack: endMs !== undefined && (activity?.lastMs ?? 0) >= toMs,
+    refused: toldOf('connection-refused'),
+    unrouted: toldOf('no-route'),
+  };
+}

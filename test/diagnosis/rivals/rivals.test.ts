@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { diagnose } from '../../../src/diagnosis/diagnose.ts';
+import { caseOf, type Logs } from '../diagnose-logs.ts';
+import { app } from '../everyday-logs.ts';
+import { loneSilence } from '../rules/lone-silence.ts';
+import { nodeCrash } from '../rules/node-crash.ts';
+import { every } from '../write-log.ts';
+
+const against = (pattern: string, logs: Logs = {}): string | undefined =>
+  diagnose([caseOf(logs)]).rivals.find((rival) => rival.pattern === pattern)?.why;
+const crashOf = (name: string): Logs | undefined =>
+  nodeCrash.fires.find((each) => each.name.includes(name))?.logs;
+const SLOW_SYNCS = every(4, 60, 81, 'warn "slow fdatasync" "took":"2.5s"');
+
+describe('what speaks against another explanation', () => {
+  it('is that a silent node went on afterwards; what it wrote on waking is not of its silence', () => {
+    expect(against('node-crash', loneSilence.fires[1]?.logs)).toBe(
+      'desk-2 went on afterwards and did not start anew',
+    );
+  });
+
+  it('is what a node wrote meanwhile', () => {
+    expect(against('process-pause', { 'store.log': app('store', SLOW_SYNCS) })).toMatch(
+      /^store wrote \d+ records meanwhile/,
+    );
+  });
+
+  it.each(['process-pause', 'network-partition'])('is the new start of a dead node, for %s', (rival) => {
+    expect(against(rival, crashOf('vanishes and boots again'))).toMatch(
+      /^\w+ started anew at 10:0\d:\d\d \(\w+\.log:\d+\)$/,
+    );
+  });
+
+  it('is how often a node started, where it may have died but once', () => {
+    expect(against('node-crash', crashOf('dies at every start'))).toMatch(/started anew \d+ times, first at/);
+  });
+
+  it('is that a machine refuses connections, which that of a paused process does not', () => {
+    expect(against('process-pause', crashOf('without a log of its own'))).toMatch(
+      /answered that nothing listens \(\S+:\d+\)$/,
+    );
+  });
+
+  it('is what was looked for in vain, where nothing refutes it', () => {
+    expect(against('disk-full', { 'store.log': app('store', SLOW_SYNCS) })).toBe(
+      'no line by or about store at that time is a sign of it (looked for: no space)',
+    );
+  });
+
+  it('names the lines that would fit it as well', () => {
+    const unresolved = every(2, 60, 80, 'error "lookup rates.internal: no such host"');
+    const logs = { 'shop.log': app('shop', unresolved, '70.5 warn "dial tcp: connect: no route to host"') };
+    expect(against('network-partition', logs)).toMatch(
+      /^one line by or about shop at that time \(shop\.log:\d+\) would fit it as well$/,
+    );
+  });
+
+  it('leaves a cut open where a node was merely silent', () => {
+    expect(against('network-partition', loneSilence.fires[1]?.logs)).toMatch(
+      /^desk-2 wrote nothing meanwhile/,
+    );
+  });
+});
