@@ -110,6 +110,7 @@
       - 'has run out of space'
       - 'no space'
       - 'exceeded ... {storage|disk|backend|database} quota'
+      - 'is over {95|96|97|98|99}% full, available space'
     etcd:
       - 'mvcc: database space exceeded'
       - 'alarm:NOSPACE'
@@ -199,6 +200,7 @@
       - '10:00:06 store: cannot sort: Available space of 523345920 bytes is less than the required minimum of 524288000 bytes'
       - '10:00:06 store: disk is nearly full'
       - 'Error: Storage reached its minimum free drive threshold. (*errors.errorString)'
+      - '10:00:06 store: /srv/spill is over 95% full, available space: 0 GB'
     silent:
       - 'Disk free limit set to 50MB'
       - 'there is plenty of space left on /dev/sda1'

@@ -80,9 +80,9 @@ export type Rule = (model: ClusterModel) => Hypothesis[];
 export function proofOf(seen: Observation, weight = 1): Proof {
   return {
     file: seen.file,
-    line: seen.line,
+    line: (seen.quoted ?? seen).line,
     timeMs: seen.untimed ? undefined : (seen.writtenMs ?? seen.timeMs),
-    text: seen.text,
+    text: (seen.quoted ?? seen).text,
     node: seen.observer,
     weight,
     head: seen.head,

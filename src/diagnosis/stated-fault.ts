@@ -112,18 +112,16 @@ function isMereClient({ input }: ClusterModel, node: Node): boolean {
 function placeOf(model: ClusterModel, seen: Observation): Node {
   const about = model.input.catalogue.signals.get(seen.signal)?.about ?? 'self';
   if (about === 'self' && !isToldByClient(model, seen))
-    return (
-      toldOfFellow(model, seen) ?? namedBefore(model, seen) ?? toldOfServer(model, seen) ?? seen.observer
-    );
+    return toldOfOther(model, seen) ?? namedBefore(model, seen) ?? toldOfServer(model, seen) ?? seen.observer;
   return seen.subjects[0] ?? seen.observer;
 }
 
-/** What a node suffers from for a while, and may say itself only later: its disk is full, and a fellow knew it first. */
+/** What a node suffers from for a while, and may say itself only later: its disk is full, and another knew it first. */
 const LASTING = new Set(['no-space']);
 const LASTING_MS = 60_000;
 
-/** The fellow that a line names, where it says the same of itself about that time. */
-function toldOfFellow(
+/** The node that a line names, where it says the same of itself about that time. */
+function toldOfOther(
   { input }: ClusterModel,
   { signal, timeMs, observer, subjects }: Observation,
 ): Node | undefined {
@@ -131,7 +129,7 @@ function toldOfFellow(
   const near = { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS };
   return subjects.find(
     (subject) =>
-      subject.family === observer.family &&
+      (subject.family === observer.family || dependenciesOf(input).dependsOn(observer, subject)) &&
       observationsOf(input, [signal], { ...near, observer: subject }).length > 0,
   );
 }

@@ -95,7 +95,7 @@ export class VersionLog {
 
 /** Which values of a record, and so of its kind, tell of versions; undefined where it names none. */
 export function versionMembersOf(event: LogEvent): VersionMembers | undefined {
-  if (!NUMBERED.test(event.raw)) return undefined;
+  if (!NUMBERED.test((event.own ?? event).raw)) return undefined;
   const values = [...valuesOf(event)];
   const [version] =
     values.find(

@@ -19,12 +19,20 @@ export interface LogEvent {
   raw: string;
   /** The other physical lines of the record, in order (line + 1, line + 2, ...), capped by the reader. */
   rest: string[] | undefined;
+  /** The same as its program wrote them, where the file adds colours or a collector's envelope. */
+  own?: OwnLines | undefined;
   /** Whether these stand above it (line - 1, line - 2, ...), in a file whose latest line is the first. */
   isTurned?: boolean;
   /** Structured members: the JSON object of a JSON record, or key=value pairs where the format has them. */
   fields: Record<string, unknown> | undefined;
   /** Name of the format that recognised the record, e.g. `zap-json`, `log4j`, `unknown`. */
   format: string;
+}
+
+/** The lines of a record without what was added to them on their way into a file. They are for reading; what is quoted is `raw`. */
+export interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
+  /** Whether the record's `fields` are all its envelope's. */
+  lacksFields: boolean;
 }
 
 /** Line number of a physical line of a record: 0 for the first. */

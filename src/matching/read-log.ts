@@ -1,4 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
+import { withoutColours } from '../logs/formats/without-colours.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 
@@ -21,9 +22,6 @@ export interface LogReading {
   records: number;
 }
 
-/** Escape codes that colour a terminal's text: they would hide where words begin. */
-const COLOURS = /\u001b\[[0-9;]{0,20}m/g;
-
 /** What a program tells at other levels is its ordinary work, in whatever words. */
 const GRAVE = new Set(['warn', 'error', 'fatal']);
 
@@ -33,7 +31,7 @@ export function readLog(
   matcher: SignalMatcher,
   isBad: (signal: string) => boolean,
 ): LogReading {
-  const { events } = eventsOfText(text.replace(COLOURS, ''));
+  const { events } = eventsOfText(withoutColours(text));
   const statements: Statement[] = [];
   const messages: LogReading['messages'] = [];
   const isLevelled = events.some(({ level }) => level !== undefined);

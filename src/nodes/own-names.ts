@@ -1,5 +1,11 @@
+import { isAddress } from './address.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import { SESSIONS } from './identity-hints.ts';
+
+const OFTEN = 0.4;
+/** Who tells several addresses under one key keeps a register of others, and speaks most of the one that is in trouble. */
+const SEVERAL = 3;
+const NEARLY_ALL = 0.8;
 
 /**
  * What a node calls itself: what it says most often under one key, and each of its sessions. Where one of these values is its name with something
@@ -16,7 +22,8 @@ export function ownNames(speakers: readonly HintedSpeaker[], nodeName: string): 
         continue;
       }
       const total = [...values.values()].reduce((sum, n) => sum + n, 0);
-      for (const [value, n] of values) if (key === SESSIONS || n / total >= 0.4) names.add(value);
+      const least = [...values.keys()].filter(isAddress).length >= SEVERAL ? NEARLY_ALL : OFTEN;
+      for (const [value, n] of values) if (key === SESSIONS || n / total >= least) names.add(value);
     }
   }
   return names;

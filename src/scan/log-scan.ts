@@ -10,6 +10,7 @@ import { type Template, TemplateMiner } from '../templates/template-miner.ts';
 import { Beginnings } from './beginnings.ts';
 import { Glimpses } from './glimpses/glimpses.ts';
 import { KindTable } from './kind-table.ts';
+import { quotedOf } from './quoted-of.ts';
 import { readNames } from './read-names.ts';
 import { shapeOfRecord } from './record-shape.ts';
 import { cut, type SignalSighting } from './sighting-log.ts';
@@ -120,7 +121,7 @@ export class LogScan {
       kind.hintsLeft.set(speaker, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
       speaker.hintsLeft--;
     }
-    speaker.facts.add(event, kind.template.id);
+    speaker.facts.add(event.own?.lacksFields ? { ...event, fields: undefined } : event, kind.template.id);
     this.#watchForRestart(speaker, event, kind);
     if (endsProcess(event)) speaker.sightings.add(this.#unworded(CRASH_REPORT, speaker, event, kind));
     if (event.pid !== undefined && event.pid !== speaker.previousPid && !speaker.numbersThreads)
@@ -252,15 +253,17 @@ export class LogScan {
   }
 
   #keep(speaker: SpeakerScan, event: LogEvent, kind: Kind, match: SignalMatch): void {
-    const inside = match.lineOffset === 0 ? undefined : event.rest?.[match.lineOffset - 1];
+    const own = event.own ?? event;
+    const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
     speaker.sightings.add({
       signal: match.signal,
       speaker: speaker.key,
       file: speaker.file,
       line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
       timeMs: event.timeMs,
-      text: cut(inside ?? event.raw),
-      head: inside === undefined ? undefined : cut(event.raw),
+      text: cut(inside ?? own.raw),
+      quoted: event.own && quotedOf(event, match.lineOffset),
+      head: inside === undefined ? undefined : cut(own.raw),
       attrs: match.attrs,
       level: event.level,
       templateId: kind.template.id,

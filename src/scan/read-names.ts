@@ -8,7 +8,9 @@ const BANNER_LINES = 20;
  * Reads a record for names of nodes; returns whether its first line names anything new. The further lines are read where
  * it tells of no trouble: a banner with the addresses of its process, no stack trace.
  */
-export function readNames(hints: IdentityHints, { raw, rest, level, timeMs }: LogEvent): boolean {
+export function readNames(hints: IdentityHints, event: LogEvent): boolean {
+  const { raw, rest } = event.own ?? event;
+  const { level, timeMs } = event;
   const tellsNew = readIdentityHints(hints, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
   if (rest !== undefined && (level === undefined || level === 'info'))
     for (const line of rest.slice(0, BANNER_LINES))

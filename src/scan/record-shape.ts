@@ -19,13 +19,14 @@ const zeros = new WeakMap<KeptTokens, Map<string, boolean>>();
  * `shapeOfLine`: that of its first line, where it is known.
  */
 export function shapeOfRecord(event: LogEvent, kept: KeptTokens, shapeOfLine?: number): number {
+  const { raw, rest } = event.own ?? event;
   let shape =
-    event.fields !== undefined && event.raw.charCodeAt(0) === 123
+    event.fields !== undefined && raw.charCodeAt(0) === 123
       ? shapeOfMembers(event, event.fields, kept)
-      : (shapeOfLine ?? shapeOf(event.raw, kept));
-  if (event.rest !== undefined) {
-    for (let i = 0; i < event.rest.length && i < REST_LINES; i++) {
-      const line = event.rest[i];
+      : ((event.own === undefined ? shapeOfLine : undefined) ?? shapeOf(raw, kept));
+  if (rest !== undefined) {
+    for (let i = 0; i < rest.length && i < REST_LINES; i++) {
+      const line = rest[i];
       if (line !== undefined) shape = mix(shape, shapeOf(line, kept), i + 1);
     }
   }

@@ -15,6 +15,8 @@ export interface SignalSighting extends Sighting {
   templateId: number;
   /** Time of the record or, where it bears none, of the last one before it that does. */
   placedMs: number | undefined;
+  /** What is to be quoted in place of `text`, which is what its program wrote: a part of a line of its file. */
+  quoted?: Pick<Sighting, 'line' | 'text'> | undefined;
   /** The first line of the record where the signal stands in a later one (a stack trace). */
   head: string | undefined;
   /** How many records it stands for where a long log was thinned. */

@@ -1,5 +1,7 @@
 import type { Sighting } from '../facts/fact.ts';
 import type { LogEvent } from '../logs/event.ts';
+import { isOfMain } from '../logs/formats/crash.ts';
+import { quotedOf } from './quoted-of.ts';
 import { cut, type SignalSighting } from './sighting-log.ts';
 import type { SpeakerScan } from './speaker-scan.ts';
 
@@ -29,8 +31,10 @@ const FATAL_ENDS = new Set(['klog', 'cockroach']);
 const FATAL_LEVEL = /level(?:=|":")fatal/;
 
 /** Whether a record is the last of its process: what a runtime prints of an unhandled error, or a fatal one of such a logger. */
-export function endsProcess({ format, level, raw }: LogEvent): boolean {
-  return format === 'crash' || (level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test(raw)));
+export function endsProcess({ format, level, raw, own }: LogEvent): boolean {
+  return (
+    format === 'crash' || (level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test(own?.raw ?? raw)))
+  );
 }
 
 /** A sighting of what no wording says: a log that begins anew, a process that is another one. */
@@ -42,16 +46,20 @@ export function unwordedSighting(
   clockMs: number | undefined,
   previous: Sighting | undefined,
 ): SignalSighting {
+  const { raw, rest = [] } = event.own ?? event;
+  // Of a crash report its error is quoted, not the place of the throw.
+  const offset = event.format === 'crash' ? rest.findIndex((line) => line.trim() === event.message) + 1 : 0;
   return {
     signal,
     speaker: speaker.key,
     file: speaker.file,
     line: event.line,
     timeMs: event.timeMs,
-    text: cut(event.raw),
+    text: cut(raw),
+    quoted: offset > 0 || event.own !== undefined ? quotedOf(event, offset) : undefined,
     head: undefined,
     attrs: {},
-    level: event.level,
+    level: isOfMain(event) ? 'fatal' : event.level,
     templateId,
     placedMs: clockMs,
     weight: 1,

@@ -17,7 +17,8 @@ interface PartialMatch {
  * For the error text of a failing case; not for speed.
  */
 export function explainMiss(entry: SignalEntry, record: MatchedRecord): string {
-  const lines = [record.raw, ...(record.rest ?? [])];
+  const { raw, rest = [] } = record.own ?? record;
+  const lines = [raw, ...rest];
   for (const source of entry.unless) {
     if (lines.some((line) => matchedSpan(parsePhrase(source), line) !== undefined)) {
       return `cancelled by unless ${JSON.stringify(source)}`;

@@ -22,7 +22,8 @@ const SETTINGS_MEMBER = /(?:config|configuration|settings)"?[:=] ?"?\{/i;
 const MESSAGE_MEMBER = /"@?(?:msg|message)" ?:/;
 
 /** What a record is matched by. */
-export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> & Partial<Pick<LogEvent, 'level'>>;
+export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
+  Partial<Pick<LogEvent, 'level' | 'own'>>;
 
 /** Reads off records which signals of the catalogue they state. */
 export class SignalMatcher {
@@ -75,7 +76,8 @@ export class SignalMatcher {
     return this.#matchRecord(event, rules);
   }
 
-  #matchRecord(event: MatchedRecord, rules: readonly Rule[] | undefined): SignalMatch[] {
+  #matchRecord(record: MatchedRecord, rules: readonly Rule[] | undefined): SignalMatch[] {
+    const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#matches = [];
     if (this.#cancelled.size > 0) this.#cancelled.clear();
     this.#matchLine(event.raw, 0, rules);

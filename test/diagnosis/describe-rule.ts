@@ -10,8 +10,8 @@ interface Firing {
   pattern: string;
   /** In any order; not checked where it is absent. */
   culprits?: string[];
-  /** Second at which it begins, and how far off the answer may be (default 10 s). */
-  startS: number;
+  /** Second at which it begins, and how far off the answer may be (default 10 s); undefined where no time is to be told. */
+  startS: number | undefined;
   withinS?: number;
   /** Default true: the answer's first finding. */
   first?: boolean;
@@ -48,8 +48,9 @@ export function describeRule(rule: string, { patterns, fires, quiet }: RuleCases
         if (first) expect(found?.role).toBe('root-cause');
         if (culprits)
           expect([...(found?.culprits ?? [])].sort(), tell(findings)).toEqual([...culprits].sort());
-        const offMs = Math.abs(Date.parse(found?.start ?? '') - atSecond(startS));
-        expect(offMs, tell(findings)).toBeLessThanOrEqual(withinS * 1_000);
+        const offMs = Math.abs(Date.parse(found?.start ?? '') - atSecond(startS ?? 0));
+        if (startS === undefined) expect(found?.start).toBeUndefined();
+        else expect(offMs, tell(findings)).toBeLessThanOrEqual(withinS * 1_000);
         for (const proof of found?.evidence ?? [])
           expect(logs[proof.file]?.split('\n')[proof.line - 1]).toContain(proof.text.replace(/…$/, ''));
         expect(found?.evidence.length).toBeGreaterThan(0);

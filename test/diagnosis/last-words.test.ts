@@ -27,3 +27,13 @@ describe('the last record before a crash', () => {
     expect(crashAfter('error')?.summary).toMatch(/^etcd1 stopped without a goodbye/);
   });
 });
+
+describe('a crash report', () => {
+  it('is quoted by its error, not by the place of the throw', () => {
+    const report =
+      "/app/shop.js:3\n  throw err;\n  ^\n\nError: Cannot find module 'pg'\n    at main (/app/shop.js:3:9)\n";
+    expect(diagnoseLogs({ 'shop.log': report })[0]?.evidence).toMatchObject([
+      { line: 5, text: "Error: Cannot find module 'pg'" },
+    ]);
+  });
+});

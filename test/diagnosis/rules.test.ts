@@ -38,6 +38,7 @@ import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
 import { unnamedLoss } from './rules/unnamed-loss.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
+import { untimedDeaths } from './rules/untimed-deaths.ts';
 
 /** The cases of each rule; one test file runs them all, so that the catalogue is read once. */
 const CASES: Record<string, RuleCases> = {
@@ -77,6 +78,7 @@ const CASES: Record<string, RuleCases> = {
   throughput,
   'unanswered-requests': unansweredRequests,
   'unsteady-member': unsteadyMember,
+  'untimed-deaths': untimedDeaths,
 };
 
 for (const [rule, cases] of Object.entries(CASES)) describeRule(rule, cases);

@@ -81,6 +81,28 @@ describe('recordings under other names and addresses', () => {
   });
 });
 
+describe('recordings in colours, in envelopes, in one file', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const missesOf = (way: string): string => {
+    expect(run('wrap.mjs', way, join(folder, way), join(ROOT, 'test/golden')).status).toBe(0);
+    return run('misses.mjs', join(folder, way)).stdout;
+  };
+  let plain = '';
+  beforeAll(() => {
+    plain = missesOf('plain');
+  }, 120_000);
+
+  it.each(['docker', 'journal', 'compose', 'kubectl', 'fluent-bit'])(
+    'are diagnosed as they were: %s',
+    { timeout: 120_000 },
+    (way) => {
+      expect(plain).toMatch(/faults: [1-9]/);
+      expect(missesOf(way)).toBe(plain);
+    },
+  );
+});
+
 describe('recordings as logs are collected outside a lab', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -20,6 +20,18 @@ const { directory } = caseOf({
 });
 const named = (text: string): string[] => directory.mentionedIn(text).map(({ name }) => name);
 
+describe('an address under a key that a log also tells of others', () => {
+  const ownerOf = (...hosts: number[]): string | undefined =>
+    caseOf({
+      'head.log': log4j(...hosts.map((host, i) => `${i} INFO step${'xyzvw'[i]} node_name=10.0.0.${host}`)),
+    })
+      .directory.mentionedIn('lost 10.0.0.4:7000')
+      .map(({ name }) => name)[0];
+
+  it('is not its own, though it is told most', () => expect(ownerOf(2, 3, 4, 4, 4)).not.toBe('head'));
+  it('is its own where it tells hardly another', () => expect(ownerOf(4, 4, 4, 2)).toBe('head'));
+});
+
 describe('a member', () => {
   it.each([
     ['Error sending fetch request to node 2: closed', 'west'],

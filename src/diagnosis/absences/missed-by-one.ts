@@ -1,15 +1,15 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Case, Observation } from '../case.ts';
+import { type Case, type Observation, observationsAbout } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
-import type { Span } from './silent-nodes.ts';
+import { BORDER_MS, type Span } from './silent-nodes.ts';
 
 const LASTING_MS = 10_000;
 const AT_WORK = 3;
 const FELLOWS = 2;
 
 /**
- * Whether of several callers that do the same work one alone misses a server for long, while its fellows work on: its own link
- * is cut. A server that stands still is missed by all.
+ * Whether of several callers that do the same work one alone misses a server for long, while its fellows work on or a third
+ * gives it up: its own link is cut. A server that stands still is missed by all.
  */
 export function isMissedByOne(
   input: Case,
@@ -20,12 +20,24 @@ export function isMissedByOne(
   const fromMs = missed[0]?.timeMs ?? toMs;
   const [caller, ...others] = distinct(missed.map(({ observer }) => observer));
   if (caller === undefined || others.length > 0 || toMs - fromMs < LASTING_MS) return false;
+  if (node.family === caller.family) return false;
+  if (isGivenUp(input, caller, node, { fromMs, toMs })) return true;
   const fellows = input.nodes.filter(
     (other) => other !== caller && other !== node && other.family === caller.family,
   );
   return (
-    node.family !== caller.family &&
     fellows.length >= FELLOWS &&
     fellows.every((fellow) => (input.activity.get(fellow)?.count(fromMs, toMs) ?? 0) >= AT_WORK)
   );
+}
+
+/** What a failure detector says; a request that times out may have waited for the same server. */
+const GIVEN_UP = new Set(['peer-unreachable', 'member-suspected', 'member-removed']);
+
+/** Whether a caller is given up both by the server that it misses and by a third. */
+function isGivenUp(input: Case, caller: Node, server: Node, { fromMs, toMs }: Span): boolean {
+  const judges = observationsAbout(input, caller)
+    .filter(({ signal, timeMs }) => GIVEN_UP.has(signal) && timeMs >= fromMs && timeMs <= toMs + BORDER_MS)
+    .map(({ observer }) => observer);
+  return judges.includes(server) && judges.some((judge) => judge !== server && judge !== caller);
 }

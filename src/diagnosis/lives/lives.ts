@@ -11,6 +11,7 @@ import {
   observationsOf,
 } from '../case.ts';
 import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
+import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
@@ -75,7 +76,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     const startMs = (start && (quietBy(start)?.toMs ?? start.timeMs)) ?? activity.firstMs;
     const opening = start ? undefined : (readyAtOnce(own, startMs) ?? openingStart(input, node, starts));
     const quiet = next && quietBy(next);
-    const endMs = next ? (quiet?.fromMs ?? lastOf(activity, next)) : activity.lastMs;
+    const endMs = next ? (quiet?.fromMs ?? lastRecordBefore(activity, next, startMs)) : activity.lastMs;
     const ready = observationsOf({ observations: own }, ['process-ready'], {
       fromMs: startMs,
       toMs: Math.min(endMs, startMs + LONGEST_START_MS),
@@ -96,7 +97,8 @@ export function livesOf(input: Case, node: Node): Life[] {
       readyMs: ready?.timeMs,
       endMs: isPart ? startMs : endMs,
       ...end,
-      lastLine: quiet ? undefined : next?.previous,
+      lastLine:
+        quiet || endMs > (next?.previous?.timeMs ?? endMs) + OVERTAKEN_MS ? undefined : next?.previous,
     };
   });
   const all = withFailedStarts(own, activity, seen).map((life, i, lives) =>
@@ -142,16 +144,6 @@ function isRefusedBefore({ timeMs, previous }: Observation, complaints: readonly
   return complaints.some(
     (seen) => seen.signal === 'connection-refused' && seen.timeMs >= fromMs && seen.timeMs <= timeMs,
   );
-}
-
-const OVERTAKEN_MS = 1_000;
-
-/** Time of the last record before a start; that of another thread of the new process may stand between. */
-function lastOf(activity: NodeActivity, { timeMs, previous }: Observation): number {
-  const beforeMs = previous?.timeMs;
-  return beforeMs !== undefined && beforeMs <= timeMs
-    ? beforeMs
-    : (activity.lastBefore(timeMs - OVERTAKEN_MS) ?? timeMs);
 }
 
 const READY_SOON_MS = 30_000;

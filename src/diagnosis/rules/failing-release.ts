@@ -29,7 +29,7 @@ export function failingRelease(model: ClusterModel): Hypothesis[] {
     return lives.flatMap((life, i) => {
       if (lives[i - 1]?.ending !== 'orderly') return [];
       const failures = failuresSince(model, node, life, fellows);
-      return failures.length === 0 ? [] : [release(node, life, fellows, failures)];
+      return failures.length === 0 ? [] : [release(model, life, fellows, failures)];
     });
   });
 }
@@ -58,12 +58,17 @@ function oneALine(seen: readonly Observation[]): Observation[] {
 }
 
 function release(
-  node: Node,
-  { startMs, startBy }: Life,
+  { input }: ClusterModel,
+  { node, startMs, startBy }: Life,
   fellows: readonly Node[],
   failures: readonly Observation[],
 ): Hypothesis {
-  const worded = failures.filter(({ signal }) => signal !== 'request-failed');
+  // A mismatch that its fellows tell too, at their own starts, did not come with this one.
+  const usual = fellows.flatMap((observer) => observationsOf(input, FAILS, { observer }));
+  const worded = failures.filter(
+    ({ signal, templateId }) =>
+      signal !== 'request-failed' && !usual.some((seen) => seen.templateId === templateId),
+  );
   return {
     pattern: 'version-skew',
     culprits: [node],

@@ -35,6 +35,7 @@ import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { unnamedLoss } from './unnamed-loss.ts';
 import { unsteadyMember } from './unsteady-member.ts';
+import { untimedDeaths } from './untimed-deaths.ts';
 
 /** All rules; their order does not matter. */
 export const RULES: readonly Rule[] = [
@@ -74,4 +75,5 @@ export const RULES: readonly Rule[] = [
   unansweredRequests,
   unnamedLoss,
   unsteadyMember,
+  untimedDeaths,
 ];

@@ -4,7 +4,7 @@ import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
-import { clock } from '../wording.ts';
+import { clock, during } from '../wording.ts';
 
 /** Messages processed twice, and messages that never arrived: ids and sequence numbers compared. */
 export function messageOrder(model: ClusterModel): Hypothesis[] {
@@ -70,7 +70,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: last.timeMs,
       title: `messages reach ${node.name} more than once`,
-      summary: `${countOf(episode)} records from ${clock(first.timeMs)} to ${clock(last.timeMs)} speak of redelivered or repeated messages.`,
+      summary: `${countOf(episode)} records ${during(first.timeMs, last.timeMs)} speak of redelivered or repeated messages.`,
       proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
       support: countOf(episode),
       strength: Math.min(0.85, 0.5 + 0.02 * countOf(episode)),

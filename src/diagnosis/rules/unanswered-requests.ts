@@ -3,7 +3,7 @@ import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
-import { clock } from '../wording.ts';
+import { clock, during } from '../wording.ts';
 
 const GIVEN_UP = ['request-timeout', 'retries-exhausted'];
 /** What says that there was no connection: then the callee is away, not slow. */
@@ -100,7 +100,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, CALM_MS),
     endMs: last.timeMs,
     title: isNamed ? `${callee.name} answers too late` : `requests of ${callee.name} time out`,
-    summary: `${count} records of ${listNames(callers)} from ${clock(first.timeMs)} to ${clock(last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
+    summary: `${count} records of ${listNames(callers)} ${during(first.timeMs, last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
     proofs: own.slice(0, 6).map((seen) => proofOf(seen, 4)),
     support: count,
     strength: Math.min(

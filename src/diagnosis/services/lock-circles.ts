@@ -2,7 +2,7 @@ import { toldMs } from '../absences/told-duration.ts';
 import { observationsOf, placeOf, placesOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
-import { clock } from '../wording.ts';
+import { during } from '../wording.ts';
 import { waitCircles } from './wait-circles.ts';
 
 const CALM_MS = 30_000;
@@ -29,7 +29,7 @@ function circles(model: ClusterModel): Hypothesis[] {
         startMs: first.timeMs,
         endMs: last.timeMs,
         title: `lock waits form a circle at ${node.name}`,
-        summary: `${episode.length} records of ${node.name} from ${clock(first.timeMs)} to ${clock(last.timeMs)} tell of waits for locks whose holders wait for each other.`,
+        summary: `${episode.length} records of ${node.name} ${during(first.timeMs, last.timeMs)} tell of waits for locks whose holders wait for each other.`,
         proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 5)),
         support: episode.length,
         strength: Math.min(0.94, 0.82 + 0.02 * episode.length),
@@ -68,7 +68,7 @@ function circlesBetween({ input }: ClusterModel): Hypothesis[] {
         startMs: first.timeMs - Math.min(toldMs(first) ?? 0, CALM_MS),
         endMs: last.timeMs,
         title: `${listNames(culprits)} ${givesWay ? 'give way to each other again and again' : 'wait for each other'}`,
-        summary: `${episode.length} records from ${clock(first.timeMs)} to ${clock(last.timeMs)} tell of waits for what another of them holds, in a circle.`,
+        summary: `${episode.length} records ${during(first.timeMs, last.timeMs)} tell of waits for what another of them holds, in a circle.`,
         proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 5)),
         support: episode.length,
         strength: Math.min(0.94, 0.82 + 0.02 * episode.length),

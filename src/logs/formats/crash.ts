@@ -49,3 +49,26 @@ export function readCrash(text: string): LogEvent | undefined {
 export function readTrace(text: string): LogEvent | undefined {
   return ERROR.test(text) ? createEvent('crash', text, { level: 'error' }) : undefined;
 }
+
+/** Node's report begins with the place of the throw, and Python's with its frames: the error stands in a later line. */
+const NODE_ERROR = /^(?:\[?\w*(?:Error|Exception)\b|Uncaught )/;
+const PYTHON_ERROR = /^[A-Za-z_][\w.]{0,200}(?:Error|Exception|Exit|Interrupt|Warning|Configured)\b/;
+const OF_MAIN = /^Exception in thread "main" |, in (?:<module>|_run_module_as_main)$/;
+
+/** Gives a crash report whose lines are all there its error for a message. */
+export function finishCrash(event: LogEvent): void {
+  const { raw, rest = [] } = event.own ?? event;
+  const isPython = raw.startsWith('Traceback');
+  const error = isPython
+    ? rest.findLast((line) => PYTHON_ERROR.test(line))
+    : /:\d+$/.test(event.message)
+      ? rest.find((line) => NODE_ERROR.test(line))
+      : undefined;
+  if (error !== undefined) event.message = error.trim();
+}
+
+/** Whether a record is a trace that reaches up to where its program began: nobody caught it, and the process ended. */
+export function isOfMain(event: LogEvent): boolean {
+  const { raw, rest } = event.own ?? event;
+  return event.format === 'crash' && OF_MAIN.test(raw.startsWith('Traceback') ? (rest?.[0] ?? '') : raw);
+}

@@ -1,6 +1,17 @@
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { isDigit, isLetter, isLower, PIPE, SPACE, skipSpaces } from './text.ts';
+import {
+  digitsEnd,
+  isDigit,
+  isLetter,
+  isLower,
+  MINUS,
+  OPEN_BRACKET,
+  PIPE,
+  SLASH,
+  SPACE,
+  skipSpaces,
+} from './text.ts';
 import { unwrap } from './unwrap.ts';
 
 const AT = 64;
@@ -51,7 +62,7 @@ export function readStern(text: string, context: FormatContext): ReadResult {
   return event.format === 'stern' ? undefined : event;
 }
 
-/** `2026-10-06T16:13:48.2501552Z`: shorter stamps are a program's own. */
+/** `2026-10-06T16:13:48.2501552Z`: shorter stamps are a program's own, unless another date follows (as behind `ts`). */
 const STAMP_LENGTH = 28;
 
 /**
@@ -61,10 +72,24 @@ const STAMP_LENGTH = 28;
  * @param end position behind the timestamp.
  */
 export function readStamped(text: string, end: number, context: FormatContext): ReadResult {
-  if (end < STAMP_LENGTH || codeAt(text, end - 1) !== 90 || codeAt(text, 10) !== 84) return undefined;
+  const isStamp = end >= STAMP_LENGTH && codeAt(text, end - 1) === 90 && codeAt(text, 10) === 84;
+  if (!isStamp && !beginsWithDate(text, end + 1)) return undefined;
   const timeMs = context.time.ms;
   const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);
   context.time.readAt(text, 0);
-  const isPlain = event.timeMs === timeMs && /^(?:stamped|text)$/.test(event.format);
-  return isPlain && !context.continues ? undefined : event;
+  const isPlain = context.isTimedByEnvelope === true && /^(?:stamped|text)$/.test(event.format);
+  if (!isPlain || context.continues || (isStamp && context.selfTimed?.has('stamped'))) return event;
+  context.isBare = false;
+  return undefined;
+}
+
+/** Whether a year and a month stand at a position, in brackets or not. */
+function beginsWithDate(text: string, pos: number): boolean {
+  const at = codeAt(text, pos) === OPEN_BRACKET ? pos + 1 : pos;
+  const separator = codeAt(text, at + 4);
+  return (
+    (separator === MINUS || separator === SLASH) &&
+    codeAt(text, at + 7) === separator &&
+    digitsEnd(text, at) === at + 4
+  );
 }

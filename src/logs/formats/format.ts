@@ -18,6 +18,12 @@ export interface FormatContext {
   isDocument?: boolean;
   /** Names that stand before each line of a node. */
   labels?: Set<string>;
+  /** Whether the last line had no header of its own inside a collector's envelope. */
+  isBare?: boolean;
+  /** Tags of syslog, and `stamped`, behind which records came that tell their time themselves. */
+  selfTimed?: Set<string>;
+  /** Whether what was last taken out of an envelope told no time of its own. */
+  isTimedByEnvelope?: boolean;
   /** The node whose lines follow, where the file says it of each part. */
   heading?: string;
   /** Whether the file's first structured record says who speaks; undefined before it. */
@@ -57,6 +63,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
     message,
     raw: '',
     rest: undefined,
+    own: undefined,
     fields: parts.fields,
     format,
   };

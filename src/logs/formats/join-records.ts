@@ -1,26 +1,21 @@
 import type { EventReceiver, LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { readCrash, readTrace } from './crash.ts';
+import { readTrace } from './crash.ts';
 import { type ExportColumns, recordOfRow } from './export-rows.ts';
 import { createEvent, type FormatContext } from './format.ts';
 import { readHeading } from './gathered.ts';
 import { readLine } from './index.ts';
-import { finishJournaldExport } from './journald-export.ts';
 import { type JsonBlock, MAX_BLOCK, MAX_INDENT, recordsOfBlock } from './json-block.ts';
 import { levelOfMessage } from './levels.ts';
-import { continuesMinio, finishMinio } from './minio.ts';
-import { continuesMysqlSlow, finishMysqlSlow } from './products.ts';
-import { julSecondLine } from './reports.ts';
-import { CLOSE_BRACE, EQUALS, GREATER, isSpace, OPEN_BRACE, trimEnd } from './text.ts';
+import { finishRecord, goesOnByItself, isOfSpeaker, isSaidAgain, isWhole, takesLine } from './open-record.ts';
+import { CLOSE_BRACE, EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
 import { isContinuation } from './unwrap.ts';
-import { finishLog4jXml } from './xml.ts';
+import { withoutColours } from './without-colours.ts';
 
 /** Lines that a record may hold beside its first. */
 const MAX_REST = 200;
-/** Shorter lines are repeated in any output: braces, rulers. */
-const LEAST_SENTENCE = 30;
-const ESCAPE = '\u001b';
-const COLOURS = /\u001b\[[0-9;?]*[A-Za-z]/g;
+/** What a program prints at once, a collector takes in within so long. */
+const AT_ONCE_MS = 100;
 
 /** Gives the records of a file's lines, in order. */
 export interface RecordJoiner {
@@ -43,6 +38,10 @@ export interface RecordJoiner {
 export function createRecordJoiner(context: FormatContext, onEvent: EventReceiver): RecordJoiner {
   let current: LogEvent | undefined;
   let headersKnown = false;
+  /** Whether the open record has no header but its envelope. */
+  let isBare = false;
+  /** Whether it came in one: so do its further lines. */
+  let isInEnvelope = false;
   let stopped = false;
   let countedFormat = '';
   let countedLines = 0;
@@ -52,8 +51,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   return joiner;
 
   function push(raw: string, line: number): boolean {
-    const clean = raw.includes(ESCAPE) ? raw.replace(COLOURS, '') : raw;
-    const text = trimEnd(clean);
+    const text = trimEnd(withoutColours(raw));
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw, line);
     if (text.length < MAX_INDENT && text.endsWith('{') && text.trim() === '{') {
@@ -70,15 +68,15 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
       flush();
       return !stopped;
     }
-    if (current !== undefined && takesLine(current, text)) return append(raw, line);
-    context.continues = false;
+    if (current !== undefined && !isInEnvelope && takesLine(current, text)) return append(raw, line);
+    context.continues = context.isBare = false;
     const found = readLine(text, context);
     return found === undefined ? pushUnknown(text, raw, line) : pushFound(found, raw, line);
   }
 
   /** A row may hold several lines, of which the first is the record's. */
   function pushRow(columns: ExportColumns, text: string, raw: string, line: number): boolean {
-    context.continues = false;
+    context.continues = context.isBare = false;
     const [first = raw, ...rest] = raw.split('\n');
     const isOpen = pushFound(recordOfRow(text, columns, context), first, line);
     for (const [index, each] of rest.entries()) append(each, line + 1 + index);
@@ -86,17 +84,32 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   function pushFound(found: LogEvent | LogEvent[], raw: string, line: number): boolean {
-    if (context.continues && current !== undefined && !Array.isArray(found) && isOfSpeaker(found, current))
-      return append(raw, line);
+    if (!Array.isArray(found) && found.own?.raw === '' && context.columns === undefined) return !stopped;
+    if (current !== undefined && !Array.isArray(found) && continues(current, found))
+      return append(raw, line, found.own?.raw);
     headersKnown = true;
     flush();
-    if (!Array.isArray(found)) return begin(found, raw, line);
+    if (!Array.isArray(found)) {
+      isBare = context.isBare === true;
+      return begin(found, raw, line);
+    }
     const inOrder = isNewestFirst(found) ? found.toReversed() : found;
     for (const event of inOrder) {
       flush();
       begin(event, event.raw || raw, context.isDocument === true ? joiner.events + 1 : line);
     }
     return !stopped;
+  }
+
+  /** Whether a line in an envelope goes on with the open record, as it would without one. */
+  function continues(open: LogEvent, found: LogEvent): boolean {
+    if (!isOfSpeaker(found, open)) return false;
+    const text = found.own?.raw;
+    if (text === undefined) return context.continues;
+    if (open.rest !== undefined && open.rest.length >= MAX_REST) return context.continues;
+    if (context.continues || takesLine(open, text)) return true;
+    if (context.isBare !== true || isBare || isSaidAgain(open, text)) return false;
+    return found.timeMs === undefined || Math.abs(found.timeMs - (open.timeMs ?? 0)) <= AT_ONCE_MS;
   }
 
   /** Collects an object that is printed over several lines; one that is no record goes on as the lines it is made of. */
@@ -128,6 +141,9 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   function begin(event: LogEvent, raw: string, line: number): boolean {
     event.line = line;
     event.raw = raw;
+    isInEnvelope = event.own !== undefined;
+    const plain = isInEnvelope ? raw : withoutColours(raw);
+    if (plain !== raw) event.own = { raw: plain, rest: undefined, lacksFields: false };
     event.node ??= context.heading;
     current = event;
     return !stopped;
@@ -139,14 +155,13 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return !stopped;
   }
 
-  function append(raw: string, line: number): boolean {
+  function append(raw: string, line: number, own = withoutColours(raw)): boolean {
     if (current === undefined) return true;
-    current.rest ??= [];
     if (line < current.line) current.isTurned = true;
-    // Blank lines that were passed over keep their place, so that rest[i] is line + 1 + i.
-    while (current.rest.length < Math.min(MAX_REST, line - current.line - 1)) current.rest.push('');
-    if (current.rest.length < MAX_REST) current.rest.push(raw);
-    if (current.message === '') current.message = raw.trim();
+    if (own !== raw) current.own ??= { raw: current.raw, rest: current.rest?.slice(), lacksFields: false };
+    addLine(current, raw, line - current.line);
+    if (current.own !== undefined) addLine(current.own, own, line - current.line);
+    if (current.message === '') current.message = own.trim();
     return true;
   }
 
@@ -155,10 +170,10 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     const trace = readTrace(text);
     const joins =
       current !== undefined &&
-      !(trace !== undefined && isWhole(current)) &&
+      !(trace !== undefined && isWhole(current, text)) &&
       (isSpace(codeAt(text, 0)) ||
         isContinuation(text) ||
-        (headersKnown && !full && !isSaidAgain(current, raw)) ||
+        (headersKnown && !full && !isSaidAgain(current, withoutColours(raw))) ||
         current.format === 'crash');
     if (joins) return append(raw, line);
     flush();
@@ -179,7 +194,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (current === undefined) return;
     const event = current;
     current = undefined;
-    finish(event);
+    finishRecord(event, context);
     add(event);
   }
 
@@ -207,81 +222,16 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     flush();
     countFormat('');
   }
+}
 
-  function finish(event: LogEvent): void {
-    if (event.format === 'journald-export') finishJournaldExport(event, context);
-    else if (event.format === 'crash') finishCrash(event);
-    else if (event.format === 'mysql-slow') finishMysqlSlow(event);
-    else if (event.format === 'minio') finishMinio(event);
-    else if (event.format === 'log4j-xml') finishLog4jXml(event);
-    else if (event.format === 'java-util-logging' && event.message === '')
-      event.message = event.component ?? '';
-    else if (event.message === '') event.message = event.raw.trim();
-  }
+/** Blank lines that were passed over keep their place, so that `rest[i]` is the line `i + 1` after the first. */
+function addLine(lines: Pick<LogEvent, 'rest'>, text: string, offset: number): void {
+  lines.rest ??= [];
+  while (lines.rest.length < Math.min(MAX_REST, offset - 1)) lines.rest.push('');
+  if (lines.rest.length < MAX_REST) lines.rest.push(text);
 }
 
 /** Whether the records that share a line stand as a search in a log store gives them. */
 function isNewestFirst(found: readonly LogEvent[]): boolean {
   return (found[0]?.timeMs ?? 0) > (found.at(-1)?.timeMs ?? Number.POSITIVE_INFINITY);
-}
-
-/** Whether a line repeats the one before, word for word: one process after the other says it before it can write a header. */
-function isSaidAgain({ raw, rest }: LogEvent, line: string): boolean {
-  return line.length >= LEAST_SENTENCE && (rest?.at(-1) ?? raw) === line;
-}
-
-/** Whether a line inside an envelope can be of the speaker of the open record: an envelope that names none tells nothing of it. */
-function isOfSpeaker(line: LogEvent, record: LogEvent): boolean {
-  return line.node === undefined || line.node === record.node;
-}
-
-/** Whether records of a format take further lines by rules of their own. */
-export function goesOnByItself(format: string): boolean {
-  return /^(?:journald-export|mysql-slow|minio|log4j-xml|java-util-logging|crash|unknown)$/.test(format);
-}
-
-/**
- * Whether a record is over when a stack trace begins: JSON on one line holds its own; another trace ended with its error,
- * unless it says that a further one follows. Python leaves a line blank before one that does.
- */
-function isWhole({ format, raw, rest }: LogEvent): boolean {
-  const last = rest?.at(-1) ?? '';
-  if (last !== '' && [raw, ...(rest ?? [])].some((line) => line.startsWith(PYTHON_STACK))) return true;
-  if (format !== 'crash') return codeAt(raw, 0) === OPEN_BRACE && codeAt(raw, raw.length - 1) === CLOSE_BRACE;
-  return /^[A-Za-z]\w*(?:\.\w+)*(?:$|: )/.test(last);
-}
-
-const PYTHON_STACK = 'Traceback (most recent call last):';
-
-/** Whether an open record takes a line by its own rules, before any header is looked for. */
-function takesLine(current: LogEvent, text: string): boolean {
-  if (current.format === 'journald-export') return !text.startsWith('__CURSOR=');
-  if (current.format === 'mysql-slow') return codeAt(text, 0) !== 50 && continuesMysqlSlow(current, text);
-  if (current.format === 'minio') return continuesMinio(text);
-  if (current.format === 'log4j-xml') return !text.startsWith('<log4j:event');
-  if (current.format === 'java-util-logging' && current.rest === undefined) {
-    const second = julSecondLine(text);
-    if (second === undefined) return false;
-    current.level = second.level;
-    current.message = second.message;
-    return true;
-  }
-  return (
-    current.format === 'crash' &&
-    (isSpace(codeAt(text, 0)) || (readCrash(text) !== undefined && !beginsLike(current, text)))
-  );
-}
-
-const HEAD = 7;
-
-/** Whether a crash report begins as the open one did: a process that was started again died again. */
-function beginsLike({ raw }: LogEvent, text: string): boolean {
-  return raw.slice(0, HEAD) === text.slice(0, HEAD);
-}
-
-/** A crash report of Node begins with the place of the throw: its message is the error's line. */
-function finishCrash(event: LogEvent): void {
-  if (!/:\d+$/.test(event.message)) return;
-  const error = event.rest?.find((line) => /^(?:\[?\w*(?:Error|Exception)\b|Uncaught )/.test(line));
-  if (error !== undefined) event.message = error.trim();
 }

@@ -17,12 +17,13 @@ export function continuesMinio(text: string): boolean {
 
 /** Gives an error of MinIO its time and its message. */
 export function finishMinio(event: LogEvent): void {
-  const lines = (event.rest ?? []).map((line) => line.trimEnd());
+  const { raw, rest = [] } = event.own ?? event;
+  const lines = rest.map((line) => line.trimEnd());
   for (const line of lines) {
     const [, hour, minute, second, month, day, year] = (TIME.exec(line) ?? []).map(Number);
     if (year === undefined) continue;
     event.timeMs = Date.UTC(year, Number(month) - 1, day, hour, minute, second);
     break;
   }
-  event.message = lines.find((line) => line.startsWith('Error: '))?.slice(7) ?? event.raw;
+  event.message = lines.find((line) => line.startsWith('Error: '))?.slice(7) ?? raw;
 }

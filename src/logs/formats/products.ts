@@ -85,14 +85,15 @@ export function continuesMysqlSlow(event: LogEvent, text: string): boolean {
 
 /** Gives an entry of the slow query log its figures and statement as message, and its time from `SET timestamp`. */
 export function finishMysqlSlow(event: LogEvent): void {
-  const lines = [event.raw, ...(event.rest ?? [])];
+  const { raw, rest = [] } = event.own ?? event;
+  const lines = [raw, ...rest];
   const stamp = lines.find((line) => line.startsWith('SET timestamp='));
   event.timeMs ??= epochTextToMs(/\d+/.exec(stamp ?? '')?.[0] ?? '');
   const telling = lines.filter(
     (line) =>
       line.startsWith('# Query_time') || (!line.startsWith('#') && !/^(?:SET timestamp|use )/.test(line)),
   );
-  event.message = telling.map((line) => line.replace(/^# /, '').trim()).join(' ') || event.raw;
+  event.message = telling.map((line) => line.replace(/^# /, '').trim()).join(' ') || raw;
 }
 
 /** Position behind an uptime in brackets (`[0.123s]`, `[     0.001234s]`), or 0. */

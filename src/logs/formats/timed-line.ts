@@ -32,7 +32,7 @@ import { unwrap } from './unwrap.ts';
 export function readTimedLine(text: string, context: FormatContext): ReadResult {
   const end = context.time.end;
   const c = codeAt(text, end);
-  if (c === SPACE) {
+  if (c === SPACE || end === text.length) {
     const d = codeAt(text, end + 1);
     if (d === 115 && text.startsWith('std', end + 1)) {
       const record = readCri(text, end, context);
@@ -116,7 +116,8 @@ function readBareBehindTime(text: string, pos: number, first: number, context: F
 function readCri(text: string, pos: number, context: FormatContext): ReadResult {
   const stream = text.startsWith('stdout ', pos + 1) || text.startsWith('stderr ', pos + 1);
   const tag = codeAt(text, pos + 8);
-  if (!stream || (tag !== 70 && tag !== 80) || codeAt(text, pos + 9) !== SPACE) return undefined;
+  if (!stream || (tag !== 70 && tag !== 80) || (codeAt(text, pos + 9) !== SPACE && text.length > pos + 9))
+    return undefined;
   return unwrap(text.slice(pos + 10), 'cri', { timeMs: context.time.ms }, context);
 }
 

@@ -6,8 +6,10 @@ import { readLine } from './index.ts';
 import { levelInside } from './level-search.ts';
 import { levelOfMessage } from './levels.ts';
 import { isDigit, isLower, isSpace, isUpper, trimEnd } from './text.ts';
+import { withoutColours } from './without-colours.ts';
 
 const MAX_DEPTH = 4;
+const MAX_WRITERS = 1_000;
 const WORDS_SEARCHED = 3;
 const HALF_DAY_MS = 43_200_000;
 
@@ -16,15 +18,30 @@ const HALF_DAY_MS = 43_200_000;
  * The inner record's own time and level win; the envelope fills what is missing, and its node wins, since it names the machine.
  */
 export function unwrap(inner: string, format: string, outer: EventParts, context: FormatContext): LogEvent {
-  const text = trimEnd(inner);
+  const text = trimEnd(withoutColours(inner));
+  // Syslog's header is a program's own, unless that writes one itself: then it was its output that syslog took.
+  const writer = outer.component ?? format;
+  let isCollected = format !== 'syslog' || context.selfTimed?.has(writer) === true;
   const record =
-    context.depth < MAX_DEPTH && mayHaveHeader(text) ? readInner(text, outer.timeMs, context) : undefined;
+    context.depth < MAX_DEPTH && (isCollected || mayHaveHeader(text))
+      ? readInner(text, outer.timeMs, context)
+      : undefined;
   if (record === undefined) {
-    context.continues = format === 'syslog' ? isStackFrame(text) : isContinuation(text);
+    context.continues = isCollected ? isContinuation(text) : isStackFrame(text);
+    context.isBare = isCollected;
+    context.isTimedByEnvelope = true;
     const event = createEvent(format, text, outer);
+    if (isCollected) event.own = { raw: text, rest: undefined, lacksFields: true };
     event.level ??= levelOfMessage(text) ?? levelInside(text, WORDS_SEARCHED);
     return event;
   }
+  if (record.timeMs !== undefined && (format === 'stamped' || !isCollected)) {
+    isCollected = true;
+    context.selfTimed ??= new Set();
+    if (context.selfTimed.size < MAX_WRITERS) context.selfTimed.add(writer);
+  }
+  if (isCollected) record.own ??= { raw: text, rest: undefined, lacksFields: record.fields === undefined };
+  context.isTimedByEnvelope = record.timeMs === undefined;
   record.timeMs ??= outer.timeMs;
   record.level ??= outer.level;
   record.node = outer.node ?? record.node;

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
-import { goesOnByItself } from '../../logs/formats/join-records.ts';
 import { roleOfKey } from '../../logs/formats/json-keys.ts';
+import { goesOnByItself } from '../../logs/formats/open-record.ts';
 import { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';

@@ -20,6 +20,17 @@ it('is not so where others miss it as well', () => {
   expect(isOfOne([first, second])).toBe(false);
   expect(isOfOne([first, second, third])).toBe(false);
 });
+it('is so without fellows where the server and a third give that caller up, and not where the server alone does', () => {
+  const manager = speaker('manager');
+  const missed = [says(60, first, 'connection-timeout', [broker])];
+  const isWith = (...judges: Node[]): boolean => {
+    const told = judges.map((judge) => says(80, judge, 'peer-unreachable', [first]));
+    const input = caseWith([broker, first, manager], [...missed, ...told]);
+    return isMissedByOne(input, broker, { fromMs: atSecond(50), toMs: atSecond(80) }, missed);
+  };
+  expect(isWith(broker, manager)).toBe(true);
+  expect(isWith(broker)).toBe(false);
+});
 it('is not so where it has no fellows to compare with', () => {
   expect(isOfOne([first], [broker, first, second])).toBe(false);
 });

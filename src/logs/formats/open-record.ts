@@ -1,0 +1,87 @@
+import type { LogEvent } from '../event.ts';
+import { codeAt } from '../times/code-at.ts';
+import { finishCrash, readCrash } from './crash.ts';
+import type { FormatContext } from './format.ts';
+import { finishJournaldExport } from './journald-export.ts';
+import { continuesMinio, finishMinio } from './minio.ts';
+import { continuesMysqlSlow, finishMysqlSlow } from './products.ts';
+import { julSecondLine } from './reports.ts';
+import { CLOSE_BRACE, isSpace, OPEN_BRACE } from './text.ts';
+import { finishLog4jXml } from './xml.ts';
+
+// What is asked of the record that is being read: which further lines it takes, and what it says once it has them.
+
+/** Shorter lines are repeated in any output: braces, rulers. */
+const LEAST_SENTENCE = 30;
+
+/** Whether a line repeats the one before, word for word: one process after the other says it before it can write a header. */
+export function isSaidAgain(record: LogEvent, line: string): boolean {
+  const { raw, rest } = record.own ?? record;
+  return line.length >= LEAST_SENTENCE && (rest?.at(-1) ?? raw) === line;
+}
+
+/** Whether a line inside an envelope can be of the speaker of the open record: an envelope that names none tells nothing of it. */
+export function isOfSpeaker(line: LogEvent, record: LogEvent): boolean {
+  return line.node === undefined || line.node === record.node;
+}
+
+/** Whether records of a format take further lines by rules of their own. */
+export function goesOnByItself(format: string): boolean {
+  return /^(?:journald-export|mysql-slow|minio|log4j-xml|java-util-logging|crash|unknown)$/.test(format);
+}
+
+/**
+ * Whether a record is over when a stack trace begins with `text`: JSON on one line holds its own; a line without a header has
+ * none; another trace ended with its error, unless it says that a further one follows. Python leaves a line blank before one
+ * that does.
+ */
+export function isWhole(record: LogEvent, text: string): boolean {
+  if (record.format === 'unknown' && record.level === undefined) return true;
+  if (record.format === 'crash' && !text.startsWith(PYTHON_STACK) && beginsLike(record, text)) return true;
+  const { raw, rest } = record.own ?? record;
+  const last = rest?.at(-1) ?? '';
+  if (last !== '' && [raw, ...(rest ?? [])].some((line) => line.startsWith(PYTHON_STACK))) return true;
+  if (record.format !== 'crash')
+    return codeAt(raw, 0) === OPEN_BRACE && codeAt(raw, raw.length - 1) === CLOSE_BRACE;
+  return /^[A-Za-z]\w*(?:\.\w+)*(?:$|: )/.test(last);
+}
+
+const PYTHON_STACK = 'Traceback (most recent call last):';
+
+/** Whether an open record takes a line by its own rules, before any header is looked for. */
+export function takesLine(current: LogEvent, text: string): boolean {
+  if (current.format === 'journald-export') return !text.startsWith('__CURSOR=');
+  if (current.format === 'mysql-slow') return codeAt(text, 0) !== 50 && continuesMysqlSlow(current, text);
+  if (current.format === 'minio') return continuesMinio(text);
+  if (current.format === 'log4j-xml') return !text.startsWith('<log4j:event');
+  if (current.format === 'java-util-logging' && current.rest === undefined) {
+    const second = julSecondLine(text);
+    if (second === undefined) return false;
+    current.level = second.level;
+    current.message = second.message;
+    return true;
+  }
+  return (
+    current.format === 'crash' &&
+    (isSpace(codeAt(text, 0)) || (readCrash(text) !== undefined && !beginsLike(current, text)))
+  );
+}
+
+const HEAD = 7;
+
+/** Whether a crash report begins as the open one did: a process that was started again died again. */
+function beginsLike(record: LogEvent, text: string): boolean {
+  return (record.own ?? record).raw.slice(0, HEAD) === text.slice(0, HEAD);
+}
+
+/** Completes a record whose lines are all there. */
+export function finishRecord(event: LogEvent, context: FormatContext): void {
+  if (event.format === 'journald-export') finishJournaldExport(event, context);
+  else if (event.format === 'crash') finishCrash(event);
+  else if (event.format === 'mysql-slow') finishMysqlSlow(event);
+  else if (event.format === 'minio') finishMinio(event);
+  else if (event.format === 'log4j-xml') finishLog4jXml(event);
+  else if (event.format === 'java-util-logging' && event.message === '')
+    event.message = event.component ?? '';
+  else if (event.message === '') event.message = (event.own ?? event).raw.trim();
+}

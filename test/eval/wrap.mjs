@@ -1,0 +1,119 @@
+// The lab's programs write to files of their own; elsewhere their lines come in colours, in the envelope of a container
+// runtime or a shipper, or all in one file. Writes copies of recordings in such a form, with the truth unchanged, for
+// misses.mjs to judge. Run after a build: node test/eval/wrap.mjs WAY OUT [FOLDER...]
+import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { eventsOfText } from '../../dist/logs/read-events.js';
+import { labelledIncidents } from './labelled-incidents.mjs';
+
+const LEVEL = /^(.{0,60}?)\b(TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|LOG)\b([\]:]? +)(.*)/i;
+const KEY = / ([a-z_]{2,20})=/g;
+
+/** A line of a log, given `{ text, time, timeMs, host }`, where each log stays a file. */
+const EACH = {
+  plain: ({ text }) => text,
+  crlf: ({ text }) => `${text}\r`,
+  colours: ({ text }) => painted(text),
+  docker: ({ text, time }) => goJson({ log: `${painted(text)}\n`, stream: 'stderr', time }),
+  cri: ({ text, time }) => `${time} stderr F ${text}`,
+  journal: ({ text, time, host }) => `${time.replace('001Z', '+00:00')} ${host} server[1]: ${text}`,
+};
+
+/** The same where the lines of all logs stand in one file, in order of time. */
+const MERGED = {
+  compose: ({ text, host }) => `${host.padEnd(12)} | ${text}`,
+  kubectl: ({ text, time, host }) => `[pod/${host}/server] ${time} ${text}`,
+  loki: ({ text, time, host }) => goJson({ labels: { host }, line: text, timestamp: time }),
+  'fluent-bit': ({ text, time, host }) =>
+    JSON.stringify({ kubernetes: podOf(host), time, stream: 'stdout', log: text }),
+  filebeat: ({ text, time, host }) =>
+    JSON.stringify({ '@timestamp': time, agent: { type: 'filebeat' }, host: { name: host }, message: text }),
+  csv: ({ text, time, host }, i) =>
+    `${i === 0 ? 'timestamp,host,message\n' : ''}${time},${host},"${text.replaceAll('"', '""')}"`,
+  'journal-json': ({ text, timeMs, host }) =>
+    JSON.stringify({ __REALTIME_TIMESTAMP: `${timeMs}000`, _HOSTNAME: host, PRIORITY: '6', MESSAGE: text }),
+};
+
+/** As zerolog's console and Rust's tracing paint a line. */
+function painted(text) {
+  if (text.trimStart().startsWith('{')) return text;
+  return text
+    .replace(LEVEL, '$1\u001b[33m$2\u001b[0m$3\u001b[1m$4\u001b[0m')
+    .replace(KEY, ' \u001b[36m$1=\u001b[0m');
+}
+
+/** What a shipper in Kubernetes says of a pod. */
+function podOf(name) {
+  return {
+    pod_name: name,
+    namespace_name: 'prod',
+    host: 'ip-10-0-3-17.ec2.internal',
+    container_name: 'server',
+    labels: { 'app.kubernetes.io/managed-by': 'Helm' },
+    annotations: {
+      'prometheus.io/scrape': 'true',
+      'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false',
+    },
+  };
+}
+
+/** Go escapes what HTML would read. */
+function goJson(object) {
+  return JSON.stringify(object).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+}
+
+const [way, out, ...folders] = process.argv.slice(2);
+const ways = Object.keys({ ...EACH, ...MERGED });
+if (!ways.includes(way) || out === undefined) {
+  process.stderr.write(`usage: wrap.mjs ${ways.join('|')} OUT [FOLDER...]\n`);
+  process.exit(2);
+}
+for (const incident of labelledIncidents(folders)) wrap(incident, join(out, incident.name));
+
+/** Left out are long runs, wrong clocks (a collector has its own), and hosts with several logs or one without times. */
+function wrap({ logs, files, faults: [fault], long }, target) {
+  if (long || fault?.pattern === 'clock-skew' || files.some((file) => file.includes('/'))) return;
+  const all = files.map((file) => linesOf(join(logs, file), file.replace(/\.\w+$/, '')));
+  if (all.some((lines) => lines.some(({ time }) => time === undefined))) return;
+  const { mtime } = statSync(join(logs, files[0]));
+  const write = (file, lines, format) => {
+    const path = join(target, 'logs', file);
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, lines.map((line, i) => `${format(line, i)}\n`).join(''));
+    utimesSync(path, mtime, mtime);
+  };
+  if (way in EACH) for (const [i, file] of files.entries()) write(file, all[i], EACH[way]);
+  else
+    write(
+      'all.log',
+      all.flat().sort((a, b) => a.timeMs - b.timeMs),
+      MERGED[way],
+    );
+  copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
+}
+
+/**
+ * The lines of a log, each with the time at which a collector took it: that of its record, and never before the last. What
+ * a program prints before its first record is of the record after it, at each start.
+ */
+function linesOf(path, host) {
+  const text = readFileSync(path, 'utf8');
+  const lines = text.split('\n').slice(0, -1);
+  const { events } = eventsOfText(text, { nowMs: statSync(path).mtimeMs + 60_000 });
+  const timed = events.filter(({ timeMs }) => timeMs !== undefined);
+  const times = new Map(timed.map(({ line, timeMs }) => [line, Math.round(timeMs)]));
+  const kindOf = (line) => line.replace(/\d+/g, '').trim();
+  const banner = new Set(lines.slice(0, (timed[0]?.line ?? 1) - 1).map(kindOf));
+  banner.delete('');
+  let timeMs = times.get(timed[0]?.line);
+  return lines.map((line, i) => {
+    const own = banner.has(kindOf(line)) ? timed.find((event) => event.line > i)?.line : i + 1;
+    timeMs &&= Math.max(timeMs, times.get(own) ?? 0);
+    return {
+      text: line,
+      timeMs,
+      time: timeMs && new Date(timeMs).toISOString().replace('Z', '000001Z'),
+      host,
+    };
+  });
+}

@@ -1,0 +1,81 @@
+import { describe, expect, it } from 'vitest';
+import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { diagnoseLogs } from '../../diagnosis/diagnose-logs.ts';
+
+const eventsOf = (...lines: string[]) => eventsOfText(`${lines.join('\n')}\n`).events;
+const stamp = (second: number): string => `2026-01-15T10:30:${second}.123456789Z`;
+const cri = (text: string, second = 45): string => `${stamp(second)} stderr F ${text}`;
+const docker = (text: string): string =>
+  JSON.stringify({ log: `${text}\n`, stream: 'stderr', time: stamp(45) });
+const syslog = (text: string, tag = 'shop'): string =>
+  `2026-01-15T10:30:45.123456+00:00 web1 ${tag}[7]: ${text}`;
+const RECORD = '2026-01-15 10:30:45,123 ERROR cannot write "orders"';
+const PAINTED = '2026-01-15 10:30:45,123 \u001b[31mERROR\u001b[0m \u001b[1mcannot write "orders"\u001b[0m';
+
+describe('what a program wrote itself', () => {
+  it.each([
+    ['colours', PAINTED],
+    ["a container runtime's line", cri(RECORD)],
+    ["Docker's JSON, in colours", docker(PAINTED)],
+    ['two envelopes', `[pod/shop-0/app] ${stamp(45)} ${RECORD}`],
+    ['syslog, which took its output', syslog(RECORD)],
+    ['a stamp of `ts`', `2026-01-15 10:30:45 ${RECORD}`],
+  ])('is kept beside a line with %s', (_, line) => {
+    const [event] = eventsOf(line);
+    expect(event).toMatchObject({ raw: line, own: { raw: RECORD }, level: 'error' });
+    expect(event?.timeMs).toBe(Date.parse('2026-01-15T10:30:45.123Z'));
+  });
+
+  it.each([
+    ['a plain line', RECORD],
+    ['a message to syslog', syslog('cannot write')],
+    ['a program that writes nanoseconds', `${stamp(45)} ERROR cannot write`],
+    ['a message that begins with a date', '2026-01-15 10:30:45 2026-01-14 is closed'],
+  ])('is the line itself for %s', (_, line) => {
+    expect(eventsOf(line)[0]?.own).toBeUndefined();
+  });
+
+  it('is read behind its indentation', () => {
+    const events = eventsOf(
+      cri('==> Starting agent'),
+      cri('    2026-01-15T10:30:45.200Z [WARN]  raft: no leader'),
+    );
+    expect(events.map(({ level }) => level)).toEqual([undefined, 'warn']);
+  });
+});
+
+describe('a line without a header inside an envelope', () => {
+  it.each([
+    ["a container runtime's", cri],
+    ["Docker's", docker],
+    ["syslog's", syslog],
+    ['a stamp', (text: string) => `${stamp(45)} ${text}`],
+  ])('belongs to the record before it: %s', (_, wrap) => {
+    const [event, ...others] = eventsOf(wrap(RECORD), wrap(''), wrap('Reason: disk is full'));
+    expect(others).toEqual([]);
+    expect(event?.own?.rest).toEqual(['', 'Reason: disk is full']);
+    expect(event?.rest?.[1]).toBe(wrap('Reason: disk is full'));
+  });
+
+  it.each([
+    ['it comes seconds later', cri(RECORD), cri('Shop 2.1 is starting', 52)],
+    ['that has no header either', cri('one'), cri('two')],
+    ['another container wrote it', `shop-1  | ${RECORD}`, 'shop-2  | Shop 2.1 is starting'],
+    ['another program told it to syslog', syslog(RECORD), syslog('link is down', 'kernel')],
+  ])('is a record of its own where %s', (_, ...lines) => {
+    expect(eventsOf(...lines)).toHaveLength(2);
+  });
+});
+
+describe('a finding', () => {
+  const FULL = '2026-01-15 10:30:45,123 ERROR \u001b[1mno space left\u001b[0m on device "data"';
+
+  it.each([FULL, docker(FULL), cri(FULL)])(
+    'is made of words that colours part, and quotes its file: %j',
+    (line) => {
+      const [finding] = diagnoseLogs({ 'shop.log': `${line}\n` });
+      expect(finding?.pattern).toBe('disk-full');
+      expect(line).toContain(finding?.evidence[0]?.text);
+    },
+  );
+});
