@@ -1,6 +1,6 @@
 import { outsetOf } from './background/old-complaints.ts';
-import { partEveryday, withOldBeside, withOldInFull } from './background/old-trouble.ts';
-import type { Case } from './case.ts';
+import { GOES_ON, partEveryday, restsOn, withOldBeside, withOldInFull } from './background/old-trouble.ts';
+import { type Case, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
@@ -69,7 +69,11 @@ function withSteady(calm: Proposal): Proposal {
   const steady = calm.input.steady();
   if (steady.length === 0) return calm;
   const { model, hypotheses } = propose(caseWith(calm.input, steady));
-  for (const hypothesis of hypotheses) hypothesis.strength *= ALWAYS_THERE;
+  const places = placesOf(steady);
+  for (const hypothesis of hypotheses) {
+    hypothesis.strength *= ALWAYS_THERE;
+    if (restsOn(hypothesis, places)) hypothesis.summary += ` ${GOES_ON}`;
+  }
   return { input: calm.input, model, hypotheses: [...calm.hypotheses, ...hypotheses] };
 }
 

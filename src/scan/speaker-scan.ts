@@ -127,6 +127,7 @@ export function mergeSpeakerScans(
 export const AFTER_SILENCE = new Set([
   'process-started',
   'process-ready',
+  'panic',
   'unclean-shutdown-recovery',
   'pause-noted',
   'gc-pause',

@@ -1,6 +1,6 @@
 import type { Sighting } from '../facts/fact.ts';
 import type { LogEvent } from '../logs/event.ts';
-import { isOfMain } from '../logs/formats/crash.ts';
+import { unhandledIn } from '../logs/formats/crash.ts';
 import { quotedOf } from './quoted-of.ts';
 import { cut, type SignalSighting } from './sighting-log.ts';
 import type { SpeakerScan } from './speaker-scan.ts';
@@ -31,10 +31,10 @@ const FATAL_ENDS = new Set(['klog', 'cockroach']);
 const FATAL_LEVEL = /level(?:=|":")fatal/;
 
 /** Whether a record is the last of its process: what a runtime prints of an unhandled error, or a fatal one of such a logger. */
-export function endsProcess({ format, level, raw, own }: LogEvent): boolean {
-  return (
-    format === 'crash' || (level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test(own?.raw ?? raw)))
-  );
+export function endsProcess(event: LogEvent): boolean {
+  const { format, level, rest } = event;
+  if (format === 'crash' || (rest !== undefined && unhandledIn(event) !== undefined)) return true;
+  return level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test((event.own ?? event).raw));
 }
 
 /** A sighting of what no wording says: a log that begins anew, a process that is another one. */
@@ -46,20 +46,19 @@ export function unwordedSighting(
   clockMs: number | undefined,
   previous: Sighting | undefined,
 ): SignalSighting {
-  const { raw, rest = [] } = event.own ?? event;
   // Of a crash report its error is quoted, not the place of the throw.
-  const offset = event.format === 'crash' ? rest.findIndex((line) => line.trim() === event.message) + 1 : 0;
+  const unhandled = signal === CRASH_REPORT ? unhandledIn(event) : undefined;
   return {
     signal,
     speaker: speaker.key,
     file: speaker.file,
     line: event.line,
     timeMs: event.timeMs,
-    text: cut(raw),
-    quoted: offset > 0 || event.own !== undefined ? quotedOf(event, offset) : undefined,
+    text: cut((event.own ?? event).raw),
+    quoted: unhandled || event.own ? quotedOf(event, unhandled ?? 0) : undefined,
     head: undefined,
     attrs: {},
-    level: isOfMain(event) ? 'fatal' : event.level,
+    level: unhandled === undefined ? event.level : 'fatal',
     templateId,
     placedMs: clockMs,
     weight: 1,

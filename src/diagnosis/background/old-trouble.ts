@@ -18,6 +18,10 @@ export interface Parted {
 const TURNED_AWAY = 0.55;
 const WORTH_A_WORD = 0.5;
 
+/** Said of a finding that may be the everyday of its system. */
+export const GOES_ON =
+  'It goes on through all the time that was read: if your trouble began later, this is not its cause.';
+
 /** Sets aside the everyday of a system: callers that hang up, and complaints that go on from first to last. */
 export function partEveryday(whole: Case): Parted {
   const passers = passersBy(whole);
@@ -49,7 +53,7 @@ export function withOldInFull(fresh: Proposal, { old, passers }: Parted): Propos
       ? {
           ...one,
           strength: restsOn(one, ofPassers) ? Math.min(one.strength, TURNED_AWAY) : one.strength,
-          summary: `${one.summary} It goes on through all the time that was read: if your trouble began later, this is not its cause.`,
+          summary: `${one.summary} ${GOES_ON}`,
         }
       : one,
   );
@@ -57,7 +61,7 @@ export function withOldInFull(fresh: Proposal, { old, passers }: Parted): Propos
 }
 
 /** Whether most of what speaks for a hypothesis stands at some places. */
-function restsOn({ proofs }: Hypothesis, places: ReadonlySet<string>): boolean {
+export function restsOn({ proofs }: Hypothesis, places: ReadonlySet<string>): boolean {
   return proofs.filter((proof) => places.has(placeOf(proof))).length * 2 > proofs.length;
 }
 

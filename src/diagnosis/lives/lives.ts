@@ -1,6 +1,6 @@
 import type { Sighting } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
@@ -168,9 +168,9 @@ function endingOf(
   const within = { fromMs: Math.max(startMs, endMs - STOP_BEFORE_END_MS), toMs: endMs + 1 };
   const panic = observationsOf(
     { observations: own },
-    ['panic', 'oom-killed', 'process-killed'],
+    ['panic', 'oom-killed', 'process-killed', CRASH_REPORT],
     within,
-  ).filter((seen) => seen.subjects.length === 0)[0];
+  ).find((seen) => (seen.signal === CRASH_REPORT ? seen.level === 'fatal' : seen.subjects.length === 0));
   const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
     ({ timeMs, subjects }) =>

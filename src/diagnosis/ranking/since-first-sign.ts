@@ -31,7 +31,7 @@ export function sinceFirstSign(
   others: readonly Hypothesis[],
 ): Hypothesis {
   const { pattern, startMs } = fault;
-  if (!TOLD_LATE.has(pattern)) return fault;
+  if (!TOLD_LATE.has(pattern) || fault.isOld) return fault;
   const isOfOther = ({ timeMs }: Sign): boolean =>
     others.some(
       (other) => other.strength >= CONVINCING && other.startMs < startMs && (other.endMs ?? timeMs) >= timeMs,

@@ -90,7 +90,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const next = nextLife(model, absence);
   const isFatal = endsWithFatal(model, absence);
   const proofs: Proof[] = [
-    ...(panic ? [proofOf(panic, 6)] : []),
+    ...(panic ? [proofOf(panic, 6), ...recordBefore(panic)] : []),
     ...(next?.startBy ? [proofOf(next.startBy, 3)] : []),
     ...(life?.lastLine ? [{ ...life.lastLine, node, weight: isFatal ? 6 : 3 }] : []),
     ...recovery.slice(0, 2).map((seen) => proofOf(seen, 4)),
@@ -111,11 +111,15 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
       ? 0.15
       : 0);
   const young = life?.startBy !== undefined && absence.fromMs - life.startMs < 15_000;
-  // What a process says in its last moment may be of the stop that ends the logs.
+  // What a process says in its last moment may be of the stop that ends the logs; where there is but one, it is why that ends.
   const leftMs = model.input.endMs - absence.fromMs;
   const isBack = next !== undefined && next.startMs - absence.fromMs >= GAP_MS;
+  const isOnlyLog = panic !== undefined && model.input.nodes.length === 1;
   const unproven =
-    !isBack && (missed.length === 0 || young) && leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
+    !isBack &&
+    !isOnlyLog &&
+    (missed.length === 0 || young) &&
+    leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
   // A cry without a time of its own may stand long after the record that it seems to belong to.
   const criedMs = panic && (isTimeless(panic) ? Math.max(panic.timeMs, absence.fromMs) : panic.timeMs);
   const startMs = criedMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
@@ -153,6 +157,11 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     support: missed.length + proofs.length,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
+}
+
+/** What tells when last words without a time were said. */
+function recordBefore({ untimed, previous, observer }: Observation): Proof[] {
+  return untimed && previous?.timeMs !== undefined ? [{ ...previous, node: observer, weight: 3 }] : [];
 }
 
 /** Whether the last record of a life is of the level with which programs give up. */
@@ -211,6 +220,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     summary: `${node.name} was started ${starts.length} times and died ${series.length} times between ${clock(startMs)} and ${clock(last.toMs ?? last.fromMs)}.`,
     proofs: [
       ...ends.slice(0, 4).map((seen) => proofOf(seen, 5)),
+      ...ends.slice(0, 1).flatMap(recordBefore),
       ...starts.slice(0, 4).flatMap((life) => (life.startBy ? [proofOf(life.startBy, 3)] : [])),
       ...missed.slice(0, 2).map((seen) => proofOf(seen, 2)),
     ],

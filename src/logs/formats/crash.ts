@@ -1,16 +1,18 @@
 import type { LogEvent } from '../event.ts';
+import { isProblem } from '../is-problem.ts';
 import { codeAt } from '../times/code-at.ts';
 import { createEvent } from './format.ts';
 import { SLASH } from './text.ts';
 
-/** First lines of what runtimes print when a process dies without a log: Go, Rust, Java, Python, PHP, Erlang, V8, C++, sanitizers. */
+/** First lines of what runtimes print when a process dies without a log: Go, Rust, Java, Python, PHP, Erlang, V8, C++, sanitizers, a shell. */
 const FATAL =
-  /^(?:panic: |fatal error: |FATAL ERROR: |thread '[^']*' (?:\(\d+\) )?panicked at |terminate called |Segmentation fault|\*\*\* (?:stack smashing|Error in)|PHP Fatal error: |Unhandled [Ee]xception|# A fatal error has been detected|#\s+There is insufficient memory|\[signal SIG|SIG[A-Z]{3,6}: |Runtime terminating during boot|Error occurred during initialization of (?:VM|boot layer)|Error: (?:Could not find or load main class|Unable to access jarfile) )/;
+  /^(?:panic: |fatal error: |FATAL ERROR: |thread '[^']*' (?:\(\d+\) )?panicked at |terminate called |Segmentation fault|Killed$|\*\*\* (?:stack smashing|Error in)|PHP Fatal error: |Unhandled [Ee]xception|# A fatal error has been detected|#\s+There is insufficient memory|\[signal SIG|SIG[A-Z]{3,6}: |Runtime terminating during boot|Error occurred during initialization of (?:VM|boot layer)|Error: (?:Could not find or load main class|Unable to access jarfile) )/;
 const ERROR =
   /^(?:Exception in thread "|Traceback \(most recent call last\):|Uncaught |unhandledRejection|Unhandled promise rejection)/;
 /** Node prints the place of the throw first; what it parsed for the program (a JSON text) has no file. */
 const NODE =
   /^(?:node:[\w/]{1,80}|<anonymous_script>|file:\/\/\S{1,300}|\/\S{1,300}\.[cm]?[jt]s|internal\/\S{1,120}\.js):\d+$/;
+const RUBY = /^\/\S{1,300}\.rb:\d+:in [`'].{1,2000} \([A-Z][\w:]{0,100}\)$/;
 
 /** First two characters of the wordings above, so that other lines cost a glance. */
 const BEGINNINGS = new Set(
@@ -33,6 +35,7 @@ const BEGINNINGS = new Set(
     '<a',
     'Ru',
     'Er',
+    'Ki',
   ].map((two) => (two.charCodeAt(0) << 8) | two.charCodeAt(1)),
 );
 
@@ -41,7 +44,7 @@ export function readCrash(text: string): LogEvent | undefined {
   if (codeAt(text, 0) !== SLASH && !BEGINNINGS.has((codeAt(text, 0) << 8) | codeAt(text, 1)))
     return undefined;
   if (FATAL.test(text)) return createEvent('crash', text, { level: 'fatal' });
-  if (NODE.test(text)) return createEvent('crash', text, { level: 'fatal' });
+  if (NODE.test(text) || RUBY.test(text)) return createEvent('crash', text, { level: 'fatal' });
   return undefined;
 }
 
@@ -53,22 +56,45 @@ export function readTrace(text: string): LogEvent | undefined {
 /** Node's report begins with the place of the throw, and Python's with its frames: the error stands in a later line. */
 const NODE_ERROR = /^(?:\[?\w*(?:Error|Exception)\b|Uncaught )/;
 const PYTHON_ERROR = /^[A-Za-z_][\w.]{0,200}(?:Error|Exception|Exit|Interrupt|Warning|Configured)\b/;
-const OF_MAIN = /^Exception in thread "main" |, in (?:<module>|_run_module_as_main)$/;
+/** The first line of a trace that reaches up to where its program began, or of Python's the first frame. */
+const OF_MAIN =
+  /^(?:Exception in thread "main" |\s+File ".{1,300}", line \d+, in (?:<module>|_run_module_as_main)$)/;
 
 /** Gives a crash report whose lines are all there its error for a message. */
 export function finishCrash(event: LogEvent): void {
   const { raw, rest = [] } = event.own ?? event;
-  const isPython = raw.startsWith('Traceback');
-  const error = isPython
-    ? rest.findLast((line) => PYTHON_ERROR.test(line))
-    : /:\d+$/.test(event.message)
-      ? rest.find((line) => NODE_ERROR.test(line))
-      : undefined;
-  if (error !== undefined) event.message = error.trim();
+  const offset = errorOffset([raw, ...rest], 0);
+  if (offset > 0) event.message = rest[offset - 1]?.trim() ?? event.message;
 }
 
-/** Whether a record is a trace that reaches up to where its program began: nobody caught it, and the process ended. */
-export function isOfMain(event: LogEvent): boolean {
-  const { raw, rest } = event.own ?? event;
-  return event.format === 'crash' && OF_MAIN.test(raw.startsWith('Traceback') ? (rest?.[0] ?? '') : raw);
+/**
+ * In which line of a record (0: the first) the error stands that nobody handled, so that its process ended; undefined where
+ * it holds none. A trace has no header and joins whatever was logged before it; one behind a warning or an error may be its own.
+ */
+export function unhandledIn(event: LogEvent): number | undefined {
+  const { raw, rest = [] } = event.own ?? event;
+  const isReport = event.format === 'crash';
+  if (!isReport && (rest.length === 0 || isProblem(event.level))) return undefined;
+  const lines = [raw, ...rest];
+  if (isReport && event.level === 'fatal') return errorOffset(lines, 0);
+  const at = lines.findIndex((line, i) => OF_MAIN.test(line) && (line[0] === 'E' || isPython(lines[i - 1])));
+  if (at < 0) return undefined;
+  const offset = errorOffset(lines, isPython(lines[at - 1]) ? at - 1 : at);
+  // Whoever is told to stop from a keyboard has not crashed.
+  return lines[offset]?.startsWith('KeyboardInterrupt') ? undefined : offset;
+}
+
+/** Where the error stands of a report that begins at `from`. */
+function errorOffset(lines: readonly string[], from: number): number {
+  const first = lines[from] ?? '';
+  const found = isPython(first)
+    ? lines.findLastIndex((line) => PYTHON_ERROR.test(line))
+    : NODE.test(first)
+      ? lines.findIndex((line) => NODE_ERROR.test(line))
+      : from;
+  return Math.max(from, found);
+}
+
+function isPython(line = ''): boolean {
+  return line.startsWith('Traceback (most recent call last):');
 }
