@@ -27,7 +27,7 @@
       - 'issued in the future'
       - 'timestamp from the future'
       - 'token used before issued'
-      - 'token is not valid yet'
+      - 'token is not {valid yet|yet valid}'
       - 'token not active'
       - 'nbf claim'
       - 'difference between the request time and the'

@@ -1027,6 +1027,7 @@
       - 'connection attempt refused'
       - 'refused connection'
       - 'server refused connection'
+      - 'connection to <peer> refused'
     erlang:
       - '{error,econnrefused}'
     nginx:
@@ -1049,6 +1050,7 @@
       - 'dial tcp 10.0.0.1:2380: connect: connection refused'
       - '2026/11/22 19:37:51 [error] 162#162: *129 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.1, server: , request: "GET /order?id=108 HTTP/1.1", upstream: "http://10.0.0.5:8080/order?id=108", host: "shop"'
       - 'Can''t connect to MySQL server on ''db1:3306'' (111), Error_code: MY-002003'
+      - 'org.postgresql.util.PSQLException: Connection to db:5432 refused. Check that the hostname and port are correct'
     silent:
       - 'connection reset by peer'
       - 'the refund connection was closed'

@@ -1070,6 +1070,7 @@
     - 'skip loading plugin'
     - 'failed to initialize CSINode'
     - 'not a configuration error'
+    - 'connect EADDRNOTAVAIL'
   cases:
     says:
       - 'Error: Unable to restore persistent database. Unrecognised file format.'

@@ -790,6 +790,7 @@
       - 'running out of {connections|ports|sockets|threads|filedescriptors}'
       - 'running low on file descriptors'
       - 'already has the configured maximum of <n> connections'
+      - 'connect EADDRNOTAVAIL'
     postgres:
       - 'sorry, too many clients already'
       - 'remaining connection slots are reserved'
@@ -867,12 +868,14 @@
       - 'Proxy fe reached process FD limit (maxsock=4096). Please check ''ulimit-n'' and restart.'
       - '10:00:11 gate: 64 upstream_connections are not enough'
       - 'Rejected connection from /10.0.0.2, address already has the configured maximum of 40 connections.'
+      - 'Error: connect EADDRNOTAVAIL 10.0.3.4:80 - Local (10.0.3.1:0)'
     silent:
       - 'Limiting to approx 3999 file handles (3597 sockets)'
       - '* Increased maximum number of open files to 10032 (it was originally set to 1024).'
       - 'HTTPSessionPool: No free connections in pool. Waiting.'
       - '2026-12-23 05:27:40.595 UTC [20] LOG kernel file descriptor limit: 20000 (hard: 20000); max_client_conn: 100, max expected fd use: 128'
       - 'failed to accept connection: error="Raft RPC layer closed"'
+      - 'Error: listen EADDRNOTAVAIL: address not available 10.0.3.4:80'
 
 - signal: pool-exhausted
   summary: A client waits in vain for a connection or worker from its own pool.
@@ -1117,6 +1120,7 @@
       - 'utilization has reached'
       - 'has gone over <n>%'
       - '{server|service} under pressure'
+      - 'ProvisionedThroughputExceededException'
     etcd:
       - 'etcdserver: too many requests'
       - 'server is likely overloaded'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs } from './diagnose-logs.ts';
-import { etcd, every } from './write-log.ts';
+import { etcd, every, log4j } from './write-log.ts';
 
 const start = (s: number): string =>
   `${s} info "starting an etcd server" "name":"etcd1"\n${s + 0.5} info "ready to serve client requests"`;
@@ -35,5 +35,66 @@ describe('a crash report', () => {
     expect(diagnoseLogs({ 'shop.log': report })[0]?.evidence).toMatchObject([
       { line: 5, text: "Error: Cannot find module 'pg'" },
     ]);
+  });
+});
+
+describe('the only log at hand', () => {
+  const PYTHON = (top: string, error = "KeyError: 'queue'"): string =>
+    `Traceback (most recent call last):\n  File "/app/main.py", line 9, in ${top}\n    run()\n${error}\n`;
+  const REPORTS = [
+    ['Python', PYTHON('<module>')],
+    [
+      'Node.js',
+      '/app/main.js:1\nnull.x\n     ^\n\nTypeError: Cannot read properties of null\n    at /app/main.js:1:6\n',
+    ],
+    ['Ruby', "/app/main.rb:3:in `fetch': key not found (KeyError)\n\tfrom /app/main.rb:3:in `<main>'\n"],
+    ['Go', 'panic: index out of range\n\ngoroutine 1 [running]:\nmain.main()\n'],
+    ['a shell', 'Killed\n'],
+  ];
+  const jobs = (last = 'INFO job done'): string =>
+    log4j(every(1, 0, 90, 'INFO processed job #'), `90 ${last}`);
+  const causesOf = (text: string) =>
+    diagnoseLogs({ 'worker.log': text }).filter(({ role }) => role === 'root-cause');
+
+  it.each(REPORTS)('tells of a crash at its last record where it ends in the report of %s', (_, report) => {
+    expect(causesOf(jobs() + report)).toMatchObject([
+      { pattern: 'node-crash', start: '2026-11-20T10:01:30.000Z' },
+    ]);
+  });
+
+  it.each(REPORTS.slice(0, -1))(
+    'tells of a crash loop where each start ends in the report of %s',
+    (_, report) => {
+      const tries = [0, 12, 35, 78, 160].map((s) =>
+        log4j(`${s} INFO loading settings\n${s} INFO reading queue`),
+      );
+      expect(causesOf(tries.join(report) + report)).toMatchObject([{ pattern: 'crash-loop' }]);
+    },
+  );
+
+  it.each([
+    ['a trace that a handler printed', jobs() + PYTHON('handle')],
+    ['the trace of an error that was logged', jobs('ERROR job failed') + PYTHON('<module>')],
+    ['an interrupt from the keyboard', jobs() + PYTHON('<module>', 'KeyboardInterrupt')],
+    ['a sentence that begins like a word of the shell', `${jobs()}Killed 3 idle sessions\n`],
+  ])('tells of none where it ends in %s', (_, text) => {
+    expect(causesOf(text)).toEqual([]);
+  });
+});
+
+describe('a container that Compose says has exited', () => {
+  const lines = (name: string, fromS: number, toS: number): string =>
+    log4j(every(1, fromS, toS, 'INFO processed job #')).replace(/^(?=.)/gm, `${name}  | `);
+  const foundWith = (code: number) =>
+    diagnoseLogs({
+      'all.log': `${lines('api-1', 0, 60)}api-1 exited with code ${code}\n${lines('db-1', 0, 90)}`,
+    });
+
+  it('has crashed where its code is that of an error', () => {
+    expect(foundWith(1)[0]).toMatchObject({ pattern: 'node-crash', culprits: ['api-1'] });
+  });
+
+  it.each([0, 143])('has not where it is %i', (code) => {
+    expect(foundWith(code).filter(({ role }) => role === 'root-cause')).toEqual([]);
   });
 });

@@ -25,7 +25,12 @@ describeRule('a server without a log', {
       logs: callers('"addr":"tubes:11300"'),
     },
   ],
-  quiet: [{ name: 'a place in the code is no server', logs: callers('"target":"client.go:113"') }],
+  quiet: [{ name: 'nobody is refused', logs: { 'w1.log': amid('w1', 'info "sent" "addr":"tubes:11300"') } }],
+});
+
+it('takes no place in the code for a server', () => {
+  const [first] = diagnose([caseOf(callers('"target":"client.go:113"'))]).ranked;
+  expect(first?.hypothesis).toMatchObject({ pattern: 'node-crash', culprits: [] });
 });
 
 const fees = (meanwhile: string) => ({

@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import { analyse } from './analyse.mjs';
 import { fitLogistic, predict } from './fit-logistic.mjs';
 import { faultOf, hasCulprits, isGrave } from './judge.mjs';
-import { wordingOf } from './kin.mjs';
+import { softwareOf, wordingOf } from './kin.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { reliability, tableOf } from './reliability.mjs';
 import { variantsOf } from './variants.mjs';
@@ -27,7 +27,8 @@ const { values, positionals } = parseArgs({
   options: { write: { type: 'boolean', default: false }, wrong: { type: 'boolean', default: false } },
 });
 
-const incidents = labelledIncidents(positionals);
+// One software is one system in all its set-ups: else a fit would have seen what it is tried on.
+const incidents = labelledIncidents(positionals).map((one) => ({ ...one, system: softwareOf(one.system) }));
 const findings = await judgedFindings(incidents);
 const systems = [...new Set(findings.map(({ system }) => system))].sort();
 process.stdout.write(

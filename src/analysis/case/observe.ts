@@ -53,7 +53,7 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
 /** `nats3:4222`: a host name with a port is a node, if only by name. */
 const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
 /** `{host: redpanda-2, port: 33145}`: the same in two members. */
-const HOST_AND_PORT = /(?<![a-z])host"?[:=] ?"?([a-z][\w.-]{1,80})"?, ?"?port"?[:=] ?"?\d/i;
+const HOST_AND_PORT = /(?<![a-z])host"?[:=] ?["']?([a-z][\w.-]{1,80})["']?, ?"?port"?[:=] ?"?\d/i;
 /** `addr=queue:11300`, `"url":"redis://cache:6379"`: whom a record says, beside its words, that it called. */
 const CALLED =
   /(?<![\w.-])(?:addr|address|server|endpoint|target|broker|peer|url)"?[=:] ?"?(?:[a-z]{2,10}:\/\/)?([a-z][\w.-]{1,80}):\d{2,5}(?!\w)/i;
@@ -119,10 +119,15 @@ function namesIn(
       ? context.upstreamOf(observer, sighting.timeMs)
       : undefined) ?? context.ofKind(text);
   if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
-  const called = isAboutPeer(context, sighting) ? CALLED.exec(text)?.[1] : undefined;
+  const called = isAboutPeer(context, sighting) ? calledIn(context, text) : undefined;
   return called === undefined || NO_HOST.test(called)
     ? named
     : [...named, context.directory.byHostName(called)];
+}
+
+/** The host that a record called. Among several logs, a client's word for its server may be another name of one of them. */
+function calledIn({ directory }: Telling, text: string): string | undefined {
+  return (CALLED.exec(text) ?? (isLoneSpeaker(directory) ? HOST_AND_PORT.exec(text) : null))?.[1];
 }
 
 const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;

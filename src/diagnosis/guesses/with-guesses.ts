@@ -3,13 +3,20 @@ import { placeOf, placesOf } from '../case.ts';
 import { caseWith, type Proposal, propose } from '../proposal.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
+import { loneComplaints } from './lone-complaints.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
 
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
 const GUESSED = 0.54;
 
-/** A proposal with what records in unknown words may mean. */
+/** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {
+  const hinted = withHints(known);
+  const lone = loneComplaints({ ...known.model, input: known.input }, hinted.hypotheses);
+  return { ...hinted, hypotheses: [...hinted.hypotheses, ...lone] };
+}
+
+function withHints(known: Proposal): Proposal {
   const model = { ...known.model, input: known.input };
   const unworded = known.input.unworded?.() ?? [];
   const hinted = [...guessedLosses(model, unworded), ...guessedTroubles(model, unworded)];

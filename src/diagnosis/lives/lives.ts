@@ -1,6 +1,6 @@
 import type { Sighting } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { CRASH_REPORT, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
@@ -10,6 +10,7 @@ import {
   observationsAbout,
   observationsOf,
 } from '../case.ts';
+import { deathCryIn } from './death-cry.ts';
 import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
@@ -166,11 +167,7 @@ function endingOf(
 ): Pick<Life, 'ending' | 'endBy'> {
   const restarted = next !== undefined;
   const within = { fromMs: Math.max(startMs, endMs - STOP_BEFORE_END_MS), toMs: endMs + 1 };
-  const panic = observationsOf(
-    { observations: own },
-    ['panic', 'oom-killed', 'process-killed', CRASH_REPORT],
-    within,
-  ).find((seen) => (seen.signal === CRASH_REPORT ? seen.level === 'fatal' : seen.subjects.length === 0));
+  const panic = deathCryIn(own, within);
   const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
     ({ timeMs, subjects }) =>

@@ -33,3 +33,6 @@ export function startsInVain(
   }
   return { starts, refused };
 }
+
+/** Supervisors wait ever longer between two starts; Kubernetes five minutes at the most. */
+export const LONGEST_BACK_OFF_MS = 360_000;

@@ -19,6 +19,7 @@ const MOST_SOUGHT = 3;
 const WORTH_A_DOUBT = 0.3;
 /** Signals of less weight are stated in many failures. */
 const TELLING = 2;
+const UNNAMED = 'it is not ruled out: the logs do not say which node is at fault';
 
 /**
  * What else the first root causes could have been: the patterns that the catalogue calls confusable, each with what
@@ -43,6 +44,10 @@ export function rivalsOf(model: ClusterModel, ranked: readonly Ranked[]): Rival[
 function rivalsOfCause(model: ClusterModel, cause: Hypothesis, found: ReadonlySet<string>): Rival[] {
   const { confusable = [], causes = [] } = model.input.catalogue.patterns.get(cause.pattern) ?? {};
   const culprits = cause.culprits.map(({ name }) => name);
+  if (culprits.length === 0)
+    return confusable
+      .slice(0, MOST_EACH)
+      .map(({ pattern, tell }) => ({ pattern, culprits, why: UNNAMED, wouldTell: tell }));
   return (
     confusable
       .filter(({ pattern }) => !found.has(pattern))

@@ -93,7 +93,7 @@ const WAITED_MS = 15_000;
 function losses(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const fact of factsOf(model.input, 'sequence-hole')) {
-    if (fact.missing < 3 || lacksLines(model, fact)) continue;
+    if (fact.missing < 3 || lacksLines(model, fact) || haveFailed(model, fact)) continue;
     found.push({
       ...factBase(
         fact,
@@ -119,6 +119,14 @@ function losses(model: ClusterModel): Hypothesis[] {
     });
   }
   return found;
+}
+
+/** Whether a node logged about an error for each number that it lacks, and no sender tells of them: they came, and failed. */
+function haveFailed({ input }: ClusterModel, hole: NodeFact & SequenceHoleFact): boolean {
+  const errors = factsOf(input, 'burst').filter(
+    (burst) => burst.node === hole.node && burst.level === 'error' && overlap(burst, hole, 0),
+  );
+  return hole.sentBy === undefined && errors.reduce((sum, { count }) => sum + count, 0) >= hole.missing / 2;
 }
 
 /** Holes that are at most so many times more than those of the other end are of one cause with them. */

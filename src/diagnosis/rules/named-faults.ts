@@ -1,9 +1,7 @@
 import type { Observation } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
-
-/** Supervisors wait ever longer between two starts. */
-const LONGEST_BACK_OFF_MS = 360_000;
 
 /** Faults that some software names by itself, with no more to reason about than who says so, how often and when. */
 const FAULTS: readonly StatedFault[] = [

@@ -20,11 +20,11 @@ import {
   proofOf,
 } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
-import { startsInVain } from '../lives/starts-in-vain.ts';
+import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
 import { clock, duration } from '../wording.ts';
 
 const LOOP_STARTS = 3;
-const LOOP_WINDOW_MS = 120_000;
+const LOOP_STEP_MS = 60_000;
 /** So long the logs must go on after a death that nothing else proves; after one that the process states itself. */
 const UNPROVEN_MS = 15_000;
 const LAST_MOMENT_MS = 3_000;
@@ -47,11 +47,17 @@ function seriesOf(model: ClusterModel): Absence[][] {
   for (const absence of model.crashes) {
     const last = series.findLast((list) => list[0]?.node === absence.node);
     const lastDeath = last?.at(-1);
-    if (last && lastDeath && diedMs(model, absence) - diedMs(model, lastDeath) < LOOP_WINDOW_MS / 2)
+    if (last && lastDeath && diedMs(model, absence) - diedMs(model, lastDeath) < longestStepMs(absence))
       last.push(absence);
     else series.push([absence]);
   }
   return series;
+}
+
+/** How long after the death before it one is of the same loop: what dies at once is started anew ever later. */
+function longestStepMs({ life }: Absence): number {
+  const diesAtOnce = life?.ending === 'panic' && life.endMs - life.startMs < UNPROVEN_MS;
+  return diesAtOnce ? LONGEST_BACK_OFF_MS : LOOP_STEP_MS;
 }
 
 /** Who seldom writes dies long after its last record: when others lose it. */

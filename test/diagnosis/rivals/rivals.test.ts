@@ -55,6 +55,13 @@ describe('what speaks against another explanation', () => {
     );
   });
 
+  it('is nothing where no culprit is known', () => {
+    const logs = {
+      'shop.log': app('shop', every(2, 60, 90, 'error "cannot execute INSERT in a read-only transaction"')),
+    };
+    expect(against('split-brain', logs)).toMatch(/^it is not ruled out/);
+  });
+
   it('leaves a cut open where a node was merely silent', () => {
     expect(against('network-partition', loneSilence.fires[1]?.logs)).toMatch(
       /^desk-2 wrote nothing meanwhile/,

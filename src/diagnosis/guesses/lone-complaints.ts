@@ -1,0 +1,76 @@
+import { observationsOf, placesOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { during } from '../wording.ts';
+import { isLasting, type Spell, spellsOf } from './spells.ts';
+
+/** What a signal most often means, and its title: of who says it, and of whom. */
+type Meaning = readonly [pattern: string, title: (who: string, whom: string) => string];
+
+const FAILS: Meaning = ['cascading-failure', (who, whom) => `${whom} fails the calls of ${who}`];
+const SILENT: Meaning = ['network-partition', (who, whom) => `${whom} does not answer ${who}`];
+
+/** The first that a record states counts. */
+const MEANINGS: Readonly<Record<string, Meaning>> = {
+  'read-only-rejected': ['stale-leader', (who, whom) => `${whom} is read-only, and ${who} writes to it`],
+  'disk-error': ['disk-full', (who) => `the disk of ${who} takes no writes`],
+  overload: ['throughput-collapse', (who) => `work of ${who} is turned away as too much`],
+  'connection-refused': ['node-crash', (who, whom) => `${whom} refuses the connections of ${who}`],
+  'connection-reset': ['node-crash', (who, whom) => `${whom} breaks the connections of ${who}`],
+  'connection-timeout': SILENT,
+  'peer-unreachable': SILENT,
+  'circuit-open': FAILS,
+  'upstream-failed': FAILS,
+};
+
+const LEAST_RECORDS = 10;
+const QUOTED = 4;
+/** As a good guess is. It says no more than its lines: another explanation need not be that strong to be the better one. */
+const STRENGTH = 0.58;
+const AS_GOOD = 0.55;
+const EXPLAINS = 0.35;
+
+/**
+ * Errors in known words that one node repeats for a while after a calm, and that no rule makes anything of: most often the
+ * log of a client whose server's log is not at hand. Each is told as what its words most often mean.
+ */
+export function loneComplaints(
+  { input, isExcused }: ClusterModel,
+  known: readonly Hypothesis[],
+): Hypothesis[] {
+  const found: Hypothesis[] = [];
+  for (const [signal, meaning] of Object.entries(MEANINGS)) {
+    const errors = observationsOf(input, [signal]).filter(
+      ({ level, untimed }) => !untimed && (level === 'error' || level === 'fatal'),
+    );
+    for (const spell of spellsOf(input, errors, () => signal)) {
+      if (placesOf(spell.records).size < LEAST_RECORDS || !isLasting(spell)) continue;
+      if (input.nodes.some((node) => isExcused(node, spell.fromMs) || isExcused(node, spell.toMs))) continue;
+      const one = { ...complaintOf(spell, meaning), endMs: endOfTrouble(input, spell.records) };
+      const isTold = (other: Hypothesis): boolean =>
+        other.strength >= (other.pattern === one.pattern ? AS_GOOD : EXPLAINS) && overlap(other, one, 0);
+      if (!known.some(isTold) && !found.some(isTold)) found.push(one);
+    }
+  }
+  return found;
+}
+
+function complaintOf({ first, records, fromMs, toMs }: Spell, [pattern, title]: Meaning): Hypothesis {
+  const { observer } = first;
+  const named = distinct(records.flatMap(({ subjects }) => subjects));
+  const { size } = placesOf(records);
+  return {
+    pattern,
+    // Only its disk is a node's own.
+    culprits: pattern === 'disk-full' ? [observer] : named,
+    nodes: distinct(named, [observer]),
+    startMs: fromMs,
+    endMs: toMs,
+    title: title(observer.name, listNames(named) || 'a server'),
+    summary: `${size} errors of ${observer.name} ${during(fromMs, toMs)} say so, and nothing else in these logs tells why: read them, and add the log of whatever it calls.`,
+    proofs: [...records.slice(0, QUOTED - 1), ...records.slice(-1)].map((seen) => proofOf(seen, 4)),
+    support: size,
+    guessed: true,
+    strength: STRENGTH,
+  };
+}

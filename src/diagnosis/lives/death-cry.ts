@@ -1,0 +1,17 @@
+import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
+import { type Observation, observationsOf } from '../case.ts';
+
+/**
+ * The first record in a time by which a node says that it dies: in known words, or as its runtime's report of an error that
+ * nobody handled. Several reports in a row, or one behind a goodbye, may all be of starts that failed.
+ */
+export function deathCryIn(
+  own: readonly Observation[],
+  within: { fromMs: number; toMs: number },
+): Observation | undefined {
+  const stated = (...signals: string[]): Observation[] =>
+    observationsOf({ observations: own }, signals, within);
+  const cry = stated('panic', 'oom-killed', 'process-killed').find(({ subjects }) => subjects.length === 0);
+  const [report, ...more] = stated(CRASH_REPORT).filter(({ level }) => level === 'fatal');
+  return cry ?? (more.length === 0 && stated('process-stopping').length === 0 ? report : undefined);
+}
