@@ -219,12 +219,16 @@ function folderOf(source: string): string {
 /** `NODE.log#PROGRAM`: one of several programs that write there. */
 const PROGRAM = /#[^#/]*$/;
 
+/** Docker names a log by its container's id, of which it shows twelve characters: these are the container's host name, too. */
+const CONTAINER = /^([0-9a-f]{12})[0-9a-f]{52}-json$/;
+
 function stemOf(source: string): string {
   const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM, '');
   return (
     base
       .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|gz|zst)(?=\.|$)/gi, '')
-      .replace(/[._-]?(?:stdout|stderr)$/i, '') || base
+      .replace(/[._-]?(?:stdout|stderr)$/i, '')
+      .replace(CONTAINER, '$1') || base
   );
 }
 

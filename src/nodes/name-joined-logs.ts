@@ -6,7 +6,7 @@ import { ownNames } from './own-names.ts';
 /** `pods(2)`: the second of several logs in one file, whose name tells no node. */
 export const JOINED = /\(\d+\)$/;
 
-const ID = /^#|^[0-9a-f-]{8,}$/;
+const ID = /^#|^(?:0x)?[0-9a-f-]{8,}$/;
 
 /** Calls the nodes whose logs share a file by what they call themselves: a name, else an address. */
 export function nameJoinedLogs(

@@ -13,6 +13,11 @@ describe('names of nodes by their files', () => {
     expect(namesOf('db-1.log', 'x/db-2.log')).toEqual(['db-1', 'db-2']);
   });
 
+  it('are the short ids of the containers whose logs Docker keeps', () => {
+    const [one, other] = ['0a', '1b'].map((two) => `${two.repeat(32)}/${two.repeat(32)}-json.log`);
+    expect(namesOf(one ?? '', other ?? '')).toEqual(['0a0a0a0a0a0a', '1b1b1b1b1b1b']);
+  });
+
   it('are the folders where each node has one', () => {
     expect(namesOf('a/server.log', 'a/gc.log', 'b/server.log')).toEqual(['a', 'a', 'b']);
     expect(namesOf('n1/patroni.log', 'n1/postgresql.log', 'n2/patroni.log')).toEqual(['n1', 'n1', 'n2']);

@@ -16,6 +16,8 @@ const DATED =
 const NUMBERED = /\.(\d{1,4})$/;
 const NUMBERED_BEFORE_EXTENSION = /\.(\d{1,4})(\.[a-z]+)$/i;
 const OLD = /\.(?:old|bak|prev|previous)$/i;
+/** `web-0.previous.log`, as `kubectl logs --previous` is saved beside `web-0.log`. */
+const OLD_BEFORE_EXTENSION = /[._-](?:prev|previous)(?=\.[a-z]+$)/i;
 const KNOWN_EXTENSION = /\.(?:log|txt|out|err|json|jsonl|ndjson|csv|trace|audit|info|warn|error)$/i;
 
 const PAST = 0;
@@ -49,6 +51,8 @@ export function readRotation(path: string, exists: (path: string) => boolean): R
     if (exists(at(stem))) return piece(at(stem), PAST, '', -Number(before[1]));
   }
   if (OLD.test(name)) return piece(at(name.replace(OLD, '')), OLDER_COPY, '', 0);
+  const current = name.replace(OLD_BEFORE_EXTENSION, '');
+  if (current !== name) return piece(at(current), OLDER_COPY, '', 0);
   return piece(at(name), LIVE, '', 0);
 }
 

@@ -28,6 +28,10 @@ describe('readRotation', () => {
     ['kube/0.log.20261101-101500.gz', 'kube/0.log'],
     ['2026-11-01.log', 'log'],
     ['app.log.old', 'app.log'],
+    ['web-0.previous.log', 'web-0.log'],
+    ['web-0-previous.txt', 'web-0.txt'],
+    ['preview.log', 'preview.log'],
+    ['web-previous-year.log', 'web-previous-year.log'],
     ['pods/shop_web-0_3e14c8df-19ab-4c77-a276-0c5fd3a90b12/nginx/3.log', 'pods/web-0.log#nginx'],
     [
       'pods/shop_web-0_3e14c8df-19ab-4c77-a276-0c5fd3a90b12/nginx/3.log.20261101-101500.gz',
