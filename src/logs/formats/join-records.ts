@@ -109,6 +109,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (open.rest !== undefined && open.rest.length >= MAX_REST) return context.continues;
     if (context.continues || takesLine(open, text)) return true;
     if (context.isBare !== true || isBare || isSaidAgain(open, text)) return false;
+    if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
     return found.timeMs === undefined || Math.abs(found.timeMs - (open.timeMs ?? 0)) <= AT_ONCE_MS;
   }
 

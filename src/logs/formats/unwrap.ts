@@ -35,7 +35,9 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
     event.level ??= levelOfMessage(text) ?? levelInside(text, WORDS_SEARCHED);
     return event;
   }
-  if (record.timeMs !== undefined && (format === 'stamped' || !isCollected)) {
+  // A proxy tells syslog of a request with its time.
+  const hasHeader = record.timeMs !== undefined && record.format !== 'access-log';
+  if (hasHeader && (format === 'stamped' || !isCollected)) {
     isCollected = true;
     context.selfTimed ??= new Set();
     if (context.selfTimed.size < MAX_WRITERS) context.selfTimed.add(writer);

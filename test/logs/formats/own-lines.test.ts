@@ -10,6 +10,7 @@ const docker = (text: string): string =>
 const syslog = (text: string, tag = 'shop'): string =>
   `2026-01-15T10:30:45.123456+00:00 web1 ${tag}[7]: ${text}`;
 const RECORD = '2026-01-15 10:30:45,123 ERROR cannot write "orders"';
+const REQUEST = '10.0.0.1:4312 [15/Jan/2026:10:30:45.123] pg pg/db1 1/0/5007 212 -- 0/0/0/0/3 0/0';
 const PAINTED = '2026-01-15 10:30:45,123 \u001b[31mERROR\u001b[0m \u001b[1mcannot write "orders"\u001b[0m';
 
 describe('what a program wrote itself', () => {
@@ -61,6 +62,9 @@ describe('a line without a header inside an envelope', () => {
     ['it comes seconds later', cri(RECORD), cri('Shop 2.1 is starting', 52)],
     ['that has no header either', cri('one'), cri('two')],
     ['another container wrote it', `shop-1  | ${RECORD}`, 'shop-2  | Shop 2.1 is starting'],
+    ['that tells of a request', cri(REQUEST), cri('Server web2 is UP')],
+    ['a proxy told syslog of one', syslog(REQUEST), syslog('Server web2 is UP')],
+    ['another process wrote it', syslog(RECORD), syslog('worker died').replace('[7]', '[8]')],
     ['another program told it to syslog', syslog(RECORD), syslog('link is down', 'kernel')],
   ])('is a record of its own where %s', (_, ...lines) => {
     expect(eventsOf(...lines)).toHaveLength(2);
