@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, placeOf, placesOf } from '../case.ts';
+import { loneComplaints } from '../guesses/lone-complaints.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
 import { caseWith, type Proposal, propose } from '../proposal.ts';
 import { oldComplaints } from './old-complaints.ts';
@@ -48,7 +49,8 @@ export function withOldInFull(fresh: Proposal, { old, passers }: Parted): Propos
   const ofPassers = placesOf(old.filter(({ subjects }) => subjects.some((node) => passers.has(node))));
   const whole = propose(caseWith(fresh.input, old));
   const places = placesOf(old);
-  const all = whole.hypotheses.map((one) =>
+  const lone = loneComplaints(whole.model, [...fresh.hypotheses, ...whole.hypotheses]);
+  const all = [...whole.hypotheses, ...lone.filter((one) => restsOn(one, places))].map((one) =>
     restsOn(one, places)
       ? {
           ...one,

@@ -1,6 +1,7 @@
-import { observationsOf, placesOf } from '../case.ts';
+import { type Case, type Observation, observationsOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { countOf } from '../stated-fault.ts';
 import { during } from '../wording.ts';
 import { isLasting, type Spell, spellsOf } from './spells.ts';
 
@@ -43,9 +44,11 @@ export function loneComplaints(
     const errors = observationsOf(input, [signal]).filter(
       ({ level, untimed }) => !untimed && (level === 'error' || level === 'fatal'),
     );
-    for (const spell of spellsOf(input, errors, () => signal)) {
+    const isAll = fillsOnlyLog(input, errors);
+    for (const spell of spellsOf(isAll ? NO_CALM_NEEDED : input, errors, () => signal)) {
       if (placesOf(spell.records).size < LEAST_RECORDS || !isLasting(spell)) continue;
-      if (input.nodes.some((node) => isExcused(node, spell.fromMs) || isExcused(node, spell.toMs))) continue;
+      const times = isAll ? [spell.toMs] : [spell.fromMs, spell.toMs];
+      if (input.nodes.some((node) => times.some((timeMs) => isExcused(node, timeMs)))) continue;
       const one = { ...complaintOf(spell, meaning), endMs: endOfTrouble(input, spell.records) };
       const isTold = (other: Hypothesis): boolean =>
         other.strength >= (other.pattern === one.pattern ? AS_GOOD : EXPLAINS) && overlap(other, one, 0);
@@ -53,6 +56,15 @@ export function loneComplaints(
     }
   }
   return found;
+}
+
+const MUCH = 0.2;
+const NO_CALM_NEEDED = { startMs: Number.NEGATIVE_INFINITY };
+
+/** Whether some records are much of the only log: they are why it was given, though it holds no calm before them. */
+function fillsOnlyLog({ activity, startMs, endMs }: Case, records: readonly Observation[]): boolean {
+  const [only, ...others] = activity.values();
+  return only !== undefined && others.length === 0 && countOf(records) >= only.count(startMs, endMs) * MUCH;
 }
 
 function complaintOf({ first, records, fromMs, toMs }: Spell, [pattern, title]: Meaning): Hypothesis {

@@ -22,7 +22,7 @@ const SPELLS = 4;
 
 /** The spells of each node and topic that stand out: they follow a calm, and are few. `said` is in order of time. */
 export function spellsOf(
-  { startMs }: Case,
+  { startMs }: Pick<Case, 'startMs'>,
   said: readonly Observation[],
   topicOf: (seen: Observation) => string,
 ): Spell[] {

@@ -29,10 +29,16 @@ describe('the errors of a client whose server has no log here', () => {
   it.each([
     ['few', errors(READ_ONLY, 60, 72)],
     ['mere warnings', errors(READ_ONLY, 60, 90, 'warn')],
-    ['there from the first second', errors(READ_ONLY, 1, 40)],
+    ['a small part of the log from its first second on', errors(READ_ONLY, 1, 40)],
     ['of one moment', every(0.1, 60, 63, `error ${READ_ONLY}`)],
   ])('are nothing where they are %s', (_, block) => {
     expect(causesOf(block)).toEqual([]);
+  });
+
+  it('need no calm before them where they fill the only log, and do beside another', () => {
+    const always = errors(READ_ONLY, 1, 120);
+    expect(causesOf(always)).toMatchObject([{ pattern: 'stale-leader' }]);
+    expect(diagnoseLogs({ 'shop.log': app('shop', always), 'gate.log': app('gate') })).toEqual([]);
   });
 
   it('give way to a cause that is known', () => {
