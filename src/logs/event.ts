@@ -30,7 +30,7 @@ export interface LogEvent {
 }
 
 /** The lines of a record without what was added to them on their way into a file. They are for reading; what is quoted is `raw`. */
-export interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
+interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
   /** Whether the record's `fields` are all its envelope's. */
   lacksFields: boolean;
 }
