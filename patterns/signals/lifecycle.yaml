@@ -1164,7 +1164,6 @@
       - 'exit code 137'
       - 'exit status 137'
       - 'exitCode: 137'
-      - 'exited with code 137'
     hadoop:
       - 'Container killed by YARN for exceeding memory limits'
       - 'Container killed by YARN for exceeding physical memory limits'
@@ -1185,6 +1184,7 @@
       - '[  972.950674] OOM killer enabled.'
       - 'memory headroom is 12 %'
       - 'setting oom_score_adj to -900 so that the oom-killer spares this process'
+      - 'api-1 exited with code 137'
 
 - signal: process-killed
   summary: A process was killed from outside.

@@ -110,7 +110,6 @@
       - 'has run out of space'
       - 'no space'
       - 'exceeded ... {storage|disk|backend|database} quota'
-      - 'is over {95|96|97|98|99}% full, available space'
     etcd:
       - 'mvcc: database space exceeded'
       - 'alarm:NOSPACE'
@@ -176,6 +175,8 @@
     exim:
       - '452 Space shortage'
       - 'spool directory space check failed'
+    ray:
+      - 'is over {95|96|97|98|99}% full, available space'
   unless:
     - 'disk resource limit alarm cleared'
     - 'NodeHasNoDiskPressure'

@@ -10,6 +10,8 @@ interface Conduct {
   wrote: number | undefined;
   /** The first line of each start. */
   starts: Observation[];
+  /** What it said as it died. */
+  lastWords: Observation | undefined;
   /** Whether it wrote again once the fault was over. */
   isBack: boolean;
   /** The first record in which another found nothing listening at it, and no route to it. */
@@ -49,6 +51,9 @@ const wroteOn: Refutation = ({ name, wrote = 0, starts }) =>
 const wentOn: Refutation = ({ name, isBack, starts }) =>
   isBack && starts.length === 0 ? `${name} went on afterwards and did not start anew` : undefined;
 
+const toldOfDeath: Refutation = ({ name, lastWords }) =>
+  lastWords && `${name} tells of its own death (${placeOf(lastWords)})`;
+
 const wasRefused: Refutation = ({ name, refused }) =>
   refused && `the machine of ${name} answered that nothing listens (${placeOf(refused)})`;
 
@@ -59,12 +64,12 @@ const hadNoRoute: Refutation = ({ name, unrouted }) =>
 const AGAINST: Readonly<Record<string, readonly Refutation[]>> = {
   'node-crash': [wroteOn, wentOn, startedOften],
   'crash-loop': [startedSeldom],
-  'process-pause': [wroteOn, startedAnew, wasRefused, hadNoRoute],
+  'process-pause': [wroteOn, startedAnew, toldOfDeath, wasRefused, hadNoRoute],
   'membership-flapping': [startedOften],
 };
 /** A node may be started anew to mend anything; but where it was found missing, its start tells that from a cut. */
 const DEATHS = new Set(['node-crash', 'crash-loop', 'quorum-loss']);
-const AGAINST_CUT = [startedAnew, wasRefused];
+const AGAINST_CUT = [startedAnew, toldOfDeath, wasRefused];
 
 /** What the culprits of a cause did meanwhile that does not go with a rival pattern: a sentence for each that did such. */
 export function refutationsOf(model: ClusterModel, cause: Hypothesis, rival: string): string[] {
@@ -107,7 +112,11 @@ function conductOf({ input, lives }: ClusterModel, { startMs, endMs }: Hypothesi
     starts: (lives.get(node) ?? []).flatMap((life) =>
       life.startBy && life.startMs > startMs && life.startMs <= toMs + SLACK_MS ? life.startBy : [],
     ),
-    isBack: endMs !== undefined && (activity?.lastMs ?? 0) >= toMs,
+    lastWords: lives
+      .get(node)
+      ?.find((life) => life.ending === 'panic' && life.endMs >= startMs - SLACK_MS && life.endMs <= toMs)
+      ?.endBy,
+    isBack: endMs !== undefined && activity !== undefined && activity.lastMs >= toMs,
     refused: toldOf('connection-refused'),
     unrouted: toldOf('no-route'),
   };

@@ -95,6 +95,7 @@ function errorOffset(lines: readonly string[], from: number): number {
   return Math.max(from, found);
 }
 
-function isPython(line = ''): boolean {
+/** Whether a line begins a trace of Python. */
+export function isPython(line = ''): boolean {
   return line.startsWith('Traceback (most recent call last):');
 }

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { finishCrash, readCrash } from './crash.ts';
+import { finishCrash, isPython, readCrash } from './crash.ts';
 import type { FormatContext } from './format.ts';
 import { finishJournaldExport } from './journald-export.ts';
 import { continuesMinio, finishMinio } from './minio.ts';
@@ -37,16 +37,14 @@ export function goesOnByItself(format: string): boolean {
  */
 export function isWhole(record: LogEvent, text: string): boolean {
   if (record.format === 'unknown' && record.level === undefined) return true;
-  if (record.format === 'crash' && !text.startsWith(PYTHON_STACK) && beginsLike(record, text)) return true;
+  if (record.format === 'crash' && !isPython(text) && beginsLike(record, text)) return true;
   const { raw, rest } = record.own ?? record;
   const last = rest?.at(-1) ?? '';
-  if (last !== '' && [raw, ...(rest ?? [])].some((line) => line.startsWith(PYTHON_STACK))) return true;
+  if (last !== '' && [raw, ...(rest ?? [])].some(isPython)) return true;
   if (record.format !== 'crash')
     return codeAt(raw, 0) === OPEN_BRACE && codeAt(raw, raw.length - 1) === CLOSE_BRACE;
   return /^[A-Za-z]\w*(?:\.\w+)*(?:$|: )/.test(last);
 }
-
-const PYTHON_STACK = 'Traceback (most recent call last):';
 
 /** Whether an open record takes a line by its own rules, before any header is looked for. */
 export function takesLine(current: LogEvent, text: string): boolean {

@@ -31,6 +31,18 @@ describe('what speaks against another explanation', () => {
     );
   });
 
+  const PANIC = 'panic: index out of range\n\ngoroutine 1 [running]:\nmain.main()\n';
+
+  it.each(['process-pause', 'network-partition'])('is what a node said as it died, for %s', (rival) => {
+    expect(against(rival, { 'shop.log': app('shop') + PANIC })).toMatch(
+      /^shop tells of its own death \(shop\.log:\d+\)$/,
+    );
+  });
+
+  it('is not that a node went on, where its log bears no times', () => {
+    expect(against('node-crash', { 'shop.log': PANIC.repeat(3) })).not.toContain('went on');
+  });
+
   it('is how often a node started, where it may have died but once', () => {
     expect(against('node-crash', crashOf('dies at every start'))).toMatch(/started anew \d+ times, first at/);
   });
