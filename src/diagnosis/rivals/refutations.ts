@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsAbout, placeOf } from '../case.ts';
-import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 
 /** What the logs show of a culprit while its fault lasted. */
@@ -52,7 +52,7 @@ const wentOn: Refutation = ({ name, isBack, starts }) =>
   isBack && starts.length === 0 ? `${name} went on afterwards and did not start anew` : undefined;
 
 const toldOfDeath: Refutation = ({ name, lastWords }) =>
-  lastWords && `${name} tells of its own death (${placeOf(lastWords)})`;
+  lastWords && `${name} tells of its own death (${placeOf(proofOf(lastWords))})`;
 
 const wasRefused: Refutation = ({ name, refused }) =>
   refused && `the machine of ${name} answered that nothing listens (${placeOf(refused)})`;
