@@ -116,6 +116,7 @@ async function injectAndHeal(lab, scenario) {
   const hosts = [picked].flat().map((host) => lab.host(host));
   const names = hosts.map((host) => host.name);
   const fault = scenario.fault.replaceAll('{culprits}', names.join(', '));
+  await scenario.leadUp?.(lab, hosts);
   const start = new Date();
   lab.say(`fault: ${fault}`);
   await scenario.inject(lab, hosts);

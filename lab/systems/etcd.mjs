@@ -1,5 +1,6 @@
 // etcd: three members.
 import { certify, TLS } from '../certificates.mjs';
+import { rot, rotAtRest, supervise } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -149,6 +150,24 @@ export const system = {
     'healthy-staggered-start': staggeredStart(HOSTS),
     'healthy-full-restart': fullRestart(HOSTS, { isUp }),
     'healthy-left-stopped': leftStopped(follower),
+    'damaged-data': rot(leader, 'the database file', {
+      fault:
+        'pages of the database file on {culprits} overwritten while it runs; started again when it ends, later rebuilt from its peers',
+      also: ['node-crash', 'crash-loop'],
+      where: () => ({ files: '/srv/etcd/member/snap/db', at: 8192, bytes: 32768 }),
+      meet: (lab, host) => supervise(lab, host, { times: 6 }),
+      seconds: 1,
+      heal: async (lab, [host]) => {
+        await leave(lab, host);
+        await stopGently(host);
+        run(host, ['rm', '-r', '/srv/etcd']);
+        await join(lab, host);
+      },
+    }),
+    'damaged-log': rotAtRest(follower, 'the write-ahead log', {
+      also: ['crash-loop'],
+      where: () => ({ files: '/srv/etcd/member/wal/*.wal', at: 2000, bytes: 4 }),
+    }),
   },
 };
 

@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { installFromConda } from '../conda.mjs';
+import { rot } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -102,6 +103,18 @@ export const system = {
       everySeconds: 7,
       spoil: (_lab, host) => run(host, ['sed', '-i', 's/=CID-/=CID-0/', VERSION_FILE]),
       mend: (_lab, host) => run(host, ['sed', '-i', 's/=CID-0/=CID-/', VERSION_FILE]),
+    }),
+    'damaged-data': rot('dn2', 'all blocks', {
+      fault: 'bytes of all blocks on {culprits} overwritten while it runs; all files are read three times',
+      where: () => ({ files: '$(find /srv/data -path "*/finalized/*" -name "blk_*" ! -name "*.meta")' }),
+      meet: (lab) => {
+        const read = [...JAVA, 'org.apache.hadoop.fs.FsShell', '-cat', '/seismograms/*'];
+        const loop = 'for i in 1 2 3; do "$@" >/dev/null; sleep 4; done';
+        lab.start(lab.host('observatory'), ['sh', '-c', loop, 'sh', ...read]);
+      },
+      heal: () => {},
+      ...LONG,
+      before: 30,
     }),
   },
 };

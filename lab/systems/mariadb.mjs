@@ -1,5 +1,6 @@
 // MariaDB: a primary and two replicas that follow it by GTID, an application that writes to one and reads the others.
 import { fileURLToPath } from 'node:url';
+import { rot, rotAtRest } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -178,6 +179,25 @@ export const system = {
       heal: (lab) => lab.shareNames(),
     },
     flapping: flap('sql3', { times: 4, downSeconds: 12, upSeconds: 8 }),
+    'damaged-data': rotAtRest('sql2', 'the first page of the table of orders', {
+      also: ['replication-lag'],
+      where: () => ({ files: '/srv/db/shop/orders.ibd', at: 3 * 16384 + 512, bytes: 512 }),
+      times: 6,
+    }),
+    'damaged-log': rot('sql1', 'the binary log that sql3 has yet to fetch', {
+      also: ['replication-lag', 'stale-read'],
+      leadUp: async (lab) => {
+        sql(lab, 'sql3', 'stop slave');
+        await lab.sleep(1);
+      },
+      where: (lab, host) => ({
+        files: `/srv/db/${sql(lab, host.name, 'show master status').split('\t')[0]}`,
+        at: (size) => size - 1200,
+        bytes: 512,
+      }),
+      meet: (lab) => sql(lab, 'sql3', 'start slave'),
+      mended: (lab) => sql(lab, 'sql3', 'stop slave; start slave'),
+    }),
   },
 };
 

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { installFromConda } from '../conda.mjs';
+import { rotAtRest } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -155,6 +156,18 @@ export const system = {
       heal: (lab, [host]) => command(lab, host.name, { fsyncUnlock: 1 }),
     },
     flapping: flap('db2', { times: 4, downSeconds: 13, upSeconds: 8 }),
+    'damaged-data': rotAtRest('db3', 'the collection of parcels', {
+      also: ['node-crash', 'crash-loop'],
+      match: SERVER,
+      stop: stopMember,
+      where: () => ({
+        files: '$(grep -l Breda /srv/db/collection-*.wt | xargs ls -Sr | head -1)',
+        at: 4096,
+        bytes: 65536,
+      }),
+      everySeconds: 8,
+      after: 20,
+    }),
   },
 };
 

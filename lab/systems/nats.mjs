@@ -1,5 +1,6 @@
 // NATS: three servers with a replicated JetStream stream, a shop that publishes orders and waits for their acks.
 import { fileURLToPath } from 'node:url';
+import { rotAtRest } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -134,6 +135,11 @@ export const system = {
     'healthy-full-restart': fullRestart(HOSTS, { stop: lameDuck, isUp: leader }),
     'healthy-staggered-start': staggeredStart(HOSTS),
     'healthy-member-maintenance': maintenance('nats-b', { stop: lameDuck }),
+    'damaged-data': rotAtRest('nats-b', "the stream's messages and its description", {
+      where: () => ({
+        files: '/srv/js/jetstream/*/streams/ORDERS/msgs/*.blk /srv/js/jetstream/*/streams/ORDERS/meta.inf',
+      }),
+    }),
   },
 };
 

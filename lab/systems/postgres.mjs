@@ -1,6 +1,7 @@
 // PostgreSQL: a primary and two streaming standbys, an application that writes and one that watches.
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
+import { rot, rotAtRest } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -209,6 +210,19 @@ export const system = {
     'healthy-member-rebuilt': rebuild('db3', DATA, { stop, start: copyPrimary }),
     'healthy-full-restart': fullRestart(HOSTS.toReversed(), { stop, isUp }),
     'healthy-backup': plannedOn('db1', 'a base backup of {culprits}, verified, and a dump', backUp),
+    'damaged-data': rot('db1', 'a page of a table that a report reads', {
+      leadUp: startReport,
+      where: (lab, host) => ({
+        files: `${DATA}/${sql(lab, host.name, "select pg_relation_filepath('archive')")}`,
+        at: 100 * 8192,
+        bytes: 512,
+      }),
+    }),
+    'damaged-log': rotAtRest('db1', 'the last checkpoint in the write-ahead log', {
+      also: ['crash-loop'],
+      stop,
+      where: lastCheckpoint,
+    }),
   },
 };
 
@@ -289,4 +303,24 @@ function backUp(_lab, host) {
   run(host, [`${BIN}/pg_basebackup`, '-D', '/srv/backup', '-c', 'fast', '-r', '4M', '-d', PRIMARY], AS);
   run(host, [`${BIN}/pg_verifybackup`, '/srv/backup'], AS);
   run(host, [`${BIN}/pg_dumpall`, '-h', '/srv/pg', '-f', '/srv/dump.sql'], AS);
+}
+
+/** A table too large to stay in the server's buffers, and a report that reads it every two seconds. */
+async function startReport(lab, [host]) {
+  sql(lab, host.name, 'create table archive as select i, md5(i::text) from generate_series(1, 200000) i');
+  for (const text of ['vacuum analyze archive', 'checkpoint']) sql(lab, host.name, text);
+  const report = `${BIN}/psql -h ${host.name} -U app -c 'select count(*) from archive' postgres`;
+  lab.start(lab.host('client'), ['bash', '-c', `for i in $(seq 300); do ${report}; sleep 2; done`], {
+    log: null,
+    env: { PGPASSWORD: 'app' },
+  });
+  await lab.sleep(10);
+}
+
+/** Where the record of a stopped server's last checkpoint is, behind its header. */
+function lastCheckpoint(_lab, host) {
+  const control = run(host, [`${BIN}/pg_controldata`, DATA], AS);
+  const [, file] = control.match(/REDO WAL file: +(\w+)/);
+  const [, position] = control.match(/checkpoint location: +\w+\/(\w+)/);
+  return { files: `${DATA}/pg_wal/${file}`, at: (Number.parseInt(position, 16) % 2 ** 24) + 32 };
 }

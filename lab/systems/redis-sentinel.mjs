@@ -1,4 +1,5 @@
 // Redis with Sentinel: a master and two replicas, a sentinel beside each.
+import { rotAtRest } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -157,6 +158,13 @@ export const system = {
     'healthy-decommission': decommission('cache2', leave, { seconds: 0, after: 2 }),
     'healthy-full-restart': fullRestart(HOSTS.toReversed(), { stopLoad: stopClientAndSentinels, isUp }),
     'healthy-member-maintenance': maintenance('cache2', { before: 14 }),
+    'damaged-data': rotAtRest('cache2', 'the snapshot', {
+      also: ['crash-loop'],
+      match: 'redis-server',
+      stop: stopBy('SIGTERM', 'redis-server'),
+      start: (lab, host) => lab.start(host, ['redis-server', '/srv/redis.conf']),
+      where: () => ({ files: '/srv/data/dump.rdb', at: (size) => size * 0.75 }),
+    }),
   },
 };
 

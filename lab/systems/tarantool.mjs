@@ -1,4 +1,5 @@
 // Tarantool: a master that a shop writes to, and two replicas that take its changes from each other as well.
+import { rot } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -10,6 +11,7 @@ import {
   pause,
   restartEach,
   smallDisk,
+  stopGently,
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 
@@ -74,6 +76,15 @@ export const system = {
       also: ['network-partition'],
       culpritsAccepted: ['tar2', 'tar3'],
       seconds: 35,
+    }),
+    'damaged-log': rot('tar1', 'the write-ahead log that tar3, back from a planned stop, has yet to fetch', {
+      leadUp: async (lab) => {
+        lab.say('planned stop of tar3');
+        await stopGently(lab.host('tar3'));
+        await lab.sleep(4);
+      },
+      where: () => ({ files: '$(ls /srv/*.xlog | tail -1)', at: (size) => size - 140, bytes: 4 }),
+      meet: (lab) => lab.startHost(lab.host('tar3')),
     }),
   },
 };

@@ -1,4 +1,5 @@
 // ZooKeeper: three servers.
+import { rotAtRest } from '../damage.mjs';
 import {
   crash,
   crashLoop,
@@ -177,6 +178,11 @@ export const system = {
     'healthy-staggered-start': staggeredStart(HOSTS),
     'healthy-member-maintenance': maintenance(follower),
     'healthy-full-restart': fullRestart(HOSTS, { isUp: leader }),
+    'damaged-log': rotAtRest(follower, 'the transaction log', {
+      also: ['crash-loop'],
+      where: () => ({ files: '/srv/log/version-2/log.*', at: 1000, bytes: 4 }),
+      everySeconds: 7,
+    }),
   },
 };
 

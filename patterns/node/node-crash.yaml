@@ -157,7 +157,7 @@ expects:
 contradicts:
   - the node logged a signal or a shutdown request before it stopped
   - the node goes on after the gap with the same process id
-causes: [leader-election-churn, quorum-loss, replication-lag, message-loss, message-duplication, cascading-failure, latency-spike, retry-storm, connection-exhaustion, throughput-collapse, message-delay, orphaned-task]
+causes: [leader-election-churn, quorum-loss, replication-lag, message-loss, message-duplication, cascading-failure, latency-spike, retry-storm, connection-exhaustion, throughput-collapse, message-delay, orphaned-task, data-corruption]
 confusable:
   - { pattern: network-partition, tell: 'Cut-off nodes go on logging, and peers see timeouts rather than resets and refusals.' }
   - { pattern: process-pause, tell: 'A paused process goes on without a banner.' }

@@ -744,18 +744,14 @@
       - 'hash verification failed'
       - 'digest verification failed'
       - 'crc mismatch'
-      - 'bad record'
       - 'bad checksum'
       - 'bad crc'
       - 'invalid checksum'
-      - 'invalid magic'
       - 'invalid merkle'
       - 'bad magic number'
       - 'merkle root mismatch'
       - 'integrity check failed'
-      - 'data integrity'
       - 'corrupted, truncated'
-      - 'truncated file'
       - 'checksum is invalid'
       - 'checksum does not match'
       - 'crc does not match'
@@ -766,6 +762,8 @@
       - 'snap: corrupted snapshot'
       - 'alarm:CORRUPT'
       - 'wal: slice bounds out of range'
+      - 'panic: invalid page type'
+      - 'freepages: failed to get all reachable pages'
     redis:
       - 'Bad file format reading the append only file'
       - 'Wrong RDB checksum'
@@ -774,44 +772,35 @@
     kafka:
       - 'CorruptRecordException'
       - 'Found invalid messages in log segment'
-      - 'Corrupt index found'
     postgres:
       - 'invalid page in block'
       - 'page verification failed'
       - 'could not read block'
-      - 'unexpected pageaddr'
       - 'invalid primary checkpoint record'
+      - 'could not locate a valid checkpoint record'
     mysql:
       - 'Database page corruption on disk'
       - 'is marked as crashed'
       - 'Page [page id: space=<n>, page number=<n>] log sequence number'
     mongodb:
       - 'WT_PANIC'
-      - 'WiredTiger error'
     cassandra:
       - 'CorruptSSTableException'
       - 'CommitLogReadException'
     elasticsearch:
       - 'CorruptIndexException'
       - 'TranslogCorruptedException'
-      - 'translog truncated'
     zookeeper:
       - 'CRC check failed'
-      - 'Last transaction was partial'
     hadoop:
       - 'corrupt block'
       - 'CorruptBlock'
       - 'BlockMissingException'
-      - 'missing blocks'
     rabbitmq:
       - 'bad_dets'
       - 'index file is corrupt'
     nats:
-      - 'could not recover stream'
       - 'corrupt state file'
-    ceph:
-      - 'bad crc in data'
-      - 'bad crc/signature'
     rocksdb:
       - 'Corruption: <any>'
     leveldb:
@@ -827,6 +816,12 @@
     - 'check-corruption'
     - 'no corruption'
     - 'initial corruption'
+    - '{interface|packet|frame|datagram} ... checksum'
+    - 'checksum ... {packet|frame|datagram}'
+    - 'bad crc in data'
+    - 'bad crc/signature'
+    - 'Corrupt index found'
+    - 'corrupted index file'
   cases:
     says:
       - 'org.apache.lucene.index.CorruptIndexException: checksum failed (hardware problem?)'
@@ -836,6 +831,8 @@
       - 'WARN  [main] StartupChecks.java:257 - The JVM is not configured to stop on OutOfMemoryError which can cause data corruption.'
       - '{"msg":"starting initial corruption check","timeout":"7s"}'
       - 'data files verified, all checksums good'
+      - 'LOG:  unexpected pageaddr 0/3000000 in log segment 000000010000000000000005, offset 0'
+      - 'http: TLS handshake error from 10.0.0.9:51234: local error: tls: bad record MAC'
       - '10:00:06 store: checksums match in 412 blocks'
 
 - signal: stale-read

@@ -1,4 +1,4 @@
-import { factsOf } from '../diagnosis/case.ts';
+import { type Case, factsOf } from '../diagnosis/case.ts';
 import type { Diagnosis } from '../diagnosis/diagnose.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { Analysis } from './finding.ts';
@@ -13,7 +13,7 @@ const LASTING_MS = 10_000;
  */
 export function unexplainedBurst({ models, asked }: Diagnosis): Analysis['unexplained'] {
   const bursts = models.flatMap(({ input, isExcused }) =>
-    factsOf(input, 'burst').filter(
+    [...factsOf(input, 'burst'), ...serverErrorsOf(input)].filter(
       ({ level, count, startMs, endMs }) =>
         isProblem(level) &&
         endMs >= asked.fromMs &&
@@ -36,4 +36,11 @@ export function unexplainedBurst({ models, asked }: Diagnosis): Analysis['unexpl
     file: seen.file,
     line: seen.line,
   };
+}
+
+/** Requests that were answered with a server error: an access log gives them no level. */
+function serverErrorsOf(input: Case) {
+  return factsOf(input, 'bad-requests')
+    .filter(({ trouble }) => trouble !== 'slow')
+    .map((fact) => ({ ...fact, level: 'error' as const }));
 }

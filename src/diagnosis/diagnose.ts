@@ -8,6 +8,7 @@ import { withoutWordsOfPlans } from './only-trouble.ts';
 import { caseWith, type Proposal, propose } from './proposal.ts';
 import { afterRestart } from './ranking/after-restart.ts';
 import { confidenceOf } from './ranking/confidence.ts';
+import { datedByDeath } from './ranking/dated-by-death.ts';
 import { inOrder, type Ranked, rank } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
@@ -92,7 +93,7 @@ function ranking(
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   const causes = roots.map(({ hypothesis }) => hypothesis);
   for (const root of roots)
-    root.hypothesis = afterRestart(model, sinceFirstSign(model, root.hypothesis, causes));
+    root.hypothesis = afterRestart(model, sinceFirstSign(model, datedByDeath(root, ranked), causes));
   for (const one of ranked) one.hypothesis = untilMended(model, one.hypothesis);
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)

@@ -2,6 +2,8 @@ import type { Case } from './case.ts';
 
 /** A log with fewer records than this was cut out by someone. */
 const RECORDS = 40;
+/** Who brings the logs of so many nodes, each in its file, has not cut them: their software is quiet. */
+const FILES = 3;
 /** Of what a whole log must say, an excerpt need say only this share. */
 const SHARE = 1 / 3;
 
@@ -18,7 +20,10 @@ export function isExcerpt({ activity, startMs, endMs }: Case): boolean {
   if (short === undefined) {
     let records = 0;
     for (const each of activity.values()) records += each.count(startMs, endMs);
-    short = records < RECORDS;
+    const files = new Set(
+      [...activity.keys()].flatMap(({ speakers }) => speakers.map((key) => key.split('\0')[0])),
+    );
+    short = records < RECORDS && files.size < FILES;
     known.set(activity, short);
   }
   return short;

@@ -1,9 +1,11 @@
 import { buildModel } from './build-model.ts';
 import type { Case, Observation } from './case.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
+import { loopsWithDamage } from './ranking/loops-with-damage.ts';
 import { ofPlannedStop } from './ranking/of-planned-stop.ts';
 import { sinceRelease } from './ranking/since-release.ts';
 import { RULES } from './rules/index.ts';
+import { failingUpstreams } from './services/failing-upstreams.ts';
 
 /** What the rules make of one system, before it is ranked. */
 export interface Proposal {
@@ -17,7 +19,8 @@ export interface Proposal {
 /** Builds the cluster over time and lets every rule propose. */
 export function propose(input: Case): Proposal {
   const model = buildModel(input);
-  const hypotheses = RULES.flatMap((rule) => rule(model)).filter(({ proofs }) => proofs.length > 0);
+  const ruled = RULES.flatMap((rule) => rule(model)).filter(({ proofs }) => proofs.length > 0);
+  const hypotheses = [...loopsWithDamage(ruled), ...failingUpstreams(model, ruled)];
   return {
     input,
     model,

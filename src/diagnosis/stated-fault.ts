@@ -176,6 +176,7 @@ function isToldByClient(model: ClusterModel, seen: Observation): boolean {
 /** What a server tells its clients of itself. */
 const PASSED_ON = new Set([
   'connections-exhausted',
+  'data-corruption',
   'memory-pressure',
   'out-of-memory',
   'no-space',

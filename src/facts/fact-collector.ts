@@ -11,6 +11,7 @@ import { noProgressOf } from './no-progress.ts';
 import { burstsOf, rateDropsOf } from './rates.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { duplicatesOf, sameBeforeOf, sequenceHolesOf } from './repeats.ts';
+import { RequestLog } from './requests/request-log.ts';
 import type { Sequence } from './sequence.ts';
 import { silencesOf } from './silence.ts';
 import { Strand } from './strand.ts';
@@ -42,6 +43,8 @@ export class FactCollector {
   readonly sequences = new Map<string, Sequence>();
   /** In which versions its records name things. */
   readonly versions = new VersionLog();
+  /** How the requests went that its records are of. */
+  readonly requests = new RequestLog();
   readonly #errors = new RepeatedErrors();
   #own: Strand;
   readonly #isLong: boolean;
@@ -95,6 +98,7 @@ export class FactCollector {
   merge(other: FactCollector): void {
     this.activity.merge(other.activity);
     this.versions.merge(other.versions);
+    this.requests.merge(other.requests);
     this.#errors.merge(other.#errors);
     this.#strands = this.#strands.concat(other.#strands);
     for (const [id, kind] of other.kinds) this.#join(id, kind);
@@ -126,6 +130,7 @@ export class FactCollector {
     const facts: Fact[] = [
       ...clock.facts,
       ...this.#errors.facts(speaker),
+      ...this.requests.facts(speaker),
       ...silencesOf(speaker, this.#strands, clock.forward, activity, span.endMs),
     ];
     for (const kind of this.kinds.values()) kind.columns?.settle();

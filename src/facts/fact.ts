@@ -1,4 +1,5 @@
 import type { Level } from '../logs/event.ts';
+import type { BadRequests } from './requests/bad-requests.ts';
 
 /** One line that was seen. `text` is a verbatim part of it, at most 300 characters. */
 export interface Sighting {
@@ -260,6 +261,8 @@ export interface ClockOffsetFact extends FactBase {
   pairs: number;
 }
 
+export type BadRequestsFact = FactBase & BadRequests;
+
 /** A kind of record of a speaker, and how many distinct ids were seen in it. */
 export interface KindReference {
   speaker: string;
@@ -289,4 +292,5 @@ export type Fact =
   | MissingAnswerFact
   | SharedIdFact
   | HandedBackFact
+  | BadRequestsFact
   | ClockOffsetFact;

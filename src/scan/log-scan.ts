@@ -1,6 +1,7 @@
 import { LONG_LOG_BYTES } from '../facts/thinning.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import type { LineGlimpser } from '../logs/line-glimpser.ts';
+import { type RequestReader, requestReaderOf } from '../logs/requests/request-reader.ts';
 import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
@@ -55,6 +56,7 @@ interface Kind {
   /** Whether it says that the process ends. */
   ends: boolean;
   tally: Tally;
+  readRequest: RequestReader | undefined;
 }
 
 /** So many lines of a kind are read for names at each speaker, or fewer: one that names nothing new counts as several. */
@@ -122,6 +124,8 @@ export class LogScan {
       speaker.hintsLeft--;
     }
     speaker.facts.add(event.own?.lacksFields ? { ...event, fields: undefined } : event, kind.template.id);
+    const request = kind.readRequest?.(event);
+    if (request !== undefined) speaker.facts.requests.add(request, event, file);
     this.#watchForRestart(speaker, event, kind);
     if (endsProcess(event)) speaker.sightings.add(this.#unworded(CRASH_REPORT, speaker, event, kind));
     if (event.pid !== undefined && event.pid !== speaker.previousPid && !speaker.numbersThreads)
@@ -186,7 +190,8 @@ export class LogScan {
       this.#tallies.set(template.id, tally);
     }
     const ends = tellEnd(signals);
-    const kind = { template, signals, capturing, plain, hintsLeft: new Map(), ends, tally };
+    const readRequest = requestReaderOf(event);
+    const kind = { template, signals, capturing, plain, hintsLeft: new Map(), ends, tally, readRequest };
     if (this.#kinds.size >= MAX_KINDS) this.#kinds = new KindTable();
     this.#kinds.add(shape, kind);
     this.#addOrigin(template.id, {

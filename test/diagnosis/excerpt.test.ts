@@ -39,3 +39,11 @@ it('takes one rejected certificate in an excerpt for the fault', () => {
     '30 WARN health check for peer 76267e9078cb09f8 failed: x509: certificate signed by unknown authority';
   expect(diagnoseLogs({ 'a.log': log4j(rejected) })[0]?.pattern).toBe('tls-auth-failure');
 });
+
+it('takes the few records of three nodes, each in its file, for what quiet software writes', () => {
+  const logs = { 'a.log': log4j(lookup), 'b.log': log4j(lookup) };
+  expect([logs, { ...logs, 'c.log': log4j(lookup) }].map((each) => isExcerpt(caseOf(each)))).toEqual([
+    true,
+    false,
+  ]);
+});

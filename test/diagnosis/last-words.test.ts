@@ -98,3 +98,25 @@ describe('a container that Compose says has exited', () => {
     expect(foundWith(code).filter(({ role }) => role === 'root-cause')).toEqual([]);
   });
 });
+
+describe('a full heap that a runtime tells without a time', () => {
+  const HEAP = 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory\n';
+
+  it('is dated by the death that it brought about', () => {
+    const [first] = diagnoseLogs({
+      'stock.log': log4j(every(1, 0, 60, 'INFO reserved item #')) + HEAP,
+      'shop.log': log4j(
+        every(1, 0, 120, 'INFO order # taken'),
+        every(2, 60, 120, 'ERROR connect ECONNREFUSED stock:8080'),
+      ),
+    });
+    expect(first).toMatchObject({
+      pattern: 'memory-exhaustion',
+      start: expect.stringMatching(/T10:0(0:59|1:00)/),
+    });
+  });
+
+  it('has no time where nothing else has one', () => {
+    expect(diagnoseLogs({ 'stock.log': HEAP })[0]?.start).toBeUndefined();
+  });
+});

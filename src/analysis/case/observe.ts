@@ -1,4 +1,5 @@
 import type { Observation } from '../../diagnosis/case.ts';
+import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { addressesIn } from '../../nodes/address.ts';
 import { clientIn, withoutWord } from '../../nodes/client-in.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
@@ -80,6 +81,10 @@ function namesIn(
   observer: Node,
   client: string | undefined,
 ): Node[] {
+  // An access log names callers, hosts and its own addresses too.
+  const tried = layoutOf(sighting.text)?.(sighting.text)?.upstream;
+  const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
+  if (server !== undefined) return [server];
   const whole = sighting.head === undefined ? sighting.text : `${sighting.head} ${sighting.text}`;
   const others = (client === undefined ? whole : withoutWord(whole, client))
     .replace(REQUEST, '')

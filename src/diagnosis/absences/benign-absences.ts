@@ -42,7 +42,7 @@ export function silentAfterGoodbye(input: Case, life: Life | undefined): { fromM
   );
 }
 
-const OWN_TROUBLE = ['no-route', 'no-space', 'out-of-memory', 'disk-error'];
+const OWN_TROUBLE = ['no-route', 'no-space', 'out-of-memory', 'disk-error', 'data-corruption'];
 const LOSSES = [
   'peer-unreachable',
   'connection-timeout',

@@ -12,6 +12,7 @@ import {
 } from '../case.ts';
 import { deathCryIn } from './death-cry.ts';
 import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
+import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
@@ -87,10 +88,13 @@ export function livesOf(input: Case, node: Node): Life[] {
       next !== undefined &&
       (next.file !== start?.file || next.timeMs - startMs < OVERTAKEN_MS) &&
       endMs < startMs;
-    const end =
+    const goodbye = next && goodbyeBeforeSilence(own, activity, startMs, next);
+    const told =
       isPart || isOfGoodbye(own, start, endMs)
         ? ({ ending: 'orderly', endBy: undefined } as const)
         : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next, complaints);
+    const isUntold = told.endBy === undefined && goodbye !== undefined;
+    const end = isUntold ? ({ ending: 'orderly', endBy: goodbye } as const) : told;
     return {
       node,
       startMs,

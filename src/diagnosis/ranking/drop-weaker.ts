@@ -20,7 +20,10 @@ export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
         other.culprits.some((node) => hypothesis.culprits.includes(node)) &&
         overlap(other, hypothesis, 5_000),
     );
-    const isGuise = kept.some((other) => isSameAbsence(other, hypothesis) || isShutOut(other, hypothesis));
+    const isGuise = kept.some(
+      (other) =>
+        isSameAbsence(other, hypothesis) || isShutOut(other, hypothesis) || namesWhom(other, hypothesis),
+    );
     if (!same && !isGuise && hypothesis.strength >= 0.3 && !isTold(hypothesis)) kept.push(hypothesis);
   }
   return kept;
@@ -36,6 +39,16 @@ function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
     weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
     weaker.startMs >= stronger.startMs &&
     (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY)
+  );
+}
+
+/** Whether the stronger names a culprit for the time in which the weaker only says that somebody failed. */
+function namesWhom(stronger: Hypothesis, weaker: Hypothesis): boolean {
+  return (
+    weaker.unspecific === true &&
+    weaker.culprits.length === 0 &&
+    stronger.culprits.length > 0 &&
+    overlap(stronger, weaker, 0)
   );
 }
 

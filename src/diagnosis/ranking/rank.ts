@@ -47,8 +47,8 @@ const SYMPTOMS = new Set([
 ]);
 /** It tells how failures climb from a node, and explains nothing that ails this node itself. */
 const CLIMBING = 'cascading-failure';
-/** It is explained only by what is known to bring it about directly: no election fills a disk. */
-const FILLS_SLOWLY = 'disk-full';
+/** They are explained only by what is known to bring them about directly: no election fills a disk. */
+const OF_STORAGE = new Set(['disk-full', 'data-corruption']);
 /** What happens to several nodes in turn is not the doing of one of them, unless that comes and goes. */
 const MANY_SIDED = new Set(['leader-election-churn', 'membership-flapping']);
 
@@ -219,7 +219,7 @@ function covers(cause: Hypothesis, effect: Hypothesis): boolean {
 function bringsAbout(catalogue: Catalogue, cause: string, effect: string): boolean {
   const direct = catalogue.patterns.get(cause)?.causes ?? [];
   if (direct.includes(effect)) return true;
-  if (SYMPTOMS.has(cause) || effect === FILLS_SLOWLY) return false;
+  if (SYMPTOMS.has(cause) || OF_STORAGE.has(effect)) return false;
   if (catalogue.patterns.get(effect)?.causes.includes(cause)) return false;
   return (
     cause !== effect && direct.some((between) => catalogue.patterns.get(between)?.causes.includes(effect))

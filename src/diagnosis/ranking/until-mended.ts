@@ -8,6 +8,7 @@ const EXHAUSTED = new Set(['connection-exhaustion', 'disk-full', 'memory-exhaust
 const STATES = new Set([
   ...EXHAUSTED,
   'asymmetric-partition',
+  'data-corruption',
   'dns-failure',
   'network-partition',
   'quorum-loss',

@@ -1,7 +1,7 @@
 import type { Observation } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
 import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
-import { type StatedFault, statedFaults } from '../stated-fault.ts';
+import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
 
 /** Faults that some software names by itself, with no more to reason about than who says so, how often and when. */
 const FAULTS: readonly StatedFault[] = [
@@ -11,6 +11,17 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 5,
     strength: [0.45, 0.85],
     title: (who) => `concurrent updates conflict at ${who}`,
+  },
+  {
+    pattern: 'data-corruption',
+    signals: ['data-corruption'],
+    atLeast: 1,
+    strength: [0.68, 0.9],
+    title: (who) => `stored data of ${who} is damaged`,
+    // What a node mends by itself it tells as news.
+    unless: isNotice,
+    always: true,
+    calmMs: LONGEST_BACK_OFF_MS,
   },
   {
     pattern: 'hot-spot',

@@ -195,8 +195,11 @@ function nodeOf(members: Members, object: JsonObject, message: string): string |
   return undefined;
 }
 
-const serviceOf = ({ service }: Members, { namesService }: FormatContext): string | undefined =>
-  namesService ? textOf(service?.value) : undefined;
+function serviceOf({ service }: Members, { namesService }: FormatContext): string | undefined {
+  const name = namesService ? textOf(service?.value) : undefined;
+  // `cart@file`: Traefik's name for the service that it calls.
+  return name?.includes('@') ? undefined : name;
+}
 
 /** The member id that a message of etcd's raft library begins with, such as `85e911e1606da1d3 became leader`. */
 export function raftMember(message: string): string | undefined {

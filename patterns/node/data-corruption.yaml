@@ -1,0 +1,85 @@
+id: data-corruption
+title: Data corruption
+status: stable
+severity: critical
+summary: What a node has stored is damaged; it fails where it reads that place, and a restart does not help.
+aliases: [bit rot, torn write, checksum failure, corrupt file]
+symptoms:
+  - data file is corrupt
+  - checksum of a stored block does not match
+  - crc mismatch in the write-ahead log
+  - invalid page in a table
+  - database file is damaged after a power loss
+  - log segment is corrupt and cannot be repaired
+  - index file is corrupted on one node
+  - scrub finds damaged blocks
+  - bit rot on a disk
+  - torn write after a power failure
+  - snapshot file is damaged and cannot be loaded
+accounts:
+  - After the power failure one member says that its log is damaged and will not start.
+  - Reading one table always fails at the same block with a checksum error.
+  - The weekly scrub found blocks on one disk whose checksums are wrong.
+  - The machine was reset, and now the end of the log file is full of zeroes.
+  - Compaction stops at one damaged file, each time the same.
+  - The server cannot load its dump, the file is said to have a bad format.
+signals:
+  - { signal: data-corruption, from: culprit, weight: 3 }
+  - { signal: disk-error, from: culprit, weight: 1 }
+expects:
+  - the node names a file, block or offset, and the same one at every try
+  - its peers read the same data without complaint
+contradicts:
+  - only the last record of a log is torn, and the node cuts it off and goes on
+  - every node fails alike from the moment of an upgrade
+causes: [node-crash, crash-loop, replication-lag, cascading-failure]
+confusable:
+  - { pattern: state-divergence, tell: 'Replicas that have diverged each read their own data well; they only disagree.' }
+  - { pattern: poison-message, tell: 'A poison message is stored as it was sent, and fails every reader on every node.' }
+  - { pattern: version-skew, tell: 'Files of another version are refused on every node that was changed, from its first start.' }
+collect:
+  - the file, block or offset that the errors name
+  - the kernel's log of that machine and the disk's SMART data
+  - whether the machine lost power or was reset, and when
+mitigations:
+  - stop the node and copy its data folder before anything repairs it
+  - make sure that another replica, or a backup, holds the data and reads it well
+  - rebuild the node from that, on another disk if this one shows errors
+  - let a repair tool cut out the damage only where no good copy exists, since that loses data
+verify:
+  - a full read of the node's data (a scrub, a dump, a check of checksums) finds no error
+  - no backup or replica that was made from the node meanwhile holds the damage
+provoke: |
+  # PostgreSQL, in a cluster made with initdb --data-checksums.
+  psql -c 'create table t as select generate_series(1, 100000) n' -c checkpoint
+  FILE=$PGDATA/$(psql -Atc "select pg_relation_filepath('t')")
+  pg_ctl stop
+  dd if=/dev/urandom of=$FILE bs=1 seek=20000 count=64 conv=notrunc
+  pg_ctl start
+  psql -c 'select count(*) from t'
+  # To see: the server starts as if all were well. Every read of that table fails at block 2; other tables are read.
+metrics: ['failed checksums (checksum_failures in pg_stat_database)', errors of scrubs, reallocated sectors and media errors of disks]
+alerts:
+  - any failed checksum of stored data. It does not mend itself, and backups copy it.
+  - no full read of a replica's data for longer than backups are kept. Damage may then outlive the last good copy.
+incidents:
+  - { title: 'A member cannot read its log after its host was powered off', url: "https://github.com/etcd-io/etcd/issues/11220", system: etcd }
+  - { title: 'The last entries of the log are zeroes after a hard reboot; the member is added anew', url: "https://github.com/etcd-io/etcd/issues/11488", system: etcd }
+references:
+  - { title: 'A torn write at the end of a log', url: "https://github.com/etcd-io/etcd/issues/5230" }
+false_positives:
+  - a torn last record that recovery cuts off after a crash
+  - a checksum of a message that was damaged on its way and is sent again
+cases:
+  fires:
+    - symptoms: Since the power loss the data file is corrupt, the checksum of one stored block does not match.
+    - logs: |-
+        10:00:00 ERROR:  invalid page in block 2 of relation base/5/16384
+        10:00:03 ERROR:  invalid page in block 2 of relation base/5/16384
+  quiet:
+    - symptoms: No space is left on the volume.
+    - logs: |-
+        10:00:00 LOG:  unexpected pageaddr 0/3000000 in log segment 000000010000000000000005, offset 0
+  confusable:
+    - symptoms: The replicas hold different data although all say they are current.
+      expect: state-divergence

@@ -1,0 +1,91 @@
+import type { BadRequestsFact } from '../../facts/fact.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { serviceCalled } from '../../nodes/service-called.ts';
+import { distinct, listNames } from '../hypothesis.ts';
+import { duration, during } from '../wording.ts';
+
+/** Requests that went badly, with the proxy that tells of them and the nodes that they were sent to. */
+export interface BadCalls extends BadRequestsFact {
+  node: Node;
+  callees: Node[];
+}
+
+/** The pattern that a trouble most often is, its title, what befell the requests, and what else it may be. */
+type Meaning = readonly [
+  pattern: string,
+  title: (whom: string, proxy: string) => string,
+  befell: string,
+  doubt?: string,
+];
+
+export const MEANINGS: Readonly<Record<BadRequestsFact['trouble'], Meaning>> = {
+  refused: [
+    'node-crash',
+    (whom, proxy) => `${proxy} gets no answer from ${whom}`,
+    'got no answer',
+    'That is how connections look that are refused or broken.',
+  ],
+  'none-healthy': [
+    'node-crash',
+    (whom, proxy) => `${proxy} has no healthy server for ${whom}`,
+    'found no server that it takes for healthy',
+    'The servers may be down, or only fail their health checks.',
+  ],
+  unreachable: [
+    'network-partition',
+    (whom, proxy) => `${proxy} cannot reach ${whom}`,
+    'got no connection in time',
+    'A machine that is off looks the same.',
+  ],
+  timeout: [
+    'latency-spike',
+    (whom, proxy) => `requests of ${proxy} to ${whom} time out`,
+    'timed out',
+    'A server that stands still or is cut off looks the same.',
+  ],
+  overflow: [
+    'connection-exhaustion',
+    (whom, proxy) => `${proxy} has no connection left for ${whom}`,
+    'were turned away at its limit of connections or of waiting requests',
+  ],
+  error: [
+    'cascading-failure',
+    (whom, proxy) => `${proxy} gets server errors from ${whom}`,
+    'were answered with a server error',
+  ],
+  slow: ['latency-spike', (whom) => `${whom} became slow`, 'were slow'],
+};
+
+const NAMED = 3;
+
+/** What an access log shows, in numbers; who was well meanwhile, and who else was not. */
+export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
+  const { node, callees, service, spared, trouble, count, among, retried, usualShare, usualMs } = root;
+  const [, , befell, doubt] = MEANINGS[trouble];
+  const to = callees.length === 0 ? '' : ` to ${listNames(callees)}`;
+  const usually =
+    trouble === 'slow'
+      ? `: about ${duration(root.tookMs)}, against usually ${duration(usualMs ?? 0)}`
+      : usualShare === undefined
+        ? ''
+        : `, against ${percent(usualShare)} otherwise`;
+  const others = [...spared.slice(0, NAMED), ...(spared.length > NAMED ? ['others'] : [])].join(', ');
+  const of = serviceCalled(service);
+  const fellows = distinct(rest.map((call) => call.node)).filter((other) => other !== node);
+  const further = distinct(...rest.map((call) => call.callees)).filter((other) => !callees.includes(other));
+  return [
+    `${count === among ? 'All' : `${count} of`} ${among} requests of ${node.name}${to} ${during(root.startMs, root.endMs)} ${befell}${usually}.`,
+    retried > 0 && `Another server answered ${retried === count ? 'all' : retried} of them.`,
+    spared.length > 0 && `Its other servers${of ? ` for ${of}` : ''} show no such trouble (${others}).`,
+    fellows.length > 0 && `The access logs of ${listNames(fellows)} show trouble then too.`,
+    further.length > 0 && `Requests to ${listNames(further)} went badly meanwhile.`,
+    callees.length === 0 && 'The access log does not say where they were sent: read the error log.',
+    doubt,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function percent(share: number): string {
+  return share === 0 ? 'none' : `${Number((share * 100).toPrecision(2))} %`;
+}

@@ -1,0 +1,151 @@
+import type { BadRequestsFact } from '../../facts/fact.ts';
+import { type Node, workloadOf } from '../../nodes/node-directory.ts';
+import { serviceCalled } from '../../nodes/service-called.ts';
+import { type Case, factsOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
+import { accountOf, type BadCalls, MEANINGS } from './bad-calls.ts';
+
+/** What is over sooner is a restart or a hiccup. */
+const LASTING_MS = 8_000;
+/** Answers that are late by less must be so for longer. */
+const SLOW = { takesMs: 1_000, lastsMs: 20_000 };
+const NEAR_MS = 15_000;
+/** A proxy that says why it got no answer is convincing; what else it shows is likely; a few bad requests are a hint. */
+const STRENGTH = { told: 0.64, likely: 0.58, nameless: 0.52, hint: 0.45 };
+const FEW = 0.08;
+/** What other records tell so well needs no second telling. */
+const KNOWN = 0.55;
+
+/**
+ * What the access logs of proxies say of the servers behind them, where no other rule tells of that time: which of them gave
+ * no answers, errors or late answers. Of callers in a chain, the one that is called last is the culprit.
+ */
+export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
+  const { input, isExcused } = model;
+  const calls = factsOf(input, 'bad-requests')
+    .filter(isLasting)
+    .map((fact) => ({ ...fact, callees: calleesOf(input, fact) }))
+    .filter(
+      ({ callees, startMs, endMs }) =>
+        !callees.some((node) => isExcused(node, startMs) && isExcused(node, (startMs + endMs) / 2)),
+    );
+  return rootsOf(calls).flatMap(({ root, rest }) => {
+    const one = hypothesisOf(input, root, rest);
+    const same = known.filter((other) => !other.background && overlap(other, one, 0));
+    // A proxy's own durations rise with those of its servers.
+    const absorbs = same.filter(
+      ({ pattern, culprits }) =>
+        pattern === 'latency-spike' &&
+        one.culprits.length > 0 &&
+        culprits.every((node) => one.nodes.includes(node) && !one.culprits.includes(node)),
+    );
+    const isTold = same.some(
+      (other) =>
+        other.strength >= KNOWN && !absorbs.includes(other) && other.startMs <= one.startMs + NEAR_MS,
+    );
+    return isTold ? [] : { ...one, absorbs };
+  });
+}
+
+function isLasting({ trouble, startMs, endMs, tookMs, service, servers }: BadRequestsFact): boolean {
+  // Errors and durations of a server's own are no word about another.
+  if ((trouble === 'error' || trouble === 'slow') && serviceCalled(service) === undefined)
+    if (service !== undefined || servers.length === 0) return false;
+  return endMs - startMs >= (trouble === 'slow' && tookMs < SLOW.takesMs ? SLOW.lastsMs : LASTING_MS);
+}
+
+/** The servers where only some of a service had the trouble or their logs are at hand, else the service. */
+function calleesOf({ directory, nodes }: Case, fact: BadRequestsFact & { node: Node }): Node[] {
+  const servers = fact.servers.map(
+    (name) => directory.resolve(name, fact.node) ?? directory.byHostName(name),
+  );
+  const name = serviceCalled(fact.service);
+  if (name === undefined) return fact.service === undefined ? distinct(servers) : [fact.node];
+  if (fact.spared.length > 0 || servers.some(({ speakers }) => speakers.length > 0)) return distinct(servers);
+  const own = nodes.filter((node) => {
+    const workload = node.service ?? workloadOf(node.name);
+    return node !== fact.node && (name === workload || name.endsWith(`-${workload}`));
+  });
+  return own.length > 0 ? own : [directory.byHostName(name)];
+}
+
+/** Each trouble with what goes with it: other proxies that see the same, and callers that fail for their callee's sake. */
+function rootsOf(calls: readonly BadCalls[]): { root: BadCalls; rest: BadCalls[] }[] {
+  const blamesOn = (call: BadCalls): boolean =>
+    calls.some(
+      (other) =>
+        call.callees.includes(other.node) && !other.callees.includes(other.node) && overlap(call, other, 0),
+    );
+  const rankOf = (call: BadCalls): number =>
+    (blamesOn(call) ? 4 : 0) + (call.callees.length === 0 ? 2 : 0) + (isPassedOn(call) ? 1 : 0);
+  const groups: { root: BadCalls; rest: BadCalls[] }[] = [];
+  for (const call of calls.toSorted((a, b) => rankOf(a) - rankOf(b) || b.count - a.count)) {
+    const group = groups.find(({ root, rest }) =>
+      [root, ...rest].some((other) => overlap(call, other, 0) && goesWith(call, other)),
+    );
+    if (group) group.rest.push(call);
+    else groups.push({ root: call, rest: [] });
+  }
+  return groups;
+}
+
+function isPassedOn({ trouble }: BadCalls): boolean {
+  return trouble === 'error' || trouble === 'slow';
+}
+
+/** Two troubles that begin and end together are seldom two. */
+function goesWith(call: BadCalls, other: BadCalls): boolean {
+  return (
+    call.callees.some((node) => node === other.node || other.callees.includes(node)) ||
+    (Math.abs(call.startMs - other.startMs) <= NEAR_MS && Math.abs(call.endMs - other.endMs) <= NEAR_MS)
+  );
+}
+
+function hypothesisOf(input: Case, root: BadCalls, rest: readonly BadCalls[]): Hypothesis {
+  const all = [root, ...rest];
+  const alike = all.filter(({ trouble, node }) => trouble === root.trouble && node === root.node);
+  const blamed = distinct(all.map(({ node }) => node));
+  const culprits = distinct(
+    root.callees,
+    alike.flatMap(({ callees }) => callees.filter((node) => !blamed.includes(node))),
+  );
+  const ofCulprits = all.filter(
+    (call) => call === root || call.callees.some((node) => culprits.includes(node)),
+  );
+  const [pattern, title] = MEANINGS[goesOn(input, root) ? 'error' : root.trouble];
+  return {
+    pattern,
+    culprits,
+    nodes: distinct(culprits, blamed, ...all.map(({ callees }) => callees)),
+    startMs: Math.min(...ofCulprits.map(({ startMs }) => startMs)),
+    endMs: endOfTrouble(input, [{ timeMs: Math.max(...ofCulprits.map(({ endMs }) => endMs)) }]),
+    title: title(listNames(culprits) || 'a server', root.node.name),
+    summary: accountOf(root, rest),
+    proofs: all.flatMap((call) =>
+      call.sightings
+        .slice(0, call === root ? undefined : 1)
+        .map((seen) => ({ ...seen, node: call.node, weight: call === root ? 4 : 3 })),
+    ),
+    support: all.reduce((sum, { count }) => sum + count, 0),
+    structural: true,
+    ...(culprits.length === 0 && { unspecific: true }),
+    strength: strengthOf(root),
+  };
+}
+
+function strengthOf(call: BadCalls): number {
+  if (call.count < call.among * FEW) return STRENGTH.hint;
+  if (call.callees.length === 0) return STRENGTH.nameless;
+  return isPassedOn(call) || call.trouble === 'timeout' ? STRENGTH.likely : STRENGTH.told;
+}
+
+/** Whether servers that seem to be down write their logs all the while. */
+function goesOn({ activity }: Case, { trouble, callees, startMs, endMs }: BadCalls): boolean {
+  const thirdMs = (endMs - startMs) / 3;
+  return (
+    MEANINGS[trouble][0] === 'node-crash' &&
+    callees.length > 0 &&
+    callees.every((node) => (activity.get(node)?.count(startMs + thirdMs, endMs - thirdMs) ?? 0) > 0)
+  );
+}

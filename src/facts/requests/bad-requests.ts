@@ -1,0 +1,21 @@
+import type { Failure } from '../../logs/requests/served-request.ts';
+
+/** Requests that a speaker served or passed on went far worse than otherwise, for a time. */
+export interface BadRequests {
+  kind: 'bad-requests';
+  /** Why they got no answer; or that it was a server error, or late. */
+  trouble: Failure | 'error' | 'slow';
+  /** As the speaker calls the group of servers, those of them that had the trouble, and those in use that had not. */
+  service: string | undefined;
+  servers: string[];
+  spared: string[];
+  /** Bad requests, all of that time, and bad ones that another server answered. */
+  count: number;
+  among: number;
+  retried: number;
+  /** Of all other requests for the service; undefined where there are hardly any. */
+  usualShare: number | undefined;
+  /** Median duration of the service's requests, and geometric mean of the bad ones'. */
+  usualMs: number | undefined;
+  tookMs: number;
+}

@@ -1,0 +1,49 @@
+import type { ServedRequest } from '../../logs/requests/served-request.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import type { BadRequestsFact } from '../fact.ts';
+import type { Spot } from '../sighting.ts';
+import { isPlausibleTime } from '../time-bins.ts';
+import { badRequestsOf, type ServiceTracks } from './bad-requests-of.ts';
+import { RequestTrack } from './request-track.ts';
+
+/** Services and servers of one speaker beyond so many are not followed one by one. */
+const MAX_TRACKS = 2_000;
+
+/** The requests that one speaker served or passed on, by service and by server, in bounded memory. */
+export class RequestLog {
+  readonly #services = new Map<string | undefined, ServiceTracks>();
+  #merged: ServiceTracks[] = [];
+  #tracks = 0;
+
+  add(request: ServedRequest, event: Spot, file: string): void {
+    const { timeMs } = event;
+    if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
+    const { service, upstream } = request;
+    let tracks = this.#services.get(service);
+    if (tracks === undefined) {
+      if (++this.#tracks > MAX_TRACKS) return;
+      tracks = { service, all: new RequestTrack(), servers: new Map() };
+      this.#services.set(service, tracks);
+    }
+    tracks.all.add(request, timeMs, event, file);
+    if (upstream === undefined) return;
+    if (!tracks.servers.has(upstream) && ++this.#tracks <= MAX_TRACKS)
+      tracks.servers.set(upstream, new RequestTrack());
+    tracks.servers.get(upstream)?.add(request, timeMs, event, file);
+  }
+
+  /** Joins what another saw of the same speaker, in any order. */
+  merge(other: RequestLog): void {
+    this.#merged = [...this.#merged, ...other.#all()];
+  }
+
+  /** The times in which requests went far worse than usual. */
+  facts(speaker: string): BadRequestsFact[] {
+    const services = groupBy(this.#all(), ({ service }) => service);
+    return [...services.values()].flatMap((parts) => badRequestsOf(speaker, parts));
+  }
+
+  #all(): ServiceTracks[] {
+    return [...this.#services.values(), ...this.#merged];
+  }
+}

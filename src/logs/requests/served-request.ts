@@ -1,0 +1,49 @@
+/** Why a proxy got no answer that it could pass on. */
+export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
+
+/** What a record of an access log says of one request. */
+export interface ServedRequest {
+  /** The status that its client got; 0 where it got none. */
+  status: number;
+  /** The group of servers that it was for: a backend, a cluster, a route. */
+  service: string | undefined;
+  /** The server that was tried first: `host:port`, or its name in the proxy's settings. */
+  upstream: string | undefined;
+  /** Why that one gave no answer; another may have given one afterwards. */
+  failure: Failure | undefined;
+  durationMs: number | undefined;
+  /** Whether the record bears the time at which the request ended, not that at which it came. */
+  isDatedAtEnd: boolean;
+}
+
+/**
+ * What a status says where a proxy tells no more (RFC 9110, 15.6.3 to 15.6.5). `triedNone`: its record has a place for the
+ * server, and that is empty.
+ */
+export function failureOfStatus(status: number, triedNone = false): Failure | undefined {
+  if (status === 502) return triedNone ? 'none-healthy' : 'refused';
+  if (status === 504) return 'timeout';
+  return status === 503 && triedNone ? 'none-healthy' : undefined;
+}
+
+/** A connection that is refused fails at once; one that nobody answers takes longer than this. */
+const AT_ONCE_MS = 1_000;
+
+/** What Envoy's response flags say (`%RESPONSE_FLAGS%` in its documentation of access logs). */
+export function failureOfFlags(flags: string, durationMs = 0): Failure | undefined {
+  if (flags === '-') return undefined;
+  const all = flags.split(',');
+  if (all.includes('UH')) return 'none-healthy';
+  if (all.includes('UO')) return 'overflow';
+  if (all.includes('UT')) return 'timeout';
+  if (all.includes('UF')) return durationMs < AT_ONCE_MS ? 'refused' : 'unreachable';
+  return all.includes('UC') || all.includes('UR') ? 'refused' : undefined;
+}
+
+/** The first of the servers that a proxy tried (`10.0.0.5:80, 10.0.0.6:80`), without a scheme; undefined for `-`. */
+export function firstServerOf(tried: string): string | undefined {
+  const scheme = tried.indexOf('://');
+  const comma = tried.indexOf(',');
+  const first = tried.slice(scheme < 0 ? 0 : scheme + 3, comma < 0 ? undefined : comma);
+  return first === '' || first === '-' ? undefined : first;
+}
