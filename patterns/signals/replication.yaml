@@ -733,7 +733,7 @@
       - 'was corrupted'
       - 'log corrupted'
       - 'corrupted {data|file|block|index|record|message|log}'
-      - 'corrupt {data|file|record|log|cluster|entry}'
+      - 'corrupt {data|file|record|log|entry}'
       - 'is corrupt'
       - 'found corrupt'
       - 'checksum mismatch'
@@ -821,6 +821,7 @@
     - 'bad crc in data'
     - 'bad crc/signature'
     - 'Corrupt index found'
+    - 'Corruption found ... truncating to offset'
     - 'corrupted index file'
   cases:
     says:

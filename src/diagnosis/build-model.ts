@@ -5,11 +5,12 @@ import { crashesOf } from './absences/crashes.ts';
 import { pauseToEnd } from './absences/missed-to-end.ts';
 import { pausesOf } from './absences/pauses.ts';
 import { stoppedWhenAlone } from './absences/stopped-when-alone.ts';
-import type { Case } from './case.ts';
+import { type Case, observationsOf } from './case.ts';
 import type { ClusterModel } from './hypothesis.ts';
 import { handoversOf } from './leaders/handovers.ts';
 import { leadershipOf } from './leaders/leadership.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
+import { BACK } from './links/recoveries.ts';
 import { withoutRelays } from './links/without-relays.ts';
 import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';
@@ -109,7 +110,7 @@ export function buildModel(given: Case): ClusterModel {
     handovers,
     crashes,
     pauses,
-    outages: outagesOf(edges).map(withoutRelays),
+    outages: outagesOf(edges, observationsOf(input, BACK)).map(withoutRelays),
     isExcused,
     isForming,
   };

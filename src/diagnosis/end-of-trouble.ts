@@ -6,6 +6,7 @@ const CALM_MS = 15_000;
 const PACE_RECORDS = 5;
 const PACE_MS = 5_000;
 const STEPS = 3;
+const SLOW_STEPS = 1.5;
 
 /** When trouble ended, by the records that tell of it (in order of time); undefined where it may last beyond the logs. */
 export function endOfTrouble(
@@ -19,6 +20,12 @@ export function endOfTrouble(
   if (firstMs === undefined || lastMs === undefined) return undefined;
   const stepMs = times.reduce((most, timeMs, i) => Math.max(most, timeMs - (times[i - 1] ?? timeMs)), 0);
   const hasPace = times.length >= PACE_RECORDS && lastMs - firstMs >= PACE_MS;
-  const neededMs = hasPace ? Math.min(calmMs, PACE_MS + STEPS * stepMs) : calmMs;
+  // What is told more seldom than a calm lasts is not over before its next time is long due.
+  const neededMs =
+    stepMs > calmMs && hasPace
+      ? SLOW_STEPS * stepMs
+      : hasPace
+        ? Math.min(calmMs, PACE_MS + STEPS * stepMs)
+        : calmMs;
   return endMs - lastMs > neededMs ? lastMs : undefined;
 }

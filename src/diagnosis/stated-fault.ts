@@ -5,6 +5,7 @@ import { dependenciesOf } from './dependencies.ts';
 import { endOfTrouble } from './end-of-trouble.ts';
 import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
+import { joinPaced, sayingOf } from './join-paced.ts';
 import { quotesStatus } from './server-error.ts';
 import { clock, duration, during } from './wording.ts';
 
@@ -47,7 +48,7 @@ export function statedFaults(model: ClusterModel, fault: StatedFault): Hypothesi
   const found: Hypothesis[] = [];
   const needed = neededIn(model.input, fault.atLeast);
   for (const [node, list] of byNode) {
-    for (const episode of episodesOf(list, fault.calmMs ?? CALM_MS)) {
+    for (const episode of troublesOf(list, fault.calmMs ?? CALM_MS)) {
       if (countOf(episode) >= needed) found.push(hypothesisOf(model, fault, node, episode));
     }
   }
@@ -194,6 +195,11 @@ export function episodesOf(list: readonly Observation[], calmMs: number): Observ
     else episodes.push([seen]);
   }
   return episodes;
+}
+
+/** The same, where what is told again at a slow pace is one trouble. */
+export function troublesOf(list: readonly Observation[], calmMs: number): Observation[][] {
+  return joinPaced(episodesOf(list, calmMs), sayingOf);
 }
 
 /** Records an episode stands for. */

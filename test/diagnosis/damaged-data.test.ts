@@ -29,7 +29,7 @@ describe('stored data that is damaged', () => {
     const log = log4j(
       WORK,
       every(2, 50, 60, 'ERROR No space left on device'),
-      '62 WARN Corruption found in segment 0',
+      '62 WARN Block 3d56 is corrupted',
     );
     expect(causesOf(log).map(({ pattern }) => pattern)).toEqual(['disk-full']);
   });

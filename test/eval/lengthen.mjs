@@ -1,8 +1,9 @@
 // Puts recorded incidents at the end of hours of calm, as they stand in logs that nobody has cut: the last ten calm seconds
 // before each fault are repeated, with times moved back, ids made new and counters counted on. The result is for measuring
 // alone: a real day is less even. Writes labelled incidents (see labelled-incidents.mjs) with the truth unchanged.
-//   node test/eval/lengthen.mjs OUT [FOLDER...] [--hours 24] [--only TEXT]
-import { appendFileSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// With --amid the last ten seconds of each fault are repeated instead, so that it lasts as long as real ones do.
+//   node test/eval/lengthen.mjs OUT [FOLDER...] [--hours 24] [--only TEXT] [--amid]
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { labelledIncidents } from './labelled-incidents.mjs';
@@ -11,6 +12,9 @@ import { linesOf, moved, textOf } from './written-times.mjs';
 const STRETCH_MS = 10_000;
 /** A kind of line that a log holds less often is no part of its calm. */
 const USUAL = 5;
+const SETTLED_MS = 24_000;
+/** Ten seconds of these are not what the next ten would be. */
+const IN_TURNS = ['membership-flapping', 'crash-loop', 'leader-election-churn', 'clock-skew', 'memory-leak'];
 const HEX_ID = /(?<=(?:trace|span|request)_?id"?[:=]"?)[0-9a-f]{6}/gi;
 /** A number with the name before it: `"seq":17`, `offset=17`, `order-17`. */
 const NAMED_NUMBER = /\b([a-z]\w{0,30}(?:":|=|-(?:\d{1,6}-)?))(\d{1,9})(?![\w.:])/gi;
@@ -18,16 +22,27 @@ const NO_COUNTER = /(?:ms|mb|kb|bytes|sec|pid|port|status|level|term|attempt)\W/
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { hours: { type: 'string', default: '24' }, only: { type: 'string', default: '' } },
+  options: {
+    hours: { type: 'string', default: '24' },
+    only: { type: 'string', default: '' },
+    amid: { type: 'boolean' },
+  },
 });
 const [out, ...folders] = positionals;
 const copies = Math.round((Number(values.hours) * 3_600_000) / STRETCH_MS);
 if (out === undefined || !(copies > 0)) {
-  process.stderr.write('usage: lengthen.mjs OUT [FOLDER...] [--hours 24] [--only TEXT]\n');
+  process.stderr.write('usage: lengthen.mjs OUT [FOLDER...] [--hours 24] [--only TEXT] [--amid]\n');
   process.exit(2);
 }
 for (const incident of labelledIncidents(folders))
-  if (incident.name.includes(values.only)) lengthen(incident, join(out, incident.name));
+  if (incident.name.includes(values.only) && (!values.amid || canLast(incident)))
+    lengthen(incident, join(out, incident.name));
+
+/** Whether it has one fault, which settles before its last ten seconds. */
+function canLast({ long, faults: [fault] }) {
+  const lastedMs = fault?.endMs - fault?.startMs;
+  return !long && Number.isFinite(lastedMs) && lastedMs >= SETTLED_MS && !IN_TURNS.includes(fault.pattern);
+}
 
 function lengthen({ name, logs, files, faults }, target) {
   const all = files.map((file) => kindsOf(join(logs, file)));
@@ -35,9 +50,9 @@ function lengthen({ name, logs, files, faults }, target) {
     process.stderr.write(`${name} is left out: its times are written in a way that cannot be moved\n`);
     return;
   }
-  const truth = join(logs, '../truth.json');
-  const startMs = faults[0]?.startMs ?? plannedAt(JSON.parse(readFileSync(truth, 'utf8')), all);
-  const cutMs = Math.floor(startMs / 1000) * 1000 - 1000;
+  const truth = JSON.parse(readFileSync(join(logs, '../truth.json'), 'utf8'));
+  const atMs = values.amid ? faults[0].endMs - 1000 : (faults[0]?.startMs ?? plannedAt(truth, all));
+  const cutMs = Math.floor(atMs / 1000) * 1000 - 1000;
   const isCalm = ({ timeMs }) => timeMs >= cutMs - STRETCH_MS && timeMs < cutMs;
   const steps = counterSteps(all.flat(), isCalm);
   for (const [i, lines] of all.entries()) {
@@ -50,7 +65,8 @@ function lengthen({ name, logs, files, faults }, target) {
     for (let copy = 1; copy <= copies && calm !== ''; copy++) appendFileSync(path, asCopy(calm, copy, steps));
     appendFileSync(path, asCopy(textOf(lines.slice(before.length)), copies, steps));
   }
-  copyFileSync(truth, join(target, 'truth.json'));
+  if (values.amid) truth.start = moved(truth.start, -copies * STRETCH_MS);
+  writeFileSync(join(target, 'truth.json'), JSON.stringify(truth));
 }
 
 /** When the operator of a healthy run first did something; shortly before its end where nobody did. */

@@ -10,6 +10,8 @@ import { type Absence, CLOSED, UNREACHABLE } from './absences.ts';
 /** Who restarts a process on purpose has it back sooner. */
 export const LONG_AWAY_MS = 8_000;
 export const SAME_MOMENT_MS = 2_000;
+/** No planned restart takes so long. */
+const UNNOTICED_MS = 120_000;
 
 /**
  * What others say of a dead node: from its last words until it is back. Where its last words were those of a return from
@@ -21,7 +23,12 @@ export function testimonies(model: ClusterModel, absence: Absence): Observation[
     observationsOf(model.input, signals, span).filter(
       (seen) => seen.observer !== absence.node && seen.subjects.includes(absence.node),
     );
-  const missed = saidOfIt(UNREACHABLE);
+  const lost = saidOfIt(UNREACHABLE);
+  // What is said only at its return does not tell when it died; that it left may.
+  const isLate =
+    span.toMs - span.fromMs > UNNOTICED_MS &&
+    lost.every(({ timeMs }) => timeMs >= span.toMs - 2 * SAME_MOMENT_MS);
+  const missed = isLate ? [...saidOfIt(['member-left']), ...lost] : lost;
   const told =
     missed.length > 0 || span.toMs - span.fromMs < LONG_AWAY_MS
       ? missed

@@ -38,12 +38,27 @@ export function partSteady(
     if (!calm.has(sighting.signal)) {
       calm.set(
         sighting.signal,
-        canBeSteady(sighting.signal) ? calmBins(rates.get(sighting.signal) ?? [], span) : undefined,
+        canBeSteady(sighting.signal) && !beginsLate(sightings, sighting.signal, span)
+          ? calmBins(rates.get(sighting.signal) ?? [], span)
+          : undefined,
       );
     }
     (calm.get(sighting.signal)?.[binOf(sighting.timeMs, span)] ? steady : standing).push(sighting);
   }
   return { steady, standing };
+}
+
+/** What a system always says it says so soon after its start. */
+const STARTED_MS = 90_000;
+const LONGER = 3;
+
+/** Whether a signal comes only after a calm far longer than any later one: an incident may fill most of a log. */
+function beginsLate(sightings: readonly SignalSighting[], signal: string, { startMs }: Span): boolean {
+  const times = sightings
+    .flatMap((seen) => (seen.signal === signal ? (seen.timeMs ?? []) : []))
+    .sort((a, b) => a - b);
+  const longestMs = times.reduce((most, timeMs, i) => Math.max(most, timeMs - (times[i - 1] ?? timeMs)), 0);
+  return (times[0] ?? startMs) - startMs > Math.max(STARTED_MS, longestMs * LONGER);
 }
 
 /** Which bins hold no more than usual; undefined where the rate over the whole time is not even. */

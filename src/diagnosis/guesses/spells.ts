@@ -1,6 +1,6 @@
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Case, Observation } from '../case.ts';
-import { episodesOf } from '../stated-fault.ts';
+import { troublesOf } from '../stated-fault.ts';
 
 /** What says that something failed, and not how. */
 export const VAGUE = ['retry', 'retries-exhausted', 'request-failed'];
@@ -27,7 +27,7 @@ export function spellsOf(
   topicOf: (seen: Observation) => string,
 ): Spell[] {
   return [...groupBy(said, (seen) => `${seen.observer.name}\0${topicOf(seen)}`).values()]
-    .map((own) => episodesOf(own, CALM_MS))
+    .map((own) => troublesOf(own, CALM_MS))
     .flatMap((spells) => (spells.length > SPELLS ? [] : spells))
     .flatMap((records) => {
       const [first] = records;

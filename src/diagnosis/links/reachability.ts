@@ -1,6 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { joinPaced, sayingOf } from '../join-paced.ts';
 import { quotesServerError } from '../server-error.ts';
 
 /** One testimony that a node could not be reached. */
@@ -210,15 +212,21 @@ function isBetween(
 /** What a change of roles does to connections. */
 const CLOSED = new Set(['connection-reset', 'peer-unreachable']);
 
-/** Groups testimonies into outages separated by calm. */
-export function outagesOf(edges: readonly Edge[]): Outage[] {
-  const outages: Outage[] = [];
+/** Groups testimonies into outages separated by calm. `returns`: what says that a node is reached again, in order of time. */
+export function outagesOf(edges: readonly Edge[], returns: readonly Observation[] = []): Outage[] {
+  const episodes: Edge[][] = [];
   for (const edge of edges) {
-    const last = outages.at(-1);
-    if (last && edge.timeMs - last.endMs <= CALM_MS) {
-      last.edges.push(edge);
-      last.endMs = edge.timeMs;
-    } else outages.push({ startMs: edge.timeMs, endMs: edge.timeMs, edges: [edge] });
+    const last = episodes.at(-1);
+    if (last && edge.timeMs - (last.at(-1)?.timeMs ?? 0) <= CALM_MS) last.push(edge);
+    else episodes.push([edge]);
   }
-  return outages;
+  const pairs = groupBy(returns, ({ observer, subjects }) => `${observer.name} ${subjects[0]?.name}`);
+  // What is lost after a return is lost anew.
+  const kindOf = ({ observer, subject, timeMs, seen }: Edge): string =>
+    `${sayingOf(seen)} ${pairs.get(`${observer.name} ${subject.name}`)?.findLast((back) => back.timeMs < timeMs)?.timeMs}`;
+  return joinPaced(episodes, kindOf).map((own) => ({
+    startMs: own[0]?.timeMs ?? 0,
+    endMs: own.at(-1)?.timeMs ?? 0,
+    edges: own,
+  }));
 }

@@ -5,6 +5,8 @@ import { heardBothWays } from './heard-both-ways.ts';
 import { isBetween } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
 
+/** What says that another is reached again. */
+export const BACK = ['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined'];
 /** So long after the last complaint a node may be told to be back. */
 const BACK_WITHIN_MS = 90_000;
 /** What is said in the moment of a loss is of those who are left; old connections break in that of the return. */
@@ -32,19 +34,17 @@ export function recoveriesOf(
 ): Observation[] {
   const lastMs = edges.at(-1)?.timeMs ?? startMs;
   const involved = distinct(edges.flatMap((edge) => [edge.observer, edge.subject]));
-  const told = observationsOf(
-    model.input,
-    ['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined'],
-    { fromMs: startMs, toMs: lastMs + BACK_WITHIN_MS },
-  ).filter((seen) => {
-    if (seen.subjects.length > 0) {
-      const ends = [seen.observer, ...seen.subjects];
-      return (
-        ends.some((node) => cut.includes(node)) && ends.filter((node) => involved.includes(node)).length > 1
-      );
-    }
-    return cut.includes(seen.observer) && seen.signal !== 'connection-established';
-  });
+  const told = observationsOf(model.input, BACK, { fromMs: startMs, toMs: lastMs + BACK_WITHIN_MS }).filter(
+    (seen) => {
+      if (seen.subjects.length > 0) {
+        const ends = [seen.observer, ...seen.subjects];
+        return (
+          ends.some((node) => cut.includes(node)) && ends.filter((node) => involved.includes(node)).length > 1
+        );
+      }
+      return cut.includes(seen.observer) && seen.signal !== 'connection-established';
+    },
+  );
   const sinceMs = Math.max((edges[0]?.timeMs ?? startMs) + AT_ONCE_MS, lastMs - AT_ONCE_MS);
   const since = told.filter(({ timeMs }) => timeMs > sinceMs);
   const backMs = since[0]?.timeMs ?? lastMs;

@@ -5,7 +5,7 @@ import { type Case, type Observation, observationsOf, placeOf, placesOf } from '
 const TOGETHER_MS = 1_500;
 /** Cut off, both ends give up after like times; one that gives up so much later had stood still. */
 const LATE_MS = 8_000;
-const LATEST_MS = 120_000;
+const LATEST_MS = 3_600_000;
 const WELL_WITHIN_MS = 2_000;
 const WELL = ['replication-resumed', 'peer-reachable', 'connection-established'];
 /** Further timeouts of one node tell nothing new. */

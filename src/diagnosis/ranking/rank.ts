@@ -221,8 +221,10 @@ function bringsAbout(catalogue: Catalogue, cause: string, effect: string): boole
   if (direct.includes(effect)) return true;
   if (SYMPTOMS.has(cause) || OF_STORAGE.has(effect)) return false;
   if (catalogue.patterns.get(effect)?.causes.includes(cause)) return false;
+  // Most deaths damage nothing.
+  const likely = direct.filter((between) => between !== 'data-corruption');
   return (
-    cause !== effect && direct.some((between) => catalogue.patterns.get(between)?.causes.includes(effect))
+    cause !== effect && likely.some((between) => catalogue.patterns.get(between)?.causes.includes(effect))
   );
 }
 

@@ -1,5 +1,7 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import { observationsAbout, observationsBy } from '../case.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { sayingOf } from '../join-paced.ts';
 
 /** Faults whose end is an event that their rule has seen: a start, a waking, a leader that yields. */
 const SEEN_TO_END = new Set(['node-crash', 'crash-loop', 'process-pause', 'split-brain']);
@@ -21,6 +23,8 @@ const RELIEFS = new Set(['memory-relieved', 'overload-relieved', 'process-ready'
 const CALM_MS = 10_000;
 /** A process that a fault ends is gone so soon after its last word of it. */
 const DIES_WITHIN_MS = 10_000;
+/** Good news that comes later does not say when it was over. */
+const MENDED_WITHIN_MS = 60_000;
 const MOMENT_MS = 1_000;
 /** Trouble that was told so often and so long would have been told on. */
 const STEADY = { records: 5, lastsMs: 10_000 };
@@ -30,15 +34,27 @@ const STEADY = { records: 5, lastsMs: 10_000 };
  * it, the logs may end too soon to tell, or it is of the kind that is said once.
  */
 export function untilMended(model: ClusterModel, fault: Hypothesis): Hypothesis {
-  const { pattern, startMs, endMs, support } = fault;
+  const { pattern, endMs } = fault;
   if (endMs === undefined || SEEN_TO_END.has(pattern)) return fault;
   const backMs = EXHAUSTED.has(pattern) ? backFromDeathMs(model, fault, endMs) : undefined;
   if (backMs !== undefined)
     return { ...fault, endMs: Number.isFinite(backMs) ? Math.max(endMs, backMs) : undefined };
   if (STATES.has(pattern) && isMended(model, fault, endMs)) return fault;
   if (model.input.endMs - endMs < CALM_MS) return { ...fault, endMs: undefined };
-  const wasSteady = support >= STEADY.records && endMs - startMs >= STEADY.lastsMs;
-  return STATES.has(pattern) && !wasSteady ? { ...fault, endUnconfirmed: true } : fault;
+  return STATES.has(pattern) && !wasSteady(model, fault, endMs) ? { ...fault, endUnconfirmed: true } : fault;
+}
+
+/** Whether one node made one complaint again and again up to the end: many that each say it once would not say it again. */
+function wasSteady({ input }: ClusterModel, { nodes, startMs }: Hypothesis, endMs: number): boolean {
+  const complaints = nodes
+    .flatMap((node) => observationsBy(input, node))
+    .filter(({ tone, timeMs }) => tone === 'bad' && timeMs >= startMs && timeMs <= endMs);
+  const alike = groupBy(complaints, sayingOf);
+  return [...alike.values()].some((same) => {
+    const times = distinct(same.map(({ timeMs }) => Math.floor(timeMs / MOMENT_MS)));
+    const [firstMs = 0, lastMs = 0] = [same[0]?.timeMs, same.at(-1)?.timeMs];
+    return times.length >= STEADY.records && lastMs - firstMs >= STEADY.lastsMs && endMs - lastMs <= CALM_MS;
+  });
 }
 
 /** When the last culprit whose process ended amid the fault ran again: never, it may be. Undefined where none ended. */
@@ -71,6 +87,8 @@ function isMended(
     .flatMap((node) => [...observationsBy(input, node), ...observationsAbout(input, node)])
     .some(
       ({ tone, signal, timeMs }) =>
-        timeMs >= sinceMs && (EXHAUSTED.has(pattern) ? RELIEFS.has(signal) : tone === 'good'),
+        timeMs >= sinceMs &&
+        timeMs <= endMs + MENDED_WITHIN_MS &&
+        (EXHAUSTED.has(pattern) ? RELIEFS.has(signal) : tone === 'good'),
     );
 }

@@ -2,7 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { FIRST_LINES } from '../../scan/unworded-sighting.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
-import { episodesOf, isNotice } from '../stated-fault.ts';
+import { isNotice, troublesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 /** What a client says that gets no answer at all. */
@@ -31,7 +31,7 @@ export function offlineMember(model: ClusterModel): Hypothesis[] {
     const complaints = observationsOf(model.input, isCompared ? NO_ANSWER : ['no-route'], {
       observer: node,
     }).filter((seen) => seen.subjects.length === 0 && !isNotice(seen));
-    return episodesOf(complaints, CALM_MS)
+    return troublesOf(complaints, CALM_MS)
       .filter((episode) => isAlone(model, node, fellows, episode))
       .flatMap((episode) => {
         if (isCompared) return cutOff(node, fellows, episode, isAtWork(model, node, episode));

@@ -5,7 +5,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { neededIn } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { endAtFault, withoutRelayed } from '../naming/login-ends.ts';
-import { countOf, episodesOf } from '../stated-fault.ts';
+import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 const AT_LEAST = 2;
@@ -19,7 +19,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
     ),
   );
   const found: Hypothesis[] = [];
-  for (const whole of episodesOf(refusals, 45_000)) {
+  for (const whole of troublesOf(refusals, 45_000)) {
     const episode = sinceFormed(model, whole);
     const first = episode[0];
     const last = episode.at(-1);

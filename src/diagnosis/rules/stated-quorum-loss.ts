@@ -3,7 +3,7 @@ import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { isExcerpt } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
-import { countOf, episodesOf } from '../stated-fault.ts';
+import { countOf, troublesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 const CALM_MS = 60_000;
@@ -26,7 +26,7 @@ export function statedQuorumLoss(model: ClusterModel): Hypothesis[] {
         isAlone(model, observer, timeMs),
     )
     .filter((seen) => !isPassedOn(model.input, seen));
-  return episodesOf(said, CALM_MS).flatMap((episode) => lossOf(model, episode) ?? []);
+  return troublesOf(said, CALM_MS).flatMap((episode) => lossOf(model, episode) ?? []);
 }
 
 const PASSED_ON_MS = 2_000;

@@ -2,7 +2,7 @@ import { type Observation, observationsOf } from '../case.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
-import { countOf, episodesOf } from '../stated-fault.ts';
+import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { clock, during } from '../wording.ts';
 
 const GIVEN_UP = ['request-timeout', 'retries-exhausted'];
@@ -38,7 +38,7 @@ export function unansweredRequests(model: ClusterModel): Hypothesis[] {
       !seen.subjects.some((node) => model.isExcused(node, seen.timeMs)),
   );
   return [
-    ...episodesOf(waits, CALM_MS).flatMap((episode) => slowIn(model, episode) ?? []),
+    ...troublesOf(waits, CALM_MS).flatMap((episode) => slowIn(model, episode) ?? []),
     ...unreached(model),
   ];
 }

@@ -35,6 +35,12 @@ describe('what is always there', () => {
   it('is not calm where it begins at a third', () => {
     expect(part(evenly(240).filter((second) => second > 2_400)).steady).toBe(0);
   });
+  it('is not calm where it fills all of a log but its first ten minutes', () => {
+    expect(part(evenly(720).filter((second) => second > 600)).steady).toBe(0);
+  });
+  it('is calm where it begins a minute after the start', () => {
+    expect(part(evenly(720).filter((second) => second > 60)).standing).toBe(0);
+  });
   it('is not calm where it comes in one burst', () => {
     expect(part(Array.from({ length: 200 }, (_, i) => 600 + i)).steady).toBe(0);
   });
