@@ -760,7 +760,6 @@
     etcd:
       - 'walpb: crc mismatch'
       - 'snap: corrupted snapshot'
-      - 'alarm:CORRUPT'
       - 'wal: slice bounds out of range'
       - 'panic: invalid page type'
       - 'freepages: failed to get all reachable pages'
@@ -821,6 +820,7 @@
     - 'bad crc in data'
     - 'bad crc/signature'
     - 'Corrupt index found'
+    - 'is corrupt; found hash'
     - 'Corruption found ... truncating to offset'
     - 'corrupted index file'
   cases:

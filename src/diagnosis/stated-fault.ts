@@ -7,6 +7,7 @@ import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { joinPaced, sayingOf } from './join-paced.ts';
 import { quotesStatus } from './server-error.ts';
+import { splitAtCalm } from './split-at-calm.ts';
 import { clock, duration, during } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
@@ -187,14 +188,7 @@ const PASSED_ON = new Set([
 
 /** Splits records into episodes separated by calm. */
 export function episodesOf(list: readonly Observation[], calmMs: number): Observation[][] {
-  const episodes: Observation[][] = [];
-  for (const seen of list) {
-    const last = episodes.at(-1);
-    const before = last?.at(-1);
-    if (last && before && seen.timeMs - before.timeMs <= calmMs) last.push(seen);
-    else episodes.push([seen]);
-  }
-  return episodes;
+  return splitAtCalm(list, calmMs, (seen) => seen);
 }
 
 /** The same, where what is told again at a slow pace is one trouble. */

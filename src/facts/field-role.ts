@@ -177,6 +177,13 @@ export function isIdName(name: string): boolean {
   return wordsOfName(name).some((word) => ID_WORDS.has(word));
 }
 
+const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
+
+/** Whether a name speaks of work that failed. */
+export function isFailureName(name: string): boolean {
+  return wordsOfName(name).some((word) => FAILURE_WORDS.has(word));
+}
+
 const BACKLOG_WORDS = new Set(
   'queue queued queuesize backlog pending lag behind depth unacked ready'.split(' '),
 );

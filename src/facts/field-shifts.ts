@@ -1,7 +1,7 @@
 import { quantile } from '../statistics/quantile.ts';
 import type { Column } from './column.ts';
 import type { LatencyShiftFact, Sighting, ValueShiftFact } from './fact.ts';
-import { isStockName } from './field-role.ts';
+import { isStockName, stockOf } from './field-role.ts';
 import type { Series, SeriesBin } from './series.ts';
 
 /** The first requests of a process are slow. */
@@ -37,7 +37,8 @@ export function fieldShiftsOf(
   if (bins.length <= MIN_CALM_BINS) return [];
   const isDuration = column.role === 'duration';
   if (!isDuration && drifts(bins)) return [];
-  const usual = usualOf(bins);
+  const calm = isDuration && stockOf(column.name) === undefined ? beforeStep(bins) : bins;
+  const usual = usualOf(calm);
   const high = Math.max(
     TIMES_USUAL * usual.median,
     usual.median + 4 * (usual.high - usual.median),
@@ -52,7 +53,7 @@ export function fieldShiftsOf(
     const fact = { speaker, templateId, field: column.label, ...spanOf(run, series) };
     const shifted = middleOf(run);
     const count = valuesIn(run);
-    if (isDuration && isEveryday(bins, shifted)) continue;
+    if (isDuration && isEveryday(calm, shifted)) continue;
     if (isDuration)
       facts.push({
         kind: 'latency-shift',
@@ -71,6 +72,17 @@ export function fieldShiftsOf(
     }
   }
   return facts.slice(0, MAX_FACTS);
+}
+
+/** Durations so many times those of the beginning are of another state. */
+const STEP = 8;
+
+/** The stretches that tell what is usual: all, unless most lie far above the first ones. An incident may fill nearly all of a log. */
+function beforeStep(bins: readonly SeriesBin[]): readonly SeriesBin[] {
+  const opening = bins.slice(0, MIN_BEGINNING_BINS);
+  const highest = Math.max(MIN_RISE.duration / TIMES_USUAL, ...opening.map(({ middle }) => middle));
+  const step = bins.findIndex(({ middle }) => middle > highest * TIMES_USUAL);
+  return step > 0 && middleOf(bins) > highest * STEP ? bins.slice(0, step) : bins;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isProblem } from '../logs/is-problem.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import type { Activity } from './activity.ts';
 import type { BurstFact, RateDropFact } from './fact.ts';
@@ -8,6 +9,7 @@ const MIN_BURST_MS = 2500;
 const STARTUP_MS = 5000;
 const MIN_LIFE_MS = 25_000;
 const MIN_CALM_MS = 10_000;
+const LONG_CALM_MS = 90_000;
 const BRIDGE_MS = 5000;
 const MIN_BURST = 10;
 const TIMES_USUAL = 4;
@@ -49,7 +51,9 @@ export function burstsOf(
   const rate = rateOf(kind, activity);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
-  const base = lowMean(counts);
+  // Errors that begin after a long calm are no rate of this system's, however much of the log they fill.
+  const isNew = isProblem(kind.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_CALM_MS;
+  const base = isNew ? 0 : lowMean(counts);
   const threshold = Math.max(1, TIMES_USUAL * base + Math.sqrt(base));
   const startup = Math.ceil((startedMs - rate.startMs + STARTUP_MS) / widthMs);
   const atStart = Math.max(0, ...counts.slice(0, startup));
@@ -60,7 +64,11 @@ export function burstsOf(
     const peak = Math.max(...within);
     const calm = counts.length - within.length;
     if (count < MIN_BURST || from < startup || peak <= atStart * 1.5) continue;
-    if (within.length * widthMs < MIN_BURST_MS || from * widthMs < MIN_CALM_MS || calm < within.length / 2)
+    if (
+      within.length * widthMs < MIN_BURST_MS ||
+      from * widthMs < MIN_CALM_MS ||
+      (calm < within.length / 2 && !isNew)
+    )
       continue;
     const usual = base / widthMs;
     if (count / (within.length * widthMs) < TIMES_USUAL * usual) continue;

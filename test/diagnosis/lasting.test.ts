@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
-import { atSecond, every, log4j } from './write-log.ts';
+import { atSecond, every, log4j, service } from './write-log.ts';
 
 // Faults that last for many minutes, and are told once or seldom.
 
@@ -72,5 +72,41 @@ describe('a cut that is told at its beginning alone', () => {
     logs['10.0.0.2.log'] = log4j(WORK, lost(600, 1), lost(1_450, 3), back(1_500, 1));
     const first = causesOf(logs).find(({ culprits }) => culprits.includes('10.0.0.1'));
     expect(secondOf(first?.end)).toBeLessThan(700);
+  });
+});
+
+describe('a fault that is told thousands of times', () => {
+  const FULL = 'ERROR write failed: No space left on device';
+
+  it('is one finding that lasts, though ever fewer of its records are kept', () => {
+    const causes = causesOf({
+      'db.log': log4j(every(5, 0, 7_200, 'INFO checked #'), every(2, 900, 7_200, FULL)),
+    });
+    expect(causes).toMatchObject([{ pattern: 'disk-full', end: null }]);
+    expect(causes[0]?.occurrences).toBeUndefined();
+  });
+
+  it('is two where minutes of calm lie between', () => {
+    const twice = log4j(WORK, every(1, 300, 900, FULL), every(1, 1_200, 1_800, FULL));
+    expect(causesOf({ 'db.log': twice }).map(({ start }) => secondOf(start))).toEqual([300, 1_200]);
+  });
+});
+
+describe('slowness that fills most of a log', () => {
+  const api = (tookMs: (second: number) => number): Logs => ({
+    'api.log': service('api')(
+      every(0.5, 0, 1_500, (n) => `info "request done" "durationMs":${tookMs(n / 2) + (n % 7)}`),
+    ),
+  });
+
+  it('is told from its beginning to its end', () => {
+    const [first] = causesOf(api((second) => (second > 120 && second < 1_400 ? 900 : 20)));
+    expect(first?.pattern).toBe('latency-spike');
+    expect(secondOf(first?.start)).toBeCloseTo(120, -1.5);
+    expect(secondOf(first?.end)).toBeCloseTo(1_400, -1.5);
+  });
+
+  it('is how the service is where it always was so', () => {
+    expect(causesOf(api(() => 900))).toEqual([]);
   });
 });

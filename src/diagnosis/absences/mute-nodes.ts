@@ -46,6 +46,8 @@ export function muteSpans(input: Case, node: Node): Span[] {
     const last = episode.at(-1);
     if (!first || !last || !episode.some((seen) => missed.includes(seen))) return [];
     if (new Set(episode.map(({ observer }) => observer)).size < WITNESSES) return [];
+    // Members give one up for good, however long it stands still.
+    const silentUntilMs = input.activity.get(node)?.firstAfter(first.timeMs + MISSED_FOR_MS);
     const back =
       [...told, ...observationsBy(input, node)]
         .filter(
@@ -53,14 +55,13 @@ export function muteSpans(input: Case, node: Node): Span[] {
             (BACK.has(signal) || (observer === node && HEARS.has(signal))) &&
             subjects.length > 0 &&
             timeMs >= last.timeMs &&
-            timeMs <= last.timeMs + BACK_WITHIN_MS,
+            timeMs <= Math.max(last.timeMs, silentUntilMs ?? 0) + BACK_WITHIN_MS,
         )
         .sort((a, b) => a.timeMs - b.timeMs)[0] ?? floodAfter(input, node, last.timeMs);
     // It may wake some time before the others take it back.
-    const wokeMs = input.activity.get(node)?.firstAfter(first.timeMs + MISSED_FOR_MS);
     const span = {
       fromMs: first.timeMs - BORDER_MS,
-      toMs: Math.min(back?.timeMs ?? last.timeMs, wokeMs ?? last.timeMs),
+      toMs: Math.min(back?.timeMs ?? last.timeMs, silentUntilMs ?? last.timeMs),
     };
     if ((back ?? last).timeMs - first.timeMs < MISSED_FOR_MS) return [];
     if (back === undefined || !isMute(input, node, span)) return [];

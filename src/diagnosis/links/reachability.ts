@@ -4,6 +4,7 @@ import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { joinPaced, sayingOf } from '../join-paced.ts';
 import { quotesServerError } from '../server-error.ts';
+import { splitAtCalm } from '../split-at-calm.ts';
 
 /** One testimony that a node could not be reached. */
 export interface Edge {
@@ -214,12 +215,7 @@ const CLOSED = new Set(['connection-reset', 'peer-unreachable']);
 
 /** Groups testimonies into outages separated by calm. `returns`: what says that a node is reached again, in order of time. */
 export function outagesOf(edges: readonly Edge[], returns: readonly Observation[] = []): Outage[] {
-  const episodes: Edge[][] = [];
-  for (const edge of edges) {
-    const last = episodes.at(-1);
-    if (last && edge.timeMs - (last.at(-1)?.timeMs ?? 0) <= CALM_MS) last.push(edge);
-    else episodes.push([edge]);
-  }
+  const episodes = splitAtCalm(edges, CALM_MS, ({ seen }) => seen);
   const pairs = groupBy(returns, ({ observer, subjects }) => `${observer.name} ${subjects[0]?.name}`);
   // What is lost after a return is lost anew.
   const kindOf = ({ observer, subject, timeMs, seen }: Edge): string =>

@@ -1,3 +1,4 @@
+import { isFailureName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
@@ -193,6 +194,8 @@ function livelocks(model: ClusterModel): Hypothesis[] {
   return [
     {
       ...factBase(first, 0.92),
+      // Failures are counted up in any fault that lasts.
+      ...(isFailureName(first.growing) && { strength: 0.6, unspecific: true }),
       pattern: 'livelock',
       culprits: together.map((fact) => fact.node),
       nodes: together.map((fact) => fact.node),

@@ -21,6 +21,8 @@ const CALM_MS = 15_000;
 const AT_LEAST = 8;
 /** Who times out so now and then all the time has short patience. */
 const FOR_A_TIME = 0.6;
+/** Unless the logs begin with so long a calm. */
+const KNOWN_CALM_MS = 50_000;
 const STARTING_MS = 10_000;
 
 /**
@@ -80,7 +82,8 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   const last = own.at(-1);
   const count = countOf(own);
   if (callee === undefined || !first || !last || count < AT_LEAST) return undefined;
-  if (last.timeMs - first.timeMs > (input.endMs - input.startMs) * FOR_A_TIME) return undefined;
+  const isMost = last.timeMs - first.timeMs > (input.endMs - input.startMs) * FOR_A_TIME;
+  if (isMost && first.timeMs - input.startMs < KNOWN_CALM_MS) return undefined;
   if (first.timeMs - input.startMs < STARTING_MS) return undefined;
   const callers = distinct(own.map(({ observer }) => observer));
   const isNamed = callers.some((caller) => caller !== callee);
@@ -98,7 +101,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
       isNamed ? [] : missed,
     ),
     startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, CALM_MS),
-    endMs: last.timeMs,
+    endMs: endOfTrouble(input, own),
     title: isNamed ? `${callee.name} answers too late` : `requests of ${callee.name} time out`,
     summary: `${count} records of ${listNames(callers)} ${during(first.timeMs, last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
     proofs: own.slice(0, 6).map((seen) => proofOf(seen, 4)),
