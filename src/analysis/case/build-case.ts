@@ -92,9 +92,10 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       activityOf(node, own, startMs, keptFromMs(own, speakersOf.get(node) ?? [], startMs)),
     ),
   );
+  // Logs are fetched at different times: what is always there is so until its own log ends.
   const told = tellApart(speakersOf, catalogue, (node) => ({
     startMs: activity.get(node)?.keptFromMs ?? startMs,
-    endMs,
+    endMs: activity.get(node)?.lastMs ?? endMs,
   }));
   placeUpstreams(
     directory,
