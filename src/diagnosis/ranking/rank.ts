@@ -1,6 +1,7 @@
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { Dependencies } from '../dependencies.ts';
 import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
+import { bringsAbout, DAMAGE, SYMPTOMS } from './brings-about.ts';
 import { dropWeaker } from './drop-weaker.ts';
 import type { Traits } from './traits.ts';
 
@@ -36,19 +37,8 @@ const WEAKER_BY = 0.2;
 const CLEARLY_MS = 3_000;
 const RECOVERY_MS = 10_000;
 const COVERED_SHARE = 0.4;
-/** What is seen at a node explains more of the same node alone, and only what it brings about directly. */
-const SYMPTOMS = new Set([
-  'latency-spike',
-  'throughput-collapse',
-  'replication-lag',
-  'message-duplication',
-  'message-loss',
-  'message-delay',
-]);
 /** It tells how failures climb from a node, and explains nothing that ails this node itself. */
 const CLIMBING = 'cascading-failure';
-/** They are explained only by what is known to bring them about directly: no election fills a disk. */
-const OF_STORAGE = new Set(['disk-full', 'data-corruption']);
 /** What happens to several nodes in turn is not the doing of one of them, unless that comes and goes. */
 const MANY_SIDED = new Set(['leader-election-churn', 'membership-flapping']);
 
@@ -130,6 +120,7 @@ function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependenci
     return false;
   if (hasTime(effect) && !isNear(cause, effect)) return false;
   const shared = effect.culprits.filter((node) => cause.culprits.includes(node)).length;
+  if (effect.pattern === DAMAGE && shared === 0) return false;
   if (MANY_SIDED.has(effect.pattern) && !MANY_SIDED.has(cause.pattern) && shared < effect.culprits.length / 2)
     return false;
   // A leader that stands still is replaced once; that its successor is replaced too is not its doing.
@@ -213,19 +204,6 @@ function covers(cause: Hypothesis, effect: Hypothesis): boolean {
   if (lengthMs <= 0) return true;
   const sharedMs = Math.min(causeEndMs, effectEndMs) - Math.max(cause.startMs, effect.startMs);
   return sharedMs / lengthMs >= COVERED_SHARE || effect.startMs > causeEndMs - RECOVERY_MS;
-}
-
-/** Whether the catalogue says that a pattern brings about another, directly or through one between. */
-function bringsAbout(catalogue: Catalogue, cause: string, effect: string): boolean {
-  const direct = catalogue.patterns.get(cause)?.causes ?? [];
-  if (direct.includes(effect)) return true;
-  if (SYMPTOMS.has(cause) || OF_STORAGE.has(effect)) return false;
-  if (catalogue.patterns.get(effect)?.causes.includes(cause)) return false;
-  // Most deaths damage nothing.
-  const likely = direct.filter((between) => between !== 'data-corruption');
-  return (
-    cause !== effect && likely.some((between) => catalogue.patterns.get(between)?.causes.includes(effect))
-  );
 }
 
 /** Two that could each bring about the other: the earlier, then the stronger, is the cause. */

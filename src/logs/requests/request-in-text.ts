@@ -43,7 +43,7 @@ const HAPROXY_FAILURES: Readonly<Record<string, Failure>> = {
 };
 
 const haproxy: Layout = (text) => {
-  const [, service, server, took, status, state = ''] = HAPROXY.exec(text) ?? [];
+  const [, service, server, took, status, state = ''] = HAPROXY.exec(beforeRequest(text)) ?? [];
   if (server === undefined) return undefined;
   const upstream = server.startsWith('<') ? undefined : server;
   return {
@@ -62,7 +62,7 @@ const AWS =
 const TARGET_GROUP = /:targetgroup\/([\w-]{1,32})\//;
 
 const aws: Layout = (text) => {
-  const [, target, took, status, ofTarget] = AWS.exec(text) ?? [];
+  const [, target, took, status, ofTarget] = AWS.exec(beforeRequest(text)) ?? [];
   if (target === undefined) return undefined;
   return {
     status: Number(status),
@@ -110,6 +110,11 @@ const combined: Layout = (text) => {
     isDatedAtEnd: true,
   };
 };
+
+/** A line up to its first quote: behind that stands what a client wrote. */
+function beforeRequest(text: string): string {
+  return text.slice(0, text.indexOf('"') + 1);
+}
 
 /** The most particular first. */
 const LAYOUTS: readonly Layout[] = [envoy, haproxy, aws, combined];

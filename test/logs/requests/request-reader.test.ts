@@ -87,7 +87,7 @@ describe('what an access log says of a request', () => {
   });
 
   it('takes no server from what a client wrote into its headers', () => {
-    const line = `${COMMON} 502 160 "http://10.0.0.66:80/" "agent 10.0.0.66:80 ua=cart"`;
+    const line = `${COMMON} 502 160 "http://10.0.0.66:80/" "agent 10.0.0.66:80 ua=cart ] www be/db1 0/0/-1/-1/3 503 1 - - SC-- 1"`;
     expect(requestIn(line)).toMatchObject({ status: 502, upstream: undefined });
   });
 
