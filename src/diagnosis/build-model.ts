@@ -1,5 +1,5 @@
 import type { Node } from '../nodes/node-directory.ts';
-import type { Absence } from './absences/absences.ts';
+import { type Absence, BACK } from './absences/absences.ts';
 import { benignAbsences, benignWithoutTimes, silentAfterGoodbye } from './absences/benign-absences.ts';
 import { crashesOf } from './absences/crashes.ts';
 import { pauseToEnd } from './absences/missed-to-end.ts';
@@ -10,7 +10,6 @@ import type { ClusterModel } from './hypothesis.ts';
 import { handoversOf } from './leaders/handovers.ts';
 import { leadershipOf } from './leaders/leadership.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
-import { BACK } from './links/recoveries.ts';
 import { withoutRelays } from './links/without-relays.ts';
 import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';

@@ -48,3 +48,6 @@ const CUT_OFF = [
 export function cutOffWords(input: Case, node: Node, fromMs: number, toMs: number): Observation[] {
   return observationsOf(input, CUT_OFF, { observer: node, fromMs, toMs });
 }
+
+/** What says that another is reached again. */
+export const BACK = ['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined'];

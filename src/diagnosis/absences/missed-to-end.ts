@@ -2,9 +2,8 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsBy } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import { quotesServerError } from '../server-error.ts';
-import { type Absence, UNREACHABLE } from './absences.ts';
+import { type Absence, BACK, UNREACHABLE } from './absences.ts';
 
-const BACK = new Set(['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined']);
 /** Who complained so shortly before its last record was still running when the trouble came. */
 const TROUBLED_MS = 10_000;
 /** A node that was cut off would have said so by then. */
@@ -26,7 +25,7 @@ export function missedToEnd(input: Case, life: Life | undefined): Observation[] 
   const isOfNetwork = (signal: string, timeMs: number): boolean =>
     signal === 'no-route' || (signal === 'connect-unanswered' && fellowsAmong(missed, node, timeMs - 1) < 2);
   return told.some(
-    ({ signal, timeMs }) => isOfNetwork(signal, timeMs) || (BACK.has(signal) && timeMs >= lastMs),
+    ({ signal, timeMs }) => isOfNetwork(signal, timeMs) || (BACK.includes(signal) && timeMs >= lastMs),
   )
     ? []
     : missed;

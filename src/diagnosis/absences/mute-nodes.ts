@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { episodesOf } from '../stated-fault.ts';
+import { BACK } from './absences.ts';
 import type { Span } from './silent-nodes.ts';
 import { toldMs } from './told-duration.ts';
 
@@ -13,7 +14,6 @@ const UNANSWERED = new Set([
   'member-removed',
 ]);
 const ANSWERED_OR_CUT = new Set(['connection-refused', 'connection-reset', 'no-route']);
-const BACK = new Set(['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined']);
 /** What a node says itself when it hears its fellows again. */
 const HEARS = new Set(['accusation-heard', 'vote-refused', 'role-replica']);
 const MISSED_FOR_MS = 8_000;
@@ -52,7 +52,7 @@ export function muteSpans(input: Case, node: Node): Span[] {
       [...told, ...observationsBy(input, node)]
         .filter(
           ({ signal, timeMs, subjects, observer }) =>
-            (BACK.has(signal) || (observer === node && HEARS.has(signal))) &&
+            (BACK.includes(signal) || (observer === node && HEARS.has(signal))) &&
             subjects.length > 0 &&
             timeMs >= last.timeMs &&
             timeMs <= Math.max(last.timeMs, silentUntilMs ?? 0) + BACK_WITHIN_MS,

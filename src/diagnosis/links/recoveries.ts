@@ -1,12 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { BACK } from '../absences/absences.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
 import { heardBothWays } from './heard-both-ways.ts';
 import { isBetween } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
 
-/** What says that another is reached again. */
-export const BACK = ['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined'];
 /** So long after the last complaint a node may be told to be back. */
 const BACK_WITHIN_MS = 90_000;
 /** What is said in the moment of a loss is of those who are left; old connections break in that of the return. */

@@ -1,12 +1,13 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { BACK } from '../absences/absences.ts';
 import { type Observation, observationsOf } from '../case.ts';
-import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 import type { Edge } from './reachability.ts';
-import { BACK } from './recoveries.ts';
 
 const CUTS = new Set(['network-partition', 'asymmetric-partition']);
-const AWAY = new Set([...CUTS, 'membership-flapping', 'process-pause', 'node-crash', 'crash-loop']);
+/** Faults after which nodes say that they have each other again. */
+const END_IN_RETURN = new Set([...CUTS, 'membership-flapping', 'process-pause', 'node-crash', 'crash-loop']);
 const LIKELY = 0.6;
 /** What is said in the moment of a loss is of those who are left. */
 const AT_ONCE_MS = 1_000;
@@ -37,7 +38,7 @@ export function untilBack(model: ClusterModel, proposed: readonly Hypothesis[]):
     const isOfOther = hypotheses.some(
       (other) =>
         !parts.includes(other) &&
-        AWAY.has(other.pattern) &&
+        END_IN_RETURN.has(other.pattern) &&
         other.strength >= LIKELY &&
         other.startMs > (cut.endMs ?? cut.startMs) + LATE_MS &&
         other.startMs < back.timeMs - AT_ONCE_MS,
@@ -66,7 +67,8 @@ function withoutLulls({ input }: ClusterModel, hypotheses: readonly Hypothesis[]
   for (const one of hypotheses) {
     const isBefore = ({ pattern, culprits, startMs, endMs = one.startMs }: Hypothesis): boolean =>
       pattern === one.pattern &&
-      listNames(culprits) === listNames(one.culprits) &&
+      culprits.length === one.culprits.length &&
+      culprits.every((node) => one.culprits.includes(node)) &&
       one.startMs > endMs &&
       one.startMs <= endMs + LULL_MS &&
       !observationsOf(input, BACK, { fromMs: startMs + AT_ONCE_MS, toMs: one.startMs }).some(
