@@ -13,6 +13,8 @@ const MAX_FILES = 200;
 const STEP_MINUTES = 30;
 const FARTHEST_MINUTES = 14 * 60;
 const NEAR_MS = 60_000;
+/** Busy logs that were taken together end so close to each other. */
+const AT_ONCE_MS = 5_000;
 
 /** When the first and the last record of a file were written, by its own clock. */
 interface Span {
@@ -24,16 +26,17 @@ interface Span {
 
 /**
  * Finds logs whose clock shows another zone than that of the others and does not say so: read as UTC they begin and
- * end whole hours beside them. Such a file gets a `timezone`; the others are given back as they are.
+ * end whole hours beside them, or at least end so, to the second. Such a file gets a `timezone`; the others are given back as they are.
  */
 export function settleZones(files: readonly LogFile[]): LogFile[] {
   if (files.length < 2 || files.length > MAX_FILES) return [...files];
   const spans = files.flatMap((file) => spanOf(file) ?? []);
-  const reference = referenceOf(spans);
+  const reference = referenceOf(spans, overlaps);
+  const atEnd = minutesAtEnd(spans);
   return files.map((file) => {
     const span = spans.find((each) => each.file === file);
-    if (span === undefined || !span.zoneless || reference.includes(span)) return file;
-    const minutes = minutesBeside(span, reference, spans);
+    if (span === undefined || !span.zoneless) return file;
+    const minutes = minutesBeside(span, reference, spans) ?? atEnd.get(span);
     return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
   });
 }
@@ -65,10 +68,10 @@ function timesIn(text: string, context: FormatContext): number[] {
 }
 
 /** The logs that others are compared with: those that name their zone, else the most that are of one time. */
-function referenceOf(spans: readonly Span[]): readonly Span[] {
+function referenceOf(spans: readonly Span[], areOfOneTime: (a: Span, b: Span) => boolean): readonly Span[] {
   const sure = spans.filter(({ zoneless }) => !zoneless);
   if (sure.length > 0) return sure;
-  const groups = spans.map((span) => spans.filter((other) => overlaps(span, other)));
+  const groups = spans.map((span) => spans.filter((other) => areOfOneTime(span, other)));
   return groups.reduce((most, group) => (group.length > most.length ? group : most), []);
 }
 
@@ -89,12 +92,45 @@ function goesOn(a: Span, b: Span): boolean {
 }
 
 function shiftOf(span: Span, other: Span): number | undefined {
-  const minutes = Math.round((span.firstMs - other.firstMs) / 60_000 / STEP_MINUTES) * STEP_MINUTES;
-  const shiftMs = minutes * 60_000;
-  if (minutes === 0 || Math.abs(minutes) > FARTHEST_MINUTES) return undefined;
-  const together = Math.abs(span.firstMs - shiftMs - other.firstMs) < NEAR_MS;
-  const within = span.lastMs - shiftMs < other.lastMs + NEAR_MS;
-  // Where the files were really written so far apart, the file system knows it.
-  const apartMs = Math.abs(span.file.modifiedMs - other.file.modifiedMs);
-  return together && within && apartMs < Math.abs(shiftMs) / 2 ? minutes : undefined;
+  const minutes = zonesApart(span.firstMs - other.firstMs, NEAR_MS, [span, other]);
+  return minutes !== undefined && span.lastMs - minutes * 60_000 < other.lastMs + NEAR_MS
+    ? minutes
+    : undefined;
 }
+
+/** A distance as that of two zones, minutes; undefined where it is none, or is not within `nearMs` of one. */
+function zonesApart(apartMs: number, nearMs: number, [a, b]: [Span, Span]): number | undefined {
+  const minutes = Math.round(apartMs / 60_000 / STEP_MINUTES) * STEP_MINUTES;
+  const shiftMs = minutes * 60_000;
+  if (minutes === 0 || Math.abs(minutes) > FARTHEST_MINUTES || Math.abs(apartMs - shiftMs) >= nearMs)
+    return undefined;
+  // Where the files were really written so far apart, the file system knows it.
+  return Math.abs(a.file.modifiedMs - b.file.modifiedMs) < Math.abs(shiftMs) / 2 ? minutes : undefined;
+}
+
+/**
+ * Logs that are longer than their zones are apart overlap, and begin wherever they were rotated: the moment at which all were
+ * taken tells. A quiet log has no record of that moment; it has the zone that all others without one were found to have.
+ */
+function minutesAtEnd(spans: readonly Span[]): Map<Span, number> {
+  const [last] = referenceOf(spans, endTogether).toSorted((a, b) => b.lastMs - a.lastMs);
+  const open = spans.filter(({ zoneless }) => zoneless);
+  if (last === undefined) return new Map();
+  const found = new Map(
+    open.flatMap((span) => {
+      const apartMs = span.lastMs - last.lastMs;
+      const isAlike = Math.abs(span.firstMs - last.firstMs - apartMs) < NEAR_MS;
+      const minutes = zonesApart(apartMs, isAlike ? NEAR_MS : AT_ONCE_MS, [span, last]);
+      return minutes === undefined || spans.some((other) => goesOn(span, other))
+        ? []
+        : [[span, minutes] as const];
+    }),
+  );
+  const [minutes, ...others] = new Set(found.values());
+  if (minutes === undefined || others.length > 0 || open.some((span) => endTogether(span, last)))
+    return found;
+  const fitting = open.filter(({ lastMs }) => lastMs - minutes * 60_000 < last.lastMs + NEAR_MS);
+  return new Map(fitting.map((span) => [span, minutes]));
+}
+
+const endTogether = (a: Span, b: Span): boolean => Math.abs(a.lastMs - b.lastMs) < NEAR_MS;

@@ -17,6 +17,8 @@ export interface Node {
   ports: Set<number>;
   /** Members of one software share it: by their kinds of records, else by their names (`redis` of `redis3`). */
   family: string;
+  /** Where several clusters run that software, each is a family, and this is the one that they had in common. */
+  software?: string;
   /** What it is, where its log tells: `database`, `broker`, `cache`. */
   kind?: string;
   /** Whether it writes a record when a request ends and dates it when it began: its times are out of order. */
@@ -29,6 +31,8 @@ export class NodeDirectory {
   private readonly bySpeaker = new Map<string, Node>();
   /** Lower-case names, ids and host names → node. */
   private readonly byAlias = new Map<string, Node>();
+  /** The same → all nodes that go by it: every cluster has its server 1. */
+  private readonly namesakes = new Map<string, Node[]>();
   /** Addresses → the nodes of that machine (a server and its sentinel may share one). */
   private readonly byHost = new Map<string, Node[]>();
   /** Names → the address that stands beside each. */
@@ -46,6 +50,7 @@ export class NodeDirectory {
     this.nodes.push(node);
     for (const speaker of speakers) this.bySpeaker.set(speaker, node);
     this.byAlias.set(name.toLowerCase(), node);
+    this.claim(name.toLowerCase(), node);
     const address = addressSpeltBy(name);
     if (address !== undefined) this.addAlias(node, address);
     return node;
@@ -57,7 +62,21 @@ export class NodeDirectory {
       node.hosts.add(alias);
       const nodes = this.byHost.get(alias) ?? [];
       if (!nodes.includes(node)) this.byHost.set(alias, [...nodes, node]);
-    } else if (!this.byAlias.has(alias)) this.byAlias.set(alias, node);
+    } else this.claim(alias, node);
+  }
+
+  private claim(alias: string, node: Node): void {
+    if (!this.byAlias.has(alias)) this.byAlias.set(alias, node);
+    this.namesakes.set(alias, [...(this.namesakes.get(alias) ?? []), node]);
+  }
+
+  /** The node of a name; where several clusters have a member of that name, the one beside `near`. */
+  private named(alias: string, near: Node | undefined): Node | undefined {
+    const owner = this.byAlias.get(alias);
+    if (owner === undefined || near === undefined || owner.family === near.family) return owner;
+    const isStranger = owner.software !== undefined && owner.software === near.software;
+    const fellow = this.namesakes.get(alias)?.find(({ family }) => family === near.family);
+    return fellow ?? (isStranger ? undefined : owner);
   }
 
   /** Lines put a name and an address side by side: should they be of a node that no log speaks for, it is one node. */
@@ -73,7 +92,7 @@ export class NodeDirectory {
   resolve(name: string, near?: Node): Node | undefined {
     const text = name.toLowerCase();
     const direct =
-      this.byAlias.get(text) ?? (/^\d{1,4}$/.test(text) ? this.byAlias.get(`#${text}`) : undefined);
+      this.named(text, near) ?? (/^\d{1,4}$/.test(text) ? this.named(`#${text}`, near) : undefined);
     if (direct) return direct;
     const [address] = addressesIn(text);
     if (address) return this.atAddress(address.host, address.port, near);
@@ -81,9 +100,9 @@ export class NodeDirectory {
     if (port !== undefined) return this.atLocalPort(port, near);
     const at = text.lastIndexOf('@');
     return (
-      this.byAlias.get(hostOf(text)) ??
+      this.named(hostOf(text), near) ??
       this.beforeUuid(text) ??
-      (at > 0 ? this.byAlias.get(hostOf(text.slice(at + 1))) : undefined)
+      (at > 0 ? this.named(hostOf(text.slice(at + 1)), near) : undefined)
     );
   }
 
@@ -221,15 +240,15 @@ export class NodeDirectory {
       if (!COMPOUND.test(word) && (!this.byAlias.has(word) || NUMBER.test(word))) continue;
       if (isCommonWord(text, match.index, word)) continue;
       const named =
-        this.byAlias.get(word) ??
+        this.named(word, near) ??
         (HOST_NAME.test(word) ? this.firstLabel(word) : undefined) ??
         this.inEndpointId(word) ??
         this.beforeUuid(word);
       if (named && !STORED.test(text.slice(Math.max(0, match.index - 16), match.index))) push(named);
       const at = word.indexOf('@');
-      if (at > 0) push(this.byAlias.get(word.slice(at + 1)));
+      if (at > 0) push(this.named(word.slice(at + 1), near));
     }
-    for (const [, id = ''] of matchesIn(text, NUMBERED)) push(this.byAlias.get(`#${id}`));
+    for (const [, id = ''] of matchesIn(text, NUMBERED)) push(this.named(`#${id}`, near));
     return found;
   }
 }

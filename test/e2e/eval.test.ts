@@ -125,6 +125,24 @@ describe('recordings as logs are collected outside a lab', () => {
   );
 });
 
+describe('recordings beside those of other systems', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
+  const kept = join(folder, 'kept');
+  beforeAll(() => {
+    for (const archive of ['keeper', 'mongodb', 'ovsdb', 'tarantool'].map((name) => `${name}.tar.gz`))
+      cpSync(join(ROOT, 'test/recordings', archive), join(kept, archive));
+  });
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  it.each(['among', 'twin'])('make no split brain, churn or alarm of it: %s', { timeout: 120_000 }, (way) => {
+    const out = join(folder, way);
+    expect(run('combine.mjs', way, out, kept).status).toBe(0);
+    const { stdout } = run('misses.mjs', out);
+    expect(stdout).toMatch(/faults: [1-9]/);
+    expect(stdout).not.toMatch(/ALARM|split-brain|leader-election-churn/);
+  });
+});
+
 describe('the scripts that judge findings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   beforeAll(() => {

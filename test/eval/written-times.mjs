@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 const TIME =
-  /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d|\d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d|(?<="time":)\d{10}/g;
+  /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d|\d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d|(?<="time":|"ts":|signal-handler \()\d{10}/g;
 
 /** Each line of a file with the second in which its record was written (0 before the first), and whether it tells that itself. */
 export function linesOf(path) {

@@ -17,6 +17,13 @@ function lines(aheadMinutes: number, zone = ''): string {
     .join('');
 }
 
+/** Hours of a log that ends at the begin of those, by a clock that is some minutes ahead. */
+function hours(count: number, aheadMinutes: number, zone = ''): string {
+  return Array.from({ length: count * 6 }, (_, i) => lines(aheadMinutes - 10 * i, zone))
+    .reverse()
+    .join('');
+}
+
 describe('zones of logs that name none', () => {
   let folder = '';
   beforeAll(() => {
@@ -48,6 +55,30 @@ describe('zones of logs that name none', () => {
       'UTC+02:00',
     ]);
     expect(await zonesOf('west', { a: lines(-210), b: lines(0, 'Z') })).toEqual(['UTC-03:30', undefined]);
+  });
+
+  it('are told by the end alone where logs are longer than their zones are apart', async () => {
+    expect(await zonesOf('long', { a: hours(9, 0), b: hours(7, 0), c: hours(5, 120) })).toEqual([
+      undefined,
+      undefined,
+      'UTC+02:00',
+    ]);
+  });
+
+  it('hold for a quiet log too, where all the busy ones are of one zone', async () => {
+    const logs = { app: hours(9, 0, 'Z'), busy: hours(8, -300), quiet: hours(4, -407) };
+    expect(await zonesOf('quiet', logs)).toEqual([undefined, 'UTC-05:00', 'UTC-05:00']);
+  });
+
+  it('stay open for a quiet log where the busy ones are of two zones', async () => {
+    const logs = { app: hours(9, 0, 'Z'), here: hours(8, 0), there: hours(8, 60), unused: hours(4, -107) };
+    expect(await zonesOf('mixed', logs)).toEqual([undefined, undefined, 'UTC+01:00', undefined]);
+  });
+
+  it('stay open for a long log that ends about an hour early: its node may have died', async () => {
+    const none = [undefined, undefined];
+    expect(await zonesOf('died', { a: hours(9, 0), b: hours(5, -60.5) })).toEqual(none);
+    expect(await zonesOf('dated', { a: hours(9, 0), b: hours(5, -60) }, { a: 2, b: -58 })).toEqual(none);
   });
 
   it('put the records where they belong, and a warning says so', async () => {

@@ -21,6 +21,7 @@ import { sourceOf } from '../reading/joined-logs.ts';
 import { keptFromMs } from './kept-from.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
+import { partFamilies } from './part-families.ts';
 import { partSystems } from './part-systems.ts';
 import { unwordedRecords } from './unworded-records.ts';
 
@@ -111,8 +112,11 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
     startMs,
     finalId: (id) => scan.miner.resolve(id),
   };
-  const observations = observe(context, told.standing);
-  joinFellows(directory.nodes, observations);
+  const heard = observe(context, told.standing);
+  joinFellows(directory.nodes, heard);
+  // Who is meant by a name or a number that two clusters have is known once they are told apart.
+  const isParted = partFamilies(directory.nodes, { speakersOf, observations: heard });
+  const observations = isParted ? observe(context, told.standing) : heard;
   let steady: Observation[] | undefined;
   let unworded: Observation[] | undefined;
   return {

@@ -2,7 +2,8 @@ import { dirname } from 'node:path/posix';
 import type { Case } from '../../diagnosis/case.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { componentsOf } from '../../statistics/components-of.ts';
+import { strangerClusters } from './stranger-clusters.ts';
 
 /** Logs that end so close to each other were taken at one moment. */
 const AT_ONCE_MS = 2_000;
@@ -26,12 +27,19 @@ type SpeakersOf = ReadonlyMap<Node, readonly SpeakerScan[]>;
 
 /**
  * Parts the nodes of a case into systems that have nothing to do with each other: nobody in one names anybody in another,
- * they run different software, and their logs were taken at different times. Where the logs of one system end, no node
- * of it fell silent, though another system's go on. Who hardly writes, or knows nobody, stays with those whose logs lie
- * beside its own, or began with it.
+ * they run different software, and their logs were taken at different times, or they are clusters of their own. Where the
+ * logs of one system end, no node of it fell silent, though another system's go on. Who hardly writes, or knows nobody,
+ * stays with those whose logs lie beside its own, or began with it.
  */
 export function partSystems(input: Case, speakersOf: SpeakersOf): (readonly Node[])[] {
-  const groups = acquainted(input, speakersOf).map((nodes) => groupOf(input, nodes));
+  const all = acquainted(input, speakersOf);
+  const clusters = strangerClusters(input, speakersOf, all);
+  // That a whole cluster falls silent shows only beside those who go on.
+  const strangers = clusters.some((nodes) => endsEarly(input, nodes)) ? [] : clusters;
+  const apart = new Set(strangers.flat());
+  const groups = all
+    .filter((nodes) => !nodes.some((node) => apart.has(node)))
+    .map((nodes) => groupOf(input, nodes));
   const lively = begunTogether(speakersOf, takenTogether(groups.filter((group) => isLively(input, group))));
   const systems = lively.filter(({ nodes }) => nodes.length > 1);
   const others = [
@@ -45,18 +53,12 @@ export function partSystems(input: Case, speakersOf: SpeakersOf): (readonly Node
     if (fellows) systems[systems.indexOf(fellows)] = joined(fellows, other);
     else systems.push(other);
   }
-  return systems.map(({ nodes }) => nodes);
+  return [...systems.map(({ nodes }) => nodes), ...strangers];
 }
 
 /** Nodes that know each other, over others where need be: one names the other, both name a third, or they run one software. */
 function acquainted(input: Case, speakersOf: SpeakersOf): Node[][] {
-  const parents = new Map<Node, Node>();
-  const rootOf = (node: Node): Node => {
-    let root = node;
-    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) root = next;
-    if (root !== node) parents.set(node, root);
-    return root;
-  };
+  const links: Node[][] = [];
   for (const sharers of sharersOf(input, speakersOf).values()) {
     let before: Group | undefined;
     for (const one of [...sharers]
@@ -65,11 +67,11 @@ function acquainted(input: Case, speakersOf: SpeakersOf): Node[][] {
       // What nodes share that never wrote within a minute of each other is shared by chance.
       const [node] = one.nodes;
       const [other] = before && one.startMs <= before.endMs + APART_MS ? before.nodes : [];
-      if (node && other && rootOf(node) !== rootOf(other)) parents.set(rootOf(node), rootOf(other));
+      if (node && other) links.push([node, other]);
       before = before && other ? joined(before, one) : one;
     }
   }
-  return [...groupBy(input.nodes, rootOf).values()];
+  return componentsOf(input.nodes, links);
 }
 
 /** What nodes have in common (a kind of software, an address, one whom they name) → those that do. */
@@ -104,6 +106,11 @@ function isLively({ activity }: Case, { nodes, startMs, endMs }: Group): boolean
   const fromMs = endMs - (endMs - startMs) / 4;
   const records = nodes.reduce((sum, node) => sum + (activity.get(node)?.count(fromMs, endMs) ?? 0), 0);
   return endMs - startMs >= LASTING_MS && records >= STILL_WRITING;
+}
+
+function endsEarly(input: Case, nodes: readonly Node[]): boolean {
+  const group = groupOf(input, nodes);
+  return isLively(input, group) && input.endMs - group.endMs > LASTING_MS;
 }
 
 function takenTogether(groups: readonly Group[]): Group[] {

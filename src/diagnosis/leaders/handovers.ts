@@ -17,7 +17,10 @@ const SETTLED_AFTER_MS = 15_000;
 export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leadership): Handover[] {
   const handovers: Handover[] = [];
   leadership.reigns.forEach((reign, i) => {
-    const before = leadership.reigns[i - 1]?.leader ?? whoGaveWay(input, reign);
+    const earlier = leadership.reigns
+      .slice(0, i)
+      .findLast(({ leader }) => leader.family === reign.leader.family);
+    const before = earlier?.leader ?? whoGaveWay(input, reign);
     if (!before || before === reign.leader) return;
     const missed = observationsOf(input, UNREACHABLE, {
       fromMs: reign.startMs - MISSED_BEFORE_MS,

@@ -14,8 +14,6 @@ export interface Reign {
 export interface Leadership {
   /** In order of time; the same leader elected again counts anew when others ruled or none did between. */
   reigns: readonly Reign[];
-  /** The leader at a time, if known. */
-  leaderAt: (timeMs: number) => Node | undefined;
 }
 
 const SAME_ELECTION_MS = 5_000;
@@ -32,7 +30,8 @@ export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): L
     const last = reigns.findLast((reign) => reign.leader === leader);
     const same =
       last !== undefined &&
-      (last === reigns.at(-1) || seen.timeMs - last.startMs < SAME_ELECTION_MS) &&
+      (last === reigns.findLast((reign) => reign.leader.family === leader.family) ||
+        seen.timeMs - last.startMs < SAME_ELECTION_MS) &&
       (seen.attrs.term === undefined ||
         last.term === undefined ||
         seen.attrs.term === last.term ||
@@ -42,7 +41,7 @@ export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): L
       last.term ??= seen.attrs.term;
     } else reigns.push({ leader, startMs: seen.timeMs, term: seen.attrs.term, seen: [seen] });
   }
-  return { reigns, leaderAt: (timeMs) => reigns.findLast((reign) => reign.startMs <= timeMs)?.leader };
+  return { reigns };
 }
 
 const OWN_ROLE_MS = 2_000;

@@ -68,7 +68,7 @@ describe('logs of several systems', () => {
   });
 
   it.each([
-    ['they were taken at one moment', { ...members(0, 200), ...caches(40, 200) }],
+    ['they were taken at one moment', { ...members(0, 200), ...caches(40, 200), 'redis2.log': '' }],
     ['nobody names anybody', shop('orders', 'payment', 'mail')],
   ])('stay one where %s', (_, logs) => {
     expect(systemsOf(logs)).toHaveLength(1);
@@ -94,5 +94,43 @@ describe('logs of several systems', () => {
       ['mail', 'orders', 'payment'],
       ['redis1', 'redis2'],
     ]);
+  });
+});
+
+const within = (folder: string, logs: Logs): Logs =>
+  Object.fromEntries(Object.entries(logs).map(([file, text]) => [`${folder}/${file}`, text]));
+
+describe('clusters whose logs were taken at one moment', () => {
+  const platform = { ...members(0, 200), ...caches(0, 200) };
+  const slow = (fromS: number): string =>
+    `${every(1, 1, 200, 'info "applied request" "index":#')}
+     ${every(1, fromS, fromS + 20, 'warn "slow fdatasync" "took":"2.5s"')}`;
+  const waiting = (fromS: number): Logs => ({
+    'orders.log': service('orders')(every(1, fromS, fromS + 20, 'error "request timed out"')),
+  });
+
+  it('are diagnosed apart where none speaks of the other', () => {
+    expect(systemsOf(platform)).toEqual([
+      ['etcd1', 'etcd2', 'etcd3'],
+      ['redis1', 'redis2'],
+    ]);
+  });
+
+  it('take along whoever logs into a folder of theirs', () => {
+    const logs = {
+      ...within('store', members(0, 200)),
+      ...within('sessions', { ...caches(0, 200), ...shop('mail') }),
+    };
+    expect(systemsOf(logs)).toContainEqual(['mail', 'redis1', 'redis2']);
+  });
+
+  it('stay with a service whose troubles come with theirs', () => {
+    const logs = { ...platform, ...members(0, 200, { 1: slow(100) }), ...waiting(100) };
+    expect(systemsOf(logs)).toContainEqual(['etcd1', 'etcd2', 'etcd3', 'orders']);
+  });
+
+  it('are apart from a service that is troubled at another time', () => {
+    const logs = { ...platform, ...members(0, 200, { 1: slow(100) }), ...waiting(40) };
+    expect(systemsOf(logs)).toContainEqual(['etcd1', 'etcd2', 'etcd3']);
   });
 });

@@ -3,7 +3,6 @@ import { handoversOf } from '../../../src/diagnosis/leaders/handovers.ts';
 import { leadershipOf } from '../../../src/diagnosis/leaders/leadership.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { caseWith, says, speaker } from '../observe.ts';
-import { atSecond } from '../write-log.ts';
 
 const [a, b, c] = ['n1', 'n2', 'n3'].map(speaker) as [Node, Node, Node];
 const elected = (s: number, observer: Node, leader: Node, term?: number) =>
@@ -19,10 +18,6 @@ describe('who leads', () => {
     const stranger = says(10, a, 'leader-elected', [a], { attrs: { peer: 'f8cb90cb11127542' } });
     expect(names([stranger])).toEqual([]);
     expect(names([says(10, a, 'leader-elected', [a], { attrs: {} })])).toEqual(['n1']);
-  });
-  it('is known at each time', () => {
-    const { leaderAt } = leadershipOf(caseWith([a, b, c], [elected(10, a, a, 2), elected(60, b, b, 3)]));
-    expect([5, 30, 90].map((s) => leaderAt(atSecond(s))?.name)).toEqual([undefined, 'n1', 'n2']);
   });
   it('is a new reign where the same leader is elected in a later term', () => {
     expect(names([elected(10, a, a, 2), elected(60, a, a, 4)])).toEqual(['n1', 'n1']);

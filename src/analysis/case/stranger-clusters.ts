@@ -1,0 +1,64 @@
+import { type Case, type Observation, observationsBy } from '../../diagnosis/case.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { speakOfEachOther } from './part-families.ts';
+
+type Nodes = readonly Node[];
+type SpeakersOf = ReadonlyMap<Node, readonly SpeakerScan[]>;
+
+/** Troubles are compared in slots of this length, and with those beside them. */
+const SLOT_MS = 2_000;
+/** Who has so many of its troubles while a cluster has its own may well depend on it. */
+const SHARED = 0.5;
+/** Fewer slots are shared by chance. */
+const NO_CHANCE = 3;
+
+/**
+ * The replicated clusters among the logs of a platform that have nothing to do with anybody else, each with the nodes whose
+ * logs lie in a folder of its own. Taken for one system, their elections add up to churn, the planned stop of one excuses
+ * the crash of another, and a record that names nobody is laid at a stranger. None where there is but one cluster: whoever
+ * else logs then is likely to use it.
+ * @param groups nodes that know each other, and nobody in another group
+ */
+export function strangerClusters(input: Case, speakersOf: SpeakersOf, groups: readonly Nodes[]): Nodes[] {
+  const clusters = groups.filter((nodes) => speakOfEachOther(nodes, { ...input, speakersOf }));
+  if (clusters.length < 2) return [];
+  const loose = groups.filter((nodes) => !clusters.includes(nodes));
+  const housed = clusters.map((nodes) => {
+    const folder = folderOf(speakersOf, nodes);
+    const isIn = (other: Nodes): boolean => folderOf(speakersOf, other).startsWith(folder);
+    return clusters.filter(isIn).length > 1 ? nodes : [...nodes, ...loose.filter(isIn).flat()];
+  });
+  const others = loose.filter((other) => !housed.some((nodes) => other.some((node) => nodes.includes(node))));
+  return housed.filter((nodes) => !others.some((other) => mayUse(input, other, nodes)));
+}
+
+/** The deepest folder that holds all logs of some nodes, with a closing slash; empty for the top. */
+function folderOf(speakersOf: SpeakersOf, nodes: Nodes): string {
+  const sources = nodes.flatMap((node) => (speakersOf.get(node) ?? []).map(({ source }) => source));
+  let folder = (sources[0] ?? '').replace(/[^/]+$/, '');
+  while (!sources.every((source) => source.startsWith(folder))) folder = folder.replace(/[^/]*\/$/, '');
+  return folder;
+}
+
+/** Whether some nodes and a cluster complain of each other, if only by a word that may mean something else, or are troubled together. */
+function mayUse(input: Case, nodes: Nodes, cluster: Nodes): boolean {
+  const own = nodes.flatMap((node) => observationsBy(input, node));
+  const theirs = cluster.flatMap((member) => observationsBy(input, member));
+  if (complainOf(own, cluster) || complainOf(theirs, nodes)) return true;
+  const troubled = slotsOf(theirs);
+  const slots = [...slotsOf(own)];
+  const shared = slots.filter((slot) => [-1, 0, 1].some((beside) => troubled.has(slot + beside)));
+  return shared.length >= Math.max(NO_CHANCE, SHARED * slots.length);
+}
+
+function complainOf(observations: readonly Observation[], nodes: Nodes): boolean {
+  return observations.some(
+    ({ tone, subjects }) => tone === 'bad' && subjects.some((one) => nodes.includes(one)),
+  );
+}
+
+function slotsOf(observations: readonly Observation[]): Set<number> {
+  const troubles = observations.filter(({ tone, signal }) => tone === 'bad' || signal === 'process-stopping');
+  return new Set(troubles.map(({ timeMs }) => Math.floor(timeMs / SLOT_MS)));
+}
