@@ -58,11 +58,13 @@ export function buildTimeline({ models, asked }: Diagnosis, findings: readonly F
 
 function lifeTurns(model: ClusterModel): TimelineEntry[] {
   const turns: TimelineEntry[] = [];
-  for (const [{ name }, lives] of model.lives) {
+  for (const [node, lives] of model.lives) {
+    const { name } = node;
+    const firstMs = model.input.activity.get(node)?.firstMs ?? 0;
     lives.forEach((life, i) => {
       if (life.startBy && !life.startBy.untimed)
         turns.push({ time: iso(life.startMs), node: name, event: i === 0 ? 'starts' : 'starts again' });
-      if (life.ending === 'running' || life.endBy?.untimed) return;
+      if (life.ending === 'running' || life.endBy?.untimed || life.endMs < firstMs) return;
       const event =
         life.ending === 'orderly'
           ? ORDERLY_STOP

@@ -1,4 +1,6 @@
 import type { Case } from '../diagnosis/case.ts';
+import { listNames } from '../diagnosis/hypothesis.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import type { Finding } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -6,11 +8,17 @@ const MOST_NAMED = 4;
 /** A log that opens so long after a fault began does not tell of that moment. */
 const TOO_LATE_MS = 3_000;
 
-/** Says which nodes root causes are put on although their own logs are not among the files, or begin only afterwards. */
-export function missingLogs(
-  findings: readonly Finding[],
-  { directory, activity }: Pick<Case, 'directory' | 'activity'>,
-): string[] {
+/** Members that are started together have their first words within so long. */
+const TOGETHER_MS = 30_000;
+
+type Logs = Pick<Case, 'directory' | 'activity'>;
+
+/**
+ * Says which nodes root causes are put on although their own logs are not among the files, or begin only afterwards; where
+ * there is no root cause, which logs leave out most of the time that those of their fellows cover.
+ */
+export function missingLogs(findings: readonly Finding[], { directory, activity }: Logs): string[] {
+  if (!findings.some(({ role }) => role === 'root-cause')) return lateLogs(activity);
   const warnings = new Map<string, string>();
   for (const { id, role, culprits, start } of findings) {
     if (role !== 'root-cause') continue;
@@ -29,6 +37,19 @@ export function missingLogs(
     }
   }
   return [...warnings.values()].slice(0, MOST_NAMED);
+}
+
+function lateLogs(activity: Logs['activity']): string[] {
+  const late = [...groupBy([...activity], ([{ family }]) => family).values()].flatMap((fellows) => {
+    const startMs = Math.min(...fellows.map(([, { firstMs }]) => firstMs));
+    const endMs = Math.max(...fellows.map(([, { lastMs }]) => lastMs));
+    return fellows.filter(([, { firstMs }]) => firstMs - startMs > Math.max(TOGETHER_MS, endMs - firstMs));
+  });
+  if (late.length === 0) return [];
+  const names = listNames(late.map(([node]) => node));
+  return [
+    `${names}: no record before ${iso(Math.min(...late.map(([, { firstMs }]) => firstMs)))}, long after the logs of the same software begin. If there are older logs (rotated, or of the previous container), give them, too: a crash would stand there.`,
+  ];
 }
 
 const ONLY_IT = 'only it tells whether the process ran on, stood still, was stopped or died.';

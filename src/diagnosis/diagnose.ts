@@ -4,7 +4,6 @@ import { type Case, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
-import { withoutWordsOfPlans } from './only-trouble.ts';
 import { caseWith, type Proposal, propose } from './proposal.ts';
 import { afterRestart } from './ranking/after-restart.ts';
 import { confidenceOf } from './ranking/confidence.ts';
@@ -14,6 +13,7 @@ import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
 import { untilMended } from './ranking/until-mended.ts';
+import { withoutWordsOfPlans } from './ranking/without-words-of-plans.ts';
 import { type Rival, rivalsOf } from './rivals/rivals.ts';
 
 /** What the logs of all nodes say together: root causes first, each consequence hung on its cause. */

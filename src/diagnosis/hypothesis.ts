@@ -50,6 +50,8 @@ export interface Hypothesis {
   structural?: boolean;
   /** It rests on records whose wording is not known: worth reading, and no alarm. */
   guessed?: boolean;
+  /** The log that would tell whether somebody wanted it is not at hand. */
+  lacksLastWords?: boolean;
   /** `background`: true, but nothing to act upon. */
   background?: boolean;
   /** It is older than the logs, and explains nothing that begins in them. */

@@ -47,3 +47,15 @@ describe('a log that begins late', () => {
     ]));
   it('is no matter where it holds that moment', () => expect(warningsFrom(30)).toEqual([]));
 });
+
+describe('where nothing is found', () => {
+  const warningsFrom = (second: number): string[] => {
+    const log = (fromS: number): string => rabbitmq(every(1, fromS, 200, 'info accepting AMQP connection #'));
+    return missingLogs([], caseOf({ 'rmq1.log': log(0), 'rmq2.log': log(second) }));
+  };
+
+  it('a log is named that lacks most of the time of its fellows', () =>
+    expect(warningsFrom(150)).toEqual([expect.stringMatching(/^rmq2: no record before .*10:02:30/)]));
+
+  it('none is named that has most of it', () => expect(warningsFrom(60)).toEqual([]));
+});

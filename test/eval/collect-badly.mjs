@@ -1,10 +1,13 @@
 // Recorded incidents as logs are collected outside a lab. Writes labelled incidents (see labelled-incidents.mjs) with the truth
 // unchanged, for misses.mjs to judge; those whose times cannot be moved, and long runs, are left out.
-//   node test/eval/collect-badly.mjs WAY OUT [FOLDER...]
+//   Run after a build: node test/eval/collect-badly.mjs WAY OUT [FOLDER...]
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { analyzeLogs } from '../../dist/analysis/analyze-logs.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { linesOf, moved, textOf } from './written-times.mjs';
+
+const ZONE = /:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)|"(?:time|ts)":\d{10}/;
 
 /** The text of one log: `turn` counts the logs of an incident from any of them on, up to `last`. */
 const WAYS = {
@@ -15,10 +18,22 @@ const WAYS = {
   /** They are copied one after the other, within 12 s. */
   'in-turn': (lines, { turn, last, endMs }) =>
     textOf(lines.filter(({ timeMs }) => timeMs <= endMs - (12_000 * turn) / Math.max(1, last))),
+  /** The log of a process that was started anew begins with that start, as `kubectl logs` gives it without `--previous`. */
+  current: (lines, { restartMs }) => textOf(lines.filter(({ timeMs }) => timeMs >= restartMs)),
   /** Clocks are right, a second ahead, a second behind. */
   drift: (lines, { turn }) => moved(textOf(lines), [0, 1_000, -1_000][turn % 3]),
   /** One clock is 7 s ahead. */
   skew: (lines, { turn }) => moved(textOf(lines), turn === 0 ? 7_000 : 0),
+  /** One host keeps local time, two hours ahead, where its log names no zone. */
+  zone: (lines, { turn }) => moved(textOf(lines), turn === 0 && !ZONE.test(textOf(lines)) ? 7_200_000 : 0),
+  /** Times are written to the second. */
+  seconds: (lines) => textOf(lines).replace(/(?<=\d\d:\d\d:\d\d)[.,]\d+/g, ''),
+  /** A shipper sends every record twice. */
+  twice: (lines) =>
+    textOf(lines)
+      .split(/(?<=\n)(?=\S)/)
+      .map((record) => record.repeat(2))
+      .join(''),
   /** Three records in a hundred are lost. */
   lossy: (lines) => {
     let isKept = true;
@@ -43,19 +58,38 @@ if (!Object.hasOwn(WAYS, way) || out === undefined) {
   process.stderr.write(`usage: collect-badly.mjs ${Object.keys(WAYS).join('|')} OUT [FOLDER...]\n`);
   process.exit(2);
 }
-for (const incident of labelledIncidents(folders)) collect(incident, join(out, incident.name));
+for (const incident of labelledIncidents(folders)) await collect(incident, join(out, incident.name));
 
-function collect({ logs, files, faults: [fault], long }, target) {
+async function collect({ logs, files, faults: [fault], long }, target) {
   const all = files.map((file) => linesOf(join(logs, file)));
   if (long || fault?.pattern === 'clock-skew' || all.some((lines) => lines.at(-1)?.timeMs === 0)) return;
   const endMs = Math.max(...all.map((lines) => lines.at(-1)?.timeMs ?? 0));
+  const restarts = way === 'current' ? await restartsIn(logs) : new Map();
+  if (way === 'current' && restarts.size === 0) return;
   const first = Math.floor(random() * files.length);
   for (const [i, file] of files.entries()) {
     const turn = (first + i) % files.length;
     const path = join(target, 'logs', file);
     mkdirSync(dirname(path), { recursive: true });
-    const known = { turn, last: files.length - 1, startMs: fault?.startMs ?? endMs - 30_000, endMs };
+    const startMs = fault?.startMs ?? endMs - 30_000;
+    const known = { turn, last: files.length - 1, startMs, endMs, restartMs: restarts.get(file) ?? 0 };
     writeFileSync(path, WAYS[way](all[i], known));
   }
   copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
+}
+
+/** File → the second in which its process was started for the last time, for those that the whole logs show to have been restarted. */
+async function restartsIn(logs) {
+  const request = { paths: [logs], maxFindings: 1, detail: 'concise', maxBytes: 16_384 };
+  const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder: logs });
+  const restarted = diagnosis.models
+    .flatMap(({ lives }) => [...lives.values()])
+    .filter((own) => own.length > 1);
+  return new Map(
+    restarted.flatMap((own) => {
+      const { node, startMs } = own.at(-1);
+      const { files } = analysis.summary.nodes.find((each) => each.node === node.name);
+      return files.map((file) => [file, Math.floor(startMs / 1_000) * 1_000]);
+    }),
+  );
 }

@@ -14,11 +14,12 @@ import { deathCryIn } from './death-cry.ts';
 import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
 import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
+import { missedByRunning } from './missed-by-running.ts';
 import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
-import { isAfterLoss, lostBeforeStart, missedByRunning, unseenLife } from './unseen-life.ts';
+import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
 import { withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withRemoval } from './with-removal.ts';
 
@@ -109,10 +110,11 @@ export function livesOf(input: Case, node: Node): Life[] {
   const all = withFailedStarts(own, activity, seen).map((life, i, lives) =>
     withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]),
   );
-  const opensWithStart = begins || (all[0]?.startBy !== undefined && !wasSeen);
+  const [oldest] = all;
+  const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);
   const goneMs =
-    (opensWithStart ? lostBeforeStart(input, node, all[0]?.startMs ?? 0) : undefined) ??
-    missedByRunning(input, node, activity.firstMs);
+    (oldest && missedByRunning(input, oldest, activity.firstMs)) ??
+    (opensWithStart ? lostBeforeStart(input, node, oldest?.startMs ?? 0) : undefined);
   return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
 }
 

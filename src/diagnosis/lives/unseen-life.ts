@@ -1,19 +1,16 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { STARTS } from '../../signals/starts.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
   factsOf,
   type NodeActivity,
   type Observation,
-  observationsBy,
   observationsOf,
   placeOf,
   placesOf,
 } from '../case.ts';
 import type { Life } from './lives.ts';
 import { quietBefore } from './quiet-before.ts';
-import { ranBefore } from './setting-up.ts';
 
 /** What only a node that ran can be lost by: a connection that stood, the lead that it had. */
 const HAD_IT = ['connection-reset', 'leader-lost', 'replication-broken'];
@@ -31,31 +28,8 @@ export function lostBeforeStart(input: Case, node: Node, startMs: number): numbe
   )?.timeMs;
 }
 
-const STARTING_MS = 15_000;
 const AWAY_MS = 8_000;
 const AT_WORK_MS = 3_000;
-
-/**
- * When a node whose log begins late, with a start, went missing for others that had long been running. While a cluster forms, its
- * members miss each other too; but these have just started themselves, and a client is refused from its first word on.
- */
-export function missedByRunning(input: Case, node: Node, firstMs: number): number | undefined {
-  const soon = { observer: node, toMs: firstMs + STARTING_MS };
-  const [start] = observationsOf(input, STARTS, soon);
-  if (start === undefined || ranBefore(observationsBy(input, node), start)) return undefined;
-  const wasRunning = ({ observer, signal, timeMs }: Observation): boolean =>
-    observationsOf(input, STARTS, { observer, toMs: firstMs }).length === 0 &&
-    (signal !== 'connection-refused' ||
-      observer.family === node.family ||
-      timeMs - (input.activity.get(observer)?.firstMs ?? timeMs) >= AT_WORK_MS);
-  const [first] = observationsOf(input, UNREACHABLE, {
-    fromMs: firstMs - AT_MOST_MS,
-    toMs: firstMs - AWAY_MS,
-  }).filter(({ subjects, untimed }) => !untimed && subjects.includes(node));
-  if (start.untimed && first?.signal !== 'connection-refused' && first?.signal !== 'connection-reset')
-    return undefined;
-  return first && wasRunning(first) ? first.timeMs : undefined;
-}
 
 /** Whether a start banner ends a silence in which others lost the node: then it is one, whatever the log began with. */
 export function isAfterLoss(

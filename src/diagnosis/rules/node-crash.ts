@@ -161,6 +161,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     summary: `${node.name} ${how}${absence.toMs === undefined ? ' and did not come back before the logs end' : ` and was back ${duration(absence.toMs - startMs)} later`}.${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} lost it.` : ''}${mayBePlanned ? ' Some software is as silent when it is restarted on purpose: ask whether it was.' : ''}`,
     proofs,
     support: missed.length + proofs.length,
+    lacksLastWords: isUnseen && recovery.length === 0,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
 }
