@@ -69,7 +69,7 @@ function lifeTurns(model: ClusterModel): TimelineEntry[] {
         life.ending === 'orderly'
           ? ORDERLY_STOP
           : life.ending === 'unclean'
-            ? 'last record before it starts again'
+            ? `last record before ${life.successor ? 'another takes its place' : 'it starts again'}`
             : 'dies';
       turns.push({ time: iso(life.endBy?.timeMs ?? life.endMs), node: name, event });
     });

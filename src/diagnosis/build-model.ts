@@ -15,6 +15,7 @@ import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';
 import { withoutSaidAtEachStart } from './lives/said-at-each-start.ts';
 import { withShortLives } from './lives/with-short-lives.ts';
+import { withSuccessors } from './lives/with-successors.ts';
 import { withoutSettings } from './lives/without-settings.ts';
 import { forgiveNewcomers } from './naming/forgive-newcomers.ts';
 import { tellListedChanges } from './naming/member-lists.ts';
@@ -66,8 +67,9 @@ const NAMING: readonly ((input: Case) => Case)[] = [
 /** The cluster over time: lives, absences, leadership, and what trouble between nodes these leave unexplained. */
 export function buildModel(given: Case): ClusterModel {
   const told = NAMING.reduce((input, name) => name(input), given);
-  const lives = new Map<Node, Life[]>(
-    told.nodes.map((node) => [node, withShortLives(told, livesOf(told, node))]),
+  const lives = withSuccessors(
+    told,
+    new Map(told.nodes.map((node) => [node, withShortLives(told, livesOf(told, node))])),
   );
   for (const life of rollingRestarts(told, lives)) life.ending = 'orderly';
   const heard = withoutSettings(withoutSaidAtEachStart(told, lives), lives);

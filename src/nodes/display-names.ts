@@ -1,5 +1,5 @@
+import { familyOf } from './family-of.ts';
 import { JOINED } from './name-joined-logs.ts';
-import { familyOf } from './node-directory.ts';
 
 /** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
 export interface Speaker {

@@ -1,4 +1,5 @@
 import { addressesIn, addressSpeltBy, hostOf, isAddress } from './address.ts';
+import { familyOf } from './family-of.ts';
 import { isCommonWord } from './is-common-word.ts';
 import { matchesIn } from './matches-in.ts';
 import { localPortsIn } from './served-ports.ts';
@@ -19,6 +20,8 @@ export interface Node {
   family: string;
   /** Where several clusters run that software, each is a family, and this is the one that they had in common. */
   software?: string;
+  /** When each of its pods began, where it is a workload that ran one after the other. */
+  podsBeganMs?: number[];
   /** What it is, where its log tells: `database`, `broker`, `cache`. */
   kind?: string;
   /** Whether it writes a record when a request ends and dates it when it began: its times are out of order. */
@@ -276,20 +279,3 @@ const NUMBER = /^\d+$/;
 const NUMBERED = /(?<![a-z])(?:(?:broker|node) |(?:broker|leader|node)Id[=:] ?)(\d{1,4})(?![\w.-])/gi;
 /** Words that can be names: host names, ids, `rabbit@host`. */
 const WORD = /[A-Za-z0-9][\w@-]*(?:\.[\w@-]+)*/g;
-
-/**
- * What Kubernetes adds to the name of a workload for each pod: a random part of digits and consonants, and before it one for
- * the template of a deployment (`orders-7f9c8d6b5-x2k4q`).
- */
-const POD = /(?:-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
-
-/** The workload that a pod is of; a name that is no pod's stays as it is. */
-export function workloadOf(name: string): string {
-  return name.replace(POD, '');
-}
-
-/** `redis` of `redis3`: numbered members of one kind. */
-export function familyOf(name: string): string {
-  if (addressSpeltBy(name) !== undefined) return name;
-  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d+|[-_.][a-z])$/, '');
-}

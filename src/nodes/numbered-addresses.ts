@@ -1,7 +1,8 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { isAddress, networkOf } from './address.ts';
+import { familyOf } from './family-of.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
-import { familyOf, type Node, type NodeDirectory } from './node-directory.ts';
+import type { Node, NodeDirectory } from './node-directory.ts';
 
 /**
  * Members numbered 1..n whose own address no line gives, and n addresses that lines name and nobody claims: numbered

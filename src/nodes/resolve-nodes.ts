@@ -1,13 +1,16 @@
+import { groupBy } from '../statistics/group-by.ts';
 import { isAddress } from './address.ts';
 import { displayNames } from './display-names.ts';
+import { familyOf, workloadOf } from './family-of.ts';
 import { findFamilies, type KindsOf } from './find-families.ts';
 import { groupSpeakers, type HintedSpeaker } from './group-speakers.ts';
 import { nameJoinedLogs } from './name-joined-logs.ts';
-import { familyOf, type Node, NodeDirectory } from './node-directory.ts';
+import { type Node, NodeDirectory } from './node-directory.ts';
 import { addNumberedAddresses } from './numbered-addresses.ts';
 import { ownNames } from './own-names.ts';
 import { addServedAddresses } from './served-addresses.ts';
 import { addServiceNames } from './service-names.ts';
+import { successivePods } from './successive-pods.ts';
 import { addUnheardMembers } from './unheard-members.ts';
 import { addUnspokenAddresses } from './unspoken-addresses.ts';
 
@@ -19,22 +22,7 @@ const CLEAR_SHARE = 0.7;
  */
 export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsOf = () => []): NodeDirectory {
   const directory = new NodeDirectory();
-  const groups = groupSpeakers(speakers);
-  const names = displayNames(groups.map((group) => group.lead));
-  const byName = new Map<string, HintedSpeaker[]>();
-  for (const group of groups) {
-    const name = names.get(group.lead.key) ?? group.lead.key;
-    byName.set(name, [...(byName.get(name) ?? []), ...group.members]);
-  }
-  const members = new Map<Node, HintedSpeaker[]>();
-  for (const [name, list] of byName)
-    members.set(
-      directory.add(
-        name,
-        list.map((speaker) => speaker.key),
-      ),
-      list,
-    );
+  const members = addSpeakers(directory, speakers);
   addOwnNames(directory, members);
   nameJoinedLogs(directory, members);
   addServiceNames(directory);
@@ -52,6 +40,33 @@ export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsO
     for (const [name, address] of pairsOf(speakers, kind))
       if (isAddress(address)) directory.addBeside(name, address);
   return directory;
+}
+
+/** Adds a node for each name that speakers go by. */
+function addSpeakers(
+  directory: NodeDirectory,
+  speakers: readonly HintedSpeaker[],
+): Map<Node, HintedSpeaker[]> {
+  const groups = groupSpeakers(speakers);
+  const names = displayNames(groups.map((group) => group.lead));
+  const byName = new Map<string, HintedSpeaker[]>();
+  for (const group of groups) {
+    const name = names.get(group.lead.key) ?? group.lead.key;
+    byName.set(name, [...(byName.get(name) ?? []), ...group.members]);
+  }
+  const workloads = successivePods(byName);
+  const members = new Map<Node, HintedSpeaker[]>();
+  const nameOf = (own: string): string => (workloads.has(workloadOf(own)) ? workloadOf(own) : own);
+  for (const [name, named] of groupBy([...byName], ([own]) => nameOf(own))) {
+    const list = named.flatMap(([, own]) => own);
+    const keys = list.map(({ key }) => key);
+    const node = directory.add(name, keys);
+    const pods = workloads.get(name);
+    if (pods) node.podsBeganMs = pods.map(({ firstMs }) => firstMs);
+    for (const pod of pods ?? []) directory.addAlias(node, pod.name.toLowerCase());
+    members.set(node, list);
+  }
+  return members;
 }
 
 /** Names under which a node speaks of itself; a name that several claim is nobody's, an address may be shared. */

@@ -1,5 +1,6 @@
 import { isAddress } from './address.ts';
-import { familyOf, type NodeDirectory, workloadOf } from './node-directory.ts';
+import { familyOf, workloadOf } from './family-of.ts';
+import type { NodeDirectory } from './node-directory.ts';
 
 /** Compose numbers the instances of a service, Prometheus and Loki label them with a port: `orders-1`, `orders:9100`. */
 const INSTANCE = /^(.{2,}?)(?:[-_]\d{1,3}|:\d{2,5})$/;

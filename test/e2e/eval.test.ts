@@ -125,6 +125,19 @@ describe('recordings as logs are collected outside a lab', () => {
   );
 });
 
+describe('recordings in which each start is that of a new pod', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  it('are told as they were', { timeout: 120_000 }, () => {
+    expect(run('collect-badly.mjs', 'pods', folder, join(ROOT, 'test/golden')).status).toBe(0);
+    expect(readdirSync(join(folder, 'redis-crash-loop/logs')).join()).toContain('-x2bbc.log');
+    const { stdout } = run('misses.mjs', folder);
+    expect(stdout).toMatch(/faults: [1-9].*healthy runs: [1-9]/s);
+    expect(stdout).not.toMatch(/WRONG|CULPRIT|ALARM|accepted/);
+  });
+});
+
 describe('recordings beside those of other systems', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   const kept = join(folder, 'kept');

@@ -9,7 +9,7 @@ import { linesOf, moved, textOf } from './written-times.mjs';
 
 const ZONE = /:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)|"(?:time|ts)":\d{10}/;
 
-/** The text of one log: `turn` counts the logs of an incident from any of them on, up to `last`. */
+/** The text of one log, or of one for each pod: `turn` counts the logs of an incident from any of them on, up to `last`. */
 const WAYS = {
   whole: (lines) => textOf(lines),
   /** One log begins 8 s before the fault. */
@@ -19,7 +19,9 @@ const WAYS = {
   'in-turn': (lines, { turn, last, endMs }) =>
     textOf(lines.filter(({ timeMs }) => timeMs <= endMs - (12_000 * turn) / Math.max(1, last))),
   /** The log of a process that was started anew begins with that start, as `kubectl logs` gives it without `--previous`. */
-  current: (lines, { restartMs }) => textOf(lines.filter(({ timeMs }) => timeMs >= restartMs)),
+  current: (lines, { restartsMs }) => runsOf(lines, restartsMs).at(-1),
+  /** Each start is that of a new pod, with a name and a log of its own. */
+  pods: (lines, { restartsMs }) => runsOf(lines, restartsMs),
   /** Clocks are right, a second ahead, a second behind. */
   drift: (lines, { turn }) => moved(textOf(lines), [0, 1_000, -1_000][turn % 3]),
   /** One clock is 7 s ahead. */
@@ -63,33 +65,46 @@ for (const incident of labelledIncidents(folders)) await collect(incident, join(
 async function collect({ logs, files, faults: [fault], long }, target) {
   const all = files.map((file) => linesOf(join(logs, file)));
   if (long || fault?.pattern === 'clock-skew' || all.some((lines) => lines.at(-1)?.timeMs === 0)) return;
+  if (way === 'pods' && !files.every((file) => /^[\w-]+\.log$/.test(file))) return;
+  const restarts = ['current', 'pods'].includes(way) ? await restartsIn(logs) : undefined;
+  if (restarts?.size === 0) return;
   const endMs = Math.max(...all.map((lines) => lines.at(-1)?.timeMs ?? 0));
-  const restarts = way === 'current' ? await restartsIn(logs) : new Map();
-  if (way === 'current' && restarts.size === 0) return;
   const first = Math.floor(random() * files.length);
   for (const [i, file] of files.entries()) {
     const turn = (first + i) % files.length;
-    const path = join(target, 'logs', file);
-    mkdirSync(dirname(path), { recursive: true });
     const startMs = fault?.startMs ?? endMs - 30_000;
-    const known = { turn, last: files.length - 1, startMs, endMs, restartMs: restarts.get(file) ?? 0 };
-    writeFileSync(path, WAYS[way](all[i], known));
+    const known = { turn, last: files.length - 1, startMs, endMs, restartsMs: restarts?.get(file) ?? [] };
+    for (const [run, text] of [WAYS[way](all[i], known)].flat().entries()) {
+      const path = join(target, 'logs', way === 'pods' ? podLog(file, run) : file);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, text);
+    }
   }
   copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
 }
 
-/** File → the second in which its process was started for the last time, for those that the whole logs show to have been restarted. */
+/** File → the seconds in which its process was started again, as the analysis of the whole logs tells. */
 async function restartsIn(logs) {
   const request = { paths: [logs], maxFindings: 1, detail: 'concise', maxBytes: 16_384 };
   const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder: logs });
-  const restarted = diagnosis.models
-    .flatMap(({ lives }) => [...lives.values()])
-    .filter((own) => own.length > 1);
+  const restarted = diagnosis.models.flatMap(({ lives }) => [...lives]).filter(([, own]) => own.length > 1);
   return new Map(
-    restarted.flatMap((own) => {
-      const { node, startMs } = own.at(-1);
-      const { files } = analysis.summary.nodes.find((each) => each.node === node.name);
-      return files.map((file) => [file, Math.floor(startMs / 1_000) * 1_000]);
+    restarted.flatMap(([{ name }, own]) => {
+      const { files } = analysis.summary.nodes.find(({ node }) => node === name);
+      const seconds = own.slice(1).map(({ startMs }) => Math.floor(startMs / 1_000) * 1_000);
+      return files.map((file) => [file, seconds]);
     }),
   );
+}
+
+/** The text of each run of a process. */
+function runsOf(lines, restartsMs) {
+  return [0, ...restartsMs].map((fromMs, i) =>
+    textOf(lines.filter(({ timeMs }) => timeMs >= fromMs && timeMs < (restartsMs[i] ?? Infinity))),
+  );
+}
+
+function podLog(file, run) {
+  const letters = [...String(run).padStart(3, '0')].map((digit) => 'bcdfghjklm'[digit]).join('');
+  return file.replace('.log', `-7f9c8d6b5-x2${letters}.log`);
 }

@@ -4,6 +4,8 @@ import { basename } from 'node:path';
 /** In a long run a finding belongs to the incident in whose time it begins, with some slack. */
 const BEFORE_MS = 30_000;
 const AFTER_MS = 60_000;
+/** A pod stands for its workload. */
+const POD = /-[\da-f]{9}-[a-z\d]{5}$/;
 
 /** The fault whose pattern, or one that is accepted for it, a finding names; undefined where it is wrong. */
 export function faultOf(finding, incident, variant) {
@@ -37,6 +39,7 @@ export function hasCulprits(finding, fault, incident) {
 function plain(name) {
   return basename(String(name))
     .replace(/\.log$/, '')
+    .replace(POD, '')
     .toLowerCase();
 }
 

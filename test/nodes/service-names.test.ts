@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { familyOf, NodeDirectory } from '../../src/nodes/node-directory.ts';
+import { familyOf } from '../../src/nodes/family-of.ts';
+import { NodeDirectory } from '../../src/nodes/node-directory.ts';
 import { addServiceNames } from '../../src/nodes/service-names.ts';
 
 function directoryOf(...names: string[]): NodeDirectory {

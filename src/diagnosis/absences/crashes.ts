@@ -15,7 +15,10 @@ export const SILENT_FOR_GOOD = 2;
 export function crashesOf(input: Case, lives: ReadonlyMap<Node, readonly Life[]>): Absence[] {
   return [...lives.values()]
     .flatMap((own) =>
-      own.flatMap((life, i) => [...refusedSilences(input, life), ...deathOf(input, life, own[i + 1])]),
+      own.flatMap((life, i) => [
+        ...refusedSilences(input, life),
+        ...deathOf(input, life, own[i + 1] ?? life.successor),
+      ]),
     )
     .filter((absence) => !isOutOfOrder(input, absence));
 }

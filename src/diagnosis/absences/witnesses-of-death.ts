@@ -89,5 +89,5 @@ export function bereaved(model: ClusterModel, absence: Absence): Observation[] {
 /** The life that followed a death. */
 export function nextLife(model: ClusterModel, absence: Absence): Life | undefined {
   const own = model.lives.get(absence.node) ?? [];
-  return absence.life ? own[own.indexOf(absence.life) + 1] : undefined;
+  return absence.life && (own[own.indexOf(absence.life) + 1] ?? absence.life.successor);
 }

@@ -21,6 +21,7 @@ import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
 import { withHintedGoodbye } from './with-hinted-goodbye.ts';
+import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
 
 /** One run of a process, from its start banner to its end. */
@@ -38,6 +39,8 @@ export interface Life {
   endBy: Observation | undefined;
   /** The last line before the next start. */
   lastLine: Sighting | undefined;
+  /** The first life of another node that took its place. */
+  successor?: Life;
 }
 
 /** What is ready later than this is a part of a process that has long been serving. */
@@ -57,7 +60,8 @@ export function livesOf(input: Case, node: Node): Life[] {
   );
   const wasAway = (cluster: readonly Observation[]): boolean =>
     isAfterLoss(input, node, activity, cluster) || isAfterGoodbye(own, activity, cluster);
-  const starts = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));
+  const worded = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));
+  const starts = withNewPods(node, own, worded);
   const [first] = starts;
   const lostMs = first && lostBeforeStart(input, node, first.timeMs);
   const wasSeen = lostMs !== undefined && lostMs > activity.firstMs;

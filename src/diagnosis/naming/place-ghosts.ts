@@ -1,3 +1,4 @@
+import { workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
@@ -21,7 +22,7 @@ export interface Away {
 
 /**
  * An address that no log claims, missed exactly while one speaking node without a known address was away, is that
- * node's. Returns the case with that address's testimonies placed on the node.
+ * node's; a pod is called at that of its service too. Returns the case with that address's testimonies placed on the node.
  */
 export function placeGhosts(input: Case, absences: readonly Away[]): Case {
   const places = new Map<Node, Node>();
@@ -36,7 +37,8 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
       [...byNode].filter(([, spans]) => coincides(spans, testimonies)).map(([each]) => each),
     );
     const [node] = away;
-    if (away.size === 1 && node && node.hosts.size === 0) places.set(ghost, node);
+    if (away.size === 1 && node && (node.hosts.size === 0 || mayBeServiceOf(node, testimonies)))
+      places.set(ghost, node);
   }
   if (places.size === 0) return input;
   for (const [ghost, node] of places) input.directory.absorb(ghost, node);
@@ -47,6 +49,12 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
       : seen,
   );
   return { ...input, observations };
+}
+
+/** A pod that misses an address itself may have died of that. */
+function mayBeServiceOf(node: Node, testimonies: readonly Observation[]): boolean {
+  const isPod = node.podsBeganMs !== undefined || workloadOf(node.name) !== node.name;
+  return isPod && testimonies.every(({ observer }) => observer !== node);
 }
 
 function ghostsOf(input: Case): Map<Node, Observation[]> {

@@ -1,4 +1,5 @@
-import { familyOf, type Node } from '../../nodes/node-directory.ts';
+import { familyOf } from '../../nodes/family-of.ts';
+import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 
 /** A name that could not be found so soon after its caller started was perhaps never there. */

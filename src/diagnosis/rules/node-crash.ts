@@ -2,6 +2,7 @@ import type { Absence } from '../absences/absences.ts';
 import { CLOSED } from '../absences/absences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { stallsOf } from '../absences/stalls.ts';
+import { tellDeath } from '../absences/tell-death.ts';
 import {
   bereaved,
   failedMeanwhile,
@@ -11,17 +12,10 @@ import {
   testimonies,
 } from '../absences/witnesses-of-death.ts';
 import { isTimeless, type Observation, observationsBy, observationsOf, placeOf } from '../case.ts';
-import {
-  type ClusterModel,
-  distinct,
-  type Hypothesis,
-  listNames,
-  type Proof,
-  proofOf,
-} from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
-import { clock, duration } from '../wording.ts';
+import { clock } from '../wording.ts';
 
 const LOOP_STARTS = 3;
 const LOOP_STEP_MS = 60_000;
@@ -136,32 +130,19 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     recovery.length === 0 &&
     next !== undefined &&
     (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
-  const what =
-    isUnseen && recovery.length === 0
-      ? 'crashed or was stopped'
-      : mayBePlanned
-        ? 'crashed or was restarted'
-        : 'crashed';
-  const how =
-    panic || isFatal
-      ? 'died'
-      : isUnseen
-        ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
-        : 'stopped without a goodbye';
+  const lacksLastWords = isUnseen && recovery.length === 0;
+  const witnesses = distinct(missed.map((seen) => seen.observer));
+  const said = { cried: panic !== undefined || isFatal, isUnseen, lacksLastWords, mayBePlanned };
   return {
     pattern: 'node-crash',
     culprits: [node],
-    nodes: distinct(
-      [node],
-      missed.map((seen) => seen.observer),
-    ),
+    nodes: distinct([node], witnesses),
     startMs,
     endMs: absence.toMs,
-    title: `${node.name} ${what}`,
-    summary: `${node.name} ${how}${absence.toMs === undefined ? ' and did not come back before the logs end' : ` and was back ${duration(absence.toMs - startMs)} later`}.${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} lost it.` : ''}${mayBePlanned ? ' Some software is as silent when it is restarted on purpose: ask whether it was.' : ''}`,
+    ...tellDeath(absence, startMs, witnesses, said),
     proofs,
     support: missed.length + proofs.length,
-    lacksLastWords: isUnseen && recovery.length === 0,
+    lacksLastWords,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
 }

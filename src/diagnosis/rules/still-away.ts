@@ -63,7 +63,8 @@ const EARLY_MS = 15_000;
 const USUAL_RECORDS = 10;
 
 /** One of several alike stops writing, and the others work on. Its log may only have been copied sooner. */
-function endsEarly({ input, isExcused }: ClusterModel, node: Node): Hypothesis[] {
+function endsEarly({ input, isExcused, lives }: ClusterModel, node: Node): Hypothesis[] {
+  if (lives.get(node)?.at(-1)?.successor) return [];
   const silence = lastSilenceOf(input, node);
   if (silence === undefined || silence.gapMs < EARLY_MS || isExcused(node, input.endMs)) return [];
   const { startMs } = silence;

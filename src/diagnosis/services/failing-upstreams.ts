@@ -1,5 +1,6 @@
 import type { BadRequestsFact } from '../../facts/fact.ts';
-import { type Node, workloadOf } from '../../nodes/node-directory.ts';
+import { workloadOf } from '../../nodes/family-of.ts';
+import type { Node } from '../../nodes/node-directory.ts';
 import { serviceCalled } from '../../nodes/service-called.ts';
 import { type Case, factsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';

@@ -1,0 +1,40 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Hypothesis, listNames } from '../hypothesis.ts';
+import { duration } from '../wording.ts';
+import type { Absence } from './absences.ts';
+
+/** What the log of a node tells of its death. */
+interface Ending {
+  /** Its last words are those of a process that dies. */
+  cried: boolean;
+  /** Its log begins only afterwards. */
+  isUnseen: boolean;
+  /** Nor does its next start say that it had not been stopped in order. */
+  lacksLastWords: boolean;
+  /** A restart on purpose looks the same. */
+  mayBePlanned: boolean;
+}
+
+/** A death in words that claim no more than is known. */
+export function tellDeath(
+  { node, life, toMs }: Absence,
+  diedMs: number,
+  witnesses: readonly Node[],
+  { cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
+): Pick<Hypothesis, 'title' | 'summary'> {
+  const or = lacksLastWords ? ' or was stopped' : mayBePlanned ? ' or was restarted' : '';
+  const silently = isUnseen
+    ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
+    : 'stopped without a goodbye';
+  const back = life?.successor ? `${life.successor.node.name} took its place` : 'was back';
+  const then =
+    toMs === undefined ? 'did not come back before the logs end' : `${back} ${duration(toMs - diedMs)} later`;
+  const sentences = [
+    `${node.name} ${cried ? 'died' : silently} and ${then}.`,
+    ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost it.`] : []),
+    ...(mayBePlanned
+      ? ['Some software is as silent when it is restarted on purpose: ask whether it was.']
+      : []),
+  ];
+  return { title: `${node.name} crashed${or}`, summary: sentences.join(' ') };
+}

@@ -1,0 +1,18 @@
+import { addressSpeltBy } from './address.ts';
+
+/**
+ * What Kubernetes adds to the name of a workload for each pod: a random part of digits and consonants, and before it one for
+ * the template of a deployment (`orders-7f9c8d6b5-x2k4q`).
+ */
+const POD = /(?:-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+
+/** The workload that a pod is of; a name that is no pod's stays as it is. */
+export function workloadOf(name: string): string {
+  return name.replace(POD, '');
+}
+
+/** `redis` of `redis3`: numbered members of one kind. */
+export function familyOf(name: string): string {
+  if (addressSpeltBy(name) !== undefined) return name;
+  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d+|[-_.][a-z])$/, '');
+}

@@ -1,0 +1,39 @@
+import { groupBy } from '../statistics/group-by.ts';
+import { workloadOf } from './family-of.ts';
+import type { HintedSpeaker } from './group-speakers.ts';
+
+/** A pod, and when it wrote its first and its last record. */
+interface Pod {
+  name: string;
+  firstMs: number;
+  lastMs: number;
+}
+
+/** Times to the second, and clocks of two machines, may make a pod begin so long before the one before it ended. */
+const OVERLAP_MS = 1_000;
+
+/**
+ * The pods of workloads that ran one pod at a time: each took the place of the one before it, and all are lives of one node.
+ * @param speakersOf the speakers of each name
+ * @returns name of a workload → its pods, in order
+ */
+export function successivePods(
+  speakersOf: ReadonlyMap<string, readonly HintedSpeaker[]>,
+): Map<string, Pod[]> {
+  const pods = [...speakersOf]
+    .filter(([name]) => workloadOf(name) !== name && !speakersOf.has(workloadOf(name)))
+    .map(([name, speakers]) => ({
+      name,
+      firstMs: Math.min(...speakers.map(({ facts }) => facts?.activity.firstMs ?? Number.POSITIVE_INFINITY)),
+      lastMs: Math.max(...speakers.map(({ facts }) => facts?.activity.lastMs ?? Number.NEGATIVE_INFINITY)),
+    }))
+    .sort((a, b) => a.firstMs - b.firstMs);
+  const followEachOther = (own: readonly Pod[]): boolean =>
+    own.length > 1 &&
+    own.every(
+      ({ firstMs }, i) => Number.isFinite(firstMs) && firstMs >= (own[i - 1]?.lastMs ?? firstMs) - OVERLAP_MS,
+    );
+  return new Map(
+    [...groupBy(pods, ({ name }) => workloadOf(name))].filter(([, own]) => followEachOther(own)),
+  );
+}

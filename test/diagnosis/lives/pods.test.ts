@@ -1,0 +1,73 @@
+import { describe, expect, it } from 'vitest';
+import { caseOf, diagnoseLogs, type Logs } from '../diagnose-logs.ts';
+import { every, service } from '../write-log.ts';
+
+const END_S = 600;
+const [OLD, NEW] = ['orders-7f9c8d6b5', 'orders-5d4b8c9f7'];
+
+/** A pod that serves from one second to another and says no goodbye; one that comes later begins with its start. */
+function pod(name: string, fromS: number, toS = END_S, more = ''): Logs {
+  const start = fromS > 0 ? `${fromS} info "listening on 10.244.1.${20 + (fromS % 200)}:8080"` : '';
+  const work = every(0.5, fromS + 2, toS, 'info "request completed" "status":200');
+  return { [`${name}.log`]: service('orders')(start, work, more) };
+}
+
+const refused = (fromS: number, toS: number): string =>
+  every(
+    0.5,
+    fromS,
+    toS,
+    'error "call failed" "error":"dial tcp 10.96.0.12:8080: connect: connection refused"',
+  );
+
+/** Who calls the pods at the address of their service. */
+const gateway = (more = ''): Logs => ({
+  'gateway.log': service('gateway')(every(0.5, 0, END_S, 'info "request passed on"'), more),
+});
+
+const roots = (logs: Logs) => diagnoseLogs(logs).filter(({ role }) => role === 'root-cause');
+const fellows = { ...pod(`${OLD}-b7m9z`, 0), ...pod(`${OLD}-c4d8f`, 0) };
+
+describe('a pod that falls silent among others', () => {
+  const silent = { ...fellows, ...pod(`${OLD}-x2k4q`, 0, 300) };
+
+  it('has crashed where another of its template starts afterwards, and is whom callers miss at their service', () => {
+    const found = diagnoseLogs({ ...silent, ...pod(`${OLD}-g5h6j`, 325), ...gateway(refused(300, 310)) });
+    expect(found).toMatchObject([
+      { pattern: 'node-crash', culprits: [`${OLD}-x2k4q`], severity: 'critical' },
+    ]);
+    expect(found[0]?.summary).toContain(`${OLD}-g5h6j took its place`);
+  });
+
+  it('has not where the other started before it ended', () =>
+    expect(roots({ ...silent, ...pod(`${OLD}-g5h6j`, 290), ...gateway() })).toEqual([]));
+
+  it('is not spoken of where one of a new release starts then', () =>
+    expect(diagnoseLogs({ ...silent, ...pod(`${NEW}-g5h6j`, 310), ...gateway() })).toEqual([]));
+
+  it('is spoken of where none starts', () =>
+    expect(diagnoseLogs({ ...silent, ...gateway() })[0]?.title).toContain('stopped writing'));
+});
+
+describe('the pods of one workload', () => {
+  const namesOf = (logs: Logs): string[] => caseOf(logs).nodes.map(({ name }) => name);
+  const inTurn = (more = ''): Logs => ({ ...pod(`${OLD}-x2k4q`, 0, 300, more), ...pod(`${OLD}-g5h6j`, 338) });
+
+  it('are one node where each begins when the one before has ended', () => {
+    expect(namesOf(inTurn())).toEqual(['orders']);
+    expect(caseOf(inTurn()).directory.resolve(`${OLD}-x2k4q`)?.name).toBe('orders');
+  });
+
+  it('are nodes of their own where they run side by side', () => expect(namesOf(fellows)).toHaveLength(2));
+
+  it('tell of a crash between two of them, though their start is in unknown words', () => {
+    const second = { [`${OLD}-g5h6j.log`]: service('orders')(every(0.5, 338, END_S, 'info "tick"')) };
+    const found = roots({ ...pod(`${OLD}-x2k4q`, 0, 300), ...second, ...gateway(refused(301, 338)) });
+    expect(found).toMatchObject([{ pattern: 'node-crash', culprits: ['orders'] }]);
+  });
+
+  it('are not taken for an address that they miss themselves before they end', () => {
+    const found = roots({ ...inTurn(refused(299.5, 300)), ...gateway(refused(299.5, 338)) });
+    expect(found.flatMap(({ culprits }) => culprits)).toContain('10.96.0.12');
+  });
+});
