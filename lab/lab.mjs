@@ -29,6 +29,8 @@ export function createLab(system, scenario, network, out) {
     node: (name, host, log = `${name}.log`) => {
       lab.nodes[name] = { ip: host.ip, log: `logs/${log}` };
     },
+    /** Where the log is that a host's processes write unless told otherwise. */
+    logOf: (host) => join(logs, `${host.name}.log`),
     /** Starts a process on a host; what it prints goes to `logs/<log>`, or nowhere when `log` is null. */
     start: (host, argv, { log = `${host.name}.log`, user, env, cwd } = {}) => {
       const path = log === null ? '/dev/null' : join(logs, log);

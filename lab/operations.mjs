@@ -1,6 +1,6 @@
 // Planned operations that several systems share, as scenarios like those of `faults.mjs`; none is a fault.
 // `stop` (else SIGTERM) and `start` are functions of the lab and a host; other options go into the scenario.
-import { planned } from './faults.mjs';
+import { planned, stopGently } from './faults.mjs';
 import { pidsOn, run, signal } from './network.mjs';
 
 /** A `stop` that signals a host's processes (those whose command line holds `match`) and waits for their end. */
@@ -81,3 +81,29 @@ export const rebuild = (pick, data, { stop = terminate, start = startHost, ...mo
     },
     more,
   );
+
+/**
+ * A fault while another host is away: `stopped` in order or `dead` by SIGKILL half a minute before, and started again after
+ * the fault is healed. `pattern` is what the two amount to together; the fault's `pick` must be names.
+ */
+export const whileAway = (scenario, { stopped, dead, pattern = scenario.pattern }) => ({
+  ...scenario,
+  fault: `${stopped ? `${stopped} stopped in order` : `kill -9 on ${dead}`}, and 30 s later: ${scenario.fault}`,
+  pattern,
+  also: [...new Set([scenario.pattern, ...(scenario.also ?? []), ...(dead ? ['node-crash'] : [])])].filter(
+    (other) => other !== pattern,
+  ),
+  ...(dead && { culprits: [scenario.pick, dead].flat() }),
+  culpritsAccepted: [scenario.pick, stopped ?? dead].flat(),
+  leadUp: async (lab, hosts) => {
+    if (stopped) await stopGently(lab.host(stopped));
+    else signal(lab.host(dead), 'SIGKILL');
+    await lab.sleep(30);
+    await scenario.leadUp?.(lab, hosts);
+  },
+  heal: async (lab, hosts) => {
+    await scenario.heal(lab, hosts);
+    await lab.sleep(10);
+    await lab.startHost(lab.host(stopped ?? dead));
+  },
+});

@@ -5,7 +5,8 @@
 //   node lab/run.mjs SYSTEM A,B,C OUT      records one long run with these scenarios, calm between them
 //   node lab/run.mjs SYSTEM all OUT        records each scenario into OUT/SYSTEM-NN-SCENARIO
 // Other circumstances: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
-// --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs).
+// --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs),
+// --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,6 +16,7 @@ import { parseArgs } from 'node:util';
 import { createLab } from './lab.mjs';
 import { startNetwork, stopNetwork } from './network.mjs';
 import { NOISES, startNoise } from './noise.mjs';
+import { whileAway } from './operations.mjs';
 import { truthOf } from './truth.mjs';
 
 const LONGEST_SECONDS = 400;
@@ -24,7 +26,9 @@ const SYSTEMS = new URL('./systems/', import.meta.url);
 const NUMBERS = ['before', 'seconds', 'after', 'load'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: Object.fromEntries([...NUMBERS, 'hit', 'noise'].map((name) => [name, { type: 'string' }])),
+  options: Object.fromEntries(
+    [...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
+  ),
 });
 const [systemName, wanted, target] = positionals;
 if (target === undefined) {
@@ -36,7 +40,8 @@ if (wanted === 'all') process.exit(recordAll());
 const { load: loads = 1, ...circumstances } = circumstancesOf(values);
 const scenarios = wanted
   .split(',')
-  .map((name) => ({ ...(system.scenarios[name] ?? failUnknown(name)), ...circumstances }));
+  .map((name) => ({ ...(system.scenarios[name] ?? failUnknown(name)), ...circumstances }))
+  .map((scenario) => ((values.stopped ?? values.dead) ? whileAway(scenario, values) : scenario));
 await record(resolve(target));
 process.exit(0);
 
@@ -93,7 +98,7 @@ async function record(out) {
 }
 
 /** What the options say of a scenario's circumstances, as parts of a scenario. */
-function circumstancesOf({ hit, noise = 'always', ...numbers }) {
+function circumstancesOf({ hit, noise = 'always', stopped, dead, pattern, ...numbers }) {
   if (!(noise in NOISES)) fail(`--noise takes ${Object.keys(NOISES).join(' or ')}`);
   const parts = Object.entries(numbers).map(([name, text]) => [name, Number(text)]);
   const wrong = parts.find(([, number]) => !(number >= 0));

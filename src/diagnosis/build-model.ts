@@ -22,6 +22,7 @@ import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
+import { nameInstances } from './naming/name-instances.ts';
 import { nameLaggingReplica } from './naming/name-lagging-replica.ts';
 import { nameOnlyFellow } from './naming/name-only-fellow.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
@@ -48,6 +49,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   withTrueTimes,
   nameLaggingReplica,
   nameSecondAddresses,
+  nameInstances,
   nameOpaqueIds,
   nameOnlyFellow,
   tellVanishedNames,

@@ -11,6 +11,11 @@ export function workloadOf(name: string): string {
   return name.replace(POD, '');
 }
 
+/** What the pods of one release have in common: `orders-7f9c8d6b5` of `orders-7f9c8d6b5-x2k4q`. */
+export function templateOf(pod: string): string {
+  return pod.slice(0, pod.lastIndexOf('-'));
+}
+
 /** `redis` of `redis3`: numbered members of one kind. */
 export function familyOf(name: string): string {
   if (addressSpeltBy(name) !== undefined) return name;

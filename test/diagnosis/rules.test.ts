@@ -20,6 +20,7 @@ import { namedFaults } from './rules/named-faults.ts';
 import { networkPartition } from './rules/network-partition.ts';
 import { nodeCrash } from './rules/node-crash.ts';
 import { offlineMember } from './rules/offline-member.ts';
+import { oneLossTooMany } from './rules/one-loss-too-many.ts';
 import { orphanedTasks } from './rules/orphaned-tasks.ts';
 import { overload } from './rules/overload.ts';
 import { poisonTask } from './rules/poison-task.ts';
@@ -72,6 +73,7 @@ const CASES: Record<string, RuleCases> = {
   'stated-quorum-loss': statedQuorumLoss,
   'still-away': stillAway,
   'idle-worker': idleWorker,
+  'one-loss-too-many': oneLossTooMany,
   'orphaned-tasks': orphanedTasks,
   'poison-task': poisonTask,
   'unnamed-loss': unnamedLoss,

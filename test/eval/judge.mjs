@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 const BEFORE_MS = 30_000;
 const AFTER_MS = 60_000;
 /** A pod stands for its workload. */
-const POD = /-[\da-f]{9}-[a-z\d]{5}$/;
+const POD = /-[bcdf-hj-np-tv-xz24-9]{8,10}-[bcdf-hj-np-tv-xz24-9]{5}$/;
 
 /** The fault whose pattern, or one that is accepted for it, a finding names; undefined where it is wrong. */
 export function faultOf(finding, incident, variant) {
@@ -29,7 +29,13 @@ export function hasCulprits(finding, fault, incident) {
     plain(node).replace(/^([a-z][\w-]*)\..*/, '$1'),
   ];
   const isOne = (name, nodes) =>
-    nodes.flatMap(namesOf).some((known) => name === known || name.split(/[^a-z0-9.]+/).includes(known));
+    nodes
+      .flatMap(namesOf)
+      .some(
+        (known) =>
+          name === known.replace(POD, '') ||
+          [name, name.replace(POD, ''), ...name.split(/[^a-z0-9.]+/)].includes(known),
+      );
   return (
     got.some((name) => isOne(name, fault.culprits)) &&
     got.every((name) => isOne(name, fault.culpritsAccepted))
@@ -39,7 +45,6 @@ export function hasCulprits(finding, fault, incident) {
 function plain(name) {
   return basename(String(name))
     .replace(/\.log$/, '')
-    .replace(POD, '')
     .toLowerCase();
 }
 

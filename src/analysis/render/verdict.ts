@@ -12,6 +12,8 @@ const MOST_CONSEQUENCES = 2;
 /** So many errors of a node, and such a share of its lines, are worth a word where nothing was found. */
 const MANY_ERRORS = 20;
 const MANY_SHARE = 0.05;
+const MANY_WARNINGS = 100;
+const NEARLY_ALL = 0.9;
 
 /**
  * Two or three sentences that answer "what broke first, where, when, how sure, and what to do", for a reader who stops
@@ -75,7 +77,14 @@ function unexplained({ nodes }: Analysis['summary']): string {
     .sort((a, b) => b.errors - a.errors)
     .slice(0, 3)
     .map(({ node, errors }) => `${node} (${errors})`);
-  return loud.length === 0 ? '' : ` No known failure fits the errors of ${loud.join(', ')}: read them first.`;
+  if (loud.length > 0) return ` No known failure fits the errors of ${loud.join(', ')}: read them first.`;
+  const warning = nodes
+    .filter(({ warnings, lines }) => warnings >= MANY_WARNINGS && warnings >= lines * NEARLY_ALL)
+    .slice(0, 3)
+    .map(({ node, warnings }) => `${node} (${warnings})`);
+  return warning.length === 0
+    ? ''
+    : ` No known failure fits the warnings of ${warning.join(', ')}, which are nearly all that they wrote: read them first.`;
 }
 
 /** Other root causes: those of the same time that are at least half as likely, then those of other times. */

@@ -3,6 +3,10 @@ import { type Hypothesis, listNames } from '../hypothesis.ts';
 import { duration } from '../wording.ts';
 import type { Absence } from './absences.ts';
 
+const ASK = 'Some software is as silent when it is restarted on purpose: ask whether it was.';
+const ASK_KUBERNETES =
+  'The events of the pod tell whether it was evicted or deleted, or its machine was lost.';
+
 /** What the log of a node tells of its death. */
 interface Ending {
   /** Its last words are those of a process that dies. */
@@ -22,7 +26,8 @@ export function tellDeath(
   witnesses: readonly Node[],
   { cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
 ): Pick<Hypothesis, 'title' | 'summary'> {
-  const or = lacksLastWords ? ' or was stopped' : mayBePlanned ? ' or was restarted' : '';
+  const restarted = life?.successor ? ' or was deleted' : mayBePlanned ? ' or was restarted' : '';
+  const or = lacksLastWords ? ' or was stopped' : restarted;
   const silently = isUnseen
     ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
     : 'stopped without a goodbye';
@@ -32,9 +37,7 @@ export function tellDeath(
   const sentences = [
     `${node.name} ${cried ? 'died' : silently} and ${then}.`,
     ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost it.`] : []),
-    ...(mayBePlanned
-      ? ['Some software is as silent when it is restarted on purpose: ask whether it was.']
-      : []),
+    ...(life?.successor ? [ASK_KUBERNETES] : mayBePlanned ? [ASK] : []),
   ];
   return { title: `${node.name} crashed${or}`, summary: sentences.join(' ') };
 }

@@ -1,6 +1,5 @@
-import { workloadOf } from '../../nodes/family-of.ts';
+import { templateOf, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { SILENT_FOR_GOOD } from '../absences/crashes.ts';
 import { lastSilenceOf } from '../absences/gone-silent.ts';
 import type { Case } from '../case.ts';
 import type { Life } from './lives.ts';
@@ -8,49 +7,56 @@ import type { Life } from './lives.ts';
 /** Kubernetes waits five minutes for a machine that is gone before it starts its pods elsewhere. */
 const REPLACED_WITHIN_MS = 420_000;
 const RELEASED_WITHIN_MS = 120_000;
+/** Pods that begin within so long were started together. */
+const TOGETHER_MS = 10_000;
+/** Records that a pod would have written since its last, had it gone on. */
+const MISSING = 10;
 
 /**
- * The lives of all nodes, where a pod that fell silent amid its work has died if another of its template started afterwards:
- * a replica set starts one for each that it has lost. A pod that is deleted on purpose has its successor before it ends; one
- * that a release ends has one of another template.
+ * The lives of all nodes, where a pod that fell silent amid its work has died if another of its template began afterwards:
+ * a replica set starts one for each that it has lost. One that a release ends has a successor of a newer template, and
+ * one that is moved on purpose has its successor before it ends.
  */
 export function withSuccessors(input: Case, lives: ReadonlyMap<Node, Life[]>): Map<Node, Life[]> {
-  const newcomers = [...lives.values()]
-    .flatMap(([first]) => (first?.startBy ? first : []))
-    .sort((a, b) => a.startMs - b.startMs);
-  const silent = [...lives.values()]
+  const pods = [...lives].filter(([{ name }]) => workloadOf(name) !== name).map(([, own]) => own);
+  const firsts = pods.flatMap((own) => own[0] ?? []).sort((a, b) => a.startMs - b.startMs);
+  const silent = pods
     .flatMap((own) => own.at(-1) ?? [])
-    .filter(({ node, ending }) => ending === 'running' && workloadOf(node.name) !== node.name)
-    .filter(({ node }) => (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD)
+    .filter(
+      ({ node, ending }) => ending === 'running' && (lastSilenceOf(input, node)?.expected ?? 0) >= MISSING,
+    )
     .sort((a, b) => a.endMs - b.endMs);
   const told = new Map(lives);
+  const taken = new Set<Life>();
   for (const life of silent) {
-    const { node, endMs } = life;
-    const successor = newcomers.find(
-      ({ node: other, startMs }) =>
-        templateOf(other) === templateOf(node) && startMs > endMs && startMs - endMs <= REPLACED_WITHIN_MS,
-    );
-    const older = (lives.get(node) ?? []).slice(0, -1);
-    if (successor) {
-      newcomers.splice(newcomers.indexOf(successor), 1);
-      const lastLine = lastSilenceOf(input, node)?.before;
-      told.set(node, [...older, { ...life, ending: 'unclean', lastLine, successor }]);
-    } else if (newcomers.some((next) => isReleasedOver(life, next)))
-      told.set(node, [...older, { ...life, ending: 'orderly' }]);
+    const older = (lives.get(life.node) ?? []).slice(0, -1);
+    const successor = firsts.find((next) => !taken.has(next) && replaces(next, life));
+    const beside = firsts.filter((next) => beganAround(next, life));
+    const isReleased = beside.some(({ node }) => templateOf(node.name) !== templateOf(life.node.name));
+    if (isReleased || (successor === undefined && beside.some(({ startMs }) => startMs <= life.endMs)))
+      told.set(life.node, [...older, { ...life, ending: 'orderly' }]);
+    else if (successor) {
+      taken.add(successor);
+      const lastLine = lastSilenceOf(input, life.node)?.before;
+      told.set(life.node, [...older, { ...life, ending: 'unclean', lastLine, successor }]);
+    }
   }
   return told;
 }
 
-/** Whether a pod of another template of the same workload started about when one ended. */
-function isReleasedOver({ node, endMs }: Life, next: Life): boolean {
+function replaces(next: Life, { node, endMs }: Life): boolean {
   return (
-    workloadOf(next.node.name) === workloadOf(node.name) &&
-    templateOf(next.node) !== templateOf(node) &&
-    Math.abs(next.startMs - endMs) <= RELEASED_WITHIN_MS
+    templateOf(next.node.name) === templateOf(node.name) &&
+    next.startMs > endMs &&
+    next.startMs - endMs <= REPLACED_WITHIN_MS
   );
 }
 
-/** `orders-7f9c8d6b5` of `orders-7f9c8d6b5-x2k4q`. */
-function templateOf({ name }: Node): string {
-  return name.slice(0, name.lastIndexOf('-'));
+/** Whether a younger pod of the same workload began about when one ended. */
+function beganAround(next: Life, { node, startMs, endMs }: Life): boolean {
+  return (
+    workloadOf(next.node.name) === workloadOf(node.name) &&
+    next.startMs > startMs + TOGETHER_MS &&
+    Math.abs(next.startMs - endMs) <= RELEASED_WITHIN_MS
+  );
 }

@@ -1,4 +1,6 @@
+import { templateOf, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
@@ -22,7 +24,7 @@ const WORDED = 0.15;
  * with that start, a release or a setting, does not fit the rest.
  */
 export function failingRelease(model: ClusterModel): Hypothesis[] {
-  return model.input.nodes.flatMap((node) => {
+  const restarted = model.input.nodes.flatMap((node) => {
     const fellows = model.input.nodes.filter((other) => other !== node && other.family === node.family);
     if (fellows.length === 0) return [];
     const lives = model.lives.get(node) ?? [];
@@ -31,6 +33,42 @@ export function failingRelease(model: ClusterModel): Hypothesis[] {
       const failures = failuresSince(model, node, life, fellows);
       return failures.length === 0 ? [] : [release(model, life, fellows, failures)];
     });
+  });
+  return [...restarted, ...failingTemplates(model)];
+}
+
+/** The same of the pods of a new template, beside those of the templates before it. */
+function failingTemplates(model: ClusterModel): Hypothesis[] {
+  const pods = [...model.lives].flatMap(([{ name }, [first]]) =>
+    first && workloadOf(name) !== name ? first : [],
+  );
+  pods.sort((a, b) => a.startMs - b.startMs);
+  return [...groupBy(pods, ({ node }) => templateOf(node.name)).values()].flatMap((own) => {
+    const [first] = own;
+    if (first === undefined) return [];
+    const workload = workloadOf(first.node.name);
+    const older = pods
+      .filter(({ node, startMs }) => workloadOf(node.name) === workload && startMs < first.startMs)
+      .map(({ node }) => node);
+    const failing = own
+      .map((life) => ({
+        life,
+        failures: older.length > 0 ? failuresSince(model, life.node, life, older) : [],
+      }))
+      .filter(({ failures }) => failures.length > 0);
+    const [earliest] = failing;
+    if (earliest === undefined) return [];
+    const failures = failing.flatMap((pod) => pod.failures).sort((a, b) => a.timeMs - b.timeMs);
+    const culprits = failing.map(({ life }) => life.node);
+    return {
+      ...release(model, earliest.life, older, failures),
+      culprits,
+      nodes: culprits,
+      unspecific: false,
+      title: `the new release of ${workload} fails requests`,
+      summary: `Since ${clock(earliest.life.startMs)}, ${failures.length} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
+      strength: STRENGTH + WORDED,
+    };
   });
 }
 

@@ -17,6 +17,7 @@ import { namedFaults } from './named-faults.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
 import { offlineMember } from './offline-member.ts';
+import { oneLossTooMany } from './one-loss-too-many.ts';
 import { orphanedTasks } from './orphaned-tasks.ts';
 import { overload } from './overload.ts';
 import { poisonTask } from './poison-task.ts';
@@ -57,6 +58,7 @@ export const RULES: readonly Rule[] = [
   networkPartition,
   nodeCrash,
   offlineMember,
+  oneLossTooMany,
   orphanedTasks,
   overload,
   poisonTask,

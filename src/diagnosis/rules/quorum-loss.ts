@@ -1,5 +1,4 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
 import { observationsAbout, observationsOf } from '../case.ts';
 import {
@@ -10,6 +9,7 @@ import {
   type Proof,
   proofOf,
 } from '../hypothesis.ts';
+import { electoratesOf, UNREST, VOTING } from '../leaders/electorates.ts';
 import { leaderlessAfter } from '../leaders/leaderless.ts';
 import { listSides } from '../links/tell-sides.ts';
 import { clock, duration } from '../wording.ts';
@@ -17,7 +17,8 @@ import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
 import { processPause } from './process-pause.ts';
 
-const TOGETHER_MS = 15_000;
+/** Losses that begin within so long are of one moment. */
+export const TOGETHER_MS = 15_000;
 const LIKELY = 0.55;
 const FATES: Record<string, string> = {
   'node-crash': 'dead',
@@ -71,7 +72,7 @@ function sharedMs(a: Absence, b: Absence): number {
 
 /** After the loss of a few, those who should be a majority find no leader: more are gone than the lines tell. */
 function leaderless(model: ClusterModel, loss: Hypothesis): Hypothesis[] {
-  return familiesOf(model).flatMap((members) => {
+  return electoratesOf(model).flatMap((members) => {
     if (members.length < 3 || !loss.culprits.some((node) => members.includes(node))) return [];
     const without = leaderlessAfter(model, loss, members);
     if (without === undefined) return [];
@@ -101,7 +102,7 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
     const dead = distinct(
       group.filter((loss) => loss.pattern === 'node-crash').flatMap((loss) => loss.culprits),
     );
-    for (const members of familiesOf(model)) {
+    for (const members of electoratesOf(model)) {
       // Where members died, those who only lost them are the survivors.
       const all = members.every((node) => gone.includes(node));
       const goneHere = (all && dead.length > 0 ? dead : gone).filter((node) => members.includes(node));
@@ -117,8 +118,6 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
   }
   return found;
 }
-
-const UNREST = ['quorum-lost', 'leader-stepped-down', 'leader-lost', 'election-started'];
 
 /** Whether most of a kind are left and none of them looks for a leader: then more have a vote than said so. */
 function goesOn(
@@ -221,22 +220,4 @@ function groupsOf(losses: readonly Hypothesis[]): Hypothesis[][] {
     else groups.push([loss]);
   }
   return groups;
-}
-
-/** What only those say who have a vote. */
-const BALLOTS = ['election-started', 'vote-granted', 'vote-refused'];
-const VOTING = [...BALLOTS, 'role-primary', 'role-replica'];
-
-/** Members of one software; where only some of them vote (servers among their agents), those, and who could not. */
-function familiesOf({ input, crashes, pauses }: ClusterModel): Node[][] {
-  const families = groupBy(input.nodes, ({ family }) => family);
-  const voting = new Set(observationsOf(input, VOTING).map(({ observer }) => observer));
-  const ballots = observationsOf(input, BALLOTS);
-  const away = new Set([...crashes, ...pauses].map(({ node }) => node));
-  return [...families.values()].map((members) => {
-    // Where only winners tell of elections, the silence of a member says nothing of its vote.
-    const areTold = ballots.some(({ observer }) => members.includes(observer) && !away.has(observer));
-    const voters = members.filter((node) => away.has(node) || voting.has(node));
-    return areTold && voters.length >= 3 ? voters : members;
-  });
 }

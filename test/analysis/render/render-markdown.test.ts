@@ -66,6 +66,17 @@ describe('renderMarkdown', () => {
     expect(withErrors(40)).not.toContain('fits the errors');
   });
 
+  it('names who logged hardly anything but warnings, and is silent where they are a part of its log', () => {
+    const nothing = { findings: [], ruled_out: [], timeline: [] };
+    const { summary } = answerOf(1, nothing);
+    const withWarnings = (warnings: number): string => {
+      const nodes = [{ node: 'shop', files: ['shop.log'], lines: 1000, errors: 0, warnings }];
+      return answerOf(1, { ...nothing, summary: { ...summary, nodes } }).verdict ?? '';
+    };
+    expect(withWarnings(990)).toContain('No known failure fits the warnings of shop (990)');
+    expect(withWarnings(500)).not.toContain('fits the warnings');
+  });
+
   it('names separate causes once each', () => {
     const crash = { pattern: 'node-crash', culprits: ['node-2'], start: '2026-11-02T10:20:00.000Z' };
     const findings = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { caseOf, diagnoseLogs, type Logs } from '../diagnose-logs.ts';
+import { caseOf, diagnoseLogs, type Logs, modelOf } from '../diagnose-logs.ts';
 import { every, service } from '../write-log.ts';
 
 const END_S = 600;
@@ -40,7 +40,7 @@ describe('a pod that falls silent among others', () => {
   });
 
   it('has not where the other started before it ended', () =>
-    expect(roots({ ...silent, ...pod(`${OLD}-g5h6j`, 290), ...gateway() })).toEqual([]));
+    expect(diagnoseLogs({ ...silent, ...pod(`${OLD}-g5h6j`, 290), ...gateway() })).toEqual([]));
 
   it('is not spoken of where one of a new release starts then', () =>
     expect(diagnoseLogs({ ...silent, ...pod(`${NEW}-g5h6j`, 310), ...gateway() })).toEqual([]));
@@ -69,5 +69,48 @@ describe('the pods of one workload', () => {
   it('are not taken for an address that they miss themselves before they end', () => {
     const found = roots({ ...inTurn(refused(299.5, 300)), ...gateway(refused(299.5, 338)) });
     expect(found.flatMap(({ culprits }) => culprits)).toContain('10.96.0.12');
+  });
+});
+
+describe('a service of several pods that gives no answer', () => {
+  const calls = (error: string, fromS: number, toS: number): Logs =>
+    gateway(every(1, fromS, toS, `error "call failed" "url":"http://orders:8080/v1","error":"${error}"`));
+  const timeouts = calls('timeout of 2000ms exceeded', 302, 330);
+  const work = every(0.5, 330, END_S, 'info "request completed" "status":200');
+
+  it('is the pod that is silent just then', () =>
+    expect(roots({ ...fellows, ...pod(`${OLD}-x2k4q`, 0, 300, work), ...timeouts })).toMatchObject([
+      { culprits: [`${OLD}-x2k4q`] },
+    ]));
+
+  it('is the pod whose log begins soon after it refused, where none is silent', () => {
+    const logs = { ...fellows, ...pod(`${OLD}-x2k4q`, 325), ...calls('connect ECONNREFUSED', 300, 305) };
+    expect(roots(logs)).toMatchObject([{ pattern: 'node-crash', culprits: [`${OLD}-x2k4q`] }]);
+  });
+
+  it.each([
+    ['all work on', fellows],
+    ['all are silent', { ...pod(`${OLD}-x2k4q`, 0, 300, work), ...pod(`${OLD}-b7m9z`, 0, 300, work) }],
+  ])('is no single pod where %s', (_, pods) => {
+    const told = modelOf({ ...pods, ...timeouts }).input.observations.flatMap(({ subjects }) => subjects);
+    expect(told.filter(({ name }) => name.startsWith(OLD))).toEqual([]);
+  });
+});
+
+describe('the pods of a new release', () => {
+  const failing = (fromS: number): string =>
+    every(1, fromS, 340, 'error "request failed" "status":500,"error":"KeyError: price"');
+  const release = (before: string): Logs => ({
+    ...pod(`${OLD}-x2k4q`, 0, 310, before),
+    ...pod(`${NEW}-g5h6j`, 300, END_S, failing(303)),
+    ...gateway(),
+  });
+
+  it('are at fault where they fail requests and those before did not', () =>
+    expect(roots(release(''))).toMatchObject([{ pattern: 'version-skew', culprits: [`${NEW}-g5h6j`] }]));
+
+  it('are not where those before failed as well', () => {
+    const before = every(1, 200, 310, 'error "request failed" "status":500,"error":"KeyError: price"');
+    expect(diagnoseLogs(release(before)).map(({ pattern }) => pattern)).not.toContain('version-skew');
   });
 });

@@ -1,0 +1,118 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { testimonies } from '../absences/witnesses-of-death.ts';
+import { type Observation, observationsOf } from '../case.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { electoratesOf, UNREST } from '../leaders/electorates.ts';
+import { clock } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+import { nodeCrash } from './node-crash.ts';
+import { processPause } from './process-pause.ts';
+import { TOGETHER_MS } from './quorum-loss.ts';
+
+const LIKELY = 0.55;
+/** To be without a leader for a shorter time is ordinary. */
+const FAILOVER_MS = 5_000;
+/** The end of an absence is told a little after a leader can be chosen again. */
+const RETURN_MS = 3_000;
+
+/** A member that was away before another was lost. */
+interface Absentee {
+  node: Node;
+  wasStopped: boolean;
+  /** Its goodbye, or the first word of its loss. */
+  seen: Observation | undefined;
+  fromMs: number;
+  toMs: number;
+}
+
+/**
+ * A cluster that had borne the absence of some members, dead or stopped on purpose, loses one more and with it its
+ * majority: those who are left find no leader until one of them is back.
+ */
+export function oneLossTooMany(model: ClusterModel): Hypothesis[] {
+  const absentees = absenteesOf(model);
+  const electorates = electoratesOf(model).filter(
+    (members) => members.length >= 3 && absentees.some(({ node }) => members.includes(node)),
+  );
+  if (electorates.length === 0) return [];
+  const isLikely = ({ strength }: Hypothesis): boolean => strength >= LIKELY;
+  const tipping = (losses: readonly Hypothesis[]): Hypothesis[] =>
+    losses.flatMap((loss) => electorates.flatMap((members) => tipped(model, loss, members, absentees) ?? []));
+  const deaths = nodeCrash(model).filter(({ pattern }) => pattern === 'node-crash');
+  const stops = tipping([...deaths, ...processPause(model)].filter(isLikely));
+  const cuts = networkPartition(model).filter((cut) => cut.pattern === 'network-partition' && isLikely(cut));
+  // The last one left has lost all others, and seems cut off itself.
+  const during = (stop: Hypothesis): Hypothesis[] =>
+    cuts.filter((cut) => Math.abs(cut.startMs - stop.startMs) <= TOGETHER_MS);
+  return [
+    ...stops.map((stop) => ({ ...stop, absorbs: [...(stop.absorbs ?? []), ...during(stop)] })),
+    ...tipping(cuts.filter((cut) => !stops.some((stop) => during(stop).includes(cut)))),
+  ];
+}
+
+function absenteesOf(model: ClusterModel): Absentee[] {
+  const dead = model.crashes.map((crash) => {
+    const [seen] = testimonies(model, crash);
+    const { node, fromMs, toMs = Number.POSITIVE_INFINITY } = crash;
+    return { node, wasStopped: false, seen, fromMs: seen?.timeMs ?? fromMs, toMs };
+  });
+  const stopped = [...model.lives.values()].flatMap((own) =>
+    own.flatMap(({ node, ending, endBy, endMs }, i) => {
+      const toMs = own[i + 1]?.startMs ?? Number.POSITIVE_INFINITY;
+      return ending === 'orderly' ? { node, wasStopped: true, seen: endBy, fromMs: endMs, toMs } : [];
+    }),
+  );
+  return [...dead, ...stopped];
+}
+
+function tipped(
+  { input }: ClusterModel,
+  loss: Hypothesis,
+  members: readonly Node[],
+  absentees: readonly Absentee[],
+): Hypothesis | undefined {
+  const { startMs } = loss;
+  const lost = loss.culprits.filter((node) => members.includes(node));
+  // Deaths of one moment are counted as such.
+  const away = absentees.filter(
+    ({ node, wasStopped, fromMs, toMs }) =>
+      members.includes(node) &&
+      !lost.includes(node) &&
+      fromMs < startMs - (wasStopped ? 0 : TOGETHER_MS) &&
+      toMs > startMs + FAILOVER_MS,
+  );
+  const absent = distinct(away.map(({ node }) => node));
+  const isTipped = absent.length < members.length / 2 && absent.length + lost.length >= members.length / 2;
+  if (absent.length === 0 || !isTipped) return undefined;
+  const endMs = Math.min(loss.endMs ?? Number.POSITIVE_INFINITY, ...away.map(({ toMs }) => toMs));
+  const span = { fromMs: startMs - 1_000, toMs: Math.min(endMs - RETURN_MS, input.endMs) };
+  const said = (signals: readonly string[]): Observation[] =>
+    observationsOf(input, signals, span).filter(({ observer }) => members.includes(observer));
+  const unrest = said(UNREST);
+  const isLeaderless = unrest.length > 0 && said(['leader-elected', 'role-primary']).length === 0;
+  if (!isLeaderless || span.toMs - startMs < FAILOVER_MS) return undefined;
+  const named = unrest.filter(({ signal }) => signal === 'quorum-lost');
+  return {
+    pattern: 'quorum-loss',
+    culprits: [...lost, ...absent],
+    nodes: distinct(loss.nodes, members),
+    startMs,
+    endMs: Number.isFinite(endMs) ? endMs : undefined,
+    title: `quorum lost: ${loss.title} while ${listNames(absent)} ${absent.length > 1 ? 'were' : 'was'} away`,
+    summary: `From ${clock(startMs)} on too few of the ${members.length} members were left to decide. ${away.map(tell).join(' ')} Then ${loss.summary.replace(/^From /, 'from ')}`,
+    proofs: [
+      ...[...named.slice(0, 2), ...unrest.slice(0, 2)].map((seen) => proofOf(seen, 5)),
+      ...away.flatMap(({ seen }) => (seen ? proofOf(seen, 5) : [])),
+      ...loss.proofs,
+    ],
+    absorbs: [loss],
+    // The earlier absence alone did no harm.
+    standsAlone: true,
+    support: unrest.length + loss.support,
+    strength: named.length > 0 ? 0.95 : 0.9,
+  };
+}
+
+function tell({ node, wasStopped, fromMs }: Absentee): string {
+  return `${node.name} had ${wasStopped ? 'been stopped in order at' : 'been gone since'} ${clock(fromMs)}.`;
+}
