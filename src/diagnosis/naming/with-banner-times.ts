@@ -3,7 +3,7 @@ import { STARTS } from '../../signals/starts.ts';
 import { type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
 
 const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
-/** A banner ends so few lines before the first record. */
+/** A banner ends so few lines before the first record, unless no line between them has a time. */
 const LINES_BEFORE = 3;
 /** Records so close together are of one moment. */
 const MOMENT_MS = 100;
@@ -27,7 +27,10 @@ export function withBannerTimes(input: Case): Case {
 
 function atStart(banner: Observation, starts: readonly Observation[]): Observation | undefined {
   const next = starts.find(
-    ({ file, line }) => file === banner.file && line > banner.line && line - banner.line <= LINES_BEFORE,
+    ({ file, line, previous }) =>
+      file === banner.file &&
+      line > banner.line &&
+      (line - banner.line <= LINES_BEFORE || (previous !== undefined && previous.line <= banner.line)),
   );
   return next && { ...banner, timeMs: next.timeMs, previous: next.previous };
 }

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { testimonies } from '../absences/witnesses-of-death.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { electoratesOf, UNREST } from '../leaders/electorates.ts';
 import { clock } from '../wording.ts';
@@ -12,6 +12,8 @@ import { TOGETHER_MS } from './quorum-loss.ts';
 const LIKELY = 0.55;
 /** To be without a leader for a shorter time is ordinary. */
 const FAILOVER_MS = 5_000;
+/** A leader that is chosen so late came with a member whose return no line tells. */
+const SLOW_FAILOVER_MS = 20_000;
 /** The end of an absence is told a little after a leader can be chosen again. */
 const RETURN_MS = 3_000;
 
@@ -84,20 +86,16 @@ function tipped(
   const absent = distinct(away.map(({ node }) => node));
   const isTipped = absent.length < members.length / 2 && absent.length + lost.length >= members.length / 2;
   if (absent.length === 0 || !isTipped) return undefined;
-  const endMs = Math.min(loss.endMs ?? Number.POSITIVE_INFINITY, ...away.map(({ toMs }) => toMs));
-  const span = { fromMs: startMs - 1_000, toMs: Math.min(endMs - RETURN_MS, input.endMs) };
-  const said = (signals: readonly string[]): Observation[] =>
-    observationsOf(input, signals, span).filter(({ observer }) => members.includes(observer));
-  const unrest = said(UNREST);
-  const isLeaderless = unrest.length > 0 && said(['leader-elected', 'role-primary']).length === 0;
-  if (!isLeaderless || span.toMs - startMs < FAILOVER_MS) return undefined;
+  const backMs = Math.min(loss.endMs ?? Number.POSITIVE_INFINITY, ...away.map(({ toMs }) => toMs));
+  const { unrest, endMs } = withoutLeader(input, members, startMs, backMs) ?? {};
+  if (unrest === undefined) return undefined;
   const named = unrest.filter(({ signal }) => signal === 'quorum-lost');
   return {
     pattern: 'quorum-loss',
     culprits: [...lost, ...absent],
     nodes: distinct(loss.nodes, members),
     startMs,
-    endMs: Number.isFinite(endMs) ? endMs : undefined,
+    endMs,
     title: `quorum lost: ${loss.title} while ${listNames(absent)} ${absent.length > 1 ? 'were' : 'was'} away`,
     summary: `From ${clock(startMs)} on too few of the ${members.length} members were left to decide. ${away.map(tell).join(' ')} Then ${loss.summary.replace(/^From /, 'from ')}`,
     proofs: [
@@ -109,8 +107,28 @@ function tipped(
     // The earlier absence alone did no harm.
     standsAlone: true,
     support: unrest.length + loss.support,
-    strength: named.length > 0 ? 0.95 : 0.9,
+    strength: named.length > 0 ? 0.98 : 0.9,
   };
+}
+
+/** What members say while they find no leader, and when that ends; undefined where they say nothing, or have one soon. */
+function withoutLeader(
+  input: Case,
+  members: readonly Node[],
+  startMs: number,
+  backMs: number,
+): { unrest: Observation[]; endMs: number | undefined } | undefined {
+  const said = (signals: readonly string[], toMs: number): Observation[] =>
+    observationsOf(input, signals, { fromMs: startMs - 1_000, toMs }).filter(({ observer }) =>
+      members.includes(observer),
+    );
+  const untilMs = Math.min(backMs - RETURN_MS, input.endMs);
+  const chosenMs = said(['leader-elected', 'role-primary'], untilMs)[0]?.timeMs;
+  const unrest = said(UNREST, chosenMs ?? untilMs);
+  const isLong =
+    chosenMs === undefined ? untilMs - startMs >= FAILOVER_MS : chosenMs - startMs >= SLOW_FAILOVER_MS;
+  if (unrest.length === 0 || !isLong) return undefined;
+  return { unrest, endMs: chosenMs ?? (Number.isFinite(backMs) ? backMs : undefined) };
 }
 
 function tell({ node, wasStopped, fromMs }: Absentee): string {

@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest';
+import { withBannerTimes } from '../../../src/diagnosis/naming/with-banner-times.ts';
+import { caseOf } from '../diagnose-logs.ts';
+import { atSecond, every, hashicorp } from '../write-log.ts';
+
+const BANNER = `==> Starting Nomad agent...\n${'        Setting: value\n'.repeat(10)}`;
+const work = (fromS: number): string =>
+  hashicorp(every(1, fromS, fromS + 10, '[DEBUG] http: request complete: n=#'));
+const ready = (second: number): string => hashicorp(`${second} [INFO]  agent: listening on 10.0.0.1:4646`);
+
+/** The time that the banner in a log is given. */
+function timeOfBanner(log: string): number | undefined {
+  const { observations } = withBannerTimes(caseOf({ 'nomad1.log': log }));
+  return observations.find(({ text }) => text.includes('Starting Nomad'))?.timeMs;
+}
+
+describe('a banner without a time', () => {
+  it('is of the start that follows it, however many lines of settings lie between', () =>
+    expect(timeOfBanner(work(0) + BANNER + ready(90))).toBe(atSecond(90)));
+
+  it('is not of a start that comes after other records', () =>
+    expect(timeOfBanner(work(0) + BANNER + work(20) + ready(90))).toBeLessThan(atSecond(90)));
+});
