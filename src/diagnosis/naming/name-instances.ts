@@ -63,6 +63,7 @@ function isAbout(
   pods: readonly Node[],
 ): boolean {
   return (
+    text.includes(workload) &&
     !pods.includes(observer) &&
     subjects.every(({ speakers }) => speakers.length === 0) &&
     text.split(/[^\w-]+/).includes(workload)
