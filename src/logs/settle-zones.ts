@@ -121,9 +121,8 @@ function minutesAtEnd(spans: readonly Span[]): Map<Span, number> {
       const apartMs = span.lastMs - last.lastMs;
       const isAlike = Math.abs(span.firstMs - last.firstMs - apartMs) < NEAR_MS;
       const minutes = zonesApart(apartMs, isAlike ? NEAR_MS : AT_ONCE_MS, [span, last]);
-      return minutes === undefined || spans.some((other) => goesOn(span, other))
-        ? []
-        : [[span, minutes] as const];
+      const isReal = wasStepped(span, last) || spans.some((other) => goesOn(span, other));
+      return minutes === undefined || isReal ? [] : [[span, minutes] as const];
     }),
   );
   const [minutes, ...others] = new Set(found.values());
@@ -134,3 +133,11 @@ function minutesAtEnd(spans: readonly Span[]): Map<Span, number> {
 }
 
 const endTogether = (a: Span, b: Span): boolean => Math.abs(a.lastMs - b.lastMs) < NEAR_MS;
+
+/** Whether a log begins with another and outlasts it by more than that lasts at all: its clock was set forward meanwhile. */
+function wasStepped(span: Span, other: Span): boolean {
+  return (
+    Math.abs(span.firstMs - other.firstMs) < NEAR_MS &&
+    span.lastMs - other.lastMs > other.lastMs - other.firstMs
+  );
+}

@@ -81,6 +81,12 @@ describe('zones of logs that name none', () => {
     expect(await zonesOf('dated', { a: hours(9, 0), b: hours(5, -60) }, { a: 2, b: -58 })).toEqual(none);
   });
 
+  it('stay open for a log whose clock was set forward by an hour after it began with the others', async () => {
+    const whole = lines(0) + lines(2);
+    const zones = await zonesOf('stepped', { a: whole, b: whole, c: lines(0) + lines(62) });
+    expect(zones).toEqual([undefined, undefined, undefined]);
+  });
+
   it('put the records where they belong, and a warning says so', async () => {
     await zonesOf('read', { a: lines(0, 'Z'), b: lines(330) });
     const found = await findFiles([join(folder, 'read-*.log')], { baseFolder: folder });
