@@ -36,8 +36,9 @@ export function strangerClusters(input: Case, speakersOf: SpeakersOf, groups: re
 /** The deepest folder that holds all logs of some nodes, with a closing slash; empty for the top. */
 function folderOf(speakersOf: SpeakersOf, nodes: Nodes): string {
   const sources = nodes.flatMap((node) => (speakersOf.get(node) ?? []).map(({ source }) => source));
-  let folder = (sources[0] ?? '').replace(/[^/]+$/, '');
-  while (!sources.every((source) => source.startsWith(folder))) folder = folder.replace(/[^/]*\/$/, '');
+  const above = (path: string): string => path.slice(0, path.slice(0, -1).lastIndexOf('/') + 1);
+  let folder = above(sources[0] ?? '');
+  while (!sources.every((source) => source.startsWith(folder))) folder = above(folder);
   return folder;
 }
 
