@@ -11,6 +11,11 @@ export function workloadOf(name: string): string {
   return name.replace(POD, '');
 }
 
+/** Whether a name is that of a pod of a deployment or a daemon set. */
+export function isPod(name: string): boolean {
+  return workloadOf(name) !== name;
+}
+
 /** What the pods of one release have in common: `orders-7f9c8d6b5` of `orders-7f9c8d6b5-x2k4q`. */
 export function templateOf(pod: string): string {
   return pod.slice(0, pod.lastIndexOf('-'));

@@ -1,5 +1,5 @@
 import { groupBy } from '../statistics/group-by.ts';
-import { workloadOf } from './family-of.ts';
+import { isPod, workloadOf } from './family-of.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 
 /** A pod, and when it wrote its first and its last record. */
@@ -21,7 +21,7 @@ export function successivePods(
   speakersOf: ReadonlyMap<string, readonly HintedSpeaker[]>,
 ): Map<string, Pod[]> {
   const pods = [...speakersOf]
-    .filter(([name]) => workloadOf(name) !== name && !speakersOf.has(workloadOf(name)))
+    .filter(([name]) => isPod(name) && !speakersOf.has(workloadOf(name)))
     .map(([name, speakers]) => ({
       name,
       firstMs: Math.min(...speakers.map(({ facts }) => facts?.activity.firstMs ?? Number.POSITIVE_INFINITY)),

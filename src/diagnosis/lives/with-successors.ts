@@ -1,4 +1,4 @@
-import { templateOf, workloadOf } from '../../nodes/family-of.ts';
+import { isPod, templateOf, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { lastSilenceOf } from '../absences/gone-silent.ts';
 import type { Case } from '../case.ts';
@@ -18,7 +18,7 @@ const MISSING = 10;
  * one that is moved on purpose has its successor before it ends.
  */
 export function withSuccessors(input: Case, lives: ReadonlyMap<Node, Life[]>): Map<Node, Life[]> {
-  const pods = [...lives].filter(([{ name }]) => workloadOf(name) !== name).map(([, own]) => own);
+  const pods = [...lives].filter(([{ name }]) => isPod(name)).map(([, own]) => own);
   const firsts = pods.flatMap((own) => own[0] ?? []).sort((a, b) => a.startMs - b.startMs);
   const silent = pods
     .flatMap((own) => own.at(-1) ?? [])

@@ -1,4 +1,4 @@
-import { workloadOf } from '../../nodes/family-of.ts';
+import { isPod, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
@@ -26,7 +26,7 @@ interface Gap {
  * they mean the pod that is silent just then; if none is, the one whose log begins soon after.
  */
 export function nameInstances(input: Case): Case {
-  const pods = input.nodes.filter(({ name }) => workloadOf(name) !== name);
+  const pods = input.nodes.filter(({ name }) => isPod(name));
   const meant = new Map<string, Node>();
   for (const [workload, own] of groupBy(pods, ({ name }) => workloadOf(name))) {
     if (own.length < 2) continue;

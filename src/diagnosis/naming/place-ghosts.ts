@@ -1,4 +1,4 @@
-import { workloadOf } from '../../nodes/family-of.ts';
+import { isPod } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
@@ -53,8 +53,8 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
 
 /** A pod that misses an address itself may have died of that. */
 function mayBeServiceOf(node: Node, testimonies: readonly Observation[]): boolean {
-  const isPod = node.podsBeganMs !== undefined || workloadOf(node.name) !== node.name;
-  return isPod && testimonies.every(({ observer }) => observer !== node);
+  const hasService = node.podsBeganMs !== undefined || isPod(node.name);
+  return hasService && testimonies.every(({ observer }) => observer !== node);
 }
 
 function ghostsOf(input: Case): Map<Node, Observation[]> {

@@ -1,4 +1,4 @@
-import { templateOf, workloadOf } from '../../nodes/family-of.ts';
+import { isPod, templateOf, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
@@ -39,9 +39,7 @@ export function failingRelease(model: ClusterModel): Hypothesis[] {
 
 /** The same of the pods of a new template, beside those of the templates before it. */
 function failingTemplates(model: ClusterModel): Hypothesis[] {
-  const pods = [...model.lives].flatMap(([{ name }, [first]]) =>
-    first && workloadOf(name) !== name ? first : [],
-  );
+  const pods = [...model.lives].flatMap(([{ name }, [first]]) => (first && isPod(name) ? first : []));
   pods.sort((a, b) => a.startMs - b.startMs);
   return [...groupBy(pods, ({ node }) => templateOf(node.name)).values()].flatMap((own) => {
     const [first] = own;

@@ -1,20 +1,9 @@
 import type { RuleCases } from '../describe-rule.ts';
 import type { Logs } from '../diagnose-logs.ts';
 import { etcd, every } from '../write-log.ts';
+import { refused, start, work } from './quorum-loss.ts';
 
 // The cases are written for this test, in etcd's wording.
-
-const start = (s: number, i: number): string =>
-  `${s} info "starting an etcd server" "etcd-version":"3.5.9","name":"etcd${i}"
-   ${s + 0.5} info "ready to serve client requests"`;
-const work = (from: number, to: number): string => every(1, from, to, 'info "applied request" "index":#');
-const refused = (from: number, to: number, i: number): string =>
-  every(
-    3,
-    from,
-    to,
-    `warn "prober detected unhealthy status" "remote-peer-name":"etcd${i}","error":"dial tcp etcd${i}:2380: connect: connection refused"`,
-  );
 
 const GOODBYE = '60 info "received signal; shutting down" "signal":"terminated"';
 const LEADERLESS = `151 warn "stepped down to follower since quorum is not active"

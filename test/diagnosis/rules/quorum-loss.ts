@@ -3,11 +3,12 @@ import { etcd, every, hashicorp, rabbitmq, service, zookeeper } from '../write-l
 
 // The cases are written for this test, in the wording of the systems they name.
 
-const start = (s: number, i: number): string =>
+export const start = (s: number, i: number): string =>
   `${s} info "starting an etcd server" "etcd-version":"3.5.9","name":"etcd${i}"
    ${s + 0.5} info "ready to serve client requests"`;
-const work = (from: number, to: number): string => every(1, from, to, 'info "applied request" "index":#');
-const refused = (from: number, to: number, i: number): string =>
+export const work = (from: number, to: number): string =>
+  every(1, from, to, 'info "applied request" "index":#');
+export const refused = (from: number, to: number, i: number): string =>
   every(
     3,
     from,
