@@ -16,6 +16,11 @@ export function isPod(name: string): boolean {
   return workloadOf(name) !== name;
 }
 
+/** Whether a pod is of a deployment: it is meant to run for ever, unlike that of a job. */
+export function isOfDeployment(pod: string): boolean {
+  return templateOf(pod) !== workloadOf(pod);
+}
+
 /** What the pods of one release have in common: `orders-7f9c8d6b5` of `orders-7f9c8d6b5-x2k4q`. */
 export function templateOf(pod: string): string {
   return pod.slice(0, pod.lastIndexOf('-'));

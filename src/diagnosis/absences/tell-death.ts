@@ -1,3 +1,4 @@
+import { workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
 import { duration } from '../wording.ts';
@@ -40,4 +41,23 @@ export function tellDeath(
     ...(life?.successor ? [ASK_KUBERNETES] : mayBePlanned ? [ASK] : []),
   ];
   return { title: `${node.name} crashed${or}`, summary: sentences.join(' ') };
+}
+
+/** Deaths in a row (`when`: between which times): of one node, or of pods that took each other's place. */
+export function tellLoop(
+  nodes: readonly Node[],
+  starts: number,
+  deaths: number,
+  when: string,
+): Pick<Hypothesis, 'title' | 'summary'> {
+  const names = listNames(nodes);
+  return nodes.length > 1
+    ? {
+        title: `pods of ${workloadOf(nodes[0]?.name ?? '')} end soon after they start`,
+        summary: `${names} each stopped without a goodbye ${when}, and the next took its place. ${ASK_KUBERNETES}`,
+      }
+    : {
+        title: `${names} crashes at every start`,
+        summary: `${names} was started ${starts} times and died ${deaths} times ${when}.`,
+      };
 }

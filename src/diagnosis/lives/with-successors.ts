@@ -20,15 +20,18 @@ const MISSING = 10;
 export function withSuccessors(input: Case, lives: ReadonlyMap<Node, Life[]>): Map<Node, Life[]> {
   const pods = [...lives].filter(([{ name }]) => isPod(name)).map(([, own]) => own);
   const firsts = pods.flatMap((own) => own[0] ?? []).sort((a, b) => a.startMs - b.startMs);
-  const silent = pods
+  const lasts = pods
     .flatMap((own) => own.at(-1) ?? [])
-    .filter(
-      ({ node, ending }) => ending === 'running' && (lastSilenceOf(input, node)?.expected ?? 0) >= MISSING,
-    )
+    .filter(({ ending }) => ending === 'running')
     .sort((a, b) => a.endMs - b.endMs);
   const told = new Map(lives);
   const taken = new Set<Life>();
-  for (const life of silent) {
+  for (const life of lasts) {
+    const silence = lastSilenceOf(input, life.node);
+    const isSilent = silence
+      ? silence.expected >= MISSING
+      : taken.has(life) && isOutlived(input, life, lasts);
+    if (!isSilent) continue;
     const older = (lives.get(life.node) ?? []).slice(0, -1);
     const successor = firsts.find((next) => !taken.has(next) && replaces(next, life));
     const beside = firsts.filter((next) => beganAround(next, life));
@@ -37,11 +40,20 @@ export function withSuccessors(input: Case, lives: ReadonlyMap<Node, Life[]>): M
       told.set(life.node, [...older, { ...life, ending: 'orderly' }]);
     else if (successor) {
       taken.add(successor);
-      const lastLine = lastSilenceOf(input, life.node)?.before;
-      told.set(life.node, [...older, { ...life, ending: 'unclean', lastLine, successor }]);
+      told.set(life.node, [...older, { ...life, ending: 'unclean', lastLine: silence?.before, successor }]);
     }
   }
   return told;
+}
+
+/** A pod that wrote too little to have a habit is held against its replicas: whether one of them works on. */
+function isOutlived({ activity, endMs }: Case, life: Life, others: readonly Life[]): boolean {
+  return others.some(
+    ({ node, startMs }) =>
+      templateOf(node.name) === templateOf(life.node.name) &&
+      startMs < life.startMs &&
+      (activity.get(node)?.count(life.endMs, endMs) ?? 0) >= MISSING,
+  );
 }
 
 function replaces(next: Life, { node, endMs }: Life): boolean {

@@ -47,8 +47,14 @@ export function nameInstances(input: Case): Case {
 /** In order of time. That of a pod which never writes again ends when the next pod begins: the service has dropped it by then. */
 function gapsOf(input: Case, pods: readonly Node[]): Gap[] {
   const firstsMs = pods.flatMap((pod) => input.activity.get(pod)?.firstMs ?? []);
-  return factsOf(input, 'silence')
-    .filter(({ node, expected }) => pods.includes(node) && expected >= MISSING)
+  const silences = factsOf(input, 'silence').filter(({ node }) => pods.includes(node));
+  // Who lived too briefly to have a habit is silent from its last record on.
+  const brief = pods.flatMap((node) => {
+    const { firstMs = 0, lastMs = 0 } = input.activity.get(node) ?? {};
+    const isBrief = lastMs - firstMs < AT_WORK_MS && firstsMs.some((laterMs) => laterMs > lastMs);
+    return isBrief ? { node, startMs: lastMs, endMs: input.endMs, after: undefined } : [];
+  });
+  return [...silences.filter(({ expected }) => expected >= MISSING), ...brief]
     .map(({ node, startMs, endMs, after }) => {
       const laterMs = after === undefined ? firstsMs.filter((firstMs) => firstMs > startMs) : [];
       return { node, fromMs: startMs, toMs: Math.min(endMs, startMs + LISTED_MS, ...laterMs) };

@@ -57,20 +57,34 @@ function delayed(model: ClusterModel): Hypothesis[] {
         ({ node, startMs, endMs }) => node === fact.node && startMs <= fact.endMs && endMs >= fact.startMs,
       ),
   );
-  return late.map((fact) => ({
+  return late.map((fact) => delayOf(model, fact));
+}
+
+function delayOf(model: ClusterModel, fact: LateFact): Hypothesis {
+  const dead = deadFellows(model, fact);
+  const sender = senderOf(model, fact) ?? fact.node;
+  const isOfSender = fact.ofSender && dead.length === 0;
+  return {
     ...factBase(
       fact,
       (MESSAGE.test(fact.field) ? 0.65 : 0.4) +
-        (fact.ofSender ? ONE_SENDER : 0) +
+        (isOfSender ? ONE_SENDER : 0) +
         Math.min(0.15, 0.05 * Math.log2(fact.lateMs / Math.max(100, fact.usualMs))),
     ),
     pattern: 'message-delay',
-    culprits: [(fact.ofSender ? senderOf(model, fact) : undefined) ?? fact.node],
-    nodes: distinct([fact.node], [senderOf(model, fact) ?? fact.node]),
+    culprits: [isOfSender ? sender : fact.node],
+    nodes: distinct([fact.node, sender], dead),
     title: `messages from ${fact.from} reach ${fact.node.name} late`,
     summary: `Between a record of ${fact.from} and that of ${fact.node.name} with the same ${fact.field ? `"${fact.field}"` : 'id'} lie usually ${duration(Math.max(0, fact.usualMs))}, but ${duration(fact.lateMs)} from ${clock(fact.startMs)} to ${clock(fact.endMs)}, for ${fact.count} of them.`,
     support: fact.count,
-  }));
+  };
+}
+
+/** Replicas of the receiver that died just before: their share of the messages waits for those who are left. */
+function deadFellows({ crashes }: ClusterModel, { node, startMs }: LateFact): Node[] {
+  return crashes
+    .filter(({ fromMs, toMs = startMs }) => fromMs <= startMs && toMs >= startMs)
+    .flatMap((crash) => (crash.node.family === node.family ? crash.node : []));
 }
 
 /** Whether a sender alone is late to the same receiver meanwhile: what hangs on its messages comes late with them. */

@@ -1,8 +1,8 @@
-import type { Absence } from '../absences/absences.ts';
-import { CLOSED } from '../absences/absences.ts';
+import { isOfDeployment } from '../../nodes/family-of.ts';
+import { type Absence, CLOSED } from '../absences/absences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { stallsOf } from '../absences/stalls.ts';
-import { tellDeath } from '../absences/tell-death.ts';
+import { tellDeath, tellLoop } from '../absences/tell-death.ts';
 import {
   bereaved,
   failedMeanwhile,
@@ -35,11 +35,13 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
   return found;
 }
 
-/** Deaths of one node that follow each other closely. */
+/** Deaths that follow each other closely: of one node, or of pods that took each other's place. */
 function seriesOf(model: ClusterModel): Absence[][] {
   const series: Absence[][] = [];
-  for (const absence of model.crashes) {
-    const last = series.findLast((list) => list[0]?.node === absence.node);
+  for (const absence of model.crashes.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = series.findLast((list) =>
+      list.some(({ node, life }) => node === absence.node || life?.successor?.node === absence.node),
+    );
     const lastDeath = last?.at(-1);
     if (last && lastDeath && diedMs(model, absence) - diedMs(model, lastDeath) < longestStepMs(absence))
       last.push(absence);
@@ -99,6 +101,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   ];
   const refused = missed.filter(({ signal }) => CLOSED.includes(signal)).length;
   const isUnnoticed = missed.length + bereft.length === 0 && wasQuiet(model, absence);
+  const isLongAway = next !== undefined && next.startMs - absence.fromMs >= LONG_AWAY_MS;
   const strength =
     0.43 +
     (bereft.length > 0 ? 0.12 : 0) +
@@ -107,9 +110,8 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     (missed.length > 0 ? 0.15 : 0) +
     (refused > 0 ? 0.1 : 0) +
     (next ? 0.05 : -0.05) +
-    (next?.startBy?.before === 'talk' && !isUnnoticed && next.startMs - absence.fromMs >= LONG_AWAY_MS
-      ? 0.15
-      : 0);
+    (isLongAway && life?.successor && isOfDeployment(node.name) ? 0.2 : 0) +
+    (isLongAway && next.startBy?.before === 'talk' && !isUnnoticed ? 0.15 : 0);
   const young = life?.startBy !== undefined && absence.fromMs - life.startMs < 15_000;
   // What a process says in its last moment may be of the stop that ends the logs; where there is but one, it is why that ends.
   const leftMs = model.input.endMs - absence.fromMs;
@@ -186,7 +188,11 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
   const first = series[0];
   if (!node || !last || !first) throw new Error('a crash loop needs deaths');
   const ends = series.flatMap((absence) => (absence.life?.endBy ? [absence.life.endBy] : []));
-  const starts = (model.lives.get(node) ?? []).filter(
+  const lives = distinct(
+    model.lives.get(node) ?? [],
+    series.flatMap(({ life }) => life?.successor ?? []),
+  );
+  const starts = lives.filter(
     (life) =>
       life.startBy && life.startMs >= first.fromMs && life.startMs <= (last.toMs ?? last.fromMs) + 1_000,
   );
@@ -195,17 +201,18 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     [first.life?.endBy, ...missed].find((seen) => seen?.untimed === false)?.timeMs ??
     nextLife(model, first)?.startMs ??
     first.fromMs;
+  const culprits = distinct(series.map((absence) => absence.node));
+  const span = `between ${clock(startMs)} and ${clock(last.toMs ?? last.fromMs)}`;
   return {
     pattern: 'crash-loop',
-    culprits: [node],
+    culprits,
     nodes: distinct(
-      [node],
+      culprits,
       missed.map((seen) => seen.observer),
     ),
     startMs,
     endMs: isLastTry(model, series) ? undefined : last.toMs,
-    title: `${node.name} crashes at every start`,
-    summary: `${node.name} was started ${starts.length} times and died ${series.length} times between ${clock(startMs)} and ${clock(last.toMs ?? last.fromMs)}.`,
+    ...tellLoop(culprits, starts.length, series.length, span),
     proofs: [
       ...ends.slice(0, 4).map((seen) => proofOf(seen, 5)),
       ...ends.slice(0, 1).flatMap(recordBefore),

@@ -39,6 +39,28 @@ describe('a pod that falls silent among others', () => {
     expect(found[0]?.summary).toContain(`${OLD}-g5h6j took its place`);
   });
 
+  it('has crashed though nobody misses it, where the other starts long afterwards', () =>
+    expect(roots({ ...silent, ...pod(`${OLD}-g5h6j`, 325), ...gateway() })).toMatchObject([
+      { pattern: 'node-crash', culprits: [`${OLD}-x2k4q`] },
+    ]));
+
+  it('may have been deleted, and is no alarm, where the other starts at once', () =>
+    expect(roots({ ...silent, ...pod(`${OLD}-g5h6j`, 302), ...gateway() })).toEqual([]));
+
+  it('is the first of a loop where those that follow end after a few records', () => {
+    const brief = { ...pod(`${OLD}-g5h6j`, 310, 313), ...pod(`${OLD}-h6j7k`, 325, 328) };
+    const found = roots({ ...silent, ...brief, ...pod(`${OLD}-j7k8l`, 340), ...gateway() });
+    expect(found).toMatchObject([
+      { pattern: 'crash-loop', title: 'pods of orders end soon after they start' },
+    ]);
+    expect(found[0]?.culprits).toHaveLength(3);
+  });
+
+  it('is the first of no loop where those that follow run on', () => {
+    const more = { ...pod(`${OLD}-g5h6j`, 310), ...pod(`${OLD}-h6j7k`, 325), ...pod(`${OLD}-j7k8l`, 340) };
+    expect(roots({ ...silent, ...more, ...gateway() })).toMatchObject([{ pattern: 'node-crash' }]);
+  });
+
   it('has not where the other started before it ended', () =>
     expect(diagnoseLogs({ ...silent, ...pod(`${OLD}-g5h6j`, 290), ...gateway() })).toEqual([]));
 
