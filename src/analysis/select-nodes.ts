@@ -27,6 +27,8 @@ export function nodesNamed(given: string, directory: NodeDirectory): string[] {
   const lower = asked.toLowerCase();
   const exact = directory.nodes.filter((node) => node.name.toLowerCase() === lower || speaksIn(node, asked));
   if (exact.length > 0) return exact.map((node) => node.name);
+  const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
+  if (atSites.length > 0) return atSites.map((node) => node.name);
   // Looking up an address that nobody has adds it as a node: what was there before is what counts.
   const known = new Set(directory.nodes);
   const resolved = directory.resolve(asked);

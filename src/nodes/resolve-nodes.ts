@@ -10,6 +10,7 @@ import { addNumberedAddresses } from './numbered-addresses.ts';
 import { ownNames } from './own-names.ts';
 import { addServedAddresses } from './served-addresses.ts';
 import { addServiceNames } from './service-names.ts';
+import { siteOf, sitesOf, withinSite } from './sites-of.ts';
 import { successivePods } from './successive-pods.ts';
 import { addUnheardMembers } from './unheard-members.ts';
 import { addUnspokenAddresses } from './unspoken-addresses.ts';
@@ -47,13 +48,8 @@ function addSpeakers(
   directory: NodeDirectory,
   speakers: readonly HintedSpeaker[],
 ): Map<Node, HintedSpeaker[]> {
-  const groups = groupSpeakers(speakers);
-  const names = displayNames(groups.map((group) => group.lead));
-  const byName = new Map<string, HintedSpeaker[]>();
-  for (const group of groups) {
-    const name = names.get(group.lead.key) ?? group.lead.key;
-    byName.set(name, [...(byName.get(name) ?? []), ...group.members]);
-  }
+  const sites = sitesOf(speakers);
+  const byName = sites.length === 0 ? byNames(speakers) : new Map(sites.flatMap(byNamesInSite));
   const workloads = successivePods(byName);
   const members = new Map<Node, HintedSpeaker[]>();
   const nameOf = (own: string): string => (workloads.has(workloadOf(own)) ? workloadOf(own) : own);
@@ -67,6 +63,23 @@ function addSpeakers(
     members.set(node, list);
   }
   return members;
+}
+
+function byNames(speakers: readonly HintedSpeaker[]): Map<string, HintedSpeaker[]> {
+  const groups = groupSpeakers(speakers);
+  const names = displayNames(groups.map((group) => group.lead));
+  const byName = new Map<string, HintedSpeaker[]>();
+  for (const group of groups) {
+    const name = names.get(group.lead.key) ?? group.lead.key;
+    byName.set(name, [...(byName.get(name) ?? []), ...group.members]);
+  }
+  return byName;
+}
+
+/** `eu/db-0`: the name that a node has in its site, after that of the site. */
+function byNamesInSite(speakers: readonly HintedSpeaker[]): [string, HintedSpeaker[]][] {
+  const site = siteOf(speakers[0]?.source ?? '');
+  return [...byNames(speakers.map(withinSite))].map(([name, own]) => [site + name, own]);
 }
 
 /** Names under which a node speaks of itself; a name that several claim is nobody's, an address may be shared. */

@@ -19,6 +19,8 @@ const WAYS = {
     isTwin: true,
     fits: (own, other) => other !== own && other.faults.length === 0 && other.system === own.system,
   },
+  /** The same under the same names, as in another region or stage. */
+  namesake: { count: 1, isTwin: true, fits: (own, other) => WAYS.twin.fits(own, other) },
   /** A system with a fault of its own, of another kind: both are to be told. */
   'two-faults': {
     count: 1,
@@ -73,7 +75,7 @@ function companyOf(incident, place, { count, fits, isTwin }) {
 
 function write(together, target) {
   const truths = together.map(({ logs, files, system, endMs, names }, i) => {
-    const named = (text) => (WAYS[way].isTwin && i > 0 ? asTwin(text, names) : text);
+    const named = (text) => (WAYS[way].isTwin && i > 0 ? asTwin(text, way === 'twin' ? names : []) : text);
     const placed = (text) => named(moved(text, together[0].endMs - endMs)).replace(NETWORK, `10.${120 + i}.`);
     for (const file of files) {
       const path = join(target, 'logs', values.flat ? '' : `${system}-${i}`, named(file));
@@ -92,8 +94,10 @@ function write(together, target) {
   writeFileSync(join(target, 'truth.json'), `${JSON.stringify(truth, null, 1)}\n`);
 }
 
-/** The same text of hosts whose names begin with `x`, and whose long ids are others. */
+/** The same text of hosts whose long ids are others, and whose names begin with `x`. */
 function asTwin(text, names) {
   const named = new RegExp(`(?<![A-Za-z\\d])(?:${names.join('|')})(?![A-Za-z\\d])`, 'g');
-  return text.replace(named, 'x$&').replace(ID, (id) => [...id].reverse().join(''));
+  return (names.length > 0 ? text.replace(named, 'x$&') : text).replace(ID, (id) =>
+    [...id].reverse().join(''),
+  );
 }

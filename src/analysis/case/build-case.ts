@@ -8,12 +8,14 @@ import { FactCollector } from '../../facts/fact-collector.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
+import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
 import { joinFellows } from '../../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import { kindResolver } from '../../nodes/node-kinds.ts';
 import { type NamingLine, placeAddresses } from '../../nodes/place-addresses.ts';
 import { placeUpstreams } from '../../nodes/place-upstreams.ts';
 import { resolveNodes } from '../../nodes/resolve-nodes.ts';
+import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
@@ -45,19 +47,35 @@ interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors'> {
 
 /** Resolves who is who, places every sighting on one time line and states the facts of each node. */
 export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
-  const whole = readNodes(scan, catalogue, [...scan.speakers.values()]);
+  const speakers = [...scan.speakers.values()];
+  const whole = readNodes(scan, catalogue, resolve(scan, speakers), speakers);
   const { speakersOf, collectors } = whole;
   const input = tell(whole);
-  const parts = partSystems(input, speakersOf);
-  const systems = parts.length > 1 ? parts.map((nodes) => tell(readPart(whole, nodes))) : [input];
+  const sites = sitesOf(speakers);
+  const partOf = (own: readonly SpeakerScan[]): Reading => readPart(whole, own, sites.length > 0);
+  const systemsOf = (reading: Reading, told = tell(reading)): Case[] => {
+    const parts = partSystems(told, reading.speakersOf);
+    if (parts.length < 2) return [told];
+    return parts.map((nodes) => tell(partOf(nodes.flatMap((node) => reading.speakersOf.get(node) ?? []))));
+  };
+  const systems = sites.length > 0 ? sites.flatMap((own) => systemsOf(partOf(own))) : systemsOf(whole, input);
   return { input, systems, speakersOf, collectors };
 }
 
-/** Finds out who is who among some speakers, and gathers what each node wrote. */
-function readNodes(scan: LogScan, catalogue: Catalogue, speakers: readonly SpeakerScan[]): Reading {
-  const directory = resolveNodes(speakers, (key) =>
+/** Finds out who is who among some speakers. */
+function resolve(scan: LogScan, speakers: readonly HintedSpeaker[]): NodeDirectory {
+  return resolveNodes(speakers, (key) =>
     [...(scan.speakers.get(key)?.facts.kinds.keys() ?? [])].map((id) => scan.miner.resolve(id)),
   );
+}
+
+/** Gathers what each node wrote. */
+function readNodes(
+  scan: LogScan,
+  catalogue: Catalogue,
+  directory: NodeDirectory,
+  speakers: readonly SpeakerScan[],
+): Reading {
   const speakersOf = new Map<Node, SpeakerScan[]>();
   const collectors = new Map<Node, FactCollector>();
   for (const node of directory.nodes.filter((each) => each.speakers.length > 0)) {
@@ -70,15 +88,11 @@ function readNodes(scan: LogScan, catalogue: Catalogue, speakers: readonly Speak
 }
 
 /** One system read as if there were no other, its nodes under the names that they have among all. */
-function readPart({ scan, catalogue, directory, speakersOf }: Reading, nodes: readonly Node[]): Reading {
-  const part = readNodes(
-    scan,
-    catalogue,
-    nodes.flatMap((node) => speakersOf.get(node) ?? []),
-  );
-  for (const node of part.speakersOf.keys())
-    node.name = directory.ofSpeaker(node.speakers[0] ?? '')?.name ?? node.name;
-  return part;
+function readPart(whole: Reading, speakers: readonly SpeakerScan[], isInSite: boolean): Reading {
+  const directory = resolve(whole.scan, isInSite ? speakers.map(withinSite) : speakers);
+  for (const node of directory.nodes)
+    node.name = whole.directory.ofSpeaker(node.speakers[0] ?? '')?.name ?? node.name;
+  return readNodes(whole.scan, whole.catalogue, directory, speakers);
 }
 
 /** What the nodes of a reading say, on one time line. */

@@ -1,0 +1,79 @@
+import { groupBy } from '../statistics/group-by.ts';
+import { isAddress } from './address.ts';
+import { familyOf } from './family-of.ts';
+import type { HintedSpeaker } from './group-speakers.ts';
+import { ownNames } from './own-names.ts';
+
+/** Logs of one name that make two folders copies of one layout; hosts that make a folder more than a machine. */
+const SEVERAL = 2;
+/** A machine may well have two logs that name none but its own callers. */
+const MANY_LOGS = 3;
+
+/** A top folder, and what its logs tell of addresses. */
+interface Folder {
+  /** Its sources, from the folder on. */
+  paths: ReadonlySet<string>;
+  own: ReadonlySet<string>;
+  named: ReadonlySet<string>;
+}
+
+/**
+ * The speakers of each installation, where the top folders hold one system several times under the same names (`eu/db-0.log`,
+ * `us/db-0.log`) and none speaks of the hosts of another: a name then means the node of the speaker's own folder. None where
+ * the folders may be the machines of one system.
+ */
+export function sitesOf<T extends HintedSpeaker>(speakers: readonly T[]): T[][] {
+  const byFolder = groupBy(speakers, ({ source }) => siteOf(source));
+  if (byFolder.size < SEVERAL || byFolder.has('')) return [];
+  const folders = [...byFolder.values()].map(folderOf);
+  const othersOf = (one: Folder): Folder[] => folders.filter((other) => other !== one);
+  const areSites = folders.every(
+    (one) =>
+      othersOf(one).some(({ paths }) => sharedBy(one.paths, paths).length >= SEVERAL) &&
+      othersOf(one).every((other) => areApart(one, other)),
+  );
+  return areSites ? [...byFolder.values()] : [];
+}
+
+/** The top folder of a source with its slash; empty where it lies in none. */
+export function siteOf(source: string): string {
+  return source.slice(0, source.indexOf('/') + 1);
+}
+
+/** A speaker as it would be if its site were all that was given. */
+export function withinSite(speaker: HintedSpeaker): HintedSpeaker {
+  const { key, source, rawNode, records, hints, facts } = speaker;
+  return {
+    key,
+    source: source.slice(siteOf(source).length),
+    rawNode,
+    records,
+    hints,
+    ...(facts && { facts }),
+  };
+}
+
+function folderOf(speakers: readonly HintedSpeaker[]): Folder {
+  return {
+    paths: new Set(speakers.map((speaker) => withinSite(speaker).source)),
+    own: new Set(speakers.flatMap((speaker) => [...ownNames([speaker], '')].filter(isAddress))),
+    named: new Set(speakers.flatMap(({ hints }) => [...hints.addresses.keys()])),
+  };
+}
+
+/** Two installations may use the same private addresses: then each has them as its own. */
+function areApart(one: Folder, other: Folder): boolean {
+  const shared = sharedBy(one.named, other.named);
+  if (one.own.size >= SEVERAL) return shared.every((host) => one.own.has(host) || !other.own.has(host));
+  return shared.length === 0 && one.paths.size >= MANY_LOGS && (one.named.size >= SEVERAL || hasMembers(one));
+}
+
+/** Whether two of the files or folders in it are numbered members of one kind. */
+function hasMembers({ paths }: Folder): boolean {
+  const names = new Set([...paths].map((path) => path.split(/[./]/)[0] ?? ''));
+  return new Set([...names].map(familyOf)).size < names.size;
+}
+
+function sharedBy(some: ReadonlySet<string>, others: ReadonlySet<string>): string[] {
+  return [...some].filter((each) => others.has(each));
+}
