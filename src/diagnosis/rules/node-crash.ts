@@ -171,12 +171,10 @@ function wasQuiet({ input }: ClusterModel, { node, fromMs }: Absence): boolean {
 const NOTICED_LATE_MS = 5_000;
 
 /** When others lost it; where that took them long and it had been talkative, when its next record was due. */
-function deathMs(
-  model: ClusterModel,
-  { node, fromMs, toMs }: Absence,
-  lost: Observation | undefined,
-): number {
-  if (lost === undefined || lost.timeMs > (toMs ?? lost.timeMs)) return fromMs;
+function deathMs(model: ClusterModel, absence: Absence, lost: Observation | undefined): number {
+  const { node, fromMs, toMs } = absence;
+  const againMs = nextLife(model, absence)?.startMs ?? toMs;
+  if (lost === undefined || lost.timeMs > (againMs ?? lost.timeMs)) return fromMs;
   if (settledWithFellows(model, node, fromMs, lost.timeMs)) return lost.timeMs;
   const stall = stallsOf(model).find((each) => each.node === node && Math.abs(each.startMs - fromMs) < 1_000);
   return stall && stall.dueMs < lost.timeMs - NOTICED_LATE_MS ? stall.dueMs : lost.timeMs;
