@@ -1,6 +1,16 @@
 // Consul: three servers, an agent on each of three hosts with ferry programs that it checks and that use its store.
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
+import {
+  edited,
+  failsOnce,
+  inSteps,
+  memberAdded,
+  misconfigured,
+  readOnly,
+  restartedTooFast,
+  wiped,
+} from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -17,6 +27,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
 
 const SERVERS = ['consul1', 'consul2', 'consul3'];
@@ -142,6 +153,24 @@ export const system = {
       },
       heal: (_lab, [host]) => limit(host, 'nofile', '4096:', AGENT),
     },
+    'data-not-permitted': failsOnce('consul3', readOnly('/srv/data')),
+    'other-cluster': misconfigured(
+      'consul3',
+      wiped('/srv/data', edited('/srv/consul.json', '"datacenter": "port"', '"datacenter": "harbour"')),
+      { pattern: 'network-partition', after: 20 },
+    ),
+    'restarted-too-fast': restartedTooFast(['consul1', 'consul2']),
+    'healthy-agent-added': memberAdded('app4', addAgent),
+    'healthy-log-level': inSteps(
+      'the log level of all agents debug for a while, by two reloads',
+      reloadWithLevel,
+      ['debug', 'info'],
+      { apartSeconds: 15 },
+    ),
+    'packet-loss': losePackets('consul2', 50, { also: ['membership-flapping', 'leader-election-churn'] }),
+    rejected: reject(leader, [...SERVERS, ...Object.keys(PROGRAMS)], 'tcp-reset'),
+    'peer-port-blocked': blockPorts(leader, [8300, 8301, 8302]),
+    'cpu-starved': starve(leader, 0.1),
   },
 };
 
@@ -187,4 +216,18 @@ function configure(lab, host, certificate = TLS.own) {
     services: programsOf(host).includes('board') ? [{ name: 'board', port: 8000, check }] : [],
   };
   writeFile(host, '/srv/consul.json', JSON.stringify(settings, null, 2));
+}
+
+function addAgent(lab, host) {
+  run(host, ['ln', '-s', `${installFromConda('consul')}/bin`, '/srv/bin']);
+  configure(lab, host);
+  lab.startHost(host);
+}
+
+function reloadWithLevel(lab, level) {
+  return lab.hosts().map((host) => {
+    configure(lab, host);
+    run(host, ['sed', '-i', `1a "log_level": "${level}",`, '/srv/consul.json']);
+    return run(host, ['/srv/bin/consul', 'reload']);
+  });
 }

@@ -1,5 +1,16 @@
 // etcd: three members.
 import { certify, TLS } from '../certificates.mjs';
+import {
+  failsAgain,
+  inSteps,
+  memberAdded,
+  misconfigured,
+  portTaken,
+  restartedTooFast,
+  startedWith,
+  unreachable,
+  wiped,
+} from '../changes.mjs';
 import { rot, rotAtRest, supervise } from '../damage.mjs';
 import {
   crash,
@@ -16,6 +27,15 @@ import {
   slowDisk,
   stopGently,
 } from '../faults.mjs';
+import {
+  blockPorts,
+  largeWrites,
+  loseLargePackets,
+  losePackets,
+  reboot,
+  reject,
+  starve,
+} from '../grey-faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, rebuild, staggeredStart } from '../operations.mjs';
 
@@ -168,6 +188,43 @@ export const system = {
       also: ['crash-loop'],
       where: () => ({ files: '/srv/etcd/member/wal/*.wal', at: 2000, bytes: 4 }),
     }),
+    'port-taken': failsAgain(follower, portTaken(2380), { match: 'etcd' }),
+    'bound-to-localhost': unreachable(follower, startedWith({ 'listen-peer-urls': 'http://127.0.0.1:2380' })),
+    'other-cluster': misconfigured(
+      follower,
+      wiped('/srv/etcd', startedWith({ 'initial-cluster-token': 'staging' })),
+      { pattern: 'network-partition', also: ['state-divergence'] },
+    ),
+    'other-cluster-of-its-own': misconfigured(
+      'etcd-c',
+      wiped('/srv/etcd', startedWith({ 'initial-cluster': 'etcd-c=http://10.90.1.3:2380' })),
+      { pattern: 'split-brain', also: ['state-divergence', 'network-partition'] },
+    ),
+    'restarted-too-fast': restartedTooFast(['etcd-a', 'etcd-b']),
+    'healthy-learner-added': memberAdded('etcd-d', joinAsLearner),
+    'healthy-admin-mistakes': inSteps(
+      'a user and a role made; four commands mistyped',
+      (lab, step) => etcdctl(lab, step.split(' ')),
+      [
+        'user add shop:secret',
+        'user grant-role shop writers',
+        'role add writer',
+        'user grant-role shop writer',
+        'user add shop:other',
+        'lease revoke 1234abcd',
+        'compact 999999',
+        'compact 20',
+      ],
+    ),
+    'packet-loss': losePackets(leader, 55, { also: ['membership-flapping', 'leader-election-churn'] }),
+    'large-packets-lost': loseLargePackets(follower, 1000, {
+      also: ['replication-lag'],
+      leadUp: largeWrites((lab, value) => `etcdctl --endpoints=${endpoints(lab)} put large ${value}`),
+    }),
+    rejected: reject(follower, HOSTS, 'tcp-reset'),
+    'peer-port-blocked': blockPorts(leader, [2380]),
+    'cpu-starved': starve(leader, 0.1),
+    'machine-rebooted': reboot(follower),
   },
 };
 
@@ -244,4 +301,15 @@ export async function leave(lab, host) {
 
 function isUp(lab) {
   return etcdctl(lab, ['endpoint', 'health']) !== undefined;
+}
+
+/** The host is a learner first, and promoted once it has caught up. */
+async function joinAsLearner(lab, host) {
+  const add = ['member', 'add', host.name, '--learner', `--peer-urls=http://${host.ip}:2380`];
+  const [, id] = etcdctl(lab, add).match(/Member +(\w+)/);
+  lab.members = [...lab.members, host.name];
+  host.settings = { 'initial-cluster-state': 'existing' };
+  await lab.startHost(host);
+  await lab.sleep(10);
+  await lab.until(`${host.name} is promoted`, () => etcdctl(lab, ['member', 'promote', id]));
 }

@@ -1,4 +1,5 @@
 // MariaDB Galera: three nodes that certify each other's transactions, a shop that writes to one of them.
+import { failsAgain, failsOnce, inSteps, memberAdded, portTaken, startedWith, wiped } from '../changes.mjs';
 import {
   crash,
   crashLoop,
@@ -12,6 +13,7 @@ import {
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
+import { blockPorts, loseLargePackets, losePackets, reboot, starve } from '../grey-faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, rebuild, stopBy } from '../operations.mjs';
 
@@ -68,6 +70,7 @@ export const galeraOn = (hosts) => ({
         `--wsrep-node-name=${host.name}`,
         '--wsrep-sst-method=rsync',
         ...(lab.scenario.options ?? []),
+        ...(host.settings ?? []),
         ...(isFirst ? ['--wsrep-new-cluster'] : []),
       ],
       { user: 'mysql' },
@@ -143,6 +146,36 @@ export const system = {
     'healthy-member-rebuilt': rebuild('maria3', '/srv/db', { seconds: 25 }),
     'healthy-backup': plannedOn('maria3', '{culprits} desynced, dumped, and synced again', backUp),
     'healthy-left-stopped': leftStopped('maria2'),
+    'port-taken': failsOnce('maria3', portTaken(4567), { match: 'mariadbd', after: 22 }),
+    'setting-mistyped': failsAgain('maria2', startedWith(['--innodb-bufer-pool-size=64M']), {
+      also: ['node-crash', 'membership-flapping'],
+      times: 12,
+      after: 40,
+    }),
+    'other-cluster': failsAgain('maria3', wiped('/srv/db', startedWith(['--wsrep-cluster-name=staging'])), {
+      also: ['node-crash', 'network-partition'],
+      times: 21,
+      after: 30,
+    }),
+    'healthy-node-added': memberAdded('maria4', addNode, { seconds: 5 }),
+    'healthy-migration': inSteps(
+      'a schema migration with one mistyped statement, a table rebuilt, settings changed, the logs flushed',
+      (lab, step) => lab.ask(lab.host('maria2'), ['mariadb', ...CLIENT, '-e', step]),
+      [
+        'alter table shop.orders add note text',
+        'create index by_time on shop.orders (created)',
+        'create index by_time on shop.orders (at)',
+        'optimize table shop.orders',
+        'set global wsrep_slave_threads = 4',
+        'set global innodb_buffer_pool_size = 67108864',
+        'flush logs',
+      ],
+    ),
+    'packet-loss': losePackets('maria3', 50, { also: ['membership-flapping'], after: 30 }),
+    'large-packets-lost': loseLargePackets('maria2', 800, { after: 30 }),
+    'peer-port-blocked': blockPorts('maria1', [4567]),
+    'cpu-starved': starve('maria2', 0.1, { after: 25 }),
+    'machine-rebooted': reboot('maria2'),
   },
 };
 
@@ -166,4 +199,10 @@ async function backUp(lab, host) {
   run(host, ['mariadb-dump', ...SOCKET, '--lock-all-tables', '--result-file=/srv/shop.sql', 'shop']);
   await lab.sleep(15);
   desync('off');
+}
+
+async function addNode(lab, host) {
+  run(host, ['install', '-d', '-o', 'mysql', '/srv/db']);
+  await lab.startHost(host);
+  await lab.until(`${host.name} is synced`, () => stateOf(lab, host) === 'Synced', 80);
 }

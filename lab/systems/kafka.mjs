@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { edited, failsAgain, inSteps, unreachable, wiped } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -124,6 +125,30 @@ const scenarios = {
     inject: (lab, [host]) => restartWithPassword(lab, host, 'wrong'),
     heal: (lab, [host]) => restartWithPassword(lab, host, 'right'),
   },
+  'bound-to-localhost': unreachable(
+    ordinary,
+    edited('/srv/server.properties', '//kafka.:9092', '//localhost:9092'),
+    { stop: stopBroker },
+  ),
+  'other-cluster-same-id': failsAgain(
+    'kafka3',
+    wiped('/srv/data/kafka', edited('/srv/server.properties', 'broker.id=3', 'broker.id=2')),
+    { stop: stopBroker, times: 8 },
+  ),
+  'healthy-topics-changed': inSteps(
+    'a topic made, widened and deleted; the retention of the readings changed',
+    (lab, step) => tool(lab, ...step),
+    [
+      ['TopicCommand', '--create --topic trials --partitions 2 --replication-factor 3'],
+      ['TopicCommand', '--alter --topic trials --partitions 4'],
+      [
+        'ConfigCommand',
+        '--alter --entity-type topics --entity-name readings --add-config retention.ms=86400000',
+      ],
+      ['TopicCommand', '--delete --topic trials'],
+    ],
+    { apartSeconds: 5 },
+  ),
 };
 
 export const system = {

@@ -1,6 +1,16 @@
 // MongoDB: a replica set of three members that know each other by a key file, a depot that writes, an office that reads.
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import {
+  clientRedeployed,
+  edited,
+  failsAgain,
+  failsOnce,
+  inSteps,
+  ownedByRoot,
+  restartedTooFast,
+  unreachable,
+} from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import { rotAtRest } from '../damage.mjs';
 import {
@@ -15,6 +25,7 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 
@@ -168,6 +179,29 @@ export const system = {
       everySeconds: 8,
       after: 20,
     }),
+    'data-not-permitted': failsOnce('db3', ownedByRoot('/srv/db', 'daemon')),
+    'setting-mistyped': failsAgain('db2', edited('/srv/mongod.conf', 'cacheSizeGB', 'cacheSizeGb')),
+    'bound-to-localhost': unreachable('db3', edited('/srv/mongod.conf', '0.0.0.0', '127.0.0.1')),
+    'restarted-too-fast': restartedTooFast(['db2', 'db3']),
+    'healthy-settings-changed': inSteps(
+      'a user made and its password changed, an index made and dropped, one command mistyped, the log level debug for a while',
+      (lab, step) => command(lab, 'db1', step, 'setParameter' in step ? 'admin' : 'parcels'),
+      [
+        { createUser: 'anna', pwd: 'first', roles: ['read'] },
+        { updateUser: 'anna', pwd: 'second' },
+        { setParameter: 1, logLevel: 1 },
+        { createIndexes: 'parcels', indexes: [{ key: { station: 1 }, name: 'station' }] },
+        { dropIndexes: 'parcels', index: 'staton' },
+        { setParameter: 1, logLevel: 0 },
+        { dropIndexes: 'parcels', index: 'station' },
+      ],
+    ),
+    'healthy-client-redeployed': clientRedeployed('depot', (lab) => startApplication(lab, 'depot')),
+    'packet-loss': losePackets(primary, 60, { also: ['latency-spike'] }),
+    'large-packets-lost': loseLargePackets('db3', 700, { also: ['replication-lag'] }),
+    rejected: reject(primary, HOSTS, 'icmp-host-prohibited'),
+    'cpu-starved': starve(primary, 0.2),
+    'machine-rebooted': reboot(primary),
   },
 };
 

@@ -1,5 +1,15 @@
 // NATS: three servers with a replicated JetStream stream, a shop that publishes orders and waits for their acks.
 import { fileURLToPath } from 'node:url';
+import {
+  edited,
+  failsAgain,
+  failsOnce,
+  inSteps,
+  misconfigured,
+  portTaken,
+  restartedTooFast,
+  wiped,
+} from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -15,12 +25,14 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, maintenance, staggeredStart, stopBy } from '../operations.mjs';
 
 const HOSTS = ['nats-a', 'nats-b', 'nats-c'];
 const CLIENT = ['/usr/bin/python3', fileURLToPath(new URL('../services/nats_client.py', import.meta.url))];
 const STREAM = { name: 'ORDERS', subjects: ['orders.*'], num_replicas: 3, storage: 'file' };
+const RETURNS = { ...STREAM, name: 'RETURNS', subjects: ['returns.*'] };
 
 /** The server sends its clients away, hands over what it leads, and ends. */
 const lameDuck = stopBy('SIGUSR2');
@@ -140,6 +152,39 @@ export const system = {
         files: '/srv/js/jetstream/*/streams/ORDERS/msgs/*.blk /srv/js/jetstream/*/streams/ORDERS/meta.inf',
       }),
     }),
+    'port-taken': failsOnce('nats-c', portTaken(4222), { match: 'nats-server' }),
+    'setting-mistyped': failsAgain('nats-b', edited('/srv/nats.conf', 'max_file_store', 'max_files_store')),
+    'other-cluster': misconfigured(
+      'nats-c',
+      wiped('/srv/js', edited('/srv/nats.conf', 'name: shop', 'name: staging')),
+      { pattern: 'network-partition', also: ['membership-flapping'] },
+    ),
+    'restarted-too-fast': restartedTooFast(['nats-b', 'nats-c'], { stop: lameDuck }),
+    'healthy-streams-changed': inSteps(
+      'a stream and a consumer made, changed and deleted; one name mistyped',
+      (lab, [subject, body]) => api(lab, subject, body && JSON.stringify(body)),
+      [
+        ['STREAM.CREATE.RETURNS', RETURNS],
+        [
+          'CONSUMER.DURABLE.CREATE.RETURNS.desk',
+          { stream_name: 'RETURNS', config: { durable_name: 'desk', ack_policy: 'explicit' } },
+        ],
+        ['STREAM.UPDATE.RETURNS', { ...RETURNS, max_msgs: 1000 }],
+        ['STREAM.DELETE.RETRUNS'],
+        ['STREAM.DELETE.RETURNS'],
+        ['STREAM.CREATE.RETURNS', RETURNS],
+      ],
+    ),
+    'healthy-log-rotated': planned(
+      'the log level debug for 10 s by two reloads, then the logs rotated',
+      debugAndRotate,
+      { settings: 'log_file: /srv/nats.log\ndebug: false\n' },
+    ),
+    'packet-loss': losePackets(leader, 60),
+    rejected: reject('nats-c', HOSTS, 'icmp-host-prohibited'),
+    'peer-port-blocked': blockPorts('nats-a', [6222]),
+    'cpu-starved': starve(leader, 0.1),
+    'machine-rebooted': reboot(leader),
   },
 };
 
@@ -181,4 +226,20 @@ cluster {
 }
 ${lab.scenario.settings}`;
   writeFile(host, '/srv/nats.conf', settings);
+}
+
+async function debugAndRotate(lab) {
+  const hosts = HOSTS.map(lab.host);
+  for (const debug of [true, false]) {
+    for (const host of hosts) {
+      run(host, ['sed', '-i', `s/^debug: .*/debug: ${debug}/`, '/srv/nats.conf']);
+      signal(host, 'SIGHUP');
+    }
+    await lab.sleep(10);
+  }
+  for (const host of hosts) {
+    run(host, ['mv', '/srv/nats.log', '/srv/nats.log.1']);
+    signal(host, 'SIGUSR1');
+    for (const end of ['log', 'log.1']) lab.collect(host, `/srv/nats.${end}`, `${host.name}.${end}`);
+  }
 }

@@ -1,5 +1,7 @@
 // Patroni: three PostgreSQL servers that Patroni keeps, over one ZooKeeper server.
+import { failsOnce, inSteps, portTaken } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, stopBy } from '../operations.mjs';
 import { startZookeeper } from './zookeeper.mjs';
@@ -188,6 +190,28 @@ export const system = {
     ),
     'healthy-full-restart': fullRestart(leaderLast, { stop: stopPatroni, isUp: leader, reaps: true }),
     'healthy-left-stopped': leftStopped(replica, { stop: stopPatroni, reaps: true }),
+    'port-taken': failsOnce(replica, portTaken(8008), {
+      stop: stopPatroni,
+      match: '/usr/bin/patroni',
+      reaps: true,
+      after: 20,
+    }),
+    'healthy-settings-changed': inSteps(
+      'settings changed by patronictl edit-config and reloaded; the cluster paused and resumed',
+      (lab, step) => lab.ask(lab.host('db-a'), ['patronictl', '-c', '/srv/patroni.yml', ...step.split(' ')]),
+      [
+        'edit-config shop -p work_mem=8MB --force',
+        'edit-config shop -s loop_wait=5 --force',
+        'reload shop --force',
+        'pause shop',
+        'resume shop',
+      ],
+      { apartSeconds: 6, reaps: true },
+    ),
+    'packet-loss': losePackets(leader, 60, { reaps: true }),
+    rejected: reject(leader, [...HOSTS, 'zk'], 'icmp-admin-prohibited', { reaps: true }),
+    'cpu-starved': starve(leader, 0.1, { reaps: true }),
+    'machine-rebooted': reboot(leader, { reaps: true }),
   },
 };
 

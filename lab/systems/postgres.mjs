@@ -1,6 +1,17 @@
 // PostgreSQL: a primary and two streaming standbys, an application that writes and one that watches.
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
+import {
+  clientRedeployed,
+  edited,
+  failsAgain,
+  failsOnce,
+  inSteps,
+  memberAdded,
+  ownedByRoot,
+  portTaken,
+  unreachable,
+} from '../changes.mjs';
 import { rot, rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -13,6 +24,7 @@ import {
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
+import { largeWrites, loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
 import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
 
@@ -66,7 +78,7 @@ export const system = {
     lab.node('client', lab.host('client'));
   },
   startHost(lab, host) {
-    if (HOSTS.includes(host.name) && pidsOn(host, BIN).length === 0)
+    if (host.name !== 'client' && pidsOn(host, BIN).length === 0)
       lab.start(host, [`${BIN}/postgres`, '-D', DATA], AS);
   },
   async ready(lab) {
@@ -223,6 +235,52 @@ export const system = {
       stop,
       where: lastCheckpoint,
     }),
+    'port-taken': failsOnce('db2', portTaken(5432), { stop, match: BIN }),
+    'data-not-permitted': failsAgain('db3', ownedByRoot(DATA, 'postgres'), { stop }),
+    'bound-to-localhost': unreachable('db1', edited(`${DATA}/postgresql.conf`, "'[*]'", "'localhost'"), {
+      stop,
+    }),
+    'healthy-standby-added': memberAdded('db4', addStandby),
+    'healthy-migration': inSteps(
+      'a schema migration with two mistyped statements, VACUUM FULL and REINDEX',
+      (lab, step) => sql(lab, 'db1', step),
+      [
+        'create table items as select i, md5(i::text) from generate_series(1, 100000) i',
+        'alter table order add note text',
+        'alter table orders add note text',
+        'create index concurrently on orders (created)',
+        'create index concurrently on orders (at)',
+        'vacuum full',
+        'reindex table concurrently orders',
+        'drop table items',
+      ],
+    ),
+    'healthy-password-changed': inSteps(
+      'a role made, its password changed and then mistyped twice; the log level debug for a while',
+      asRole,
+      [
+        ['app', 'app', "create role anna login password 'first'"],
+        ['app', 'app', 'alter system set log_min_messages = debug1'],
+        ['app', 'app', 'select pg_reload_conf()'],
+        ['anna', 'first', "alter role anna password 'second'"],
+        ['anna', 'first', 'select 1'],
+        ['anna', 'secnod', 'select 1'],
+        ['anna', 'second', 'select 1'],
+        ['app', 'app', 'alter system reset log_min_messages'],
+        ['app', 'app', 'select pg_reload_conf()'],
+      ],
+    ),
+    'healthy-client-redeployed': clientRedeployed('client'),
+    'packet-loss': losePackets('db2', 60),
+    'large-packets-lost': loseLargePackets('db3', 1200, {
+      also: ['replication-lag'],
+      leadUp: largeWrites(
+        (_lab, value) =>
+          `${BIN}/psql 'host=db1 user=app password=app dbname=postgres' -c "select pg_logical_emit_message(true, 'lab', '${value}')"`,
+      ),
+    }),
+    rejected: reject('db1', HOSTS, 'tcp-reset'),
+    'machine-rebooted': reboot('db1'),
   },
 };
 
@@ -323,4 +381,16 @@ function lastCheckpoint(_lab, host) {
   const [, file] = control.match(/REDO WAL file: +(\w+)/);
   const [, position] = control.match(/checkpoint location: +\w+\/(\w+)/);
   return { files: `${DATA}/pg_wal/${file}`, at: (Number.parseInt(position, 16) % 2 ** 24) + 32 };
+}
+
+function addStandby(lab, host) {
+  run(host, ['ln', '-s', run(lab.host('db1'), ['readlink', BIN]).trim(), BIN]);
+  run(host, ['install', '-d', '-o', 'postgres', '/srv/pg']);
+  return copyPrimary(lab, host);
+}
+
+/** A statement sent to the primary from the client's host; undefined when it fails. */
+function asRole(lab, [user, password, text]) {
+  const address = `host=db1 dbname=postgres user=${user} password=${password}`;
+  return lab.ask(lab.host('client'), [`${BIN}/psql`, address, '-c', text]);
 }

@@ -1,5 +1,6 @@
 // RabbitMQ: three nodes in a cluster.
 import { fileURLToPath } from 'node:url';
+import { clientRedeployed, edited, failsAgain, failsOnce, inSteps, portTaken } from '../changes.mjs';
 import {
   crash,
   crashLoop,
@@ -15,6 +16,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { decommission, fullRestart, plannedOn, stopBy } from '../operations.mjs';
 
@@ -181,6 +183,33 @@ export const system = {
         operate(host, 'rabbitmq-upgrade', 'revive');
       },
     ),
+    'setting-mistyped': failsOnce('mq3', edited('/srv/rabbitmq.conf', 'net_ticktime', 'net_tick_time'), {
+      stop: shutDown,
+      match: 'beam',
+      after: 25,
+    }),
+    'port-taken': failsAgain('mq3', portTaken(5672), { stop: shutDown, match: 'beam', times: 10, after: 25 }),
+    'healthy-settings-changed': inSteps(
+      'a virtual host, a user and a policy made and removed, a password changed and mistyped once, the log level debug for a while',
+      (lab, step) => control(lab, step),
+      [
+        'add_vhost staging',
+        'add_user billing first',
+        'set_log_level debug',
+        'change_password billing second',
+        'authenticate_user billing secnod',
+        'set_policy limit ^orders {"max-length":100000}',
+        'set_log_level info',
+        'delete_vhost staging',
+        'delete_user billing',
+      ],
+      { apartSeconds: 1 },
+    ),
+    'healthy-client-redeployed': clientRedeployed('client'),
+    'packet-loss': losePackets('mq2', 60, { after: 25 }),
+    rejected: reject('mq3', HOSTS, 'tcp-reset'),
+    'peer-port-blocked': blockPorts('mq3', [25672]),
+    'machine-rebooted': reboot('mq3', { after: 30 }),
   },
 };
 

@@ -1,5 +1,7 @@
 // Redis Cluster: three masters with a replica each, on six hosts.
+import { failsAgain, memberAdded, readOnly, startedWith, unreachable } from '../changes.mjs';
 import { crash, cutOff, oneWay, pause, restartEach } from '../faults.mjs';
+import { loseLargePackets, losePackets } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
 
 const HOSTS = ['shard-a1', 'shard-b1', 'shard-c1', 'shard-a2', 'shard-b2', 'shard-c2'];
@@ -24,10 +26,9 @@ export const redisClusterOn = (hosts) => ({
       appendonly: 'yes',
       'protected-mode': 'no',
     };
-    const options = Object.entries({ ...settings, ...lab.scenario.settings }).flatMap(([key, value]) => [
-      `--${key}`,
-      String(value),
-    ]);
+    const options = Object.entries({ ...settings, ...lab.scenario.settings, ...host.settings }).flatMap(
+      ([key, value]) => [`--${key}`, String(value)],
+    );
     lab.start(host, ['redis-server', ...options]);
   },
   async ready(lab) {
@@ -67,5 +68,22 @@ export const system = {
     'one-way': oneWay('shard-a1', HOSTS.slice(1), { also: ['network-partition'] }),
     'isolate-other-master': cutOff('shard-b1', { seconds: 18 }),
     'other-master-pause': pause('shard-a1', { match: 'redis-server', seconds: 16 }),
+    'data-not-permitted': failsAgain('shard-b2', readOnly('/srv')),
+    'bound-to-localhost': unreachable('shard-c1', startedWith({ bind: '127.0.0.1' })),
+    'healthy-shard-added': memberAdded('shard-d1', addShard),
+    'packet-loss': losePackets('shard-c1', 65),
+    'large-packets-lost': loseLargePackets('shard-a1', 1200),
   },
 };
+
+/** The host becomes a master, and is given 300 slots. */
+async function addShard(lab, host) {
+  const cli = (words) => run(lab.host('client'), ['redis-cli', ...words.split(' ')], { seconds: 60 });
+  const first = `${lab.host(HOSTS[0]).ip}:6379`;
+  await lab.startHost(host);
+  await lab.sleep(2);
+  cli(`--cluster add-node ${host.ip}:6379 ${first}`);
+  await lab.sleep(6);
+  const id = cli(`-h ${host.ip} cluster myid`).trim();
+  cli(`--cluster reshard ${first} --cluster-from all --cluster-to ${id} --cluster-slots 300 --cluster-yes`);
+}

@@ -1,4 +1,5 @@
 // Redis with Sentinel: a master and two replicas, a sentinel beside each.
+import { edited, failsAgain, failsOnce, inSteps, memberAdded, portTaken } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -14,11 +15,18 @@ import {
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
+import { loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, stopBy, terminate } from '../operations.mjs';
 
 const HOSTS = ['cache1', 'cache2', 'cache3'];
 const APPENDING = 'appendonly yes\n';
+/** The sentinel beside the server stays. */
+const SERVER_ALONE = {
+  match: 'redis-server',
+  stop: stopBy('SIGTERM', 'redis-server'),
+  start: (lab, host) => lab.start(host, ['redis-server', '/srv/redis.conf']),
+};
 
 export const system = {
   name: 'redis-sentinel',
@@ -165,6 +173,44 @@ export const system = {
       start: (lab, host) => lab.start(host, ['redis-server', '/srv/redis.conf']),
       where: () => ({ files: '/srv/data/dump.rdb', at: (size) => size * 0.75 }),
     }),
+    'port-taken': failsAgain('cache3', portTaken(6379), SERVER_ALONE),
+    'setting-mistyped': failsOnce(
+      'cache2',
+      edited('/srv/redis.conf', 'repl-timeout', 'repl-timout'),
+      SERVER_ALONE,
+    ),
+    'healthy-replica-added': memberAdded(
+      'cache4',
+      (lab, host) =>
+        lab.start(host, [
+          'redis-server',
+          '--dir',
+          '/srv',
+          '--protected-mode',
+          'no',
+          '--replicaof',
+          lab.host('cache1').ip,
+          '6379',
+        ]),
+      { seconds: 20 },
+    ),
+    'healthy-settings-changed': inSteps(
+      'settings of the master and a sentinel changed at run time, the log level debug for a while',
+      (lab, step) => redis(lab, lab.host('cache1'), step),
+      [
+        'config set loglevel debug',
+        'config set maxmemory 200mb',
+        'config set loglevel notice',
+        'config set appendonly yes',
+        'config rewrite',
+        '-p 26379 sentinel set main down-after-milliseconds 5000',
+        'bgsave',
+      ],
+    ),
+    'packet-loss': losePackets('cache1', 50, { also: ['membership-flapping'] }),
+    'large-packets-lost': loseLargePackets('cache1', 1000),
+    rejected: reject('cache2', HOSTS, 'icmp-admin-prohibited'),
+    'machine-rebooted': reboot('cache1'),
   },
 };
 

@@ -1,6 +1,7 @@
 // Small services that book tickets: edge, booking, three shards of seats, ledger, mailer, and a name server.
 import { fileURLToPath } from 'node:url';
 import { crash, cutOff, oneWay, pause, restartEach, stopGently } from '../faults.mjs';
+import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { mountFile, run, writeFile } from '../network.mjs';
 
 const SERVICES = ['edge', 'booking', 'seats1', 'seats2', 'seats3', 'ledger', 'mailer'];
@@ -123,6 +124,9 @@ export const system = {
     'isolate-ledger': cutOff('ledger', { also: ['cascading-failure'] }),
     'isolate-shard': cutOff('seats1', { also: ['cascading-failure'] }),
     'ledger-pause': pause('ledger', { seconds: 18 }),
+    'packet-loss': losePackets('ledger', 40, { also: ['latency-spike'] }),
+    rejected: reject('seats3', ['edge', 'booking'], 'icmp-admin-prohibited', { also: ['cascading-failure'] }),
+    'cpu-starved': starve('ledger', 0.3),
   },
 };
 

@@ -1,4 +1,5 @@
 // ZooKeeper: three servers.
+import { edited, failsAgain, readOnly, restartedTooFast, unreachable } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -16,6 +17,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, staggeredStart, terminate } from '../operations.mjs';
 
@@ -183,6 +185,28 @@ export const system = {
       where: () => ({ files: '/srv/log/version-2/log.*', at: 1000, bytes: 4 }),
       everySeconds: 7,
     }),
+    'data-not-permitted': failsAgain(follower, readOnly('/srv/data')),
+    'bound-to-localhost': unreachable(
+      'zk1',
+      edited('/srv/zoo.cfg', 'server.1=10.90.1.1', 'server.1=127.0.0.1'),
+    ),
+    'restarted-too-fast': restartedTooFast(['zk1', 'zk2']),
+    'packet-loss': losePackets(follower, 60),
+    'large-packets-lost': loseLargePackets(follower, 1200, {
+      also: ['membership-flapping'],
+      leadUp: (lab) =>
+        lab.start(
+          lab.host('client'),
+          shell(lab, `for i in $(seq 120); do echo set /lab ${'x'.repeat(4000)}; sleep 0.5; done`, [
+            leader(lab),
+          ]),
+          { log: null },
+        ),
+    }),
+    rejected: reject(leader, HOSTS, 'icmp-host-prohibited'),
+    'peer-port-blocked': blockPorts(leader, [2888, 3888]),
+    'cpu-starved': starve(leader, 0.1),
+    'machine-rebooted': reboot(leader),
   },
 };
 
