@@ -734,6 +734,8 @@
     - 'dead because all references to the actor were removed'
     - 'are dead but not yet removable'
     - 'lookup failed for ... falling back'
+    # A server that passes on what it was told, or knows no leader, has answered.
+    - 'rpc error making call: {rpc error|No cluster leader}'
   cases:
     says:
       - 'INFO  master.RegionServerTracker: RegionServer ephemeral node deleted, processing expiration [rs-2,16020,1700000000000]'

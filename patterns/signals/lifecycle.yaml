@@ -987,6 +987,15 @@
       - 'could not bootstrap'
       - '{error|unexpected|unknown|invalid} ... in {config|configuration} file'
       - 'startup of ... failed'
+      - '<any>.conf:<n>:<n>: unknown field'
+      - 'flag provided but not defined'
+      - 'unknown flag: --'
+      - 'unrecognized {option|arguments}:'
+      - 'unrecognized option ''--'
+    java:
+      - 'Unrecognized VM option'
+      - 'Could not create the Java Virtual Machine'
+      - 'Error occurred during initialization of VM'
     etcd:
       - 'discovery failed'
       - 'cannot access data directory'
@@ -1011,16 +1020,19 @@
       - 'could not locate a valid checkpoint record'
       - 'database files are incompatible with server'
       - 'lock file "postmaster.pid" already exists'
-      - 'data directory <any> has wrong ownership'
+      - 'data directory <any> has {wrong ownership|invalid permissions}'
+      - 'could not access the server configuration file'
       - 'invalid data directory'
     mysql:
       - 'Can''t start server'
       - 'Plugin ''InnoDB'' init function returned error'
       - '[ERROR] Aborting'
+      - '[ERROR] ... unknown {variable|option} '''
       - 'Failed to open log'
     rabbitmq:
       - 'application_start_failure'
       - 'could_not_start'
+      - 'but there is no setting with that name'
       - 'Error during startup'
     kafka:
       - 'Exiting Kafka due to fatal exception during startup'
@@ -1031,6 +1043,7 @@
     mongodb:
       - 'Failed to set up listener'
       - 'exception in initAndListen'
+      - 'Unable to read the storage engine metadata file'
       - 'Failed to set up sockets during startup'
     minio:
       - 'Unable to validate credentials inherited from'
@@ -1039,7 +1052,7 @@
       - 'fatal exception while booting Elasticsearch'
       - 'failed to obtain node locks'
     zookeeper:
-      - 'Invalid config, exiting abnormally'
+      - '{Invalid config|Invalid arguments|Unable to access datadir}, exiting abnormally'
       - 'Unexpected exception, exiting abnormally'
     cassandra:
       - 'Exception encountered during startup'
@@ -1069,7 +1082,7 @@
     - 'failed to start: []'
     - 'skip loading plugin'
     - 'failed to initialize CSINode'
-    - 'not a configuration error'
+    - '{not a|possible} configuration error'
     - 'connect EADDRNOTAVAIL'
   cases:
     says:
@@ -1077,10 +1090,14 @@
       - '29742:S 22 Nov 2026 16:40:16.067 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
       - 'listen tcp 0.0.0.0:8080: bind: address already in use'
       - 'Error: Missing required environment variable DATABASE_URL'
+      - 'nats-server: /etc/nats.conf:6:33: unknown field "max_files"'
+      - 'postgres: could not access the server configuration file "/data/postgresql.conf": Permission denied'
+      - '2026-11-22 10:00:05 0 [ERROR] mariadbd: unknown variable ''max_conections=10'''
       - 'systemd[1]: Failed to start Distributed key-value store.'
       - 'ERROR com.zaxxer.hikari.pool.HikariPool - HikariPool-1 - Exception during pool initialization.'
     silent:
       - 'server startup complete'
+      - 'request refused: json: unknown field "colour"'
       - '0 servers failed to begin: []'
       - 'level=info msg="skip loading plugin" error="exec: \"modprobe\": executable file not found in $PATH: skip plugin"'
       - 'The user is disabled. Make sure this is not a configuration error.'

@@ -138,6 +138,7 @@
     - '{disk|i/o|io|write} stall'
     - 'long_gc,false'
     - 'event loop lag: 0'
+    - 'slow ops, oldest one blocked'
   cases:
     says:
       - 'Sun Nov 22 19:58:16 2026: A thread timer expired 14.622116 seconds ago'

@@ -212,6 +212,7 @@
     - 'clocks ... out of sync'
     - 'time ... out of sync'
     - 'unable to set recovery mode'
+    - '"msg":"failed to apply request"'
     - 'failed to apply {OOMScore|config|configuration|settings|manifest|patch|policy|limits}'
     - 'informer-sync failed'
   cases:

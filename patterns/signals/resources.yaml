@@ -854,6 +854,7 @@
     - 'accept failed: {timeout|keepalive timeout}'
     - 'accept connection ... {closed|shutdown|shutting down}'
     - 'accept failed ... {keepalive timeout|i/o timeout}'
+    - 'multiplex conn accept failed'
     - 'Increased maximum number of open files'
     - 'maximum number of connections set'
     - 'during shutdown'

@@ -33,9 +33,9 @@ export function placeAddresses(directory: NodeDirectory, lines: Iterable<NamingL
     votes.set(ghost, tally.set(node, (tally.get(node) ?? 0) + 1));
   }
   for (const [ghost, tally] of votes) {
-    const total = [...tally.values()].reduce((sum, n) => sum + n, 0);
-    const [best] = [...tally].sort((a, b) => b[1] - a[1]);
-    if (best && !speakOf.get(ghost)?.has(best[0]) && best[1] >= AT_LEAST && best[1] / total >= CLEAR_SHARE)
-      directory.absorb(ghost, best[0]);
+    const possible = [...tally].filter(([node]) => !speakOf.get(ghost)?.has(node));
+    const total = possible.reduce((sum, [, n]) => sum + n, 0);
+    const [best] = possible.sort((a, b) => b[1] - a[1]);
+    if (best && best[1] >= AT_LEAST && best[1] / total >= CLEAR_SHARE) directory.absorb(ghost, best[0]);
   }
 }

@@ -7,6 +7,7 @@ import { conflicts } from './rules/conflicts.ts';
 import { dnsFailure } from './rules/dns-failure.ts';
 import { doubleClaims } from './rules/double-claims.ts';
 import { failingRelease } from './rules/failing-release.ts';
+import { heldUp } from './rules/held-up.ts';
 import { hotSpot } from './rules/hot-spot.ts';
 import { idleWorker } from './rules/idle-worker.ts';
 import { lateMessages } from './rules/late-messages.ts';
@@ -28,6 +29,7 @@ import { processPause } from './rules/process-pause.ts';
 import { quorumLoss } from './rules/quorum-loss.ts';
 import { recurringSilence } from './rules/recurring-silence.ts';
 import { refusedLogins } from './rules/refused-logins.ts';
+import { refusingNode } from './rules/refusing-node.ts';
 import { resources } from './rules/resources.ts';
 import { restlessGroup } from './rules/restless-group.ts';
 import { sharedStandstill } from './rules/shared-standstill.ts';
@@ -48,6 +50,7 @@ const CASES: Record<string, RuleCases> = {
   'dns-failure': dnsFailure,
   'double-claims': doubleClaims,
   'failing-release': failingRelease,
+  'held-up': heldUp,
   'hot-spot': hotSpot,
   'late-messages': lateMessages,
   'leader-election-churn': leaderElectionChurn,
@@ -65,6 +68,7 @@ const CASES: Record<string, RuleCases> = {
   'quorum-loss': quorumLoss,
   'recurring-silence': recurringSilence,
   'refused-logins': refusedLogins,
+  'refusing-node': refusingNode,
   resources,
   'restless-group': restlessGroup,
   'shared-standstill': sharedStandstill,

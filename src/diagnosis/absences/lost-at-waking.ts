@@ -22,10 +22,23 @@ export function lostAtWaking(input: Case, node: Node): Span[] {
     const moment = { observer: node, fromMs: first.timeMs, toMs: first.timeMs + AT_ONCE_MS };
     const back = subjectsOf(observationsOf(input, ['connection-established'], moment));
     const lost = subjectsOf(observationsOf(input, GAVE_UP, moment));
-    if (lost.filter((peer) => back.includes(peer)).length >= PEERS)
+    if (
+      lost.filter((peer) => back.includes(peer)).length >= PEERS &&
+      !isMissedOnlyLater(input, node, fromMs, first)
+    )
       spans.push({ fromMs, toMs: first.timeMs });
   }
   return spans;
+}
+
+const LATER_MS = 3_000;
+
+/** Whether the others give it up about when it does them, and not before: the timers of both ends of a link ran out. */
+function isMissedOnlyLater(input: Case, node: Node, fromMs: number, { timeMs }: Observation): boolean {
+  const missed = observationsOf(input, GAVE_UP, { fromMs, toMs: timeMs + LATER_MS }).find(
+    ({ observer, subjects }) => observer !== node && subjects.includes(node),
+  );
+  return missed !== undefined && missed.timeMs >= timeMs;
 }
 
 function subjectsOf(seen: readonly Observation[]): Node[] {

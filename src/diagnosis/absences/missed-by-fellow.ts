@@ -74,7 +74,6 @@ export function isMissedByOutcast(
     ({ observer, signal, timeMs }) =>
       observer !== node &&
       observer !== fellow &&
-      observer.family === fellow.family &&
       BROKEN.includes(signal) &&
       timeMs >= fromMs - BORDER_MS &&
       timeMs <= toMs + BORDER_MS &&

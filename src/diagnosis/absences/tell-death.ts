@@ -10,6 +10,8 @@ const ASK_KUBERNETES =
 
 /** What the log of a node tells of its death. */
 interface Ending {
+  /** It was started anew, and says why it cannot run. */
+  failedToStart: boolean;
   /** Its last words are those of a process that dies. */
   cried: boolean;
   /** Its log begins only afterwards. */
@@ -25,7 +27,7 @@ export function tellDeath(
   { node, life, toMs }: Absence,
   diedMs: number,
   witnesses: readonly Node[],
-  { cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
+  { failedToStart, cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
 ): Pick<Hypothesis, 'title' | 'summary'> {
   const restarted = life?.successor ? ' or was deleted' : mayBePlanned ? ' or was restarted' : '';
   const or = lacksLastWords ? ' or was stopped' : restarted;
@@ -35,12 +37,16 @@ export function tellDeath(
   const back = life?.successor ? `${life.successor.node.name} took its place` : 'was back';
   const then =
     toMs === undefined ? 'did not come back before the logs end' : `${back} ${duration(toMs - diedMs)} later`;
+  const how = failedToStart ? 'could not be started (its own line says why)' : cried ? 'died' : silently;
   const sentences = [
-    `${node.name} ${cried ? 'died' : silently} and ${then}.`,
+    `${node.name} ${how} and ${then}.`,
     ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost it.`] : []),
     ...(life?.successor ? [ASK_KUBERNETES] : mayBePlanned ? [ASK] : []),
   ];
-  return { title: `${node.name} crashed${or}`, summary: sentences.join(' ') };
+  return {
+    title: `${node.name} ${failedToStart ? 'failed to start' : `crashed${or}`}`,
+    summary: sentences.join(' '),
+  };
 }
 
 /** Deaths in a row (`when`: between which times): of one node, or of pods that took each other's place. */

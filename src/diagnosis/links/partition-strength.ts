@@ -53,11 +53,25 @@ export function partitionStrength(
   if (share(LOST) > 0.5) strength += 0.1;
   const alone = witnesses === 1 && outward && distinct(edges.map((edge) => edge.subject)).length >= LOST_ALL;
   if (alone) strength += 0.25;
-  else if (share(['connection-refused']) > 0.3) strength -= 0.3;
+  else if (share(['connection-refused']) > 0.3) strength -= refuseEachOther(edges) ? 0 : 0.3;
   else if (share(['connection-reset']) > 0.7 && !isFelt && edges[0]?.seen.signal !== 'connection-timeout')
     strength -= 0.25;
   if (edges.length < 3 && named.length === 0 && !removed && !ownNoRoute)
     strength -= isFelt || edges.some(({ seen }) => isProblem(seen.level)) ? 0.1 : 0.2;
   if (edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;
   return Math.max(0.05, Math.min(0.96, strength));
+}
+
+const SAME_TIME_MS = 2_000;
+const TIME_AND_AGAIN = 3;
+
+/** Whether two find nothing listening at each other at the same times: both run, and a firewall answers for them. */
+function refuseEachOther(edges: readonly Edge[]): boolean {
+  const refusals = edges.filter(({ seen }) => seen.signal === 'connection-refused');
+  const isReturned = (one: Edge): boolean =>
+    refusals.some(
+      ({ observer, subject, timeMs }) =>
+        observer === one.subject && subject === one.observer && Math.abs(timeMs - one.timeMs) <= SAME_TIME_MS,
+    );
+  return refusals.filter(isReturned).length >= 2 * TIME_AND_AGAIN;
 }

@@ -23,6 +23,7 @@ import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
 import { withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
+import { withStartInVain } from './with-start-in-vain.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -111,9 +112,9 @@ export function livesOf(input: Case, node: Node): Life[] {
         quiet || endMs > (next?.previous?.timeMs ?? endMs) + OVERTAKEN_MS ? undefined : next?.previous,
     };
   });
-  const all = withFailedStarts(own, activity, seen).map((life, i, lives) =>
-    withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]),
-  );
+  const all = withFailedStarts(own, activity, seen)
+    .flatMap((life, i, lives) => withStartInVain(own, life, lives[i + 1]))
+    .map((life, i, lives) => withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]));
   const [oldest] = all;
   const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);
   const goneMs =

@@ -38,6 +38,7 @@ export function nameSilentCallee(input: Case): Case {
     const isUnheard = isLost(input, silence);
     const isEnough = isUnheard || callers.size >= CALLERS || during.length >= MANY_TIMES;
     if (during.length < TIMES || !isEnough || callers.has(silence.node)) continue;
+    if ([...callers].every((caller) => isClientOf(silence.node, caller))) continue;
     const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
     const rivals = silences.filter((other) => other.node !== silence.node && isAsLong(other, during));
     if (isOnly && !rivals.some((other) => !isUnheard || isLost(input, other)))
@@ -49,6 +50,11 @@ export function nameSilentCallee(input: Case): Case {
     return callee === undefined ? seen : { ...seen, subjects: [callee], named: [seen.observer, callee] };
   };
   return { ...input, observations: input.observations.map(name) };
+}
+
+/** A database does not wait for an application: that is silent because it waits itself. */
+function isClientOf(node: Node, { kind, family }: Node): boolean {
+  return kind === 'database' && node.kind === undefined && node.family !== family;
 }
 
 /** Whether what was sent to a node in its silence never came there. */

@@ -4,6 +4,7 @@ import { conflicts } from './conflicts.ts';
 import { dnsFailure } from './dns-failure.ts';
 import { doubleClaims } from './double-claims.ts';
 import { failingRelease } from './failing-release.ts';
+import { heldUp } from './held-up.ts';
 import { hotSpot } from './hot-spot.ts';
 import { idleWorker } from './idle-worker.ts';
 import { lateMessages } from './late-messages.ts';
@@ -25,6 +26,7 @@ import { processPause } from './process-pause.ts';
 import { quorumLoss } from './quorum-loss.ts';
 import { recurringSilence } from './recurring-silence.ts';
 import { refusedLogins } from './refused-logins.ts';
+import { refusingNode } from './refusing-node.ts';
 import { resources } from './resources.ts';
 import { restlessGroup } from './restless-group.ts';
 import { sharedStandstill } from './shared-standstill.ts';
@@ -45,6 +47,7 @@ export const RULES: readonly Rule[] = [
   dnsFailure,
   doubleClaims,
   failingRelease,
+  heldUp,
   hotSpot,
   idleWorker,
   lateMessages,
@@ -66,6 +69,7 @@ export const RULES: readonly Rule[] = [
   quorumLoss,
   recurringSilence,
   refusedLogins,
+  refusingNode,
   resources,
   restlessGroup,
   sharedStandstill,

@@ -57,7 +57,7 @@ function choiceOf(model: ClusterModel, lost: Observation): Observation[] {
     (seen) =>
       isFellow(seen.observer) &&
       !isDead(model, seen.observer, lost.timeMs) &&
-      !(seen.timeMs > lost.timeMs && model.isExcused(seen.observer, lost.timeMs)) &&
+      !model.isExcused(seen.observer, lost.timeMs) &&
       !seen.subjects.includes(lost.observer) &&
       !model.isForming(seen.observer, seen.timeMs),
   );

@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { goneSilent, isGoneSince } from '../absences/gone-silent.ts';
+import { refusalsOfLiving } from '../absences/refusals-of-living.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -83,7 +84,7 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
     const lines = new Set(
       outage.edges.filter((edge) => edge.subject === node).map((edge) => placeOf(edge.seen)),
     );
-    if (lines.size >= REFUSALS && !isNotYetUp(model, outage, node))
+    if (lines.size >= REFUSALS && !isNotYetUp(model, outage, node) && !runsOn(model, outage, node))
       found.push(unreachable(model, outage, node));
   }
   return found;
@@ -108,6 +109,12 @@ function isOneSided({ input }: ClusterModel, edges: readonly Edge[], cut: readon
 
 function testimoniesOf(edges: readonly Edge[], node: Node): Observation[] {
   return edges.flatMap(({ subject, seen }) => (subject === node ? seen : []));
+}
+
+/** Whether a node that refuses is known to have run all the while. */
+function runsOn({ input, lives }: ClusterModel, { edges }: Outage, node: Node): boolean {
+  const refusals = placesOf((lives.get(node) ?? []).flatMap((life) => refusalsOfLiving(input, life)));
+  return edges.some(({ seen }) => refusals.has(placeOf(seen)));
 }
 
 const STARTING_MS = 20_000;

@@ -15,6 +15,7 @@ import { isTimeless, type Observation, observationsBy, observationsOf, placeOf }
 import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
+import { whyNoStart } from '../lives/why-no-start.ts';
 import { clock } from '../wording.ts';
 
 const LOOP_STARTS = 3;
@@ -83,7 +84,8 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const named = testimonies(model, absence);
   const missed = named.length > 0 ? named : failedMeanwhile(model, absence);
   const bereft = missed.length > 0 ? [] : bereaved(model, absence);
-  const panic = life?.ending === 'panic' ? life.endBy : undefined;
+  const reason = whyNoStart(model, life);
+  const panic = life?.ending === 'panic' ? life.endBy : reason;
   const recovery = observationsOf(model.input, ['unclean-shutdown-recovery'], {
     observer: node,
     fromMs: absence.fromMs,
@@ -92,6 +94,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const next = nextLife(model, absence);
   const isFatal = endsWithFatal(model, absence);
   const proofs: Proof[] = [
+    ...(reason ? [proofOf(reason, 7)] : []),
     ...(panic ? [proofOf(panic, 6), ...recordBefore(panic)] : []),
     ...(next?.startBy ? [proofOf(next.startBy, 3)] : []),
     ...(life?.lastLine ? [{ ...life.lastLine, node, weight: isFatal ? 6 : 3 }] : []),
@@ -134,7 +137,13 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
   const lacksLastWords = isUnseen && recovery.length === 0;
   const witnesses = distinct(missed.map((seen) => seen.observer));
-  const said = { cried: panic !== undefined || isFatal, isUnseen, lacksLastWords, mayBePlanned };
+  const said = {
+    failedToStart: reason !== undefined,
+    cried: panic !== undefined || isFatal,
+    isUnseen,
+    lacksLastWords,
+    mayBePlanned,
+  };
   return {
     pattern: 'node-crash',
     culprits: [node],
@@ -194,6 +203,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     (life) =>
       life.startBy && life.startMs >= first.fromMs && life.startMs <= (last.toMs ?? last.fromMs) + 1_000,
   );
+  const reasons = series.flatMap(({ life }) => whyNoStart(model, life) ?? []);
   const missed = testimonies(model, first);
   const startMs =
     [first.life?.endBy, ...missed].find((seen) => seen?.untimed === false)?.timeMs ??
@@ -212,6 +222,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     endMs: isLastTry(model, series) ? undefined : last.toMs,
     ...tellLoop(culprits, starts.length, series.length, span),
     proofs: [
+      ...reasons.slice(0, 1).map((seen) => proofOf(seen, 7)),
       ...ends.slice(0, 4).map((seen) => proofOf(seen, 5)),
       ...ends.slice(0, 1).flatMap(recordBefore),
       ...starts.slice(0, 4).flatMap((life) => (life.startBy ? [proofOf(life.startBy, 3)] : [])),

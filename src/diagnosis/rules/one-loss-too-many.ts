@@ -3,6 +3,7 @@ import { testimonies } from '../absences/witnesses-of-death.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { electoratesOf, UNREST } from '../leaders/electorates.ts';
+import type { Life } from '../lives/lives.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
@@ -28,8 +29,8 @@ interface Absentee {
 }
 
 /**
- * A cluster that had borne the absence of some members, dead or stopped on purpose, loses one more and with it its
- * majority: those who are left find no leader until one of them is back.
+ * A cluster that had borne the absence of some members, dead or stopped on purpose, loses one more (or has it stopped)
+ * and with it its majority: those who are left find no leader until one of them is back.
  */
 export function oneLossTooMany(model: ClusterModel): Hypothesis[] {
   const absentees = absenteesOf(model);
@@ -41,7 +42,8 @@ export function oneLossTooMany(model: ClusterModel): Hypothesis[] {
   const tipping = (losses: readonly Hypothesis[]): Hypothesis[] =>
     losses.flatMap((loss) => electorates.flatMap((members) => tipped(model, loss, members, absentees) ?? []));
   const deaths = nodeCrash(model).filter(({ pattern }) => pattern === 'node-crash');
-  const stops = tipping([...deaths, ...processPause(model)].filter(isLikely));
+  const planned = absentees.flatMap((absentee) => stopBesideSurvivor(model, absentee) ?? []);
+  const stops = tipping([...deaths, ...processPause(model), ...planned].filter(isLikely));
   const cuts = networkPartition(model).filter((cut) => cut.pattern === 'network-partition' && isLikely(cut));
   // The last one left has lost all others, and seems cut off itself.
   const during = (stop: Hypothesis): Hypothesis[] =>
@@ -50,6 +52,36 @@ export function oneLossTooMany(model: ClusterModel): Hypothesis[] {
     ...stops.map((stop) => ({ ...stop, absorbs: [...(stop.absorbs ?? []), ...during(stop)] })),
     ...tipping(cuts.filter((cut) => !stops.some((stop) => during(stop).includes(cut)))),
   ];
+}
+
+/** Who stops a whole cluster has stopped the last member within so long, or does so later. */
+const LEFT_ALONE_MS = 20_000;
+
+/** A long stop on purpose while a fellow runs on throughout, as a loss: a rolling restart that does not wait. */
+function stopBesideSurvivor(
+  { input, lives, isExcused }: ClusterModel,
+  absentee: Absentee,
+): Hypothesis | undefined {
+  const { node, wasStopped, seen, fromMs, toMs } = absentee;
+  const untilMs = Math.min(toMs, input.endMs);
+  const runsOn = (life: Life): boolean =>
+    life.node.family === node.family &&
+    life.startMs < fromMs &&
+    (life.ending === 'running' || life.endMs > toMs);
+  if (!wasStopped || !isExcused(node, fromMs) || untilMs - fromMs < LEFT_ALONE_MS) return undefined;
+  if (![...lives.values()].flat().some(runsOn)) return undefined;
+  return {
+    pattern: 'node-crash',
+    culprits: [node],
+    nodes: [node],
+    startMs: fromMs,
+    endMs: Number.isFinite(toMs) ? toMs : undefined,
+    title: `${node.name} was stopped`,
+    summary: `${node.name} was stopped in order, too.`,
+    proofs: seen ? [proofOf(seen, 5)] : [],
+    support: 1,
+    strength: LIKELY,
+  };
 }
 
 function absenteesOf(model: ClusterModel): Absentee[] {
@@ -123,7 +155,11 @@ function withoutLeader(
       members.includes(observer),
     );
   const untilMs = Math.min(backMs - RETURN_MS, input.endMs);
-  const chosenMs = said(['leader-elected', 'role-primary'], untilMs)[0]?.timeMs;
+  // A member that is stopped may still vote for its successor, who then finds itself alone.
+  const aloneMs = said(['quorum-lost'], untilMs).at(-1)?.timeMs ?? 0;
+  const chosenMs = said(['leader-elected', 'role-primary'], untilMs).find(
+    ({ timeMs }) => timeMs > aloneMs,
+  )?.timeMs;
   const unrest = said(UNREST, chosenMs ?? untilMs);
   const isLong =
     chosenMs === undefined ? untilMs - startMs >= FAILOVER_MS : chosenMs - startMs >= SLOW_FAILOVER_MS;

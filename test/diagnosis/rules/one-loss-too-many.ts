@@ -25,6 +25,18 @@ function members(count: number, goodbye: string, backS: number, said: string): L
   };
 }
 
+const goodbyeAt = (s: number): string => GOODBYE.replace('60', String(s));
+
+/** The same where etcd2 is stopped in order, too, and hands its lead to etcd1; `own` is the log of that one. */
+function hurried(...own: string[]): Logs {
+  const alone = `150 info "became leader at term 3"\n${refused(60.5, 200, 3)}\n${refused(150.2, 180, 2)}`;
+  return {
+    ...members(3, GOODBYE, 200, ''),
+    'etcd1.log': etcd(start(0, 1), alone, ...own),
+    'etcd2.log': etcd(start(0, 2), work(1, 150), goodbyeAt(150), start(180, 2), work(181, 240)),
+  };
+}
+
 const lost = { pattern: 'quorum-loss', culprits: ['etcd2', 'etcd3'], startS: 150, withinS: 2 };
 
 export const oneLossTooMany: RuleCases = {
@@ -36,8 +48,19 @@ export const oneLossTooMany: RuleCases = {
       ...lost,
     },
     { name: 'one of three dies long after another', logs: members(3, '', 200, LEADERLESS), ...lost },
+    { name: 'a rolling restart does not wait', logs: hurried(work(1, 240), LEADERLESS), ...lost },
   ],
   quiet: [
+    {
+      name: 'the last one is stopped as well',
+      logs: hurried(
+        work(1, 154),
+        LEADERLESS.split('\n')[0] ?? '',
+        goodbyeAt(155),
+        start(181, 1),
+        work(182, 240),
+      ),
+    },
     { name: 'the other is back before', logs: members(3, GOODBYE, 100, FAILS_OVER) },
     { name: 'three of five are left', logs: members(5, GOODBYE, 200, FAILS_OVER) },
     {

@@ -1,0 +1,40 @@
+import { groupBy } from '../../statistics/group-by.ts';
+import { type Case, type Observation, observationsAbout } from '../case.ts';
+import type { Life } from '../lives/lives.ts';
+import { splitAtCalm } from '../split-at-calm.ts';
+
+const LEAST_REFUSALS = 4;
+/** A process may listen so long after it says that it is ready, and stop listening so long before it ends. */
+const LEAST_MS = 15_000;
+const CALM_MS = 25_000;
+/** What a log has to show after the refusals began, to be that of a process that ran on. */
+const RAN_ON_MS = 10_000;
+
+/**
+ * The first long spell in which others find nothing listening at a process that is known to run: it had said that it is
+ * ready, so a restart would show too, and it writes on afterwards. Empty where there is none.
+ */
+export function refusalsOfLiving(input: Case, life: Life): Observation[] {
+  const { node, readyMs, endMs, endBy, ending, startBy } = life;
+  if (startBy === undefined || readyMs === undefined || (ending !== 'running' && ending !== 'orderly'))
+    return [];
+  const untilMs = ending === 'orderly' ? (endBy?.timeMs ?? endMs) : input.endMs;
+  const refusals = observationsAbout(input, node).filter(
+    ({ signal, observer, subjects, timeMs }) =>
+      signal === 'connection-refused' &&
+      observer !== node &&
+      subjects.length === 1 &&
+      timeMs > readyMs &&
+      timeMs < untilMs,
+  );
+  const isLong = (spell: readonly Observation[]): boolean => {
+    const [fromMs, toMs] = [spell[0]?.timeMs ?? 0, spell.at(-1)?.timeMs ?? 0];
+    return spell.length >= LEAST_REFUSALS && toMs - fromMs >= LEAST_MS && endMs >= fromMs + RAN_ON_MS;
+  };
+  // One caller of another kind may be calling another program of the same machine.
+  const isTelling = (spell: readonly Observation[]): boolean => {
+    const callers = [...groupBy(spell, ({ observer }) => observer)].filter(([, own]) => isLong(own));
+    return callers.length > 1 || callers.some(([{ family }]) => family === node.family);
+  };
+  return splitAtCalm(refusals, CALM_MS, (seen) => seen).find(isTelling) ?? [];
+}

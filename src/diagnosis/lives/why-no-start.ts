@@ -1,0 +1,21 @@
+import { type Observation, observationsOf } from '../case.ts';
+import type { ClusterModel } from '../hypothesis.ts';
+import type { Life } from './lives.ts';
+
+const REASONS = ['startup-failed', 'permission-denied', 'disk-error', 'no-space', 'data-corruption'];
+/** What a process said longer before its end did not end it. */
+const LAST_WORDS_MS = 3_000;
+/** Times to the second, or the lines of a crash report, put the end too early. */
+const SAME_MS = 1_000;
+
+/** The first of its last words that tells why a process, started anew, ended before it was ready; undefined for any other life. */
+export function whyNoStart({ input, lives }: ClusterModel, life: Life | undefined): Observation | undefined {
+  if (life?.startBy === undefined || (life.readyMs !== undefined && life.ending !== 'failed-start'))
+    return undefined;
+  const { node, startMs, endMs } = life;
+  if (lives.get(node)?.[0] === life) return undefined;
+  const fromMs = Math.max(startMs, endMs - LAST_WORDS_MS);
+  return observationsOf(input, REASONS, { observer: node, fromMs, toMs: endMs + SAME_MS }).find(
+    ({ subjects }) => subjects.length === 0,
+  );
+}

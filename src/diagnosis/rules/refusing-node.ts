@@ -1,0 +1,84 @@
+import { refusalsOfLiving } from '../absences/refusals-of-living.ts';
+import { type Observation, observationsOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
+import { clock } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+
+/** Callers try again so soon. */
+const WITH_START_MS = 15_000;
+const LOOPBACK = /(?<![\w.:])(?:127\.0\.0\.1|localhost)(?![\w.])/;
+
+/**
+ * A process that runs while its machine refuses all who call it: since its start, and it listens elsewhere; or since some
+ * later moment, and a firewall rejects them.
+ */
+export function refusingNode(model: ClusterModel): Hypothesis[] {
+  const all = refusing(model);
+  // Where two refuse each other, the links between them tell which side is cut off.
+  const found = all.filter((one) => !all.some((other) => other !== one && areBetweenSame(one, other)));
+  const guises = found.length > 0 ? networkPartition(model) : [];
+  return found.map((one) => ({
+    ...one,
+    absorbs: guises.filter(
+      (loss) =>
+        overlap(one, loss, 0) && loss.nodes.every((node) => one.nodes.includes(node)) && !isSame(one, loss),
+    ),
+  }));
+}
+
+function areBetweenSame(one: Hypothesis, other: Hypothesis): boolean {
+  return overlap(one, other, 0) && other.culprits.every((node) => one.nodes.includes(node));
+}
+
+function isSame(one: Hypothesis, other: Hypothesis): boolean {
+  return one.pattern === other.pattern && one.culprits[0] === other.culprits[0];
+}
+
+function refusing(model: ClusterModel): Hypothesis[] {
+  return [...model.lives.values()].flatMap((own) =>
+    own.flatMap((life, i) => {
+      const refusals = refusalsOfLiving(model.input, life);
+      const [first] = refusals;
+      if (first === undefined) return [];
+      const isSinceStart = i > 0 && first.timeMs <= (life.readyMs ?? life.startMs) + WITH_START_MS;
+      return isSinceStart ? listensElsewhere(model, life, refusals) : rejected(model, life, refusals);
+    }),
+  );
+}
+
+function listensElsewhere(model: ClusterModel, life: Life, refusals: readonly Observation[]): Hypothesis {
+  const { node, startMs, readyMs = startMs } = life;
+  const base = rejected(model, life, refusals);
+  const starting = { observer: node, fromMs: startMs, toMs: readyMs };
+  const local = observationsOf(model.input, ['process-started', 'process-ready'], starting).filter(
+    ({ text }) => LOOPBACK.test(text),
+  );
+  return {
+    ...base,
+    pattern: 'asymmetric-partition',
+    startMs,
+    title: `${node.name} runs, but has refused connections since its start`,
+    summary: `${node.name} was started at ${clock(startMs)} and did not end, yet ${listNames(base.nodes.slice(1))} found nothing listening there. Compare the address and port that it listens on with those that they call.`,
+    proofs: [...local.slice(0, 1).map((seen) => proofOf(seen, 6)), ...base.proofs],
+  };
+}
+
+function rejected({ input }: ClusterModel, { node }: Life, refusals: readonly Observation[]): Hypothesis {
+  const witnesses = distinct(refusals.map(({ observer }) => observer));
+  const startMs = refusals[0]?.timeMs ?? 0;
+  return {
+    pattern: 'network-partition',
+    culprits: [node],
+    nodes: [node, ...witnesses],
+    startMs,
+    endMs: endOfTrouble(input, refusals),
+    title: `${node.name} runs, but refuses connections`,
+    summary: `From ${clock(startMs)} on ${listNames(witnesses)} found nothing listening at ${node.name}, whose log goes on without a restart. A firewall rule that rejects looks so, and a listener that was closed.`,
+    proofs: [...firstOfEach(refusals), ...refusals.slice(-1)].map((seen) => proofOf(seen, 4)),
+    support: refusals.length,
+    strength: witnesses.length > 1 ? 0.85 : 0.75,
+  };
+}
