@@ -1,5 +1,6 @@
 // Ceph monitors alone: three of them, which elect a leader and keep a quorum.
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
+import { reboot, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
 
 const HOSTS = ['mon-a', 'mon-b', 'mon-c'];
@@ -108,6 +109,9 @@ export const system = {
     'cut-pair': cutPair('mon-a', 'mon-c', { culpritsAccepted: ['mon-a', 'mon-c'] }),
     'isolate-peon': cutOff('mon-c'),
     'peon-pause': pause('mon-b', { match: 'ceph-mon', seconds: 26 }),
+    rejected: reject(leader, HOSTS, 'tcp-reset'),
+    'cpu-starved': starve(leader, 0.1),
+    'machine-rebooted': reboot('mon-c'),
   },
 };
 

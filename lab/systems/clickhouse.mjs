@@ -1,5 +1,6 @@
 // ClickHouse: three servers with a replicated table, over three ZooKeeper servers, and a site that counts its visits.
 import { fileURLToPath } from 'node:url';
+import { edited, failsAgain, readOnly, unreachable } from '../changes.mjs';
 import {
   crash,
   crashLoop,
@@ -135,6 +136,8 @@ export const system = {
         sql(lab, 'ch2', 'OPTIMIZE TABLE site.visits');
       },
     ),
+    'data-not-permitted': failsAgain('ch2', readOnly('/srv/db')),
+    'bound-to-localhost': unreachable('ch3', edited('/srv/etc/config.xml', '0.0.0.0', '127.0.0.1')),
   },
 };
 

@@ -1,6 +1,7 @@
 // CockroachDB: three nodes that know each other by certificates, and the tills of a canteen that charge meals to cards.
 import { cpSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { failsAgain, readOnly, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -13,6 +14,7 @@ import {
   restartEach,
   slowDisk,
 } from '../faults.mjs';
+import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal } from '../network.mjs';
 
 const HOSTS = ['roach1', 'roach2', 'roach3'];
@@ -125,6 +127,11 @@ export const system = {
       },
       heal: (lab, [host]) => restartWithCertificates(lab, host, CERTS),
     },
+    'data-not-permitted': failsAgain('roach2', readOnly(STORE), { stop: stopNode }),
+    'restarted-too-fast': restartedTooFast(['roach3', 'roach2'], { stop: stopNode }),
+    rejected: reject('roach2', HOSTS, 'tcp-reset'),
+    'packet-loss': losePackets('roach3', 50, { also: ['latency-spike'] }),
+    'cpu-starved': starve('roach1', 0.5),
   },
 };
 

@@ -1,5 +1,6 @@
 // Garage: four nodes in three zones that keep each object three times, and a weather service that stores radar images.
 import { fileURLToPath } from 'node:url';
+import { edited, failsOnce, restartedTooFast, unreachable } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -132,6 +133,9 @@ export const system = {
     },
     'node-clock': skewClock('garage3', 90_000, { seconds: 26 }),
     flapping: flap('garage2', { times: 3, downSeconds: 26, upSeconds: 12 }),
+    'setting-mistyped': failsOnce('garage4', edited('/srv/garage.toml', 'rpc_bind_addr', 'rpc_bind_address')),
+    'bound-to-localhost': unreachable('garage3', edited('/srv/garage.toml', '0.0.0.0', '127.0.0.1')),
+    'restarted-too-fast': restartedTooFast(['garage3', 'garage4']),
   },
 };
 

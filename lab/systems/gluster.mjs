@@ -1,5 +1,6 @@
 // GlusterFS: a replicated volume over three servers, written through a client on a fourth host.
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { reject } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
 
 const HOSTS = ['gfs1', 'gfs2', 'gfs3'];
@@ -82,5 +83,6 @@ export const system = {
     'quorum-loss': { ...crash(['gfs2', 'gfs3'], { also: ['node-crash'] }), pattern: 'quorum-loss' },
     'isolate-other-server': cutOff('gfs3', { seconds: 30 }),
     'other-server-pause': pause('gfs1', { seconds: 30 }),
+    rejected: reject('gfs2', [...HOSTS, 'client'], 'icmp-port-unreachable'),
   },
 };

@@ -20,6 +20,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
@@ -149,6 +150,8 @@ const scenarios = {
     ],
     { apartSeconds: 5 },
   ),
+  rejected: reject(ordinary, [...BROKERS, 'zk'], 'tcp-reset'),
+  'cpu-starved': starve(controller, 0.1, { after: 25 }),
 };
 
 export const system = {

@@ -1,5 +1,6 @@
 // MariaDB: a primary and two replicas that follow it by GTID, an application that writes to one and reads the others.
 import { fileURLToPath } from 'node:url';
+import { failsAgain, failsOnce, ownedByRoot, portTaken } from '../changes.mjs';
 import { rot, rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -13,7 +14,9 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { reboot, reject } from '../grey-faults.mjs';
 import { mountFile, run, signal } from '../network.mjs';
+import { terminate } from '../operations.mjs';
 
 const HOSTS = ['sql1', 'sql2', 'sql3'];
 const SERVER = 'mariadbd';
@@ -64,6 +67,7 @@ export const system = {
         '--innodb-log-file-size=16M',
         ...(number === 1 ? [] : ['--read-only']),
         ...(lab.scenario.options ?? []),
+        ...(host.settings ?? []),
       ],
       AS,
     );
@@ -198,6 +202,20 @@ export const system = {
       meet: (lab) => sql(lab, 'sql3', 'start slave'),
       mended: (lab) => sql(lab, 'sql3', 'stop slave; start slave'),
     }),
+    'port-taken': failsAgain('sql3', portTaken(3306), { match: SERVER }),
+    'data-not-permitted': failsOnce('sql1', ownedByRoot('/srv/db', 'mysql')),
+    'healthy-setting-changed': planned(
+      'sql2 stopped in order, allowed more connections, started again after 25 s',
+      async (lab) => {
+        const host = lab.host('sql2');
+        await terminate(lab, host);
+        host.settings = ['--max-connections=300'];
+        await lab.sleep(25);
+        await lab.startHost(host);
+      },
+    ),
+    rejected: reject('sql2', HOSTS, 'tcp-reset', { also: ['replication-lag'] }),
+    'machine-rebooted': reboot('sql1'),
   },
 };
 

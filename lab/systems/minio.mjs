@@ -1,5 +1,6 @@
 // MinIO: four servers with a disk each that hold every object together, and an archive of scanned letters.
 import { fileURLToPath } from 'node:url';
+import { failsAgain, portTaken, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -16,6 +17,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { reject } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
 
 const HOSTS = ['minio1', 'minio2', 'minio3', 'minio4'];
@@ -108,6 +110,9 @@ export const system = {
     },
     'client-clock': skewClock('archive', -1500, { seconds: 25 }),
     flapping: flap('minio1', { times: 3, downSeconds: 24, upSeconds: 10 }),
+    'port-taken': failsAgain('minio2', portTaken(9000), { match: 'minio' }),
+    'restarted-too-fast': restartedTooFast(['minio3', 'minio4']),
+    rejected: reject('minio2', HOSTS, 'tcp-reset'),
   },
 };
 

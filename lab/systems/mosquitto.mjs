@@ -1,8 +1,12 @@
 // Mosquitto: a central MQTT broker, two of sites that bridge to it, sensors at the sites and a reader at the centre.
+import { edited, failsAgain, unreachable } from '../changes.mjs';
 import { crash, cutOff, flap, pause, restartEach } from '../faults.mjs';
+import { reject } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 
 const SITES = ['north', 'south'];
+const BROKER = { stop: stopBy('SIGTERM', 'mosquitto -c'), match: 'mosquitto -c' };
 
 export const system = {
   name: 'mosquitto',
@@ -86,6 +90,17 @@ export const system = {
       inject: (lab, hosts) => restartWithPassword(lab, hosts, 'outdated'),
       heal: (lab, hosts) => restartWithPassword(lab, hosts, 'secret'),
     },
+    'setting-mistyped': failsAgain(
+      'south',
+      edited('/srv/mosquitto.conf', 'keepalive_interval', 'keep_alive_interval'),
+      BROKER,
+    ),
+    'bound-to-localhost': unreachable(
+      'centre',
+      edited('/srv/mosquitto.conf', '0.0.0.0', '127.0.0.1'),
+      BROKER,
+    ),
+    rejected: reject('centre', SITES, 'icmp-host-prohibited'),
   },
 };
 

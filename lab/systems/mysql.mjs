@@ -1,5 +1,6 @@
 // MySQL Group Replication: three members of which one takes writes, and a clinic's application that finds it.
 import { fileURLToPath } from 'node:url';
+import { edited, failsAgain, failsOnce, ownedByRoot } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -202,6 +203,12 @@ export const system = {
       heal: (_lab, [host]) => signal(host, 'SIGTERM', 'recount'),
     },
     flapping: flap('mysql-02', { times: 4, downSeconds: 11, upSeconds: 9, after: 25 }),
+    'data-not-permitted': failsAgain('mysql-03', ownedByRoot('/srv/mysql/data', 'daemon'), { after: 25 }),
+    'setting-mistyped': failsOnce(
+      'mysql-02',
+      edited('/srv/my.cnf', 'enforce_gtid_consistency', 'enforce_gtid_consistancy'),
+      { after: 25 },
+    ),
   },
 };
 

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
+import { edited, failsAgain, failsOnce, readOnly, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -17,6 +18,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
 
 const SERVERS = ['nomad1', 'nomad2', 'nomad3'];
@@ -121,6 +123,27 @@ export const system = {
       heal: (lab, [host]) => restartWithCertificate(lab, host, TLS.own),
     },
     flapping: flap('nomad3', { times: 3, downSeconds: 15, upSeconds: 13 }),
+    'data-not-permitted': failsOnce('nomad3', readOnly('/srv/nomad'), { stop: stopServer }),
+    'setting-mistyped': failsAgain(
+      'nomad1',
+      edited('/srv/nomad.json', 'bootstrap_expect', 'bootstrap_expected'),
+      { stop: stopServer },
+    ),
+    'restarted-too-fast': restartedTooFast(['nomad2', 'nomad3'], { stop: stopServer }),
+    'healthy-setting-changed': planned(
+      'nomad2 stopped in order, given one scheduler, started again after 18 s',
+      async (lab) => {
+        const host = lab.host('nomad2');
+        await stopServer(lab, host);
+        edited('/srv/nomad.json', '"bootstrap_expect"', '"num_schedulers": 1, &').make(lab, host);
+        await lab.sleep(18);
+        await lab.startHost(host);
+      },
+    ),
+    rejected: reject('nomad2', [...SERVERS, ...CLIENTS], 'icmp-admin-prohibited'),
+    'packet-loss': losePackets(leader, 55),
+    'peer-port-blocked': blockPorts(leader, [4647, 4648]),
+    'cpu-starved': starve('nomad3', 0.1),
   },
 };
 

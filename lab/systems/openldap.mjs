@@ -1,12 +1,23 @@
 // OpenLDAP: three providers, each replicating from the two others (multi-provider syncrepl); logs through syslog.
+import { edited, failsOnce } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 
 const HOSTS = ['ldap1', 'ldap2', 'ldap3'];
 /** A /dev of the host's own, so that /dev/log is too. */
 const OWN_DEVICES =
   'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/random /dev/urandom /srv/dev/ && mount --bind /srv/dev /dev';
 const SUFFIX = 'dc=example,dc=net';
+/** Stops and starts slapd alone; what it prints goes to syslog, as under systemd. */
+const SLAPD = {
+  match: 'slapd -d',
+  stop: stopBy('SIGTERM', 'slapd -d'),
+  start: (lab, host) => {
+    const line = `slapd -d 0 -f /srv/slapd.conf -h ldap://${host.name} 2>&1 | logger -t slapd`;
+    lab.start(host, ['sh', '-c', line], { log: null });
+  },
+};
 
 export const system = {
   name: 'openldap',
@@ -70,6 +81,11 @@ export const system = {
       },
     },
     'disk-full': fillDisk('ldap3', '/srv/db', { disk: '6m', entryBytes: 8000 }),
+    'setting-mistyped': failsOnce(
+      'ldap3',
+      edited('/srv/slapd.conf', 'multiprovider', 'multi-provider'),
+      SLAPD,
+    ),
   },
 };
 

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { failsOnce, ownedByRoot, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -17,6 +18,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, losePackets, reject } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 
@@ -175,6 +177,11 @@ export const system = {
         startCatalogue(lab);
       },
     },
+    'data-not-permitted': failsOnce('os2', ownedByRoot('/srv/data/db', 'nobody'), { seconds: 35, after: 35 }),
+    'restarted-too-fast': restartedTooFast(['os3', 'os2'], { seconds: 25, after: 45 }),
+    rejected: reject(leader, HOSTS, 'icmp-host-prohibited', { first: 'os2' }),
+    'packet-loss': losePackets('os3', 60, { also: ['latency-spike'] }),
+    'peer-port-blocked': blockPorts(leader, [9300], { seconds: 50 }),
   },
 };
 

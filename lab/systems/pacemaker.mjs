@@ -1,5 +1,6 @@
 // Pacemaker on Corosync: three nodes that run a service on one of them.
 import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mjs';
+import { losePackets, reboot } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 
 const HOSTS = ['pcmk1', 'pcmk2', 'pcmk3'];
@@ -60,6 +61,8 @@ export const system = {
       ...crash(['pcmk2', 'pcmk3'], { also: ['node-crash'], seconds: 25, after: 25 }),
       pattern: 'quorum-loss',
     },
+    'packet-loss': losePackets('pcmk2', 55),
+    'machine-rebooted': reboot('pcmk1'),
   },
 };
 

@@ -1,6 +1,9 @@
 // PostgreSQL with repmgr: a primary and two standbys; repmgrd on each promotes a standby when the primary is gone.
+import { failsOnce, ownedByRoot } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { reject, starve } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 
 const HOSTS = ['pg1', 'pg2', 'pg3'];
 const BIN = '/usr/lib/postgresql/15/bin';
@@ -107,6 +110,9 @@ export const system = {
     }),
     'isolate-primary': cutOff('pg1', { seconds: 35, also: ['split-brain'] }),
     'standby-pause': pause('pg2', { match: 'postgres', seconds: 25 }),
+    'data-not-permitted': failsOnce('pg3', ownedByRoot(DATA, 'postgres'), { stop, start }),
+    rejected: reject('pg3', HOSTS, 'tcp-reset'),
+    'cpu-starved': starve('pg1', 0.1, { also: ['latency-spike', 'split-brain'] }),
   },
 };
 
@@ -156,4 +162,16 @@ function up(lab, host) {
   return lab.until(`PostgreSQL on ${host.name}`, () =>
     lab.ask(host, [`${BIN}/pg_isready`, '-h', '/run/postgresql']),
   );
+}
+
+async function stop(lab, host) {
+  await stopBy('SIGTERM', 'repmgrd')(lab, host);
+  await stopBy('SIGINT', `${BIN}/postgres`)(lab, host);
+}
+
+/** repmgrd ends when its database does not answer yet. */
+async function start(lab, host) {
+  system.startHost(lab, host, { daemon: false });
+  await lab.sleep(2);
+  startDaemon(lab, host);
 }

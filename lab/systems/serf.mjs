@@ -1,5 +1,7 @@
 // Serf: four agents that gossip, one that asks queries of all.
+import { failsAgain, portTaken } from '../changes.mjs';
 import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mjs';
+import { losePackets, starve } from '../grey-faults.mjs';
 
 const HOSTS = ['oak', 'elm', 'ash', 'fir'];
 
@@ -67,6 +69,9 @@ export const system = {
         return lab.startHost(hosts[0]);
       },
     },
+    'port-taken': failsAgain('ash', portTaken(7946), { stop: leave, match: 'serf agent' }),
+    'packet-loss': losePackets('ash', 65),
+    'cpu-starved': starve('elm', 0.1, { also: ['latency-spike', 'membership-flapping'] }),
   },
 };
 

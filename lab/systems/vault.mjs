@@ -1,6 +1,7 @@
 // HashiCorp Vault: three servers with integrated storage (Raft) and TLS, a provider of mailboxes that keeps keys there.
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
+import { failsOnce, portTaken, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -16,6 +17,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, signal, writeFile } from '../network.mjs';
 
 const HOSTS = ['vault1', 'vault2', 'vault3'];
@@ -146,6 +148,12 @@ export const system = {
       heal: (_lab, [host]) => limit(host, 'nofile', '1024:', SERVER),
     },
     flapping: flap('vault3', { times: 4, downSeconds: 14, upSeconds: 9 }),
+    'port-taken': failsOnce('vault3', portTaken(8200), { match: SERVER, seconds: 20 }),
+    'restarted-too-fast': restartedTooFast(standbys),
+    rejected: reject(leader, HOSTS, 'tcp-reset'),
+    'packet-loss': losePackets((lab) => standbys(lab)[0], 60, { also: ['latency-spike'] }),
+    'peer-port-blocked': blockPorts((lab) => standbys(lab)[1], [8201]),
+    'cpu-starved': starve(leader, 0.1, { first: 'vault2' }),
   },
 };
 

@@ -1,4 +1,5 @@
 // VictoriaMetrics: two vmagent that write all they scrape to each of three stores, a vmalert that asks through vmauth.
+import { failsAgain, readOnly } from '../changes.mjs';
 import {
   crash,
   crashLoop,
@@ -11,6 +12,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { reboot } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 
 const STORES = ['tsdb1', 'tsdb2', 'tsdb3'];
@@ -103,6 +105,8 @@ export const system = {
       spoil: (_lab, host) => eachIndex(host, 'mv $0 $0.good && head -c 9 $0.good > $0'),
       mend: (_lab, host) => eachIndex(host, 'mv $0.good $0'),
     }),
+    'data-not-permitted': failsAgain('tsdb1', readOnly('/srv/data/vm'), { after: 25 }),
+    'machine-rebooted': reboot('tsdb1'),
   },
 };
 

@@ -969,10 +969,11 @@
       - 'missing {environment variable|required environment variable|mandatory environment variable}'
       - 'configuration error'
       - 'error in configuration'
-      - 'failed to load configuration'
+      - 'failed to load {config|configuration}'
       - 'failed to parse config'
       - 'error parsing config'
-      - 'unknown configuration directive'
+      - 'unknown configuration {directive|variable|option|parameter}'
+      - 'unknown directive'
       - '{error|failed|failure|problem} {parsing|reading|loading} <any>{.json|.yaml|.yml|.conf|.cfg|.toml|.hcl|.ini|.properties}'
       - 'unrecognized configuration parameter'
       - 'aborting startup'
@@ -1026,7 +1027,7 @@
     mysql:
       - 'Can''t start server'
       - 'Plugin ''InnoDB'' init function returned error'
-      - '[ERROR] Aborting'
+      - '{[ERROR]|[Server]} Aborting'
       - '[ERROR] ... unknown {variable|option} '''
       - 'Failed to open log'
     rabbitmq:
@@ -1073,6 +1074,8 @@
     consul:
       - '==> Error starting agent'
       - '==> Failed to'
+    tarantool:
+      - 'ER_CFG: Incorrect value for option'
     hikari:
       - 'Exception during pool initialization'
     mosquitto:

@@ -31,10 +31,11 @@ export function refusalsOfLiving(input: Case, life: Life): Observation[] {
     const [fromMs, toMs] = [spell[0]?.timeMs ?? 0, spell.at(-1)?.timeMs ?? 0];
     return spell.length >= LEAST_REFUSALS && toMs - fromMs >= LEAST_MS && endMs >= fromMs + RAN_ON_MS;
   };
-  // One caller of another kind may be calling another program of the same machine.
+  // One caller of another kind may be calling another program of the same machine, unless that began with this start.
   const isTelling = (spell: readonly Observation[]): boolean => {
     const callers = [...groupBy(spell, ({ observer }) => observer)].filter(([, own]) => isLong(own));
-    return callers.length > 1 || callers.some(([{ family }]) => family === node.family);
+    const isLifelong = (spell[0]?.timeMs ?? 0) < readyMs + LEAST_MS && ending === 'orderly';
+    return callers.length > (isLifelong ? 0 : 1) || callers.some(([{ family }]) => family === node.family);
   };
   return splitAtCalm(refusals, CALM_MS, (seen) => seen).find(isTelling) ?? [];
 }

@@ -28,7 +28,11 @@ export function withoutRefused(model: ClusterModel, outage: Outage, cover: reado
 export function looksDead(model: ClusterModel, outage: Outage, node: Node): boolean {
   const about = outage.edges.filter((edge) => edge.subject === node);
   const refused = about.filter((edge) => edge.seen.signal === 'connection-refused').length;
-  return refused >= about.length * 0.3 && refused > 0 && recordsOf(model, outage, node) === 0;
+  // A log that is hardly timed has no count of its records.
+  const spoke =
+    recordsOf(model, outage, node) > 0 ||
+    outage.edges.some(({ observer, seen }) => observer === node && !seen.untimed);
+  return refused >= about.length * 0.3 && refused > 0 && !spoke;
 }
 
 /** How much a node wrote while others were missed. */

@@ -113,7 +113,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     };
   });
   const all = withFailedStarts(own, activity, seen)
-    .flatMap((life, i, lives) => withStartInVain(own, life, lives[i + 1]))
+    .flatMap((life, i, lives) => withStartInVain(input, life, lives.slice(i + 1)))
     .map((life, i, lives) => withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]));
   const [oldest] = all;
   const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);

@@ -13,9 +13,15 @@ export function whyNoStart({ input, lives }: ClusterModel, life: Life | undefine
   if (life?.startBy === undefined || (life.readyMs !== undefined && life.ending !== 'failed-start'))
     return undefined;
   const { node, startMs, endMs } = life;
-  if (lives.get(node)?.[0] === life) return undefined;
-  const fromMs = Math.max(startMs, endMs - LAST_WORDS_MS);
-  return observationsOf(input, REASONS, { observer: node, fromMs, toMs: endMs + SAME_MS }).find(
-    ({ subjects }) => subjects.length === 0,
+  const own = lives.get(node) ?? [];
+  const before = own[own.indexOf(life) - 1];
+  if (before === undefined) return undefined;
+  // What is printed before the first record has the time of the last one of the life before.
+  const sinceMs = endMs - startMs <= LAST_WORDS_MS && before.ending === 'orderly' ? before.endMs : startMs;
+  return (
+    observationsOf(input, REASONS, { observer: node, fromMs: sinceMs, toMs: endMs + SAME_MS }).find(
+      ({ subjects, timeMs, untimed }) =>
+        subjects.length === 0 && (untimed || timeMs >= Math.max(startMs, endMs - LAST_WORDS_MS)),
+    ) ?? (life.ending === 'failed-start' && life.startBy === life.endBy ? life.endBy : undefined)
   );
 }

@@ -1,26 +1,69 @@
-import { isAfter, type Observation, observationsOf } from '../case.ts';
+import { type Case, isAfter, type Observation, observationsBy, observationsOf } from '../case.ts';
 import type { Life } from './lives.ts';
 
 /** Who is back sooner was not kept from starting: what failed was a part of its stop, or of its next start. */
 const AWAY_MS = 8_000;
+/** A process that takes leave writes its last records in one go. */
+const ENDED_MS = 1_500;
 
 /**
  * A life that ends with a goodbye, and the start after it that failed before it wrote a banner: settings are read, and
  * ports are taken, first. Else the node would pass for one that was left stopped on purpose.
+ * @param later the lives that follow it
  */
-export function withStartInVain(own: readonly Observation[], life: Life, next: Life | undefined): Life[] {
-  if (life.ending !== 'orderly') return [life];
-  const toMs = next ? next.startMs - AWAY_MS : Number.POSITIVE_INFINITY;
-  const said = (signals: readonly string[]): Observation[] =>
-    observationsOf({ observations: own }, signals, { fromMs: life.startMs, toMs });
-  const [ready, goodbye] = [said(['process-ready']).at(-1), said(['process-stopping']).at(-1)];
-  if (goodbye === undefined || (ready && isAfter(ready, goodbye))) return [life];
-  const failure = said(['startup-failed']).find(
+export function withStartInVain(input: Case, life: Life, later: readonly Life[]): Life[] {
+  if (life.ending === 'panic' || life.ending === 'failed-start') return [life];
+  const running = later.find(
+    ({ ending, startMs, endMs }) => ending !== 'orderly' || endMs > startMs + ENDED_MS,
+  );
+  const toMs = Math.min(
+    (running?.startMs ?? Number.POSITIVE_INFINITY) - AWAY_MS,
+    later[0]?.startMs ?? input.endMs,
+  );
+  const span = { observer: life.node, fromMs: life.startMs, toMs };
+  const ready = observationsOf(input, ['process-ready'], span).at(-1);
+  const goodbye = observationsOf(input, ['process-stopping'], span).at(-1);
+  if (goodbye === undefined || goodbye.subjects.length > 0 || (ready && isAfter(ready, goodbye)))
+    return [life];
+  const worded = observationsOf(input, ['startup-failed'], span).filter(
     (seen) => seen.subjects.length === 0 && isAfter(seen, goodbye),
   );
+  const failure =
+    (life.ending === 'orderly' ? worded[0] : undefined) ?? firstWord(input, goodbye, toMs, worded);
   if (failure === undefined) return [life];
   const { timeMs } = failure;
-  const stopped = { ...life, endMs: goodbye.timeMs, endBy: goodbye, lastLine: undefined };
+  const stopped: Life = {
+    ...life,
+    ending: 'orderly',
+    endMs: goodbye.timeMs,
+    endBy: goodbye,
+    lastLine: undefined,
+  };
   const times = { startMs: timeMs, readyMs: undefined, endMs: timeMs };
   return [stopped, { ...stopped, ...times, startBy: failure, ending: 'failed-start', endBy: failure }];
 }
+
+/** An error, in whatever words, that is the first record of a node since it said goodbye and fell silent. */
+function firstWord(
+  input: Case,
+  goodbye: Observation,
+  toMs: number,
+  worded: readonly Observation[],
+): Observation | undefined {
+  const { observer, timeMs, file } = goodbye;
+  const activity = input.activity.get(observer);
+  if (activity === undefined || activity.count(timeMs + ENDED_MS, toMs) === 0) return undefined;
+  const errors = observationsBy({ observations: input.unworded?.() ?? [] }, observer).filter(
+    ({ level }) => level === 'error' || level === 'fatal',
+  );
+  return [...worded, ...errors].find(
+    (seen) =>
+      seen.file === file &&
+      seen.timeMs >= timeMs + ENDED_MS &&
+      seen.timeMs <= toMs &&
+      seen.line <= goodbye.line + LAST_LINES,
+  );
+}
+
+/** Lines that a process writes after its last word of leaving. */
+const LAST_LINES = 3;

@@ -1,53 +1,90 @@
-import { type Observation, observationsOf } from '../case.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { inOnePhase } from '../absences/in-one-phase.ts';
+import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
-import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 
 /** What a process says that does not get to its work in time. No broken link makes it say so. */
 const LATE = ['cpu-starvation', 'pause-noted', 'gc-pause', 'heartbeat-late', 'slow-disk'];
+const LOSSES = new Set(['network-partition', 'membership-flapping']);
 /** Others bear with a slow member for so long. */
 const BEFORE_MS = 15_000;
 const LASTING_MS = 5_000;
+/** The last complaints come when it runs freely again. */
+const FREED_MS = 1_000;
 const SURER_BY = 0.1;
 
 /**
- * A process that runs in fits and starts, for want of CPU, in swap or waiting for its disk, and says so. Where others lose
- * it for that, it looks cut off.
+ * A process that runs in fits and starts, for want of CPU, in swap or waiting for its disk, and so seems cut off: it says
+ * that it is late, or the times of its records show a CPU quota.
  */
 export function heldUp(model: ClusterModel): Hypothesis[] {
   return networkPartition(model).flatMap((loss) => {
-    const late = lateWordsIn(model, loss);
-    return late.length > 0 ? tooSlowToAnswer(loss, late) : [];
+    const { pattern, culprits, startMs, endMs = model.input.endMs } = loss;
+    const [node, ...more] = culprits;
+    if (!LOSSES.has(pattern) || node === undefined || more.length > 0) return [];
+    const span = { fromMs: startMs, toMs: endMs };
+    if (observationsOf(model.input, ['no-route'], span).length > 0) return [];
+    const said = late(model, loss, node, span);
+    const shown = throttled(model, loss, node, span);
+    return shown ? { ...shown, startMs: said?.startMs ?? startMs } : (said ?? []);
   });
 }
 
-/** What a node says of being late from before the others lost it until well afterwards; nothing where it does not. */
-function lateWordsIn({ input }: ClusterModel, loss: Hypothesis): Observation[] {
-  const { pattern, culprits, startMs, endMs = input.endMs } = loss;
-  const [observer] = culprits;
-  if (pattern === 'node-crash' || pattern === 'crash-loop' || culprits.length !== 1 || !observer) return [];
-  if (observationsOf(input, ['no-route'], { fromMs: startMs, toMs: endMs }).length > 0) return [];
-  const late = onePerRecord(
-    observationsOf(input, LATE, { observer, fromMs: startMs - BEFORE_MS, toMs: endMs }),
-  );
-  const isFirst = late.some(({ timeMs }) => timeMs < startMs);
-  const lasts = late.some(({ timeMs }) => timeMs > startMs + LASTING_MS && timeMs < endMs - LASTING_MS);
-  return isFirst && lasts ? late : [];
+interface Span {
+  fromMs: number;
+  toMs: number;
 }
 
-function tooSlowToAnswer(loss: Hypothesis, late: readonly Observation[]): Hypothesis {
-  const who = listNames(loss.culprits);
-  const startMs = late[0]?.timeMs ?? loss.startMs;
+function throttled(
+  { input }: ClusterModel,
+  loss: Hypothesis,
+  node: Node,
+  span: Span,
+): Hypothesis | undefined {
+  const own = observationsBy(input, node).filter(
+    ({ timeMs }) => timeMs > span.fromMs && timeMs < span.toMs - FREED_MS,
+  );
+  const moments = inOnePhase(own);
+  if (moments.length === 0) return undefined;
+  return {
+    ...tooSlow(loss, node, moments),
+    structural: true,
+    summary: `From ${clock(loss.startMs)} on ${node.name} seems cut off, but the ${moments.length} times that it tells of it all fall on the same few milliseconds of each tenth of a second. So writes a process that has used up its CPU quota: look at its limit and its throttling.`,
+  };
+}
+
+/** Where it says that it is late from before the others lost it until well afterwards. */
+function late({ input }: ClusterModel, loss: Hypothesis, node: Node, span: Span): Hypothesis | undefined {
+  const { fromMs, toMs } = span;
+  const said = onePerRecord(
+    observationsOf(input, LATE, { observer: node, fromMs: fromMs - BEFORE_MS, toMs }),
+  );
+  const startMs = said[0]?.timeMs ?? fromMs;
+  const lasts = said.some(({ timeMs }) => timeMs > fromMs + LASTING_MS && timeMs < toMs - LASTING_MS);
+  if (startMs >= fromMs || !lasts) return undefined;
+  return {
+    ...tooSlow(loss, node, said),
+    startMs,
+    summary: `From ${clock(startMs)} on ${node.name} tells of its own delays, and from ${clock(fromMs)} on it seems cut off. No network makes a process late: look at its CPU limit, swap and disk.`,
+  };
+}
+
+function tooSlow(loss: Hypothesis, node: Node, shown: readonly Observation[]): Hypothesis {
   return {
     ...loss,
     pattern: 'process-pause',
-    startMs,
-    title: `${who} ran too slowly to answer`,
-    summary: `From ${clock(startMs)} on ${who} tells of its own delays, and from ${clock(loss.startMs)} on it seems cut off. No network makes a process late: look at its CPU limit, swap and disk.`,
-    proofs: [...firstOfEach(late).map((seen) => proofOf(seen, 6)), ...loss.proofs],
+    title: `${node.name} ran too slowly to answer`,
+    proofs: [
+      ...firstOfEach(shown)
+        .slice(0, 4)
+        .map((seen) => proofOf(seen, 6)),
+      ...loss.proofs,
+    ],
     absorbs: [loss],
-    support: loss.support + late.length,
+    support: loss.support + shown.length,
     strength: Math.min(0.95, loss.strength + SURER_BY),
   };
 }

@@ -1,14 +1,14 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { testimonies } from '../absences/witnesses-of-death.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { electoratesOf, UNREST } from '../leaders/electorates.ts';
 import type { Life } from '../lives/lives.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
 import { processPause } from './process-pause.ts';
-import { TOGETHER_MS } from './quorum-loss.ts';
+import { quorumLoss, TOGETHER_MS } from './quorum-loss.ts';
 
 const LIKELY = 0.55;
 /** To be without a leader for a shorter time is ordinary. */
@@ -48,8 +48,18 @@ export function oneLossTooMany(model: ClusterModel): Hypothesis[] {
   // The last one left has lost all others, and seems cut off itself.
   const during = (stop: Hypothesis): Hypothesis[] =>
     cuts.filter((cut) => Math.abs(cut.startMs - stop.startMs) <= TOGETHER_MS);
+  const ofSurvivors = (stop: Hypothesis): Hypothesis[] =>
+    quorumLoss(model).filter(
+      (loss) =>
+        overlap(loss, stop, 0) &&
+        !loss.culprits.some((node) => stop.culprits.includes(node)) &&
+        loss.culprits.every((node) => stop.nodes.includes(node)),
+    );
   return [
-    ...stops.map((stop) => ({ ...stop, absorbs: [...(stop.absorbs ?? []), ...during(stop)] })),
+    ...stops.map((stop) => ({
+      ...stop,
+      absorbs: [...(stop.absorbs ?? []), ...during(stop), ...ofSurvivors(stop)],
+    })),
     ...tipping(cuts.filter((cut) => !stops.some((stop) => during(stop).includes(cut)))),
   ];
 }

@@ -6,6 +6,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proof
 import type { Life } from '../lives/lives.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
+import { nodeCrash } from './node-crash.ts';
 
 /** Callers try again so soon. */
 const WITH_START_MS = 15_000;
@@ -19,7 +20,10 @@ export function refusingNode(model: ClusterModel): Hypothesis[] {
   const all = refusing(model);
   // Where two refuse each other, the links between them tell which side is cut off.
   const found = all.filter((one) => !all.some((other) => other !== one && areBetweenSame(one, other)));
-  const guises = found.length > 0 ? networkPartition(model) : [];
+  const guises =
+    found.length > 0
+      ? [...networkPartition(model), ...nodeCrash(model).filter(({ endMs }) => endMs === undefined)]
+      : [];
   return found.map((one) => ({
     ...one,
     absorbs: guises.filter(
@@ -44,7 +48,8 @@ function refusing(model: ClusterModel): Hypothesis[] {
       const [first] = refusals;
       if (first === undefined) return [];
       const isSinceStart = i > 0 && first.timeMs <= (life.readyMs ?? life.startMs) + WITH_START_MS;
-      return isSinceStart ? listensElsewhere(model, life, refusals) : rejected(model, life, refusals);
+      if (isSinceStart) return listensElsewhere(model, life, refusals);
+      return refusedByAll(model, life, refusals) ?? rejected(model, life, refusals);
     }),
   );
 }
@@ -63,6 +68,31 @@ function listensElsewhere(model: ClusterModel, life: Life, refusals: readonly Ob
     title: `${node.name} runs, but has refused connections since its start`,
     summary: `${node.name} was started at ${clock(startMs)} and did not end, yet ${listNames(base.nodes.slice(1))} found nothing listening there. Compare the address and port that it listens on with those that they call.`,
     proofs: [...local.slice(0, 1).map((seen) => proofOf(seen, 6)), ...base.proofs],
+  };
+}
+
+/** Where one caller alone is refused, and by other machines too, the rule that rejects is its own. */
+function refusedByAll(
+  model: ClusterModel,
+  life: Life,
+  refusals: readonly Observation[],
+): Hypothesis | undefined {
+  const base = rejected(model, life, refusals);
+  const [, observer, ...more] = base.nodes;
+  if (observer === undefined || more.length > 0) return undefined;
+  const span = { observer, fromMs: base.startMs, toMs: base.endMs ?? model.input.endMs };
+  const all = observationsOf(model.input, ['connection-refused'], span);
+  const called = distinct(all.flatMap(({ subjects }) => subjects)).filter(
+    ({ speakers }) => speakers.length > 0,
+  );
+  if (called.length < 2) return undefined;
+  return {
+    ...base,
+    culprits: [observer],
+    nodes: [observer, ...called],
+    title: `${observer.name} is refused by all whom it calls`,
+    summary: `From ${clock(base.startMs)} on ${observer.name} found nothing listening at ${listNames(called)}. Nobody else says so, and the log of ${life.node.name} goes on without a restart: a firewall rule that rejects looks so.`,
+    proofs: firstOfEach(all).map((seen) => proofOf(seen, 4)),
   };
 }
 

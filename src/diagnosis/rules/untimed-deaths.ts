@@ -2,18 +2,24 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
+import { onePerRecord } from '../complaints.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 
 const LOOP = 3;
 const QUOTED = 3;
 
 /**
- * What a runtime prints as a process dies, in a log that bears no times and so tells no lives: the output of a container that
+ * What is printed as a process dies or cannot start, in a log that bears no times and so tells no lives: the output of a container that
  * never got as far as logging. The same report time and again is a crash loop.
  */
-export function untimedDeaths({ input }: ClusterModel): Hypothesis[] {
-  const reports = observationsOf(input, [CRASH_REPORT]).filter(
-    ({ observer, level }) => level === 'fatal' && !input.activity.has(observer),
+export function untimedDeaths({ input, outages }: ClusterModel): Hypothesis[] {
+  // Where others miss a node that cannot start, their records tell when.
+  const missed = new Set(outages.flatMap(({ edges }) => edges.map(({ subject }) => subject)));
+  const reports = onePerRecord(observationsOf(input, [CRASH_REPORT, 'startup-failed'])).filter(
+    ({ observer, level, signal }) =>
+      level === 'fatal' &&
+      !input.activity.has(observer) &&
+      (signal === CRASH_REPORT || !missed.has(observer)),
   );
   return [...groupBy(reports, ({ observer }) => observer)].map(([node, own]) => deathsOf(node, own));
 }

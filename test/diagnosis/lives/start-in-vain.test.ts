@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs, type Logs } from '../diagnose-logs.ts';
-import { every, redis } from '../write-log.ts';
+import { every, redis, service } from '../write-log.ts';
 
 const start = (s: number): string =>
   `${s} C # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n${s + 0.1} M * Ready to accept connections`;
@@ -46,4 +46,34 @@ describe('a node that is stopped in order', () => {
 
   it('is no finding where the next try, a moment later, succeeds', () =>
     expect(diagnoseLogs(stopped(redis(3)(`61 ${PORT}`), 63)).map(({ title }) => title)).toEqual([]));
+});
+
+describe('an error in unknown words after a goodbye', () => {
+  const logs = (errorS: number): Logs => ({
+    'shop.log': service('shop')(
+      '0 info "starting server"',
+      every(1, 1, 59, 'info "order stored"'),
+      '60 info "received SIGTERM, shutting down"',
+      `${errorS} error "the colour scheme makes no sense"`,
+      '120 info "starting server"',
+      every(1, 121, 200, 'info "order stored"'),
+    ),
+  });
+
+  it('is a start that failed where a silence lies between', () =>
+    expect(diagnoseLogs(logs(64))[0]?.title).toBe('shop failed to start'));
+
+  it('is of the stop where it follows at once', () => expect(diagnoseLogs(logs(60.2))).toEqual([]));
+});
+
+describe('a log without times', () => {
+  const logs = (line: string): Logs => ({ 'store.log': `INFO: Exiting on signal\n${`${line}\n`.repeat(4)}` });
+
+  it('tells of a crash loop where it says time and again that the server cannot start', () =>
+    expect(diagnoseLogs(logs('FATAL Unable to start the server: port in use'))[0]?.pattern).toBe(
+      'crash-loop',
+    ));
+
+  it('does not where a part of it cannot start', () =>
+    expect(diagnoseLogs(logs('WARN Unable to start the scanner: busy'))).toEqual([]));
 });

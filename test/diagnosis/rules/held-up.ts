@@ -19,6 +19,18 @@ function members(own: string, error = 'i/o timeout'): Logs {
   };
 }
 
+const KINDS = [
+  'warn "lost TCP streaming connection with remote peer"',
+  'info "is starting a new election at term 3"',
+  'info "lost leader 83bf7cf36e75db0e at term 3"',
+  'warn "timed out waiting for read index response"',
+  'warn "stepped down to follower since quorum is not active"',
+];
+
+/** Complaints of five kinds, each `laterS` further on in its tenth of a second than the one before. */
+const complaints = (laterS: number): string =>
+  KINDS.map((kind, i) => `${106.3 + 6 * i + laterS * i} ${kind}`).join('\n');
+
 export const heldUp: RuleCases = {
   patterns: ['process-pause'],
   fires: [
@@ -30,8 +42,16 @@ export const heldUp: RuleCases = {
       startS: 100,
       withinS: 1,
     },
+    {
+      name: 'all that a member writes while it is lost falls on one phase of the period of CPU quotas',
+      logs: members(complaints(0.002)),
+      pattern: 'process-pause',
+      culprits: ['etcd2'],
+      startS: 105,
+    },
   ],
   quiet: [
+    { name: 'it writes at any time', logs: members(complaints(0.021)) },
     { name: 'it is late only once it is lost', logs: members(late(110, 130)) },
     { name: 'it was late only before', logs: members(late(94, 102)) },
     { name: 'no route leads to it', logs: members(late(100, 130), 'connect: no route to host') },

@@ -46,6 +46,21 @@ export const refusingNode: RuleCases = {
       culprits: ['db1'],
       startS: 100,
     },
+    {
+      name: 'one standby alone is refused, by the primary and by its fellow',
+      logs: {
+        'db1.log': postgres(31)(start(0), checkpoints(5, 240)),
+        'db2.log': postgres(32)(start(0, '10.0.0.2'), checkpoints(5, 240)),
+        'db3.log': postgres(33)(
+          start(0, '10.0.0.3'),
+          every(5, 100, 160, REFUSED),
+          `110 ${REFUSED.replace('"db1" (10.0.0.1)', '"db2" (10.0.0.2)')}`,
+        ),
+      },
+      pattern: 'network-partition',
+      culprits: ['db3'],
+      startS: 100,
+    },
   ],
   quiet: [
     { name: 'it starts anew afterwards', logs: cluster(160, start(0), checkpoints(5, 99), start(161)) },
