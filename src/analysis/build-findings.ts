@@ -78,7 +78,7 @@ function findingOf(
     ...(timed && hypothesis.occurrences && { occurrences: hypothesis.occurrences.map(timesOf) }),
     evidence,
     evidence_count: Math.max(hypothesis.support, evidence.length),
-    ...adviceOf(pattern, role, severity),
+    ...adviceOf(pattern, role, severity, hypothesis.firstMove),
     next_steps: nextSteps(timed ? hypothesis.startMs : undefined, lines, steps),
   };
 }
@@ -88,9 +88,10 @@ function adviceOf(
   pattern: PatternEntry | undefined,
   role: Finding['role'],
   severity: Severity,
+  firstMove: string | undefined,
 ): Pick<Finding, 'recommendations' | 'verify'> {
   if (pattern === undefined) return {};
-  const recommendations = pattern.mitigations.slice(0, 4);
+  const recommendations = [...(firstMove ? [firstMove] : []), ...pattern.mitigations].slice(0, 4);
   if (role === 'root-cause') return { recommendations, verify: [...pattern.verify] };
   return SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf('high') ? { recommendations } : {};
 }

@@ -29,6 +29,8 @@ export interface Hypothesis {
   endUnconfirmed?: boolean;
   title: string;
   summary: string;
+  /** What to do before the mitigations of its pattern, where more is known than the pattern. */
+  firstMove?: string;
   proofs: Proof[];
   /** Records that support it in all. */
   support: number;

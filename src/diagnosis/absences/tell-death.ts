@@ -8,6 +8,9 @@ const ASK = 'Some software is as silent when it is restarted on purpose: ask whe
 const ASK_KUBERNETES =
   'The events of the pod tell whether it was evicted or deleted, or its machine was lost.';
 
+/** The first thing to do about a process that says why it cannot start. */
+const MEND_START = 'mend what its own error names, or undo the last change, and start it again';
+
 /** What the log of a node tells of its death. */
 interface Ending {
   /** It was started anew, and says why it cannot run. */
@@ -28,7 +31,7 @@ export function tellDeath(
   diedMs: number,
   witnesses: readonly Node[],
   { failedToStart, cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
-): Pick<Hypothesis, 'title' | 'summary'> {
+): Pick<Hypothesis, 'title' | 'summary' | 'firstMove'> {
   const restarted = life?.successor ? ' or was deleted' : mayBePlanned ? ' or was restarted' : '';
   const or = lacksLastWords ? ' or was stopped' : restarted;
   const silently = isUnseen
@@ -46,6 +49,7 @@ export function tellDeath(
   return {
     title: `${node.name} ${failedToStart ? 'failed to start' : `crashed${or}`}`,
     summary: sentences.join(' '),
+    ...(failedToStart && { firstMove: MEND_START }),
   };
 }
 

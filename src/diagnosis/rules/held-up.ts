@@ -44,15 +44,15 @@ function throttled(
   node: Node,
   span: Span,
 ): Hypothesis | undefined {
-  const own = observationsBy(input, node).filter(
-    ({ timeMs }) => timeMs > span.fromMs && timeMs < span.toMs - FREED_MS,
-  );
-  const moments = inOnePhase(own);
+  const own = observationsBy(input, node).filter(({ timeMs }) => timeMs > span.fromMs && timeMs <= span.toMs);
+  const lastMs = own.findLast(({ tone }) => tone === 'bad')?.timeMs ?? span.toMs;
+  const moments = inOnePhase(own.filter(({ timeMs }) => timeMs < lastMs - FREED_MS));
   if (moments.length === 0) return undefined;
   return {
     ...tooSlow(loss, node, moments),
     structural: true,
-    summary: `From ${clock(loss.startMs)} on ${node.name} seems cut off, but the ${moments.length} times that it tells of it all fall on the same few milliseconds of each tenth of a second. So writes a process that has used up its CPU quota: look at its limit and its throttling.`,
+    summary: `From ${clock(loss.startMs)} on ${node.name} seems cut off, but the ${moments.length} times that it tells of it all fall on the same few milliseconds of each tenth of a second. So writes a process that has used up its CPU quota.`,
+    firstMove: `look at the CPU limit of ${node.name} and at how often it is throttled (nr_throttled in cpu.stat)`,
   };
 }
 
@@ -68,7 +68,8 @@ function late({ input }: ClusterModel, loss: Hypothesis, node: Node, span: Span)
   return {
     ...tooSlow(loss, node, said),
     startMs,
-    summary: `From ${clock(startMs)} on ${node.name} tells of its own delays, and from ${clock(fromMs)} on it seems cut off. No network makes a process late: look at its CPU limit, swap and disk.`,
+    summary: `From ${clock(startMs)} on ${node.name} tells of its own delays, and from ${clock(fromMs)} on it seems cut off. No network makes a process late.`,
+    firstMove: `look at the CPU limit, the swap and the disk of ${node.name}`,
   };
 }
 

@@ -131,6 +131,7 @@ function tipped(
   const backMs = Math.min(loss.endMs ?? Number.POSITIVE_INFINITY, ...away.map(({ toMs }) => toMs));
   const { unrest, endMs } = withoutLeader(input, members, startMs, backMs) ?? {};
   if (unrest === undefined) return undefined;
+  const stopped = away.flatMap(({ node, wasStopped }) => (wasStopped ? node : []));
   const named = unrest.filter(({ signal }) => signal === 'quorum-lost');
   return {
     pattern: 'quorum-loss',
@@ -140,6 +141,9 @@ function tipped(
     endMs,
     title: `quorum lost: ${loss.title} while ${listNames(absent)} ${absent.length > 1 ? 'were' : 'was'} away`,
     summary: `From ${clock(startMs)} on too few of the ${members.length} members were left to decide. ${away.map(tell).join(' ')} Then ${loss.summary.replace(/^From /, 'from ')}`,
+    ...(stopped.length > 0 && {
+      firstMove: `start ${listNames(stopped)} again, and restart no other member before it has caught up`,
+    }),
     proofs: [
       ...[...named.slice(0, 2), ...unrest.slice(0, 2)].map((seen) => proofOf(seen, 5)),
       ...away.flatMap(({ seen }) => (seen ? proofOf(seen, 5) : [])),

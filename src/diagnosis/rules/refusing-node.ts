@@ -66,7 +66,8 @@ function listensElsewhere(model: ClusterModel, life: Life, refusals: readonly Ob
     pattern: 'asymmetric-partition',
     startMs,
     title: `${node.name} runs, but has refused connections since its start`,
-    summary: `${node.name} was started at ${clock(startMs)} and did not end, yet ${listNames(base.nodes.slice(1))} found nothing listening there. Compare the address and port that it listens on with those that they call.`,
+    summary: `${node.name} was started at ${clock(startMs)} and did not end, yet ${listNames(base.nodes.slice(1))} found nothing listening there.`,
+    firstMove: `compare the address and port that ${node.name} listens on (ss -ltnp) with those that are called`,
     proofs: [...local.slice(0, 1).map((seen) => proofOf(seen, 6)), ...base.proofs],
   };
 }
@@ -107,6 +108,7 @@ function rejected({ input }: ClusterModel, { node }: Life, refusals: readonly Ob
     endMs: endOfTrouble(input, refusals),
     title: `${node.name} runs, but refuses connections`,
     summary: `From ${clock(startMs)} on ${listNames(witnesses)} found nothing listening at ${node.name}, whose log goes on without a restart. A firewall rule that rejects looks so, and a listener that was closed.`,
+    firstMove: 'look for a rule that rejects at both ends (iptables -S, nft list ruleset, network policies)',
     proofs: [...firstOfEach(refusals), ...refusals.slice(-1)].map((seen) => proofOf(seen, 4)),
     support: refusals.length,
     strength: witnesses.length > 1 ? 0.85 : 0.75,
