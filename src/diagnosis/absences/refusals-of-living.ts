@@ -7,8 +7,8 @@ const LEAST_REFUSALS = 4;
 /** A process may listen so long after it says that it is ready, and stop listening so long before it ends. */
 const LEAST_MS = 15_000;
 const CALM_MS = 25_000;
-/** What a log has to show after the refusals began, to be that of a process that ran on. */
-const RAN_ON_MS = 10_000;
+/** A log that ends longer before the last refusal may be that of a process that has died. */
+const QUIET_MS = 5_000;
 
 /**
  * The first long spell in which others find nothing listening at a process that is known to run: it had said that it is
@@ -29,7 +29,7 @@ export function refusalsOfLiving(input: Case, life: Life): Observation[] {
   );
   const isLong = (spell: readonly Observation[]): boolean => {
     const [fromMs, toMs] = [spell[0]?.timeMs ?? 0, spell.at(-1)?.timeMs ?? 0];
-    return spell.length >= LEAST_REFUSALS && toMs - fromMs >= LEAST_MS && endMs >= fromMs + RAN_ON_MS;
+    return spell.length >= LEAST_REFUSALS && toMs - fromMs >= LEAST_MS && endMs >= toMs - QUIET_MS;
   };
   // One caller of another kind may be calling another program of the same machine, unless that began with this start.
   const isTelling = (spell: readonly Observation[]): boolean => {

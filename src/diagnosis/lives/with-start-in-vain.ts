@@ -5,6 +5,10 @@ import type { Life } from './lives.ts';
 const AWAY_MS = 8_000;
 /** A process that takes leave writes its last records in one go. */
 const ENDED_MS = 1_500;
+/** A restart has its start so soon after its stop. */
+const STARTED_WITHIN_MS = 60_000;
+/** Lines that a process writes after its last word of leaving, and a start that fails beside its error. */
+const FEW_LINES = 3;
 
 /**
  * A life that ends with a goodbye, and the start after it that failed before it wrote a banner: settings are read, and
@@ -43,7 +47,7 @@ export function withStartInVain(input: Case, life: Life, later: readonly Life[])
   return [stopped, { ...stopped, ...times, startBy: failure, ending: 'failed-start', endBy: failure }];
 }
 
-/** An error, in whatever words, that is the first record of a node since it said goodbye and fell silent. */
+/** An error, in whatever words, that is the first record of a node since it said goodbye, and is followed by little else. */
 function firstWord(
   input: Case,
   goodbye: Observation,
@@ -51,19 +55,17 @@ function firstWord(
   worded: readonly Observation[],
 ): Observation | undefined {
   const { observer, timeMs, file } = goodbye;
-  const activity = input.activity.get(observer);
-  if (activity === undefined || activity.count(timeMs + ENDED_MS, toMs) === 0) return undefined;
-  const errors = observationsBy({ observations: input.unworded?.() ?? [] }, observer).filter(
-    ({ level }) => level === 'error' || level === 'fatal',
-  );
-  return [...worded, ...errors].find(
-    (seen) =>
-      seen.file === file &&
-      seen.timeMs >= timeMs + ENDED_MS &&
-      seen.timeMs <= toMs &&
-      seen.line <= goodbye.line + LAST_LINES,
+  const fromMs = timeMs + ENDED_MS;
+  const records = input.activity.get(observer)?.count(fromMs, toMs) ?? 0;
+  if (records === 0) return undefined;
+  const unworded = observationsBy({ observations: input.unworded?.() ?? [] }, observer);
+  const errors = [
+    ...worded,
+    ...unworded.filter(({ level }) => level === 'error' || level === 'fatal'),
+  ].filter((seen) => seen.file === file && seen.timeMs >= fromMs && seen.timeMs <= toMs);
+  // Who works on had taken leave of a part of itself.
+  if (records > errors.length * FEW_LINES) return undefined;
+  return errors.find(
+    (seen) => seen.timeMs <= timeMs + STARTED_WITHIN_MS && seen.line <= goodbye.line + FEW_LINES,
   );
 }
-
-/** Lines that a process writes after its last word of leaving. */
-const LAST_LINES = 3;

@@ -7,6 +7,8 @@ const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
 const LINES_BEFORE = 3;
 /** Records so close together are of one moment. */
 const MOMENT_MS = 100;
+/** Records are counted in bins: one asked for sooner after another may be that very one. */
+const COUNTED_MS = 1_000;
 
 /**
  * Puts a banner that bears no time at the start, or the stop, that follows it in its log. It stands where the log stood,
@@ -41,7 +43,7 @@ function atStop(
   banner: Observation,
   starts: readonly Observation[],
 ): Observation | undefined {
-  const nextMs = activity.get(banner.observer)?.firstAfter(banner.timeMs + MOMENT_MS);
+  const nextMs = activity.get(banner.observer)?.firstAfter(banner.timeMs + COUNTED_MS);
   const start = starts.find(({ file, line }) => file === banner.file && line > banner.line);
   if (nextMs === undefined || start === undefined || nextMs >= start.timeMs - MOMENT_MS) return undefined;
   return { ...banner, timeMs: nextMs, subjects: [], named: [] };

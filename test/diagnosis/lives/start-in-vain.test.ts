@@ -50,12 +50,13 @@ describe('a node that is stopped in order', () => {
 });
 
 describe('an error in unknown words after a goodbye', () => {
-  const logs = (errorS: number): Logs => ({
+  const logs = (errorS: number, more = ''): Logs => ({
     'shop.log': service('shop')(
       '0 info "starting server"',
       every(1, 1, 59, 'info "order stored"'),
       '60 info "received SIGTERM, shutting down"',
       `${errorS} error "the colour scheme makes no sense"`,
+      more,
       '120 info "starting server"',
       every(1, 121, 200, 'info "order stored"'),
     ),
@@ -63,6 +64,11 @@ describe('an error in unknown words after a goodbye', () => {
 
   it('is a start that failed where a silence lies between', () =>
     expect(diagnoseLogs(logs(64))[0]?.title).toBe('shop failed to start'));
+
+  it('is of a process that runs where its work goes on', () => {
+    const titles = diagnoseLogs(logs(64, every(1, 65, 100, 'info "order stored"'))).map(({ title }) => title);
+    expect(titles).not.toContain('shop failed to start');
+  });
 
   it('is of the stop where it follows at once', () => expect(diagnoseLogs(logs(60.2))).toEqual([]));
 });

@@ -64,6 +64,10 @@ export const refusingNode: RuleCases = {
   ],
   quiet: [
     { name: 'it starts anew afterwards', logs: cluster(160, start(0), checkpoints(5, 99), start(161)) },
+    {
+      name: 'it falls silent long before the refusals end',
+      logs: cluster(240, start(0), checkpoints(5, 130)),
+    },
     { name: 'it never writes again', logs: cluster(240, start(0), checkpoints(5, 99)) },
     {
       name: 'it is refused for a moment after its restart',
