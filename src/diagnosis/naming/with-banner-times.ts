@@ -9,6 +9,7 @@ const LINES_BEFORE = 3;
 const MOMENT_MS = 100;
 /** Records are counted in bins: one asked for sooner after another may be that very one. */
 const COUNTED_MS = 1_000;
+const CALM_MS = 10_000;
 
 /**
  * Puts a banner that bears no time at the start, or the stop, that follows it in its log. It stands where the log stood,
@@ -43,7 +44,9 @@ function atStop(
   banner: Observation,
   starts: readonly Observation[],
 ): Observation | undefined {
-  const nextMs = activity.get(banner.observer)?.firstAfter(banner.timeMs + COUNTED_MS);
+  const own = activity.get(banner.observer);
+  const isCalm = own?.count(banner.timeMs + COUNTED_MS, banner.timeMs + CALM_MS) === 0;
+  const nextMs = own?.firstAfter(banner.timeMs + (isCalm ? COUNTED_MS : MOMENT_MS));
   const start = starts.find(({ file, line }) => file === banner.file && line > banner.line);
   if (nextMs === undefined || start === undefined || nextMs >= start.timeMs - MOMENT_MS) return undefined;
   return { ...banner, timeMs: nextMs, subjects: [], named: [] };
