@@ -47,7 +47,7 @@ export function withStartInVain(input: Case, life: Life, later: readonly Life[])
   return [stopped, { ...stopped, ...times, startBy: failure, ending: 'failed-start', endBy: failure }];
 }
 
-/** An error, in whatever words, that is the first record of a node since it said goodbye, and is followed by little else. */
+/** An error that is the first record of a node since it said goodbye and is followed by little else; in unknown words, by itself. */
 function firstWord(
   input: Case,
   goodbye: Observation,
@@ -65,7 +65,11 @@ function firstWord(
   ].filter((seen) => seen.file === file && seen.timeMs >= fromMs && seen.timeMs <= toMs);
   // Who works on had taken leave of a part of itself.
   if (records > errors.length * FEW_LINES) return undefined;
-  return errors.find(
+  const first = errors.find(
     (seen) => seen.timeMs <= timeMs + STARTED_WITHIN_MS && seen.line <= goodbye.line + FEW_LINES,
   );
+  // A slow stop has its errors too, but once.
+  const isAgain = (seen: Observation): boolean =>
+    first !== undefined && seen.templateId === first.templateId && seen.timeMs >= first.timeMs + ENDED_MS;
+  return first && (worded.includes(first) || errors.some(isAgain)) ? first : undefined;
 }

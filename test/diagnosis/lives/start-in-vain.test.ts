@@ -62,11 +62,17 @@ describe('an error in unknown words after a goodbye', () => {
     ),
   });
 
-  it('is a start that failed where a silence lies between', () =>
-    expect(diagnoseLogs(logs(64))[0]?.title).toBe('shop failed to start'));
+  const AGAIN = '74 error "the colour scheme makes no sense"';
+
+  it('is a start that failed where a silence lies between and it comes again', () =>
+    expect(diagnoseLogs(logs(64, AGAIN))[0]?.title).toBe('shop failed to start'));
+
+  it('is of a slow stop where it comes once', () => expect(diagnoseLogs(logs(64))).toEqual([]));
 
   it('is of a process that runs where its work goes on', () => {
-    const titles = diagnoseLogs(logs(64, every(1, 65, 100, 'info "order stored"'))).map(({ title }) => title);
+    const titles = diagnoseLogs(logs(64, `${AGAIN}\n${every(1, 75, 100, 'info "order stored"')}`)).map(
+      ({ title }) => title,
+    );
     expect(titles).not.toContain('shop failed to start');
   });
 
