@@ -67,7 +67,10 @@ const TIME_AND_AGAIN = 3;
 
 /** Whether two find nothing listening at each other at the same times: both run, and a firewall answers for them. */
 function refuseEachOther(edges: readonly Edge[]): boolean {
-  const refusals = edges.filter(({ seen }) => seen.signal === 'connection-refused');
+  const all = edges.filter(({ seen }) => seen.signal === 'connection-refused');
+  // The thousands of refusals by a dead node need not be compared with each other.
+  const callers = new Set(all.map(({ observer }) => observer));
+  const refusals = all.filter(({ subject }) => callers.has(subject));
   const isReturned = (one: Edge): boolean =>
     refusals.some(
       ({ observer, subject, timeMs }) =>

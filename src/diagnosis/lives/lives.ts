@@ -23,7 +23,7 @@ import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
 import { withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
-import { withStartInVain } from './with-start-in-vain.ts';
+import { withStartAfterGoodbye } from './with-start-after-goodbye.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -113,7 +113,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     };
   });
   const all = withFailedStarts(own, activity, seen)
-    .flatMap((life, i, lives) => withStartInVain(input, life, lives.slice(i + 1)))
+    .flatMap((life, i, lives) => withStartAfterGoodbye(input, life, lives.slice(i + 1)))
     .map((life, i, lives) => withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]));
   const [oldest] = all;
   const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);

@@ -15,7 +15,7 @@ const FEW_LINES = 3;
  * ports are taken, first. Else the node would pass for one that was left stopped on purpose.
  * @param later the lives that follow it
  */
-export function withStartInVain(input: Case, life: Life, later: readonly Life[]): Life[] {
+export function withStartAfterGoodbye(input: Case, life: Life, later: readonly Life[]): Life[] {
   if (life.ending === 'panic' || life.ending === 'failed-start') return [life];
   const running = later.find(
     ({ ending, startMs, endMs }) => ending !== 'orderly' || endMs > startMs + ENDED_MS,
@@ -47,7 +47,10 @@ export function withStartInVain(input: Case, life: Life, later: readonly Life[])
   return [stopped, { ...stopped, ...times, startBy: failure, ending: 'failed-start', endBy: failure }];
 }
 
-/** An error that is the first record of a node since it said goodbye and is followed by little else; in unknown words, by itself. */
+/**
+ * The error with which a node breaks the silence after its goodbye, where little else follows. One in unknown words must
+ * come a second time.
+ */
 function firstWord(
   input: Case,
   goodbye: Observation,
