@@ -124,6 +124,16 @@ export const restartedTooFast = (pick, { stop = terminate, ...truth } = {}) => (
   },
 });
 
+/** No fault: the member on the host `name` is stopped in order, and runs again `awaySeconds` after a `change`. */
+export const reconfigured = (name, change, awaySeconds, stop = terminate) =>
+  planned(`${name} stopped in order and started after ${awaySeconds} s: ${change.what}`, async (lab) => {
+    const host = lab.host(name);
+    await stop(lab, host);
+    await change.make(lab, host);
+    await lab.sleep(awaySeconds);
+    await lab.startHost(host);
+  });
+
 /** No fault: `act` (a function of the lab and a step) does the `steps`, a few seconds apart. */
 export const inSteps = (what, act, steps, { apartSeconds = 3, ...more } = {}) =>
   planned(

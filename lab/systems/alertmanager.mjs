@@ -1,19 +1,8 @@
 // Prometheus Alertmanager: three members that gossip, a client that posts alerts, a receiver of notifications.
-import { edited, failsAgain, failsOnce, portTaken } from '../changes.mjs';
-import {
-  crash,
-  cutOff,
-  cutPair,
-  fillDisk,
-  oneWay,
-  pause,
-  planned,
-  restartEach,
-  smallDisk,
-} from '../faults.mjs';
+import { edited, failsAgain, failsOnce, portTaken, reconfigured } from '../changes.mjs';
+import { crash, cutOff, cutPair, fillDisk, oneWay, pause, restartEach, smallDisk } from '../faults.mjs';
 import { blockPorts, losePackets, starve } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
-import { terminate } from '../operations.mjs';
 
 const HOSTS = ['am-a', 'am-b', 'am-c'];
 const SETTINGS = '/srv/alertmanager.yml';
@@ -81,15 +70,10 @@ export const system = {
     },
     'port-taken': failsOnce('am-c', portTaken(9094), { match: 'alertmanager' }),
     'setting-mistyped': failsAgain('am-a', edited(SETTINGS, 'group_wait', 'group_wiat')),
-    'healthy-setting-changed': planned(
-      'am-b stopped in order, given a longer interval of repeats, started again after 38 s',
-      async (lab) => {
-        const host = lab.host('am-b');
-        await terminate(lab, host);
-        edited(SETTINGS, 'repeat_interval: 10s', 'repeat_interval: 20s').make(lab, host);
-        await lab.sleep(38);
-        await lab.startHost(host);
-      },
+    'healthy-setting-changed': reconfigured(
+      'am-b',
+      edited(SETTINGS, 'repeat_interval: 10s', 'repeat_interval: 20s'),
+      38,
     ),
     'packet-loss': losePackets('am-c', 60),
     'peer-port-blocked': blockPorts('am-a', [9094]),

@@ -2,7 +2,7 @@
 import { pbkdf2Sync } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { edited, failsOnce, portTaken } from '../changes.mjs';
+import { edited, failsOnce, portTaken, reconfigured } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -170,15 +170,11 @@ export const system = {
     'node-clock': skewClock('couch3', 1500, { also: ['tls-auth-failure'], seconds: 25, stop }),
     flapping: flap('couch1', { times: 3, downSeconds: 21, upSeconds: 10 }),
     'port-taken': failsOnce('couch3', portTaken(5984), { stop, match: SERVER }),
-    'healthy-setting-changed': planned(
-      'couch1 stopped in order, allowed more open databases, started again after 30 s',
-      async (lab) => {
-        const host = lab.host('couch1');
-        await stop(lab, host);
-        edited('/srv/local.ini', '^view_index_dir', 'max_dbs_open = 800\\n&').make(lab, host);
-        await lab.sleep(30);
-        await lab.startHost(host);
-      },
+    'healthy-setting-changed': reconfigured(
+      'couch1',
+      edited('/srv/local.ini', '^view_index_dir', 'max_dbs_open = 800\\n&'),
+      30,
+      stop,
     ),
   },
 };

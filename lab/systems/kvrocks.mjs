@@ -1,6 +1,6 @@
 // Apache Kvrocks: a master and two replicas; parcel lockers that write to the one and read from the others.
 import { fileURLToPath } from 'node:url';
-import { edited, failsOnce, unreachable } from '../changes.mjs';
+import { edited, failsOnce, reconfigured, unreachable } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -97,16 +97,7 @@ export const system = {
     },
     'setting-mistyped': failsOnce('kv2', edited(CONFIG, 'log-level info', 'log-level inof')),
     'bound-to-localhost': unreachable('kv1', edited(CONFIG, '0.0.0.0', '127.0.0.1')),
-    'healthy-setting-changed': planned(
-      'kv3 stopped in order, given more workers, started again after 12 s',
-      async (lab) => {
-        const host = lab.host('kv3');
-        await terminate(lab, host);
-        edited(CONFIG, 'workers 2', 'workers 4').make(lab, host);
-        await lab.sleep(12);
-        await lab.startHost(host);
-      },
-    ),
+    'healthy-setting-changed': reconfigured('kv3', edited(CONFIG, 'workers 2', 'workers 4'), 12),
   },
 };
 

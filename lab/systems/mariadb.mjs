@@ -1,6 +1,6 @@
 // MariaDB: a primary and two replicas that follow it by GTID, an application that writes to one and reads the others.
 import { fileURLToPath } from 'node:url';
-import { failsAgain, failsOnce, ownedByRoot, portTaken } from '../changes.mjs';
+import { failsAgain, failsOnce, ownedByRoot, portTaken, reconfigured, startedWith } from '../changes.mjs';
 import { rot, rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -16,7 +16,6 @@ import {
 } from '../faults.mjs';
 import { reboot, reject } from '../grey-faults.mjs';
 import { mountFile, run, signal } from '../network.mjs';
-import { terminate } from '../operations.mjs';
 
 const HOSTS = ['sql1', 'sql2', 'sql3'];
 const SERVER = 'mariadbd';
@@ -204,16 +203,7 @@ export const system = {
     }),
     'port-taken': failsAgain('sql3', portTaken(3306), { match: SERVER }),
     'data-not-permitted': failsOnce('sql1', ownedByRoot('/srv/db', 'mysql')),
-    'healthy-setting-changed': planned(
-      'sql2 stopped in order, allowed more connections, started again after 25 s',
-      async (lab) => {
-        const host = lab.host('sql2');
-        await terminate(lab, host);
-        host.settings = ['--max-connections=300'];
-        await lab.sleep(25);
-        await lab.startHost(host);
-      },
-    ),
+    'healthy-setting-changed': reconfigured('sql2', startedWith(['--max-connections=300']), 25),
     rejected: reject('sql2', HOSTS, 'tcp-reset', { also: ['replication-lag'] }),
     'machine-rebooted': reboot('sql1'),
   },

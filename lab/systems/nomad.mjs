@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
-import { edited, failsAgain, failsOnce, readOnly, restartedTooFast } from '../changes.mjs';
+import { edited, failsAgain, failsOnce, readOnly, reconfigured, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -130,15 +130,11 @@ export const system = {
       { stop: stopServer },
     ),
     'restarted-too-fast': restartedTooFast(['nomad2', 'nomad3'], { stop: stopServer }),
-    'healthy-setting-changed': planned(
-      'nomad2 stopped in order, given one scheduler, started again after 18 s',
-      async (lab) => {
-        const host = lab.host('nomad2');
-        await stopServer(lab, host);
-        edited('/srv/nomad.json', '"bootstrap_expect"', '"num_schedulers": 1, &').make(lab, host);
-        await lab.sleep(18);
-        await lab.startHost(host);
-      },
+    'healthy-setting-changed': reconfigured(
+      'nomad2',
+      edited('/srv/nomad.json', '"bootstrap_expect"', '"num_schedulers": 1, &'),
+      18,
+      stopServer,
     ),
     rejected: reject('nomad2', [...SERVERS, ...CLIENTS], 'icmp-admin-prohibited'),
     'packet-loss': losePackets(leader, 55),

@@ -1,5 +1,5 @@
 // Tarantool: a master that a shop writes to, and two replicas that take its changes from each other as well.
-import { edited, failsAgain, failsOnce, portTaken, unreachable } from '../changes.mjs';
+import { edited, failsAgain, failsOnce, portTaken, reconfigured, unreachable } from '../changes.mjs';
 import { rot } from '../damage.mjs';
 import {
   crash,
@@ -10,14 +10,12 @@ import {
   flap,
   oneWay,
   pause,
-  planned,
   restartEach,
   smallDisk,
   stopGently,
 } from '../faults.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
-import { terminate } from '../operations.mjs';
 
 const HOSTS = ['tar1', 'tar2', 'tar3'];
 
@@ -99,15 +97,10 @@ export const system = {
       'tar1',
       edited('/srv/member.lua', 'listen = 3301', 'listen = "127.0.0.1:3301"'),
     ),
-    'healthy-setting-changed': planned(
-      'tar2 stopped in order, given more memory, started again after 14 s',
-      async (lab) => {
-        const host = lab.host('tar2');
-        await terminate(lab, host);
-        edited('/srv/member.lua', 'listen =', 'memtx_memory = 536870912, listen =').make(lab, host);
-        await lab.sleep(14);
-        await lab.startHost(host);
-      },
+    'healthy-setting-changed': reconfigured(
+      'tar2',
+      edited('/srv/member.lua', 'listen =', 'memtx_memory = 536870912, listen ='),
+      14,
     ),
     rejected: reject('tar1', HOSTS, 'tcp-reset', { also: ['replication-lag'] }),
     'packet-loss': losePackets('tar3', 60, { also: ['replication-lag'] }),
