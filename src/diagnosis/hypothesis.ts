@@ -30,7 +30,7 @@ export interface Hypothesis {
   title: string;
   summary: string;
   /** What to do before the mitigations of its pattern, where more is known than the pattern. */
-  firstMove?: string;
+  firstMove?: string | undefined;
   proofs: Proof[];
   /** Records that support it in all. */
   support: number;

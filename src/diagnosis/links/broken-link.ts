@@ -41,6 +41,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     strength: Math.max(partition.strength, strength),
     title: `${who} lost ${whom} while ${listNames(seers)} ${kept}`,
     summary: `From ${clock(startMs)} on${lasted} ${who} had no connection with ${whom}. ${listNames(seers)} ${kept}: only some links were cut, not a node.`,
+    firstMove: undefined,
     // That a link was there before tells less than the loss; that it carried something meanwhile tells more.
     proofs: [
       ...partition.proofs,

@@ -18,15 +18,14 @@ import type { Edge, Outage } from '../links/reachability.ts';
 import { recoveriesOf, returnsTold } from '../links/recoveries.ts';
 import { sidesOf } from '../links/sides.ts';
 import { isSurvivor } from '../links/survivor.ts';
+import { tellLoss } from '../links/tell-loss.ts';
 import { tellSides } from '../links/tell-sides.ts';
 import { isToldBack } from '../links/told-back.ts';
-import { whoLostWhom } from '../links/who-lost-whom.ts';
 import { withoutAnswered } from '../links/without-answered.ts';
 import { withoutForwarded } from '../links/without-forwarded.ts';
 import { withoutHearsay } from '../links/without-hearsay.ts';
 import { looksDead, withoutRefused } from '../links/without-refused.ts';
 import { withoutWaiters } from '../links/without-waiters.ts';
-import { clock, duration } from '../wording.ts';
 
 const FLAPS = 3;
 const OVER_AFTER_MS = 20_000;
@@ -165,7 +164,6 @@ function partitionOf(
   });
   const pair =
     cut.length === 2 && edges.every((edge) => cut.includes(edge.observer) && cut.includes(edge.subject));
-  const who = listNames(cut);
   const flapping = returns >= FLAPS;
   const partition: Hypothesis = {
     pattern: flapping ? 'membership-flapping' : 'network-partition',
@@ -178,12 +176,8 @@ function partitionOf(
     startMs,
     endMs:
       endMs !== undefined && endMs >= last.timeMs ? endMs : endOfTrouble(model.input, edges, OVER_AFTER_MS),
-    title: flapping
-      ? `${who} left and came back ${returns} times`
-      : pair
-        ? `${who} could not reach each other`
-        : `${who} ${cut.length > 1 ? 'were' : 'was'} cut off`,
-    summary: `From ${clock(startMs)}${endMs !== undefined && endMs > startMs ? ` to ${clock(endMs)} (${duration(endMs - startMs)})` : ''} ${who} ${pair ? 'had no connection with each other' : whoLostWhom(edges, cut)}; ${howTheyFared(model, cut, startMs, endMs ?? last.timeMs)}.`,
+    ...tellLoss(model.input, { edges, cut, startMs, endMs, isPair: pair }),
+    ...(flapping && { title: `${listNames(cut)} left and came back ${returns} times` }),
     proofs: [
       ...named.slice(0, 2).map((seen) => proofOf(seen, 5)),
       ...firstPerPair(edges).map((edge) => proofOf(edge.seen, 3)),
@@ -214,17 +208,6 @@ const LOST_BOTH_WAYS = 0.3;
 
 /** A loss of which one that told of it also tells the end was one, however seldom it looked. */
 const TOLD_BACK = 0.15;
-
-/** What the logs of those who were cut off tell of them meanwhile. */
-function howTheyFared(model: ClusterModel, cut: readonly Node[], startMs: number, endMs: number): string {
-  const speaking = cut.filter((node) => model.input.activity.has(node));
-  if (speaking.length === 0) return 'no log of its own tells whether it went on running';
-  const silent = speaking.filter(
-    (node) => (model.input.activity.get(node)?.count(startMs, endMs) ?? 0) === 0,
-  );
-  if (silent.length < speaking.length) return 'the processes went on running';
-  return `${listNames(silent)} wrote nothing meanwhile, and may as well have stood still or died`;
-}
 
 const TELLING = ['quorum-lost', 'leader-stepped-down', 'partition-detected', 'no-route'];
 

@@ -1,0 +1,68 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { routesLost } from '../absences/silent-nodes.ts';
+import type { Case } from '../case.ts';
+import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { clock, duration } from '../wording.ts';
+import type { Edge } from './reachability.ts';
+
+/** Nodes that were out of reach. */
+export interface Loss {
+  edges: readonly Edge[];
+  cut: readonly Node[];
+  startMs: number;
+  /** When they are told to be back. */
+  endMs: number | undefined;
+  /** They lost each other and nobody else. */
+  isPair: boolean;
+}
+
+/** Who wakes is missed a little longer: what it writes in the rest of a loss does not show that it ran. */
+const SURELY_AWAY = 0.75;
+
+/**
+ * A loss in words. It is called a cut only where the logs show one: the lost went on writing, or no route led to them. Of
+ * one that wrote nothing, or has no log here, it is only known that it did not answer.
+ */
+export function tellLoss(input: Case, loss: Loss): Pick<Hypothesis, 'title' | 'summary' | 'firstMove'> {
+  const { edges, cut, startMs, endMs, isPair } = loss;
+  const span = { fromMs: startMs, toMs: endMs ?? edges.at(-1)?.timeMs ?? startMs };
+  const awayToMs = startMs + (span.toMs - startMs) * SURELY_AWAY;
+  const who = listNames(cut);
+  const until =
+    endMs !== undefined && endMs > startMs ? ` to ${clock(endMs)} (${duration(endMs - startMs)})` : '';
+  const what = `From ${clock(startMs)}${until} ${who} ${isPair ? 'had no connection with each other' : whoLostWhom(edges, cut)}`;
+  const title = isPair
+    ? `${who} could not reach each other`
+    : `${who} ${cut.length > 1 ? 'were' : 'was'} cut off`;
+  const isMissed = edges.some(({ subject }) => cut.includes(subject));
+  if (!isMissed || cut.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
+    return { title, summary: `${what}; the processes went on running.` };
+  const hasLog = cut.some((node) => input.activity.has(node));
+  const unknown = hasLog
+    ? `${who} wrote nothing for most of that time`
+    : 'no log of its own tells whether it went on running';
+  if (isPair || cut.some((node) => routesLost(input, node, span).length > 0))
+    return { title, summary: `${what}; ${unknown}.` };
+  return {
+    title: `${who} did not answer`,
+    summary: `${what}; ${unknown}: a cut link, a process that stands still and a machine that is gone look alike.`,
+    firstMove: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
+  };
+}
+
+/** Who could not reach whom, as far as somebody says so: both sides, or the one that complains. */
+function whoLostWhom(edges: readonly Edge[], cut: readonly Node[]): string {
+  const lostByThem = distinct(
+    edges.filter((edge) => cut.includes(edge.observer)).map((edge) => edge.subject),
+  ).filter((node) => !cut.includes(node));
+  const lostThem = distinct(
+    edges.filter((edge) => cut.includes(edge.subject)).map((edge) => edge.observer),
+  ).filter((node) => !cut.includes(node));
+  const they = cut.length > 1 ? 'them' : 'it';
+  if (lostThem.length === 0) return `could not reach ${listNames(lostByThem) || 'the others'}`;
+  if (lostByThem.length === 0) return `could not be reached by ${listNames(lostThem)}`;
+  const mutual = lostThem.length === lostByThem.length && lostThem.every((node) => lostByThem.includes(node));
+  if (mutual)
+    return `could not reach ${listNames(lostThem)}, nor ${lostThem.length > 1 ? `they ${they}` : 'the other way round'}`;
+  return `could not reach ${listNames(lostByThem)}, and ${listNames(lostThem)} could not reach ${they}`;
+}
