@@ -52,6 +52,8 @@ export interface Hypothesis {
   structural?: boolean;
   /** It rests on records whose wording is not known: worth reading, and no alarm. */
   guessed?: boolean;
+  /** Its own words leave open which of several it is: a cut or a standstill, a crash or a restart. */
+  undecided?: boolean;
   /** The log that would tell whether somebody wanted it is not at hand. */
   lacksLastWords?: boolean;
   /** `background`: true, but nothing to act upon. */

@@ -40,6 +40,7 @@ export function goneSilent(
     ],
     support: placesOf(missed).size,
     strength,
+    undecided: !isClosed,
   };
 }
 

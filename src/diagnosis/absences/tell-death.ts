@@ -31,7 +31,7 @@ export function tellDeath(
   diedMs: number,
   witnesses: readonly Node[],
   { failedToStart, cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
-): Pick<Hypothesis, 'title' | 'summary' | 'firstMove'> {
+): Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'> {
   const restarted = life?.successor ? ' or was deleted' : mayBePlanned ? ' or was restarted' : '';
   const or = lacksLastWords ? ' or was stopped' : restarted;
   const silently = isUnseen
@@ -49,6 +49,7 @@ export function tellDeath(
   return {
     title: `${node.name} ${failedToStart ? 'failed to start' : `crashed${or}`}`,
     summary: sentences.join(' '),
+    undecided: !failedToStart && or !== '',
     ...(failedToStart && { firstMove: MEND_START }),
   };
 }

@@ -42,6 +42,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     title: `${who} lost ${whom} while ${listNames(seers)} ${kept}`,
     summary: `From ${clock(startMs)} on${lasted} ${who} had no connection with ${whom}. ${listNames(seers)} ${kept}: only some links were cut, not a node.`,
     firstMove: undefined,
+    undecided: false,
     // That a link was there before tells less than the loss; that it carried something meanwhile tells more.
     proofs: [
       ...partition.proofs,

@@ -23,7 +23,10 @@ const SURELY_AWAY = 0.75;
  * A loss in words. It is called a cut only where the logs show one: the lost went on writing, or no route led to them. Of
  * one that wrote nothing, or has no log here, it is only known that it did not answer.
  */
-export function tellLoss(input: Case, loss: Loss): Pick<Hypothesis, 'title' | 'summary' | 'firstMove'> {
+export function tellLoss(
+  input: Case,
+  loss: Loss,
+): Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'> {
   const { edges, cut, startMs, endMs, isPair } = loss;
   const span = { fromMs: startMs, toMs: endMs ?? edges.at(-1)?.timeMs ?? startMs };
   const awayToMs = startMs + (span.toMs - startMs) * SURELY_AWAY;
@@ -46,6 +49,7 @@ export function tellLoss(input: Case, loss: Loss): Pick<Hypothesis, 'title' | 's
   return {
     title: `${who} did not answer`,
     summary: `${what}; ${unknown}: a cut link, a process that stands still and a machine that is gone look alike.`,
+    undecided: true,
     firstMove: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
   };
 }

@@ -78,6 +78,7 @@ function tooSlow(loss: Hypothesis, node: Node, shown: readonly Observation[]): H
     ...loss,
     pattern: 'process-pause',
     title: `${node.name} ran too slowly to answer`,
+    undecided: false,
     proofs: [
       ...firstOfEach(shown)
         .slice(0, 4)
