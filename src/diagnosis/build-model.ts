@@ -9,6 +9,7 @@ import { type Case, observationsOf } from './case.ts';
 import type { ClusterModel } from './hypothesis.ts';
 import { handoversOf } from './leaders/handovers.ts';
 import { leadershipOf } from './leaders/leadership.ts';
+import { neverReached } from './links/never-reached.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
 import { withoutRelays } from './links/without-relays.ts';
 import { type Life, livesOf } from './lives/lives.ts';
@@ -91,16 +92,17 @@ export function buildModel(given: Case): ClusterModel {
     );
   };
   const crashes = crashesOf(input, lives);
+  const unreached = neverReached(input, lives);
   const living = [...lives.values()]
     .map((own) => own.at(-1))
-    .filter((last) => !crashes.some(({ life }) => life === last));
+    .filter((last) => !crashes.some(({ life }) => life === last) && last?.node !== unreached?.node);
   const pauses = [...pausesOf(input, lives), ...living.flatMap((life) => pauseToEnd(input, life))];
   const isAbsent = absenceTest([...crashes.filter((crash) => !stoppedWhenAlone(input, crash)), ...pauses]);
   const leadership = leadershipOf(input);
   const handovers = handoversOf(input, leadership);
   const edges = edgesOf(
     input,
-    (node, timeMs) => isExcused(node, timeMs) || isAbsent(node, timeMs),
+    (node, timeMs) => isExcused(node, timeMs) || isAbsent(node, timeMs) || node === unreached?.node,
     (a, b, timeMs) =>
       handovers.some(
         (change) => isDuring(change, timeMs) && (change.nodes.includes(a) || change.nodes.includes(b)),
@@ -114,6 +116,7 @@ export function buildModel(given: Case): ClusterModel {
     crashes,
     pauses,
     outages: outagesOf(edges, observationsOf(input, BACK)).map(withoutRelays),
+    unreached,
     isExcused,
     isForming,
   };

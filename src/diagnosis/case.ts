@@ -90,6 +90,11 @@ export function placeOf({ file, line }: Pick<Observation, 'file' | 'line'>): str
   return `${file}:${line}`;
 }
 
+/** A record by its first line, which all its lines share. */
+export function recordOf({ file, timeMs, head, text }: Observation): string {
+  return `${file} ${timeMs} ${head ?? text}`;
+}
+
 /** Whether a line has no time of its own: it may have been taken for a further line of the record before. */
 export function isTimeless({ untimed, head }: Observation): boolean {
   return untimed || head !== undefined;

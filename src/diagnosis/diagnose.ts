@@ -10,6 +10,7 @@ import { confidenceOf } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
 import { inOrder, type Ranked, rank } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
+import { sinceStart } from './ranking/since-start.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
 import { untilMended } from './ranking/until-mended.ts';
@@ -95,6 +96,7 @@ function ranking(
   for (const root of roots)
     root.hypothesis = afterRestart(model, sinceFirstSign(model, datedByDeath(root, ranked), causes));
   for (const one of ranked) one.hypothesis = untilMended(model, one.hypothesis);
+  for (const root of roots) root.hypothesis = sinceStart(model, root.hypothesis);
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)
     .map(({ hypothesis }) => hypothesis)

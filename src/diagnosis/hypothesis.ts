@@ -4,6 +4,7 @@ import type { Absence } from './absences/absences.ts';
 import type { Case, Observation } from './case.ts';
 import type { Handover } from './leaders/handovers.ts';
 import type { Leadership } from './leaders/leadership.ts';
+import type { NeverReached } from './links/never-reached.ts';
 import type { Outage } from './links/reachability.ts';
 import type { Life } from './lives/lives.ts';
 
@@ -73,6 +74,8 @@ export interface ClusterModel {
   pauses: readonly Absence[];
   /** Times when nodes could not be reached, already explained ones left out. */
   outages: readonly Outage[];
+  /** One that has been out of reach from the start. */
+  unreached: NeverReached | undefined;
   /** Whether a node was starting for the first time: the cluster forms. */
   isForming: (node: Node, timeMs: number) => boolean;
   /** Whether a node was away for a benign reason at a time. */

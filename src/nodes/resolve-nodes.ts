@@ -40,7 +40,19 @@ export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsO
   for (const kind of ['before', 'pairs'] as const)
     for (const [name, address] of pairsOf(speakers, kind))
       if (isAddress(address)) directory.addBeside(name, address);
+  nameAbsentFellows(directory, pairsOf(speakers));
   return directory;
+}
+
+/** `"db1" (10.0.0.1)` beside the logs of db2 and db3: the member at that address is called by its name, though no log is its. */
+function nameAbsentFellows(directory: NodeDirectory, pairs: readonly [string, string][]): void {
+  const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
+  for (const [name, address] of pairs) {
+    const fellows = speaking.filter((node) => familyOf(node.name) === familyOf(name));
+    const isFree = known(directory, name) === undefined && known(directory, address) === undefined;
+    if (isFree && isAddress(address) && fellows.length > 1 && fellows.every(({ hosts }) => hosts.size > 0))
+      directory.byHostName(name);
+  }
 }
 
 /** Adds a node for each name that speakers go by. */

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, type Observation, observationsOf } from '../case.ts';
+import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 
 /** What a healthy system says all day of scanners, probes, forgotten jobs and a collector that is gone. */
@@ -34,6 +34,7 @@ const OF_MEMBERS = [
   'leader-lost',
   'follower-seen',
   'vote-granted',
+  'replication-broken',
 ];
 const LEAST_SPAN_MS = 30_000;
 /** Moments, at least a second apart, that tell a pace. */
@@ -51,12 +52,14 @@ const SURGE_SHARE = 0.45;
  */
 export function oldComplaints(input: Case): Set<Observation> {
   const outsetMs = outsetOf(input);
-  const members = new Set(observationsOf(input, OF_MEMBERS).flatMap(({ subjects }) => subjects));
+  const ofMembers = observationsOf(input, OF_MEMBERS);
+  const members = new Set(ofMembers.flatMap(({ subjects }) => subjects));
+  const amongMembers = placesOf(ofMembers);
   const families = new Set(input.nodes.map(({ family }) => family));
   const isStranger = (node: Node): boolean =>
     node.speakers.length === 0 && !members.has(node) && !families.has(node.family);
   const outward = observationsOf(input, EVERYDAY).filter(
-    ({ untimed, subjects }) => !untimed && subjects.every(isStranger),
+    (seen) => !seen.untimed && seen.subjects.every(isStranger) && !amongMembers.has(placeOf(seen)),
   );
   const series = groupBy(outward, ({ signal, templateId, observer, subjects: [stranger] }) =>
     stranger ? `${signal} of ${stranger.name}` : `${signal} ${templateId} ${observer.family}`,

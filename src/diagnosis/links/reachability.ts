@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
-import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { type Case, type Observation, observationsOf, placeOf, placesOf, recordOf } from '../case.ts';
 import { joinPaced, sayingOf } from '../join-paced.ts';
 import { quotesServerError } from '../server-error.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
@@ -91,11 +91,6 @@ function oneARecord(edges: readonly Edge[]): Edge[] {
     if (!known || TELLING.indexOf(seen.signal) < TELLING.indexOf(known.seen.signal)) best.set(key, edge);
   }
   return [...best.values()].sort((a, b) => a.timeMs - b.timeMs);
-}
-
-/** A record by its first line, which all its lines share. */
-function recordOf({ file, timeMs, head, text }: Observation): string {
-  return `${file} ${timeMs} ${head ?? text}`;
 }
 
 const ANSWERED_NEAR_MS = 10_000;

@@ -16,6 +16,7 @@ import { lostTogether } from './lost-together.ts';
 import { messageOrder } from './message-order.ts';
 import { namedFaults } from './named-faults.ts';
 import { networkPartition } from './network-partition.ts';
+import { neverJoined } from './never-joined.ts';
 import { nodeCrash } from './node-crash.ts';
 import { offlineMember } from './offline-member.ts';
 import { oneLossTooMany } from './one-loss-too-many.ts';
@@ -59,6 +60,7 @@ export const RULES: readonly Rule[] = [
   messageOrder,
   namedFaults,
   networkPartition,
+  neverJoined,
   nodeCrash,
   offlineMember,
   oneLossTooMany,

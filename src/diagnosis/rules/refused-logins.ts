@@ -4,6 +4,7 @@ import { type Case, type Observation, observationsAbout, observationsOf } from '
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { neededIn } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { isLeftOut } from '../links/never-reached.ts';
 import { endAtFault, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
@@ -115,9 +116,10 @@ function isGuessing(input: Case, episode: readonly Observation[]): boolean {
 const FORMED_CALM_MS = 15_000;
 
 /** Without refusals that ended by themselves while the cluster formed: members have none of the users and passwords at first. */
-function sinceFormed({ isForming }: ClusterModel, episode: readonly Observation[]): Observation[] {
+function sinceFormed({ input, isForming }: ClusterModel, episode: readonly Observation[]): Observation[] {
   const isStarting = ({ observer, subjects, timeMs }: Observation): boolean =>
-    [observer, ...subjects].some((node) => isForming(node, timeMs));
+    [observer, ...subjects].some((node) => isForming(node, timeMs)) &&
+    !subjects.some((node) => node.family === observer.family && isLeftOut(input, node));
   const spells = episodesOf(episode, FORMED_CALM_MS);
   const first = spells.findIndex((spell) => !spell.every(isStarting));
   return first < 0 ? [] : spells.slice(first).flat();

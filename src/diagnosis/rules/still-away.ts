@@ -18,13 +18,14 @@ const MISSED_BY_FELLOWS = 0.7;
 
 /** A node that is silent and missed when the logs end: there is no waking or new start yet to tell what befell it. */
 export function stillAway(model: ClusterModel): Hypothesis[] {
-  const { input, lives, pauses, isExcused } = model;
+  const { input, lives, pauses, isExcused, unreached } = model;
   return input.nodes.flatMap((node) => {
     const missed = missedToEnd(input, lives.get(node)?.at(-1)).filter(
-      ({ observer, timeMs }) => !isExcused(node, timeMs) && !isExcused(observer, timeMs),
+      ({ observer, timeMs }) =>
+        !isExcused(node, timeMs) && !isExcused(observer, timeMs) && observer !== unreached?.node,
     );
     const [first] = missed;
-    if (isDead(model, node, input.endMs)) return [];
+    if (node === unreached?.node || isDead(model, node, input.endMs)) return [];
     if (first === undefined) return endsEarly(model, node);
     if (pauses.some((pause) => pause.node === node && pause.toMs === undefined))
       return goneSilent(

@@ -1,4 +1,4 @@
-import { type Observation, observationsOf } from '../case.ts';
+import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
@@ -111,8 +111,4 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
       0.4 + 0.08 * Math.log10(count) + (isNamed ? 0.05 : 0) + (callers.length > 1 ? 0.08 : 0),
     ),
   };
-}
-
-function recordOf({ file, timeMs, head, text }: Observation): string {
-  return `${file} ${timeMs} ${head ?? text}`;
 }

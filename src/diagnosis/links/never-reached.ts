@@ -1,0 +1,139 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import { type Case, observationsBy, observationsOf, recordOf } from '../case.ts';
+import { onePerRecord } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import type { Life } from '../lives/lives.ts';
+import { quotesServerError } from '../server-error.ts';
+import { coverOf } from './cover.ts';
+import type { Edge } from './reachability.ts';
+
+/** A node that has been out of reach ever since it, or those who try it, started. */
+export interface NeverReached {
+  node: Node;
+  /** Since when both ends ran. */
+  sinceMs: number;
+  /** The tries in vain, by it and of it, in order of time. */
+  edges: Edge[];
+}
+
+type Lives = ReadonlyMap<Node, readonly Life[]>;
+
+const IN_VAIN = ['connection-timeout', 'no-route', 'request-timeout', 'peer-unreachable', 'member-suspected'];
+/** What says that the other end answers, or that the trouble has another name. */
+const OTHER_TROUBLE = ['connection-refused', 'auth-failure', 'tls-failure', 'dns-failure'];
+/** What is said of one whose answer has come. Members are also said to join whom only the settings name. */
+export const MET = ['peer-reachable', 'connection-established', 'replication-resumed'];
+/** A first try is made and given up so soon. */
+const FIRST_TRY_MS = 12_000;
+/** Any cluster may take so long to form. */
+const LASTING_MS = 25_000;
+const SETTLED_MS = 5_000;
+const TRIES = 4;
+
+/**
+ * The one node that accounts for tries which go unanswered from the first start to the end of the logs. While a cluster
+ * forms all miss each other, and are forgiven; this is for where that never ends.
+ */
+export function neverReached(input: Case, lives: Lives): NeverReached | undefined {
+  const links = [...groupBy(triesIn(input, lives), linkOf).values()].filter((link) =>
+    isDeaf(input, lives, link),
+  );
+  const edges = withoutQueued(links.flat()).sort((a, b) => a.timeMs - b.timeMs);
+  const [blamed, ...more] = coverOf({ startMs: 0, endMs: 0, edges });
+  if (blamed === undefined || more.length > 0) return undefined;
+  const node = isMetByThird(input, blamed, edges) ? (edges[0]?.observer ?? blamed) : blamed;
+  const own = edges.filter(({ observer, subject }) => observer === node || subject === node);
+  const first = own.find((edge) => edge.timeMs <= upMs(lives, edge) + FIRST_TRY_MS);
+  if (first === undefined || own.length < TRIES || endOfTrouble(input, own) !== undefined) return undefined;
+  const sinceMs = upMs(lives, first);
+  return (own.at(-1)?.timeMs ?? 0) - sinceMs < LASTING_MS ? undefined : { node, sinceMs, edges: own };
+}
+
+/** Complaints between two that run, once each, of which one at least was seen to start. */
+function triesIn(input: Case, lives: Lives): Edge[] {
+  const runs = (node: Node): boolean =>
+    lives.get(node)?.length === 1 && lives.get(node)?.[0]?.ending === 'running';
+  const hasStarted = (node: Node): boolean => lives.get(node)?.[0]?.startBy !== undefined;
+  if (!input.nodes.some(hasStarted)) return [];
+  const otherwise = new Set(observationsOf(input, OTHER_TROUBLE).map(recordOf));
+  const said = observationsOf(input, IN_VAIN).filter(
+    (seen) => !seen.untimed && !otherwise.has(recordOf(seen)) && !quotesServerError(seen),
+  );
+  return onePerRecord(said)
+    .flatMap((seen) =>
+      seen.subjects.map((subject) => ({ observer: seen.observer, subject, timeMs: seen.timeMs, seen })),
+    )
+    .filter(
+      ({ observer, subject }) =>
+        observer !== subject && runs(observer) && runs(subject) && hasStarted(subject),
+    )
+    .filter((edge) => edge.timeMs >= upMs(lives, edge));
+}
+
+function linkOf({ observer, subject }: Edge): string {
+  return `${observer.name} ${subject.name}`;
+}
+
+/** Since when both ends have run. */
+function upMs(lives: Lives, { observer, subject }: Edge): number {
+  return Math.max(...[observer, subject].map((node) => lives.get(node)?.[0]?.startMs ?? 0));
+}
+
+/** Whether the tries of one node at another never got an answer: no refusal, no success, and no work done for it. */
+function isDeaf(input: Case, lives: Lives, link: readonly Edge[]): boolean {
+  const [first] = link;
+  if (first === undefined) return false;
+  const { observer, subject } = first;
+  const fromMs = upMs(lives, first) + SETTLED_MS;
+  const isAnswered = observationsBy(input, observer).some(
+    ({ signal, subjects, timeMs }) =>
+      subjects.includes(subject) &&
+      ((OTHER_TROUBLE.includes(signal) && timeMs >= fromMs) ||
+        (MET.includes(signal) && timeMs >= first.timeMs)),
+  );
+  if (isAnswered) return false;
+  return (
+    observer.family === subject.family ||
+    complains(input, subject) ||
+    (input.activity.get(subject)?.count(fromMs, input.endMs) ?? 0) < link.length
+  );
+}
+
+function complains(input: Case, node: Node): boolean {
+  return observationsOf(input, IN_VAIN, { observer: node }).length >= TRIES;
+}
+
+/** Without callers of one that itself waits for a third: they wait behind it. */
+function withoutQueued(edges: readonly Edge[]): Edge[] {
+  const waiters = new Set(edges.map(({ observer }) => observer));
+  const links = new Set(edges.map(linkOf));
+  return edges.filter(
+    (edge) =>
+      edge.observer.family === edge.subject.family ||
+      !waiters.has(edge.subject) ||
+      links.has(linkOf({ ...edge, observer: edge.subject, subject: edge.observer })),
+  );
+}
+
+/** Whether one machine alone misses a node that others have reached: then the fault is nearer to that one. */
+function isMetByThird(input: Case, node: Node, edges: readonly Edge[]): boolean {
+  const trying = new Set(edges.map(({ observer }) => observer));
+  return (
+    !trying.has(node) &&
+    observationsOf(input, MET).some(
+      ({ observer, subjects }) => subjects.includes(node) && !trying.has(observer) && observer !== node,
+    )
+  );
+}
+
+/** Whether others of its cluster say that they have met, and nobody says so of a member, nor it of anybody. */
+export function isLeftOut(input: Case, node: Node): boolean {
+  const met = observationsOf(input, MET).filter(
+    ({ observer, subjects }) =>
+      observer.family === node.family && subjects.some(({ family }) => family === node.family),
+  );
+  return (
+    met.length > 0 && !met.some(({ observer, subjects }) => observer === node || subjects.includes(node))
+  );
+}
