@@ -6,13 +6,15 @@
 //   node lab/run.mjs SYSTEM all OUT        records each scenario into OUT/SYSTEM-NN-SCENARIO
 // Other circumstances: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
 // --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs),
-// --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then).
+// --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then),
+// --from-start (the fault is there before the first start and is never healed; see first-start.mjs).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { runFromStart } from './first-start.mjs';
 import { createLab } from './lab.mjs';
 import { startNetwork, stopNetwork } from './network.mjs';
 import { NOISES, startNoise } from './noise.mjs';
@@ -26,9 +28,10 @@ const SYSTEMS = new URL('./systems/', import.meta.url);
 const NUMBERS = ['before', 'seconds', 'after', 'load'];
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: Object.fromEntries(
-    [...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
-  ),
+  options: Object.fromEntries([
+    ...[...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
+    ['from-start', { type: 'boolean' }],
+  ]),
 });
 const [systemName, wanted, target] = positionals;
 if (target === undefined) {
@@ -74,6 +77,19 @@ async function record(out) {
   const network = await startCleanNetwork();
   const lab = createLab(system, together(scenarios), network, out);
   await system.prepare(lab);
+  const { faults, upMs } = lab.scenario.fromStart
+    ? await runFromStart(system, lab, loads)
+    : await runFromHealth(lab, network);
+  lab.say('teardown (SIGKILL to all)');
+  const version = lab.ask(lab.hosts()[0], system.version)?.split('\n')[0] ?? 'unknown';
+  lab.copyLogs();
+  stopNetwork(network);
+  const truth = truthOf(system, lab, { version, faults, upMs, endMs: Date.now() });
+  writeFileSync(join(out, 'truth.json'), `${JSON.stringify(truth, null, 1)}\n`);
+}
+
+/** The cluster comes up and is well; then each fault comes and is healed. */
+async function runFromHealth(lab, network) {
   for (const host of lab.hosts()) {
     const delay = lab.scenario.startDelays?.[host.name];
     if (delay) await lab.sleep(delay);
@@ -89,20 +105,24 @@ async function record(out) {
     await lab.sleep(scenario.before ?? (faults.length === 0 ? 18 : CALM_SECONDS));
     faults.push({ scenario, ...(await injectAndHeal(lab, scenario)) });
   }
-  lab.say('teardown (SIGKILL to all)');
-  const version = lab.ask(lab.hosts()[0], system.version)?.split('\n')[0] ?? 'unknown';
-  lab.copyLogs();
-  stopNetwork(network);
-  const truth = truthOf(system, lab, { version, faults, upMs, endMs: Date.now() });
-  writeFileSync(join(out, 'truth.json'), `${JSON.stringify(truth, null, 1)}\n`);
+  return { faults, upMs };
 }
 
 /** What the options say of a scenario's circumstances, as parts of a scenario. */
-function circumstancesOf({ hit, noise = 'always', stopped, dead, pattern, ...numbers }) {
+function circumstancesOf({
+  hit,
+  noise = 'always',
+  stopped,
+  dead,
+  pattern,
+  'from-start': fromStart,
+  ...numbers
+}) {
   if (!(noise in NOISES)) fail(`--noise takes ${Object.keys(NOISES).join(' or ')}`);
   const parts = Object.entries(numbers).map(([name, text]) => [name, Number(text)]);
   const wrong = parts.find(([, number]) => !(number >= 0));
   if (wrong !== undefined) fail(`--${wrong[0]} takes a number`);
+  if (fromStart) parts.push(['fromStart', true]);
   return { ...Object.fromEntries(parts), ...(hit === undefined ? {} : { pick: hit.split(',') }) };
 }
 

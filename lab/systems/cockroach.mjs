@@ -14,6 +14,7 @@ import {
   restartEach,
   slowDisk,
 } from '../faults.mjs';
+import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal } from '../network.mjs';
 
@@ -132,11 +133,24 @@ export const system = {
     rejected: reject('roach2', HOSTS, 'tcp-reset'),
     'packet-loss': losePackets('roach3', 50, { also: ['latency-spike'] }),
     'cpu-starved': starve('roach1', 0.5),
+    'from-start-isolate': walledOff('roach3'),
+    'from-start-absent': absent('roach2'),
+    'from-start-other-authority': wrongSecret('roach3', {
+      what: 'the certificate is of another authority',
+      make: certifyAnew,
+    }),
+    'healthy-late-member': lateMember('roach3', 30, { seconds: 75 }),
   },
 };
 
 function certify(host, folder, argv) {
   run(host, [COCKROACH, 'cert', ...argv, `--certs-dir=${folder}`, `--ca-key=${folder}.key`]);
+}
+
+function certifyAnew(_lab, host) {
+  host.certs = '/srv/certs-new';
+  certify(host, host.certs, ['create-ca']);
+  certify(host, host.certs, ['create-node', host.name, host.ip]);
 }
 
 function client(lab, argv) {

@@ -27,8 +27,10 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
+import { allRestarted, fenced, wrongOneRestarted } from '../responses.mjs';
 
 const SERVERS = ['consul1', 'consul2', 'consul3'];
 const PROGRAMS = { app1: ['board', 'dispatcher'], app2: ['board', 'kiosk'], app3: ['dispatcher'] };
@@ -171,6 +173,15 @@ export const system = {
     rejected: reject(leader, [...SERVERS, ...Object.keys(PROGRAMS)], 'tcp-reset'),
     'peer-port-blocked': blockPorts(leader, [8300, 8301, 8302]),
     'cpu-starved': starve(leader, 0.1),
+    'isolate-fenced': fenced(cutOff(leader)),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause(leader), ['app1']),
+    'isolate-all-restarted': allRestarted(cutOff('consul3'), SERVERS, { also: ['quorum-loss'] }),
+    'from-start-isolate': walledOff('consul2', { also: ['quorum-loss'] }),
+    'from-start-absent': absent('consul3', { also: ['quorum-loss'] }),
+    'from-start-wrong-key': wrongSecret('app2', edited('/srv/consul.json', OLD_KEY, NEW_KEY), {
+      patience: 15,
+    }),
+    'healthy-late-member': lateMember('consul3', 25, { patience: 45, seconds: 70 }),
   },
 };
 

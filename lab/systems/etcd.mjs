@@ -27,6 +27,7 @@ import {
   slowDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, majorityAbsent, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import {
   blockPorts,
   largeWrites,
@@ -38,6 +39,7 @@ import {
 } from '../grey-faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, rebuild, staggeredStart } from '../operations.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['etcd-a', 'etcd-b', 'etcd-c'];
 const PEER_TLS = {
@@ -225,6 +227,25 @@ export const system = {
     'peer-port-blocked': blockPorts(leader, [2380]),
     'cpu-starved': starve(leader, 0.1),
     'machine-rebooted': reboot(follower),
+    'isolate-restarted-in-vain': restartedInVain(cutOff(leader)),
+    'certificate-restarted-in-vain': restartedInVain(
+      misconfigured(follower, startedWith({ 'peer-cert-file': TLS.expired }), {
+        pattern: 'tls-auth-failure',
+        tls: true,
+      }),
+    ),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause(follower), HOSTS, { also: ['quorum-loss'] }),
+    'pause-killed-by-probe': killedByProbe(pause(leader)),
+    'isolate-fenced': fenced(cutOff(follower)),
+    'crash-all-restarted': allRestarted(crash(leader), HOSTS, { also: ['quorum-loss'] }),
+    'from-start-isolate': walledOff('etcd-b'),
+    'from-start-port-blocked': portsClosed('etcd-a', [2380]),
+    'from-start-absent': absent('etcd-c'),
+    'from-start-alone': majorityAbsent(['etcd-b', 'etcd-c']),
+    'from-start-expired-certificate': wrongSecret('etcd-c', startedWith({ 'peer-cert-file': TLS.expired }), {
+      tls: true,
+    }),
+    'healthy-late-member': lateMember('etcd-b', 30),
   },
 };
 

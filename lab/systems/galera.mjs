@@ -13,9 +13,11 @@ import {
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
+import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { blockPorts, loseLargePackets, losePackets, reboot, starve } from '../grey-faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, rebuild, stopBy } from '../operations.mjs';
+import { fenced, killedByProbe, restartedInVain } from '../responses.mjs';
 
 const HOSTS = ['maria1', 'maria2', 'maria3'];
 const SOCKET = ['--no-defaults', '--socket=/srv/mariadb.sock'];
@@ -176,6 +178,16 @@ export const system = {
     'peer-port-blocked': blockPorts('maria1', [4567]),
     'cpu-starved': starve('maria2', 0.1, { after: 25 }),
     'machine-rebooted': reboot('maria2'),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('maria2'), { times: 1, after: 28 }),
+    'pause-killed-by-probe': killedByProbe(pause('maria3')),
+    'isolate-fenced': fenced(cutOff('maria3'), { after: 28 }),
+    'from-start-isolate': walledOff('maria3', { also: ['node-crash'] }),
+    'from-start-port-blocked': portsClosed('maria1', [4567]),
+    'from-start-founder-absent': absent('maria1', {
+      also: ['quorum-loss'],
+      inject: (lab) => Object.assign(lab, { formed: true }),
+    }),
+    'healthy-late-member': lateMember('maria3', 30, { patience: 15, seconds: 75 }),
   },
 };
 

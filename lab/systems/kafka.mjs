@@ -20,6 +20,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { lateMember, portsClosed, unresolved, wrongSecret } from '../first-start.mjs';
 import { reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { startZookeeper } from './zookeeper.mjs';
@@ -28,6 +29,7 @@ const BROKERS = ['kafka1', 'kafka2', 'kafka3'];
 const CLIENTS = ['windfarm', 'archiver1', 'archiver2'];
 const APPLICATION = fileURLToPath(new URL('../services/Turbines.java', import.meta.url));
 const SMALL = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:-UsePerfData'];
+const FIRST_START = { patience: 25, seconds: 50 };
 const TIMES = { before: 22, seconds: 30, after: 25 };
 
 const scenarios = {
@@ -152,6 +154,17 @@ const scenarios = {
   ),
   rejected: reject(ordinary, [...BROKERS, 'zk'], 'tcp-reset'),
   'cpu-starved': starve(controller, 0.1, { after: 25 }),
+  'from-start-port-blocked': portsClosed('kafka2', [9092], FIRST_START),
+  'from-start-unknown-name': unresolved('kafka3', { ...FIRST_START, also: ['node-crash'] }),
+  'from-start-wrong-password': wrongSecret(
+    'kafka1',
+    {
+      what: 'the password for the other brokers is wrong',
+      make: (lab, host) => configure(lab, host, 'wrong'),
+    },
+    { ...FIRST_START, passwords: true },
+  ),
+  'healthy-late-member': lateMember('kafka3', 25, { patience: 50 }),
 };
 
 export const system = {

@@ -25,9 +25,11 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { lateMember, majorityAbsent, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, maintenance, staggeredStart, stopBy } from '../operations.mjs';
+import { killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['nats-a', 'nats-b', 'nats-c'];
 const CLIENT = ['/usr/bin/python3', fileURLToPath(new URL('../services/nats_client.py', import.meta.url))];
@@ -185,6 +187,16 @@ export const system = {
     'peer-port-blocked': blockPorts('nats-a', [6222]),
     'cpu-starved': starve(leader, 0.1),
     'machine-rebooted': reboot(leader),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('nats-b'), { waitSeconds: 20 }),
+    'pause-killed-by-probe': killedByProbe(pause(leader)),
+    'crash-wrong-one-restarted': wrongOneRestarted(crash('nats-c'), HOSTS, { also: ['quorum-loss'] }),
+    'from-start-isolate': walledOff('nats-c'),
+    'from-start-alone': majorityAbsent(['nats-b', 'nats-c']),
+    'from-start-wrong-password': wrongSecret('nats-b', {
+      what: 'the password of the routes is wrong',
+      make: (lab, host) => configure(lab, host, 'wrong'),
+    }),
+    'healthy-late-member': lateMember('nats-c', 30, { patience: 40 }),
   },
 };
 

@@ -1,13 +1,16 @@
 // Patroni: three PostgreSQL servers that Patroni keeps, over one ZooKeeper server.
-import { failsOnce, inSteps, portTaken } from '../changes.mjs';
+import { edited, failsOnce, inSteps, portTaken } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, stopBy } from '../operations.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const HOSTS = ['db-a', 'db-b', 'db-c'];
 const BIN = '/usr/lib/postgresql/15/bin';
+const FIRST_START = { reaps: true, patience: 20 };
 
 const DSN = 'host=db-a,db-b,db-c target_session_attrs=read-write user=postgres password=pg dbname=postgres';
 const role = (lab, name) =>
@@ -62,6 +65,7 @@ postgresql:
     log_timezone: UTC
     listen_addresses: '${ip}'
 `;
+const IN_ORDER = { main: '/usr/bin/patroni', reaps: true, after: 22 };
 
 export const system = {
   name: 'patroni',
@@ -212,6 +216,26 @@ export const system = {
     rejected: reject(leader, [...HOSTS, 'zk'], 'icmp-admin-prohibited', { reaps: true }),
     'cpu-starved': starve(leader, 0.1, { reaps: true }),
     'machine-rebooted': reboot(leader, { reaps: true }),
+    'isolate-restarted-in-vain': restartedInVain(cutOff(replica), { ...IN_ORDER, times: 1 }),
+    'crash-wrong-one-restarted': wrongOneRestarted(crash(replica), HOSTS, IN_ORDER),
+    'pause-killed-by-probe': killedByProbe(pause(leader), { reaps: true }),
+    'isolate-fenced': fenced(cutOff(leader), { reaps: true }),
+    'crash-all-restarted': allRestarted(crash('zk', { also: ['cascading-failure'] }), HOSTS, {
+      ...IN_ORDER,
+      atOnce: true,
+    }),
+    'from-start-isolate': walledOff('db-b', FIRST_START),
+    'from-start-zk-absent': absent('zk', FIRST_START),
+    'from-start-unknown-name': unresolved('db-a', {
+      ...FIRST_START,
+      change: edited('/srv/patroni.yml', '10.90.1.4:2181', 'zookeeper:2181'),
+    }),
+    'from-start-wrong-password': wrongSecret(
+      'db-c',
+      edited('/srv/patroni.yml', 'password: copy', 'password: wrong'),
+      { ...FIRST_START, startsAt: { 'db-c': 8 } },
+    ),
+    'healthy-late-member': lateMember('db-c', 30, FIRST_START),
   },
 };
 

@@ -1,4 +1,5 @@
 // PostgreSQL: a primary and two streaming standbys, an application that writes and one that watches.
+import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
 import {
@@ -24,9 +25,11 @@ import {
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
+import { absent, lateMember, portsClosed, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { largeWrites, loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
 import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['db1', 'db2', 'db3'];
 const BIN = '/srv/bin';
@@ -50,10 +53,12 @@ shared_buffers = 32MB
 hot_standby_feedback = on
 wal_sender_timeout = 8s
 wal_receiver_timeout = 8s
-${lab.scenario.tls ? `ssl = on\nssl_cert_file = '${TLS.own}'\nssl_key_file = '/srv/pg/key.pem'\n` : ''}${lab.scenario.settings ?? ''}`;
+${lab.scenario.fromStart ? 'wal_keep_size = 128MB\n' : ''}${lab.scenario.tls ? `ssl = on\nssl_cert_file = '${TLS.own}'\nssl_key_file = '/srv/pg/key.pem'\n` : ''}${lab.scenario.settings ?? ''}`;
 
 const isUp = (lab) => sql(lab, 'db1', 'select count(*) from pg_stat_replication') === '2';
 const stop = (_lab, host) => stopFast(host);
+/** The fast shutdown, for a response. */
+const FAST = { by: 'SIGINT', main: `${BIN}/postgres` };
 
 export const system = {
   name: 'postgres',
@@ -76,6 +81,7 @@ export const system = {
       else await copyPrimary(lab, host);
     }
     lab.node('client', lab.host('client'));
+    if (lab.scenario.fromStart) await forgetSetUp(lab, lab.host('db1'));
   },
   startHost(lab, host) {
     if (host.name !== 'client' && pidsOn(host, BIN).length === 0)
@@ -281,6 +287,26 @@ export const system = {
     }),
     rejected: reject('db1', HOSTS, 'tcp-reset'),
     'machine-rebooted': reboot('db1'),
+    'disk-full-restarted-in-vain': restartedInVain(
+      fillDisk('db1', '/srv/pg', { disk: '200m', also: ['node-crash'] }),
+      { ...FAST, waitSeconds: 22 },
+    ),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('db3'), FAST),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause('db1'), ['client'], {
+      start: (lab) => lab.startLoad(),
+    }),
+    'pause-killed-by-probe': killedByProbe(pause('db1')),
+    'isolate-fenced': fenced(cutOff('db2')),
+    'crash-all-restarted': allRestarted(crash('db1'), HOSTS, FAST),
+    'from-start-isolate': walledOff('db3'),
+    'from-start-port-blocked': portsClosed('db1', [5432]),
+    'from-start-absent': absent('db1'),
+    'from-start-unknown-name': unresolved('db2'),
+    'from-start-wrong-password': wrongSecret(
+      'db3',
+      edited(`${DATA}/postgresql.auto.conf`, 'password=copy', 'password=wrong'),
+    ),
+    'healthy-late-member': lateMember('db2', 25),
   },
 };
 
@@ -314,8 +340,15 @@ async function copyPrimary(lab, host) {
     ],
     AS,
   );
+  if (lab.scenario.fromStart) return;
   system.startHost(lab, host);
   await lab.until(`${host.name} as a standby`, () => sql(lab, host.name, 'select 1') === '1');
+}
+
+/** The primary ran only to be copied: it is stopped, and its log begins anew. */
+async function forgetSetUp(lab, host) {
+  await stopFast(host);
+  rmSync(lab.logOf(host));
 }
 
 function configure(host, lab) {

@@ -16,13 +16,16 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { decommission, fullRestart, plannedOn, stopBy } from '../operations.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['mq1', 'mq2', 'mq3'];
 const CLIENT = fileURLToPath(new URL('../services/amqp_client.py', import.meta.url));
 const QUORUM = '[{<<"x-queue-type">>,longstr,<<"quorum">>}]';
+const FIRST_START = { patience: 25, seconds: 65 };
 const AS = {
   user: 'daemon',
   env: {
@@ -210,6 +213,31 @@ export const system = {
     rejected: reject('mq3', HOSTS, 'tcp-reset'),
     'peer-port-blocked': blockPorts('mq3', [25672]),
     'machine-rebooted': reboot('mq3', { after: 30 }),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('mq3'), {
+      match: 'beam',
+      times: 1,
+      waitSeconds: 22,
+      after: 25,
+    }),
+    'disk-full-restarted-in-vain': restartedInVain(
+      fillDisk('mq1', '/srv/mnesia', { disk: '160m', settings: 'disk_free_limit.absolute = 60MB\n' }),
+      { match: 'beam', times: 1, waitSeconds: 20, after: 25, also: ['node-crash'] },
+    ),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause('mq2', { match: 'beam' }), ['client'], {
+      start: (lab) => lab.startLoad(),
+    }),
+    'pause-killed-by-probe': killedByProbe(pause('mq1')),
+    'isolate-fenced': fenced(cutOff('mq2'), { waitSeconds: 22, after: 25 }),
+    'crash-all-restarted': allRestarted(crash('mq3'), HOSTS, {
+      match: 'beam',
+      after: 25,
+      also: ['quorum-loss'],
+    }),
+    'from-start-isolate': walledOff('mq3', FIRST_START),
+    'from-start-absent': absent('mq3', FIRST_START),
+    'from-start-unknown-name': unresolved('mq3', FIRST_START),
+    'from-start-wrong-cookie': wrongSecret('mq3', edited('/srv/.erlang.cookie', 'LAB', 'OTHER'), FIRST_START),
+    'healthy-late-member': lateMember('mq3', 25, { ...FIRST_START, seconds: 80 }),
   },
 };
 

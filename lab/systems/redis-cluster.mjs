@@ -3,6 +3,7 @@ import { failsAgain, memberAdded, readOnly, startedWith, unreachable } from '../
 import { crash, cutOff, oneWay, pause, restartEach } from '../faults.mjs';
 import { loseLargePackets, losePackets } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
+import { allRestarted, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['shard-a1', 'shard-b1', 'shard-c1', 'shard-a2', 'shard-b2', 'shard-c2'];
 
@@ -73,6 +74,9 @@ export const system = {
     'healthy-shard-added': memberAdded('shard-d1', addShard),
     'packet-loss': losePackets('shard-c1', 65),
     'large-packets-lost': loseLargePackets('shard-a1', 1200),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('shard-a1')),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause('shard-c1'), ['shard-a2']),
+    'crash-all-restarted': allRestarted(crash('shard-a1'), HOSTS, { atOnce: true }),
   },
 };
 

@@ -15,9 +15,11 @@ import {
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
+import { absent, lateMember, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, stopBy, terminate } from '../operations.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['cache1', 'cache2', 'cache3'];
 const APPENDING = 'appendonly yes\n';
@@ -211,6 +213,24 @@ export const system = {
     'large-packets-lost': loseLargePackets('cache1', 1000),
     rejected: reject('cache2', HOSTS, 'icmp-admin-prohibited'),
     'machine-rebooted': reboot('cache1'),
+    'disk-full-restarted-in-vain': restartedInVain(
+      fillDisk('cache1', '/srv/data', { disk: '40m', settings: APPENDING }),
+      { ...SERVER_ALONE, times: 1, waitSeconds: 25, lastsSeconds: 58 },
+    ),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('cache3')),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause('cache2'), ['cache3']),
+    'pause-killed-by-probe': killedByProbe(pause('cache1')),
+    'isolate-fenced': fenced(cutOff('cache1', { also: ['split-brain'] })),
+    'crash-all-restarted': allRestarted(crash('cache1'), HOSTS),
+    'from-start-isolate': walledOff('cache2'),
+    'from-start-port-blocked': portsClosed('cache1', [6379]),
+    'from-start-absent': absent('cache1'),
+    'from-start-wrong-password': wrongSecret(
+      'cache3',
+      edited('/srv/redis.conf', 'masterauth right', 'masterauth wrong'),
+      { settings: 'user copy on >right +@all\nmasteruser copy\nmasterauth right\n' },
+    ),
+    'healthy-late-member': lateMember('cache2', 28),
   },
 };
 

@@ -1,8 +1,11 @@
 // Small services that book tickets: edge, booking, three shards of seats, ledger, mailer, and a name server.
 import { fileURLToPath } from 'node:url';
+import { edited } from '../changes.mjs';
 import { crash, cutOff, oneWay, pause, restartEach, stopGently } from '../faults.mjs';
+import { absent, lateMember, portsClosed, unresolved, walledOff } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { mountFile, run, writeFile } from '../network.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const SERVICES = ['edge', 'booking', 'seats1', 'seats2', 'seats3', 'ledger', 'mailer'];
 const CODE = fileURLToPath(new URL('../services/', import.meta.url));
@@ -127,6 +130,31 @@ export const system = {
     'packet-loss': losePackets('ledger', 40, { also: ['latency-spike'] }),
     rejected: reject('seats3', ['edge', 'booking'], 'icmp-admin-prohibited', { also: ['cascading-failure'] }),
     'cpu-starved': starve('ledger', 0.3),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('ledger', { also: ['cascading-failure'] })),
+    'pause-wrong-one-restarted': wrongOneRestarted(pause('ledger'), ['booking']),
+    'pause-killed-by-probe': killedByProbe(pause('seats2')),
+    'isolate-fenced': fenced(cutOff('seats1', { also: ['cascading-failure'] })),
+    'crash-all-restarted': allRestarted(crash('ledger'), SERVICES),
+    'from-start-absent': absent('ledger'),
+    'from-start-isolate': walledOff('seats3', { also: ['cascading-failure'] }),
+    'from-start-port-blocked': portsClosed('booking', [8080]),
+    'from-start-unknown-name': unresolved('dns', {
+      change: edited('/srv/unbound.conf', 'ledger.lab', 'legder.lab'),
+      culprits: ['ledger'],
+      culpritsAccepted: ['ledger', 'dns', 'booking'],
+    }),
+    'from-start-no-resolver': unresolved('booking', {
+      change: {
+        what: 'resolv.conf names the host itself, where no name server runs',
+        make: (_lab, host) =>
+          writeFile(
+            host,
+            '/etc/resolv.conf',
+            'nameserver 127.0.0.1\nsearch lab\noptions timeout:1 attempts:1\n',
+          ),
+      },
+    }),
+    'healthy-late-member': lateMember('mailer', 25),
   },
 };
 

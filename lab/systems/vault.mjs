@@ -17,6 +17,7 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { lateMember, portsClosed, unresolved, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, signal, writeFile } from '../network.mjs';
 
@@ -154,6 +155,10 @@ export const system = {
     'packet-loss': losePackets((lab) => standbys(lab)[0], 60, { also: ['latency-spike'] }),
     'peer-port-blocked': blockPorts((lab) => standbys(lab)[1], [8201]),
     'cpu-starved': starve(leader, 0.1, { first: 'vault2' }),
+    'from-start-isolate': walledOff('vault3'),
+    'from-start-port-blocked': portsClosed('vault2', [8201]),
+    'from-start-unknown-name': unresolved('vault3'),
+    'healthy-late-member': lateMember('vault3', 35, { seconds: 80 }),
   },
 };
 

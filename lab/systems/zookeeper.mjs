@@ -17,11 +17,15 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, majorityAbsent, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, staggeredStart, terminate } from '../operations.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['zk1', 'zk2', 'zk3'];
+const LOGINS =
+  'quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nquorum.auth.serverRequireSasl=true\nquorum.auth.learner.loginContext=QuorumLearner\nquorum.auth.server.loginContext=QuorumServer\n';
 const LIBRARIES = ['slf4j-log4j12', 'log4j-1.2', 'zookeeper']
   .map((name) => `/usr/share/java/${name}.jar`)
   .join(':');
@@ -140,8 +144,7 @@ export const system = {
       ...cutOff(follower, { pattern: 'tls-auth-failure', seconds: 25 }),
       fault: '{culprits} restarted with a wrong password for the other servers, later with the right one',
       logins: true,
-      settings:
-        'quorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nquorum.auth.serverRequireSasl=true\nquorum.auth.learner.loginContext=QuorumLearner\nquorum.auth.server.loginContext=QuorumServer\n',
+      settings: LOGINS,
       inject: (lab, [host]) => restartWithPassword(lab, host, 'wrong'),
       heal: (lab, [host]) => restartWithPassword(lab, host, 'right'),
     },
@@ -207,6 +210,24 @@ export const system = {
     'peer-port-blocked': blockPorts(leader, [2888, 3888]),
     'cpu-starved': starve(leader, 0.1),
     'machine-rebooted': reboot(leader),
+    'disk-full-restarted-in-vain': restartedInVain(
+      fillDisk('zk2', '/srv/log', { disk: '16m', also: ['node-crash'] }),
+      { waitSeconds: 22 },
+    ),
+    'isolate-wrong-one-restarted': wrongOneRestarted(cutOff(follower), HOSTS, { also: ['quorum-loss'] }),
+    'pause-killed-by-probe': killedByProbe(pause(leader)),
+    'isolate-fenced': fenced(cutOff(leader)),
+    'crash-all-restarted': allRestarted(crash(follower), HOSTS, { atOnce: true, also: ['quorum-loss'] }),
+    'from-start-isolate': walledOff('zk3'),
+    'from-start-port-blocked': portsClosed('zk1', [2888, 3888]),
+    'from-start-absent': absent('zk2'),
+    'from-start-alone': majorityAbsent(['zk1', 'zk3']),
+    'from-start-wrong-password': wrongSecret(
+      'zk2',
+      edited('/srv/jaas.conf', 'password=.right.', 'password=wrong'),
+      { logins: true, settings: LOGINS },
+    ),
+    'healthy-late-member': lateMember('zk3', 35),
   },
 };
 

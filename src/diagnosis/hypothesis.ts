@@ -2,9 +2,9 @@ import type { Sighting } from '../facts/fact.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import type { Absence } from './absences/absences.ts';
 import type { Case, Observation } from './case.ts';
+import type { NeverReached } from './forming/never-reached.ts';
 import type { Handover } from './leaders/handovers.ts';
 import type { Leadership } from './leaders/leadership.ts';
-import type { NeverReached } from './links/never-reached.ts';
 import type { Outage } from './links/reachability.ts';
 import type { Life } from './lives/lives.ts';
 

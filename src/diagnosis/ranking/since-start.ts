@@ -1,11 +1,10 @@
 import { observationsOf } from '../case.ts';
+import { FIRST_TRY_MS } from '../forming/meetings.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 import { clock } from '../wording.ts';
 
 const CALM_MS = 15_000;
-/** A first try is made and given up so soon. */
-const FIRST_TRY_MS = 12_000;
 
 /**
  * What goes wrong while a cluster forms is forgiven. A fault that lasts to the end, and whose words go back to that time without

@@ -16,7 +16,9 @@ import { lostTogether } from './lost-together.ts';
 import { messageOrder } from './message-order.ts';
 import { namedFaults } from './named-faults.ts';
 import { networkPartition } from './network-partition.ts';
+import { neverCame } from './never-came.ts';
 import { neverJoined } from './never-joined.ts';
+import { neverLed } from './never-led.ts';
 import { nodeCrash } from './node-crash.ts';
 import { offlineMember } from './offline-member.ts';
 import { oneLossTooMany } from './one-loss-too-many.ts';
@@ -60,7 +62,9 @@ export const RULES: readonly Rule[] = [
   messageOrder,
   namedFaults,
   networkPartition,
+  neverCame,
   neverJoined,
+  neverLed,
   nodeCrash,
   offlineMember,
   oneLossTooMany,

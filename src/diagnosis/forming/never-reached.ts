@@ -3,10 +3,12 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, observationsBy, observationsOf, recordOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
+import { coverOf } from '../links/cover.ts';
+import type { Edge } from '../links/reachability.ts';
 import type { Life } from '../lives/lives.ts';
 import { quotesServerError } from '../server-error.ts';
-import { coverOf } from './cover.ts';
-import type { Edge } from './reachability.ts';
+import { splitAtCalm } from '../split-at-calm.ts';
+import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET } from './meetings.ts';
 
 /** A node that has been out of reach ever since it, or those who try it, started. */
 export interface NeverReached {
@@ -22,13 +24,8 @@ type Lives = ReadonlyMap<Node, readonly Life[]>;
 const IN_VAIN = ['connection-timeout', 'no-route', 'request-timeout', 'peer-unreachable', 'member-suspected'];
 /** What says that the other end answers, or that the trouble has another name. */
 const OTHER_TROUBLE = ['connection-refused', 'auth-failure', 'tls-failure', 'dns-failure'];
-/** What is said of one whose answer has come. Members are also said to join whom only the settings name. */
-export const MET = ['peer-reachable', 'connection-established', 'replication-resumed'];
-/** A first try is made and given up so soon. */
-const FIRST_TRY_MS = 12_000;
-/** Any cluster may take so long to form. */
-const LASTING_MS = 25_000;
 const SETTLED_MS = 5_000;
+const CALM_MS = 16_000;
 const TRIES = 4;
 
 /**
@@ -45,12 +42,20 @@ export function neverReached(input: Case, lives: Lives): NeverReached | undefine
   const node = isMetByThird(input, blamed, edges) ? (edges[0]?.observer ?? blamed) : blamed;
   const own = edges.filter(({ observer, subject }) => observer === node || subject === node);
   const first = own.find((edge) => edge.timeMs <= upMs(lives, edge) + FIRST_TRY_MS);
-  if (first === undefined || own.length < TRIES || endOfTrouble(input, own) !== undefined) return undefined;
+  if (first === undefined || own.length < TRIES) return undefined;
   const sinceMs = upMs(lives, first);
-  return (own.at(-1)?.timeMs ?? 0) - sinceMs < LASTING_MS ? undefined : { node, sinceMs, edges: own };
+  // Some software says only once that it gets no answer.
+  const lastMs = isLeftOut(input, node) ? input.endMs : triedUntilEnd(input, own);
+  return lastMs !== undefined && lastMs - sinceMs >= FORMED_MS ? { node, sinceMs, edges: own } : undefined;
 }
 
-/** Complaints between two that run, once each, of which one at least was seen to start. */
+/** The time of the last try, where they go on without a calm and the logs end among them. */
+function triedUntilEnd(input: Case, edges: readonly Edge[]): number | undefined {
+  const isUnbroken = splitAtCalm(edges, CALM_MS, ({ seen }) => seen).length === 1;
+  return isUnbroken && endOfTrouble(input, edges) === undefined ? edges.at(-1)?.timeMs : undefined;
+}
+
+/** Complaints between two that run, once each, of one that was seen to start. */
 function triesIn(input: Case, lives: Lives): Edge[] {
   const runs = (node: Node): boolean =>
     lives.get(node)?.length === 1 && lives.get(node)?.[0]?.ending === 'running';
@@ -124,16 +129,5 @@ function isMetByThird(input: Case, node: Node, edges: readonly Edge[]): boolean 
     observationsOf(input, MET).some(
       ({ observer, subjects }) => subjects.includes(node) && !trying.has(observer) && observer !== node,
     )
-  );
-}
-
-/** Whether others of its cluster say that they have met, and nobody says so of a member, nor it of anybody. */
-export function isLeftOut(input: Case, node: Node): boolean {
-  const met = observationsOf(input, MET).filter(
-    ({ observer, subjects }) =>
-      observer.family === node.family && subjects.some(({ family }) => family === node.family),
-  );
-  return (
-    met.length > 0 && !met.some(({ observer, subjects }) => observer === node || subjects.includes(node))
   );
 }

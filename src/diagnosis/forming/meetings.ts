@@ -1,0 +1,24 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
+
+/** What is said of one whose answer has come. Members are also said to join whom only the settings name. */
+export const MET = ['peer-reachable', 'connection-established', 'replication-resumed'];
+/** After a start a first try is made and given up so soon. */
+export const FIRST_TRY_MS = 12_000;
+/** Any cluster may take so long to form. */
+export const FORMED_MS = 25_000;
+
+/** What the members of a cluster say of having reached each other. */
+export function meetingsIn(input: Case, family: string): Observation[] {
+  return observationsOf(input, MET).filter(
+    ({ observer, subjects }) => observer.family === family && subjects.some((node) => node.family === family),
+  );
+}
+
+/** Whether others of its cluster say that they have met, and nobody says so of a member, nor it of anybody. */
+export function isLeftOut(input: Case, node: Node): boolean {
+  const met = meetingsIn(input, node.family);
+  return (
+    met.length > 0 && !met.some(({ observer, subjects }) => observer === node || subjects.includes(node))
+  );
+}

@@ -1,0 +1,64 @@
+import { groupBy } from '../../statistics/group-by.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
+import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { FIRST_TRY_MS, FORMED_MS } from '../forming/meetings.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { clock, duration } from '../wording.ts';
+
+const LEADERLESS = ['leader-lost', 'election-started', 'quorum-lost'];
+const LED = ['leader-elected', 'role-primary', 'leader-seen', 'role-replica'];
+const RECORDS = 5;
+
+/** A cluster that has looked for a leader from its start to the end of the logs: too few of its members have met. */
+export function neverLed(model: ClusterModel): Hypothesis[] {
+  const { input } = model;
+  if (observationsOf(input, LED).length > 0) return [];
+  const said = observationsOf(input, LEADERLESS).filter(({ untimed }) => !untimed);
+  return [...groupBy(said, ({ observer }) => observer.family).values()].flatMap((own) =>
+    unformed(model, own),
+  );
+}
+
+function unformed({ input, lives }: ClusterModel, said: readonly Observation[]): Hypothesis[] {
+  const [first] = said;
+  const last = said.at(-1);
+  const life = first && lives.get(first.observer)?.[0];
+  if (!first || !last || !life?.startBy || first.timeMs > life.startMs + FIRST_TRY_MS) return [];
+  if (placesOf(said).size < RECORDS || last.timeMs - life.startMs < FORMED_MS) return [];
+  if (endOfTrouble(input, said) !== undefined) return [];
+  const sayers = distinct(said.map(({ observer }) => observer));
+  const missed = observationsOf(input, UNREACHABLE).filter(
+    ({ observer, subjects: [node] }) =>
+      sayers.includes(observer) &&
+      node !== undefined &&
+      !sayers.includes(node) &&
+      !observationsAbout(input, node).some(
+        ({ signal }) => signal === 'peer-reachable' || signal === 'connection-established',
+      ),
+  );
+  const gone = distinct(missed.flatMap(({ subjects }) => subjects.slice(0, 1)));
+  const who = gone.length > 0 ? `${listNames(gone)} never answered.` : 'They do not say who is missing.';
+  return [
+    {
+      pattern: 'quorum-loss',
+      culprits: gone,
+      nodes: distinct(gone, sayers),
+      startMs: life.startMs,
+      endMs: undefined,
+      title: 'the cluster has had no leader since it started',
+      summary: `From the start at ${clock(life.startMs)} on, for ${duration(last.timeMs - life.startMs)}, ${listNames(sayers)} looked for a leader in vain. ${who}`,
+      firstMove:
+        'count the members that run and see each other against those that the settings ask for (initial cluster, expected servers); start or reach the missing ones, and bootstrap none alone',
+      proofs: [
+        ...firstOfEach(missed)
+          .slice(0, 3)
+          .map((seen) => proofOf(seen, 5)),
+        ...[...firstOfEach(said).slice(0, 4), last].map((seen) => proofOf(seen, 4)),
+      ],
+      support: placesOf(said).size + missed.length,
+      strength: gone.length > 1 ? 0.88 : 0.75,
+    },
+  ];
+}
