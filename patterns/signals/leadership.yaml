@@ -479,6 +479,7 @@
     nats:
       - 'has no quorum, stalled'
       - 'JetStream cluster no metadata leader'
+      - 'Waiting for routing to be established'
       - 'JetStream has not established contact with a meta leader'
       - 'JetStream is not current with the meta leader'
     patroni:

@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
+import { BACK } from './absences.ts';
 
 const SETTLING_MS = 12_000;
 /** By the clock of another machine a node may be missed so long before it says goodbye. */
@@ -61,7 +62,7 @@ const GIVES_UP = ['quorum-lost', 'partition-detected', 'connection-timeout'];
  */
 function isDrivenToStop(input: Pick<Case, 'observations'>, stop: Observation): boolean {
   const trouble = troubleBefore(input, stop);
-  if (trouble.length === 0) return false;
+  if (trouble.length === 0 || missesOneForLong(input, trouble)) return false;
   const earlier = observationsOf(input, ['process-stopping'], {
     fromMs: stop.timeMs - IN_TURN_MS,
     toMs: stop.timeMs,
@@ -74,6 +75,24 @@ function isDrivenToStop(input: Pick<Case, 'observations'>, stop: Observation): b
       !earlier.some(({ observer }) =>
         subjects.length > 0 ? subjects.includes(observer) : observer.family === stop.observer.family,
       ),
+  );
+}
+
+const KNOWN_FOR_MS = 15_000;
+
+/** Whether all its trouble is one other node that it has long been missing: that drives nobody to stop, but people to restart. */
+function missesOneForLong(input: Pick<Case, 'observations'>, trouble: readonly Observation[]): boolean {
+  const [first] = trouble;
+  const away = first?.subjects[0];
+  if (first === undefined || away === undefined) return false;
+  const since = { observer: first.observer, fromMs: first.timeMs - 4 * KNOWN_FOR_MS, toMs: first.timeMs };
+  const told = observationsOf(input, ['peer-unreachable', 'heartbeat-late', ...BACK], since).filter(
+    ({ subjects }) => subjects[0] === away,
+  );
+  const heardMs = told.findLast(({ signal }) => signal !== 'peer-unreachable')?.timeMs ?? 0;
+  return (
+    trouble.every(({ signal, subjects }) => signal === 'peer-unreachable' && subjects[0] === away) &&
+    told.some(({ timeMs }) => timeMs > heardMs && timeMs <= first.timeMs - KNOWN_FOR_MS)
   );
 }
 

@@ -8,6 +8,8 @@ const ASK = 'Some software is as silent when it is restarted on purpose: ask whe
 const ASK_KUBERNETES =
   'The events of the pod tell whether it was evicted or deleted, or its machine was lost.';
 
+const MAY_HAVE_HUNG =
+  'They ran into timeouts, not into closed connections: it may have hung before it ended, or its machine was gone.';
 /** The first thing to do about a process that says why it cannot start. */
 const MEND_START = 'mend what its own error names, or undo the last change, and start it again';
 
@@ -23,6 +25,8 @@ interface Ending {
   lacksLastWords: boolean;
   /** A restart on purpose looks the same. */
   mayBePlanned: boolean;
+  /** Others ran into timeouts, not into closed connections. */
+  wasWaitedFor: boolean;
 }
 
 /** A death in words that claim no more than is known. */
@@ -30,7 +34,7 @@ export function tellDeath(
   { node, life, toMs }: Absence,
   diedMs: number,
   witnesses: readonly Node[],
-  { failedToStart, cried, isUnseen, lacksLastWords, mayBePlanned }: Ending,
+  { failedToStart, cried, isUnseen, lacksLastWords, mayBePlanned, wasWaitedFor }: Ending,
 ): Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'> {
   const restarted = life?.successor ? ' or was deleted' : mayBePlanned ? ' or was restarted' : '';
   const or = lacksLastWords ? ' or was stopped' : restarted;
@@ -44,6 +48,7 @@ export function tellDeath(
   const sentences = [
     `${node.name} ${how} and ${then}.`,
     ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost it.`] : []),
+    ...(wasWaitedFor ? [MAY_HAVE_HUNG] : []),
     ...(life?.successor ? [ASK_KUBERNETES] : mayBePlanned ? [ASK] : []),
   ];
   return {

@@ -1,5 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { splitAtCalm } from '../split-at-calm.ts';
 
 /** What is said of one whose answer has come. Members are also said to join whom only the settings name. */
 export const MET = ['peer-reachable', 'connection-established', 'replication-resumed'];
@@ -7,6 +9,14 @@ export const MET = ['peer-reachable', 'connection-established', 'replication-res
 export const FIRST_TRY_MS = 12_000;
 /** Any cluster may take so long to form. */
 export const FORMED_MS = 25_000;
+
+const CALM_MS = 16_000;
+
+/** The time of the last of some records, where they go on without a calm and the logs end among them. */
+export function toldUntilEnd(input: Case, told: readonly Observation[]): number | undefined {
+  const isUnbroken = splitAtCalm(told, CALM_MS, (seen) => seen).length === 1;
+  return isUnbroken && endOfTrouble(input, told) === undefined ? told.at(-1)?.timeMs : undefined;
+}
 
 /** What the members of a cluster say of having reached each other. */
 export function meetingsIn(input: Case, family: string): Observation[] {

@@ -2,13 +2,11 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, observationsBy, observationsOf, recordOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
-import { endOfTrouble } from '../end-of-trouble.ts';
 import { coverOf } from '../links/cover.ts';
 import type { Edge } from '../links/reachability.ts';
 import type { Life } from '../lives/lives.ts';
 import { quotesServerError } from '../server-error.ts';
-import { splitAtCalm } from '../split-at-calm.ts';
-import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET } from './meetings.ts';
+import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET, toldUntilEnd } from './meetings.ts';
 
 /** A node that has been out of reach ever since it, or those who try it, started. */
 export interface NeverReached {
@@ -25,7 +23,6 @@ const IN_VAIN = ['connection-timeout', 'no-route', 'request-timeout', 'peer-unre
 /** What says that the other end answers, or that the trouble has another name. */
 const OTHER_TROUBLE = ['connection-refused', 'auth-failure', 'tls-failure', 'dns-failure'];
 const SETTLED_MS = 5_000;
-const CALM_MS = 16_000;
 const TRIES = 4;
 
 /**
@@ -45,14 +42,13 @@ export function neverReached(input: Case, lives: Lives): NeverReached | undefine
   if (first === undefined || own.length < TRIES) return undefined;
   const sinceMs = upMs(lives, first);
   // Some software says only once that it gets no answer.
-  const lastMs = isLeftOut(input, node) ? input.endMs : triedUntilEnd(input, own);
+  const lastMs = isLeftOut(input, node)
+    ? input.endMs
+    : toldUntilEnd(
+        input,
+        own.map(({ seen }) => seen),
+      );
   return lastMs !== undefined && lastMs - sinceMs >= FORMED_MS ? { node, sinceMs, edges: own } : undefined;
-}
-
-/** The time of the last try, where they go on without a calm and the logs end among them. */
-function triedUntilEnd(input: Case, edges: readonly Edge[]): number | undefined {
-  const isUnbroken = splitAtCalm(edges, CALM_MS, ({ seen }) => seen).length === 1;
-  return isUnbroken && endOfTrouble(input, edges) === undefined ? edges.at(-1)?.timeMs : undefined;
 }
 
 /** Complaints between two that run, once each, of one that was seen to start. */

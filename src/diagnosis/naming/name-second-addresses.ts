@@ -1,6 +1,6 @@
 import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
+import { UNREACHABLE, WAITED } from '../absences/absences.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 
@@ -17,9 +17,8 @@ export function nameSecondAddresses(input: Case): Case {
   );
   const owners = new Map<Node, Node>();
   for (const address of unheard) {
-    const owner = ownerIn(
-      observationsAbout(input, address).filter(({ signal }) => UNREACHABLE.includes(signal)),
-    );
+    const records = observationsAbout(input, address).filter(({ signal }) => UNREACHABLE.includes(signal));
+    const owner = ownerIn(records) ?? awaitedMeanwhile(input, records);
     if (owner !== undefined) owners.set(address, owner);
   }
   if (owners.size === 0) return input;
@@ -39,4 +38,25 @@ function ownerIn(records: readonly Observation[]): Node | undefined {
   const beside = records.filter(({ subjects }) => subjects.includes(owner));
   const witnesses = new Set(beside.map(({ observer }) => observer));
   return witnesses.size >= WITNESSES && beside.length >= records.length * MOSTLY ? owner : undefined;
+}
+
+const SAME_TROUBLE_MS = 15_000;
+
+/**
+ * The one node without a known address for which the same callers wait just then. A caller names its callee when it gives
+ * up waiting, and only the address when the kernel finds no route.
+ */
+function awaitedMeanwhile(input: Case, records: readonly Observation[]): Node | undefined {
+  const [first] = records;
+  if (!records.some(({ signal }) => signal === 'no-route')) return undefined;
+  const span = { fromMs: (first?.timeMs ?? 0) - SAME_TROUBLE_MS, toMs: records.at(-1)?.timeMs ?? 0 };
+  const awaited = distinct(records.map(({ observer }) => observer)).map((observer) =>
+    distinct(observationsOf(input, WAITED, { ...span, observer }).flatMap(({ subjects }) => subjects)).filter(
+      ({ speakers }) => speakers.length > 0,
+    ),
+  );
+  const [node, ...others] = distinct(...awaited);
+  return others.length === 0 && node?.hosts.size === 0 && awaited.every((own) => own.length > 0)
+    ? node
+    : undefined;
 }

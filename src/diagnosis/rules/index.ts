@@ -6,6 +6,7 @@ import { doubleClaims } from './double-claims.ts';
 import { failingRelease } from './failing-release.ts';
 import { heldUp } from './held-up.ts';
 import { hotSpot } from './hot-spot.ts';
+import { hungAndKilled } from './hung-and-killed.ts';
 import { idleWorker } from './idle-worker.ts';
 import { lateMessages } from './late-messages.ts';
 import { leaderElectionChurn } from './leader-election-churn.ts';
@@ -52,6 +53,7 @@ export const RULES: readonly Rule[] = [
   failingRelease,
   heldUp,
   hotSpot,
+  hungAndKilled,
   idleWorker,
   lateMessages,
   leaderElectionChurn,

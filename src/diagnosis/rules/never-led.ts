@@ -2,13 +2,12 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { endOfTrouble } from '../end-of-trouble.ts';
-import { FIRST_TRY_MS, FORMED_MS } from '../forming/meetings.ts';
+import { FIRST_TRY_MS, FORMED_MS, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
 
 const LEADERLESS = ['leader-lost', 'election-started', 'quorum-lost'];
-const LED = ['leader-elected', 'role-primary', 'leader-seen', 'role-replica'];
+const LED = ['leader-elected', 'role-primary', 'leader-seen', 'quorum-regained'];
 const RECORDS = 5;
 
 /** A cluster that has looked for a leader from its start to the end of the logs: too few of its members have met. */
@@ -27,7 +26,7 @@ function unformed({ input, lives }: ClusterModel, said: readonly Observation[]):
   const life = first && lives.get(first.observer)?.[0];
   if (!first || !last || !life?.startBy || first.timeMs > life.startMs + FIRST_TRY_MS) return [];
   if (placesOf(said).size < RECORDS || last.timeMs - life.startMs < FORMED_MS) return [];
-  if (endOfTrouble(input, said) !== undefined) return [];
+  if (toldUntilEnd(input, said) === undefined) return [];
   const sayers = distinct(said.map(({ observer }) => observer));
   const missed = observationsOf(input, UNREACHABLE).filter(
     ({ observer, subjects: [node] }) =>

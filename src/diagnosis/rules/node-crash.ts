@@ -3,6 +3,7 @@ import { type Absence, CLOSED } from '../absences/absences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { stallsOf } from '../absences/stalls.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
+import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
 import {
   bereaved,
   failedMeanwhile,
@@ -143,6 +144,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     isUnseen,
     lacksLastWords,
     mayBePlanned,
+    wasWaitedFor: unansweredBeforeDeath(model, absence) !== undefined,
   };
   return {
     pattern: 'node-crash',

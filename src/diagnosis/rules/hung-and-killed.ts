@@ -1,0 +1,37 @@
+import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
+import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
+import { clock, duration } from '../wording.ts';
+import { nodeCrash } from './node-crash.ts';
+
+/** A node that is cut off writes on for so long after others began to wait. */
+const STILL_WRITING_MS = 1_000;
+
+/** A process that hung, and was killed for it by a liveness probe, a watchdog or a person: its end is the remedy, not the fault. */
+export function hungAndKilled(model: ClusterModel): Hypothesis[] {
+  return model.crashes.flatMap((absence) => {
+    const { node, fromMs, toMs } = absence;
+    const { waited, closed } = unansweredBeforeDeath(model, absence) ?? {};
+    if (waited === undefined || closed === undefined || hasJustWritten(fromMs, waited.timeMs)) return [];
+    const crash = nodeCrash(model).find(
+      (one) =>
+        one.pattern === 'node-crash' &&
+        one.culprits.includes(node) &&
+        overlap(one, { startMs: fromMs, endMs: toMs }, 0),
+    );
+    if (crash === undefined) return [];
+    return {
+      ...crash,
+      pattern: 'process-pause',
+      title: `${node.name} hung for at least ${duration(closed.timeMs - waited.timeMs)} and was then killed`,
+      summary: `${node.name} wrote last at ${clock(fromMs)}. From ${clock(waited.timeMs)} on others waited for it in vain; its connections were closed only at ${clock(closed.timeMs)}, and it started anew.`,
+      firstMove: `find why ${node.name} hung (a stack dump before the next kill, its collector, its disk): what killed it, most likely a liveness probe or a watchdog, only answered to that`,
+      undecided: false,
+      proofs: [proofOf(waited, 6), proofOf(closed, 6), ...crash.proofs],
+      absorbs: [crash],
+    };
+  });
+}
+
+function hasJustWritten(lastMs: number, waitedMs: number): boolean {
+  return waitedMs - lastMs < STILL_WRITING_MS;
+}
