@@ -6,7 +6,7 @@ import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { caseWith, type Proposal, propose } from './proposal.ts';
 import { afterRestart } from './ranking/after-restart.ts';
-import { confidenceOf } from './ranking/confidence.ts';
+import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
 import { inOrder, type Ranked, rank } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
@@ -86,7 +86,8 @@ function ranking(
   const hung = rank(hypotheses, input.catalogue, dependenciesOf(input));
   for (const one of hung) {
     one.traits = traitsOf(one, hung, model);
-    const confidence = confidenceOf(one.traits, input.catalogue.calibration);
+    const fitted = confidenceOf(one.traits, input.catalogue.calibration);
+    const confidence = one.hypothesis.undecided ? Math.min(fitted, MOST_IF_UNDECIDED) : fitted;
     one.confidence = withoutWordsOfPlans(confidence, one.hypothesis, input);
   }
   const all = inOrder(hung);

@@ -15,16 +15,7 @@ import { reliability, tableOf } from './reliability.mjs';
 import { variantsOf } from './variants.mjs';
 
 /** What a trait must not do: +1 count against a finding, -1 count for it. */
-const SIGNS = {
-  strength: 1,
-  kinds: 1,
-  structural: 1,
-  complete: 1,
-  margin: 1,
-  consequence: -1,
-  support: 1,
-  undecided: -1,
-};
+const SIGNS = { strength: 1, kinds: 1, structural: 1, complete: 1, margin: 1, consequence: -1, support: 1 };
 const SURE = 0.8;
 const FOLDS = 10;
 /** Fewer findings or systems would only spoil what stands in the catalogue. */

@@ -19,8 +19,6 @@ export interface Traits {
   consequence: number;
   /** Records that support it: 0 for none, 1 for 1,000. */
   support: number;
-  /** Whether its own words leave open which of several faults it is. */
-  undecided: number;
 }
 
 const SLACK_MS = 5_000;
@@ -39,7 +37,6 @@ export function traitsOf(one: Ranked, all: readonly Ranked[], model: ClusterMode
     margin: hypothesis.strength - strongestRival(one, all),
     consequence: one.causedBy ? 1 : 0,
     support: Math.min(1, Math.log10(1 + hypothesis.support) / Math.log10(MOST_RECORDS)),
-    undecided: hypothesis.undecided ? 1 : 0,
   };
 }
 
