@@ -9,6 +9,7 @@ import { doubleClaims } from './rules/double-claims.ts';
 import { failingRelease } from './rules/failing-release.ts';
 import { heldUp } from './rules/held-up.ts';
 import { hotSpot } from './rules/hot-spot.ts';
+import { hungAndKilled } from './rules/hung-and-killed.ts';
 import { idleWorker } from './rules/idle-worker.ts';
 import { lateMessages } from './rules/late-messages.ts';
 import { leaderElectionChurn } from './rules/leader-election-churn.ts';
@@ -19,6 +20,9 @@ import { lostTogether } from './rules/lost-together.ts';
 import { messageOrder } from './rules/message-order.ts';
 import { namedFaults } from './rules/named-faults.ts';
 import { networkPartition } from './rules/network-partition.ts';
+import { neverCame } from './rules/never-came.ts';
+import { neverJoined } from './rules/never-joined.ts';
+import { neverLed } from './rules/never-led.ts';
 import { nodeCrash } from './rules/node-crash.ts';
 import { offlineMember } from './rules/offline-member.ts';
 import { oneLossTooMany } from './rules/one-loss-too-many.ts';
@@ -51,6 +55,10 @@ const CASES: Record<string, RuleCases> = {
   'double-claims': doubleClaims,
   'failing-release': failingRelease,
   'held-up': heldUp,
+  'hung-and-killed': hungAndKilled,
+  'never-came': neverCame,
+  'never-joined': neverJoined,
+  'never-led': neverLed,
   'hot-spot': hotSpot,
   'late-messages': lateMessages,
   'leader-election-churn': leaderElectionChurn,

@@ -1,4 +1,4 @@
-import { observationsOf } from '../case.ts';
+import { type Case, type Observation, placeOf } from '../case.ts';
 import { FIRST_TRY_MS } from '../forming/meetings.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
@@ -12,24 +12,9 @@ const CALM_MS = 15_000;
  */
 export function sinceStart({ input, lives }: ClusterModel, fault: Hypothesis): Hypothesis {
   if (fault.endMs !== undefined || fault.background || fault.firstMove) return fault;
-  const quoted = new Set(fault.proofs.map(({ file, line }) => `${file}:${line}`));
-  const sayings = input.observations.filter(
-    (seen) => seen.tone === 'bad' && quoted.has(`${seen.file}:${seen.line}`),
-  );
-  const alike = observationsOf(input, [...new Set(sayings.map(({ signal }) => signal))]).filter(
-    (seen) =>
-      !seen.untimed &&
-      sayings.some(
-        (one) =>
-          one.signal === seen.signal &&
-          one.observer === seen.observer &&
-          one.subjects[0] === seen.subjects[0],
-      ),
-  );
-  const [first] =
-    splitAtCalm(alike, CALM_MS, (seen) => seen).findLast(
-      ([one]) => one !== undefined && one.timeMs <= fault.startMs + CALM_MS,
-    ) ?? [];
+  // One that wrote and then died did run.
+  if (fault.pattern === 'node-crash' && fault.culprits.some((node) => lives.get(node)?.length)) return fault;
+  const first = firstOfItsWords(input, fault);
   const life = first && lives.get(first.observer)?.[0];
   if (!first || !life?.startBy || first.timeMs > life.startMs + FIRST_TRY_MS) return fault;
   return {
@@ -37,4 +22,20 @@ export function sinceStart({ input, lives }: ClusterModel, fault: Hypothesis): H
     startMs: Math.min(fault.startMs, first.timeMs),
     summary: `${fault.summary} It has been so since ${first.observer.name} started at ${clock(life.startMs)}: these logs show no time when it worked.`,
   };
+}
+
+/** Where the run of records begins that are like those which are quoted for a fault. */
+function firstOfItsWords(input: Case, { proofs, startMs }: Hypothesis): Observation | undefined {
+  const sayingOf = ({ signal, observer, subjects }: Observation): string =>
+    `${signal} ${observer.name} ${subjects[0]?.name}`;
+  const quoted = new Set(proofs.map(placeOf));
+  const bad = input.observations.filter(({ tone, untimed }) => tone === 'bad' && !untimed);
+  const sayings = new Set(bad.filter((seen) => quoted.has(placeOf(seen))).map(sayingOf));
+  return splitAtCalm(
+    bad.filter((seen) => sayings.has(sayingOf(seen))),
+    CALM_MS,
+    (seen) => seen,
+  )
+    .map(([first]) => first)
+    .findLast((first) => first !== undefined && first.timeMs <= startMs + CALM_MS);
 }

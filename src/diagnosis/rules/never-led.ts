@@ -2,9 +2,10 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { FIRST_TRY_MS, FORMED_MS, toldUntilEnd } from '../forming/meetings.ts';
+import { FIRST_TRY_MS, FORMED_MS, MET, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
 
 const LEADERLESS = ['leader-lost', 'election-started', 'quorum-lost'];
 const LED = ['leader-elected', 'role-primary', 'leader-seen', 'quorum-regained'];
@@ -20,7 +21,8 @@ export function neverLed(model: ClusterModel): Hypothesis[] {
   );
 }
 
-function unformed({ input, lives }: ClusterModel, said: readonly Observation[]): Hypothesis[] {
+function unformed(model: ClusterModel, said: readonly Observation[]): Hypothesis[] {
+  const { input, lives } = model;
   const [first] = said;
   const last = said.at(-1);
   const life = first && lives.get(first.observer)?.[0];
@@ -33,9 +35,7 @@ function unformed({ input, lives }: ClusterModel, said: readonly Observation[]):
       sayers.includes(observer) &&
       node !== undefined &&
       !sayers.includes(node) &&
-      !observationsAbout(input, node).some(
-        ({ signal }) => signal === 'peer-reachable' || signal === 'connection-established',
-      ),
+      !observationsAbout(input, node).some(({ signal }) => MET.includes(signal)),
   );
   const gone = distinct(missed.flatMap(({ subjects }) => subjects.slice(0, 1)));
   const who = gone.length > 0 ? `${listNames(gone)} never answered.` : 'They do not say who is missing.';
@@ -57,6 +57,11 @@ function unformed({ input, lives }: ClusterModel, said: readonly Observation[]):
         ...[...firstOfEach(said).slice(0, 4), last].map((seen) => proofOf(seen, 4)),
       ],
       support: placesOf(said).size + missed.length,
+      unspecific: gone.length === 0,
+      absorbs:
+        gone.length > 1
+          ? networkPartition(model).filter(({ culprits }) => culprits.every((node) => gone.includes(node)))
+          : [],
       strength: gone.length > 1 ? 0.88 : 0.75,
     },
   ];
