@@ -2,7 +2,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { FIRST_TRY_MS, FORMED_MS, MET, toldUntilEnd } from '../forming/meetings.ts';
+import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
@@ -37,8 +37,12 @@ function unformed(model: ClusterModel, said: readonly Observation[]): Hypothesis
       !sayers.includes(node) &&
       !observationsAbout(input, node).some(({ signal }) => MET.includes(signal)),
   );
-  const gone = distinct(missed.flatMap(({ subjects }) => subjects.slice(0, 1)));
-  const who = gone.length > 0 ? `${listNames(gone)} never answered.` : 'They do not say who is missing.';
+  const gone = distinct(
+    missed.flatMap(({ subjects }) => subjects.slice(0, 1)),
+    sayers.filter((node) => isLeftOut(input, node)),
+  );
+  const who =
+    gone.length > 0 ? `${listNames(gone)} never joined the others.` : 'They do not say who is missing.';
   return [
     {
       pattern: 'quorum-loss',
