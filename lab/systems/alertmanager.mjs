@@ -1,8 +1,10 @@
 // Prometheus Alertmanager: three members that gossip, a client that posts alerts, a receiver of notifications.
 import { edited, failsAgain, failsOnce, portTaken, reconfigured } from '../changes.mjs';
 import { crash, cutOff, cutPair, fillDisk, oneWay, pause, restartEach, smallDisk } from '../faults.mjs';
+import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, starve } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
+import { allRestarted, killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['am-a', 'am-b', 'am-c'];
 const SETTINGS = '/srv/alertmanager.yml';
@@ -78,6 +80,12 @@ export const system = {
     'packet-loss': losePackets('am-c', 60),
     'peer-port-blocked': blockPorts('am-a', [9094]),
     'cpu-starved': starve('am-b', 0.1, { also: ['latency-spike', 'membership-flapping'] }),
+    'from-start-isolate': walledOff('am-c'),
+    'from-start-absent': absent('am-a'),
+    'from-start-port-blocked': portsClosed('am-b', [9094]),
+    'healthy-late-member': lateMember('am-c', 30),
+    'pause-killed-by-probe': killedByProbe(pause('am-a')),
+    'crash-all-restarted': allRestarted(crash('am-c'), HOSTS),
   },
 };
 

@@ -18,7 +18,9 @@ import {
   skewClock,
   smallDisk,
 } from '../faults.mjs';
+import { absent, lateMember, walledOff } from '../first-start.mjs';
 import { mountFile, pidsOn, run, signal, writeFile } from '../network.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['couch1', 'couch2', 'couch3'];
 const DOMAIN = 'bees.example';
@@ -176,6 +178,10 @@ export const system = {
       30,
       stop,
     ),
+    'from-start-isolate': walledOff('couch3'),
+    'from-start-absent': absent('couch2'),
+    'healthy-late-member': lateMember('couch2', 30, { patience: 50 }),
+    'pause-killed-by-probe': killedByProbe(pause('couch3', { match: SERVER })),
   },
 };
 

@@ -13,8 +13,10 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { run, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { fenced, killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['kv1', 'kv2', 'kv3'];
 const PASSWORD = 'lockers';
@@ -98,6 +100,12 @@ export const system = {
     'setting-mistyped': failsOnce('kv2', edited(CONFIG, 'log-level info', 'log-level inof')),
     'bound-to-localhost': unreachable('kv1', edited(CONFIG, '0.0.0.0', '127.0.0.1')),
     'healthy-setting-changed': reconfigured('kv3', edited(CONFIG, 'workers 2', 'workers 4'), 12),
+    'from-start-isolate': walledOff('kv2'),
+    'from-start-absent': absent('kv1'),
+    'from-start-wrong-password': wrongSecret('kv3', edited(CONFIG, 'masterauth lockers', 'masterauth old')),
+    'healthy-late-member': lateMember('kv3', 30, { patience: 45 }),
+    'pause-killed-by-probe': killedByProbe(pause('kv1')),
+    'isolate-fenced': fenced(cutOff('kv2')),
   },
 };
 

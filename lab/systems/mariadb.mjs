@@ -14,8 +14,10 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { reboot, reject } from '../grey-faults.mjs';
 import { mountFile, run, signal } from '../network.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['sql1', 'sql2', 'sql3'];
 const SERVER = 'mariadbd';
@@ -206,6 +208,11 @@ export const system = {
     'healthy-setting-changed': reconfigured('sql2', startedWith(['--max-connections=300']), 25),
     rejected: reject('sql2', HOSTS, 'tcp-reset', { also: ['replication-lag'] }),
     'machine-rebooted': reboot('sql1'),
+    'from-start-isolate': walledOff('sql2'),
+    'from-start-absent': absent('sql3'),
+    'from-start-port-blocked': portsClosed('sql1', [3306]),
+    'healthy-late-member': lateMember('sql2', 30, { patience: 45 }),
+    'pause-killed-by-probe': killedByProbe(pause('sql1', { match: SERVER })),
   },
 };
 

@@ -1,6 +1,6 @@
 // MinIO: four servers with a disk each that hold every object together, and an archive of scanned letters.
 import { fileURLToPath } from 'node:url';
-import { failsAgain, portTaken, restartedTooFast } from '../changes.mjs';
+import { edited, failsAgain, portTaken, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -17,8 +17,10 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, majorityAbsent, walledOff, wrongSecret } from '../first-start.mjs';
 import { reject } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['minio1', 'minio2', 'minio3', 'minio4'];
 const ACCOUNT = { user: 'archive', password: 'letters-and-scans' };
@@ -113,6 +115,12 @@ export const system = {
     'port-taken': failsAgain('minio2', portTaken(9000), { match: 'minio' }),
     'restarted-too-fast': restartedTooFast(['minio3', 'minio4']),
     rejected: reject('minio2', HOSTS, 'tcp-reset'),
+    'from-start-isolate': walledOff('minio2'),
+    'from-start-absent': absent('minio4'),
+    'from-start-alone': majorityAbsent(['minio2', 'minio3', 'minio4'], { patience: 5 }),
+    'from-start-wrong-password': wrongSecret('minio3', edited('/srv/minio.env', 'and-scans', 'of-2027')),
+    'healthy-late-member': lateMember('minio3', 30, { patience: 45 }),
+    'pause-killed-by-probe': killedByProbe(pause('minio2')),
   },
 };
 

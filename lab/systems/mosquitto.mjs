@@ -1,12 +1,15 @@
 // Mosquitto: a central MQTT broker, two of sites that bridge to it, sensors at the sites and a reader at the centre.
 import { edited, failsAgain, unreachable } from '../changes.mjs';
 import { crash, cutOff, flap, pause, restartEach } from '../faults.mjs';
+import { absent, lateMember, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { reject } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { killedByProbe, restartedInVain } from '../responses.mjs';
 
 const SITES = ['north', 'south'];
 const BROKER = { stop: stopBy('SIGTERM', 'mosquitto -c'), match: 'mosquitto -c' };
+const OLD_PASSWORD = edited('/srv/mosquitto.conf', 'remote_password secret', 'remote_password outdated');
 
 export const system = {
   name: 'mosquitto',
@@ -101,6 +104,13 @@ export const system = {
       BROKER,
     ),
     rejected: reject('centre', SITES, 'icmp-host-prohibited'),
+    'from-start-isolate': walledOff('south'),
+    'from-start-absent': absent('centre'),
+    'from-start-port-blocked': portsClosed('centre', [1883]),
+    'from-start-wrong-password': wrongSecret('north', OLD_PASSWORD, { secured: true }),
+    'healthy-late-member': lateMember('south', 30),
+    'pause-killed-by-probe': killedByProbe(pause('north', { match: 'mosquitto -c' })),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('south'), { match: 'mosquitto -c' }),
   },
 };
 

@@ -18,8 +18,10 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, majorityAbsent, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { fenced, killedByProbe } from '../responses.mjs';
 
 const SERVERS = ['nomad1', 'nomad2', 'nomad3'];
 const JOIN = { retry_join: SERVERS };
@@ -140,6 +142,12 @@ export const system = {
     'packet-loss': losePackets(leader, 55),
     'peer-port-blocked': blockPorts(leader, [4647, 4648]),
     'cpu-starved': starve('nomad3', 0.1),
+    'from-start-isolate': walledOff('nomad2', { also: ['quorum-loss'] }),
+    'from-start-absent': absent('nomad3', { also: ['quorum-loss'] }),
+    'from-start-alone': majorityAbsent(['nomad1', 'nomad3']),
+    'healthy-late-member': lateMember('worker2', 30, { patience: 45 }),
+    'pause-killed-by-probe': killedByProbe(pause(leader, { match: PROGRAM })),
+    'isolate-fenced': fenced(cutOff('nomad3')),
   },
 };
 

@@ -1,8 +1,10 @@
 // OpenLDAP: three providers, each replicating from the two others (multi-provider syncrepl); logs through syslog.
 import { edited, failsOnce } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['ldap1', 'ldap2', 'ldap3'];
 /** A /dev of the host's own, so that /dev/log is too. */
@@ -86,6 +88,11 @@ export const system = {
       edited('/srv/slapd.conf', 'multiprovider', 'multi-provider'),
       SLAPD,
     ),
+    'from-start-isolate': walledOff('ldap1'),
+    'from-start-absent': absent('ldap2'),
+    'from-start-wrong-password': wrongSecret('ldap3', edited('/srv/slapd.conf', '=secret', '=wrong')),
+    'healthy-late-member': lateMember('ldap3', 30),
+    'pause-killed-by-probe': killedByProbe(pause('ldap2', { match: 'slapd' })),
   },
 };
 

@@ -1,7 +1,9 @@
 // Pacemaker on Corosync: three nodes that run a service on one of them.
 import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mjs';
+import { absent, lateMember, majorityAbsent, walledOff } from '../first-start.mjs';
 import { losePackets, reboot } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['pcmk1', 'pcmk2', 'pcmk3'];
 
@@ -63,6 +65,11 @@ export const system = {
     },
     'packet-loss': losePackets('pcmk2', 55),
     'machine-rebooted': reboot('pcmk1'),
+    'from-start-isolate': walledOff('pcmk3', { patience: 35 }),
+    'from-start-absent': absent('pcmk2', { patience: 35 }),
+    'from-start-alone': majorityAbsent(['pcmk2', 'pcmk3'], { patience: 35 }),
+    'healthy-late-member': lateMember('pcmk3', 30, { patience: 60 }),
+    'pause-killed-by-probe': killedByProbe(pause('pcmk3', { match: 'corosync' })),
   },
 };
 

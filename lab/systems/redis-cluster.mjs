@@ -3,7 +3,7 @@ import { failsAgain, memberAdded, readOnly, startedWith, unreachable } from '../
 import { crash, cutOff, oneWay, pause, restartEach } from '../faults.mjs';
 import { loseLargePackets, losePackets } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
-import { allRestarted, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 
 const HOSTS = ['shard-a1', 'shard-b1', 'shard-c1', 'shard-a2', 'shard-b2', 'shard-c2'];
 
@@ -77,6 +77,8 @@ export const system = {
     'isolate-restarted-in-vain': restartedInVain(cutOff('shard-a1')),
     'pause-wrong-one-restarted': wrongOneRestarted(pause('shard-c1'), ['shard-a2']),
     'crash-all-restarted': allRestarted(crash('shard-a1'), HOSTS, { atOnce: true }),
+    'pause-killed-by-probe': killedByProbe(pause('shard-b1', { match: 'redis-server' })),
+    'isolate-fenced': fenced(cutOff('shard-c1')),
   },
 };
 

@@ -4,6 +4,7 @@ import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../fault
 import { reject, starve } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['pg1', 'pg2', 'pg3'];
 const BIN = '/usr/lib/postgresql/15/bin';
@@ -113,6 +114,7 @@ export const system = {
     'data-not-permitted': failsOnce('pg3', ownedByRoot(DATA, 'postgres'), { stop, start }),
     rejected: reject('pg3', HOSTS, 'tcp-reset'),
     'cpu-starved': starve('pg1', 0.1, { also: ['latency-spike', 'split-brain'] }),
+    'pause-killed-by-probe': killedByProbe(pause('pg3', { match: 'postgres' })),
   },
 };
 

@@ -1,9 +1,15 @@
 // Serf: four agents that gossip, one that asks queries of all.
 import { failsAgain, portTaken } from '../changes.mjs';
 import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mjs';
+import { lateMember, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, starve } from '../grey-faults.mjs';
+import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['oak', 'elm', 'ash', 'fir'];
+const OTHER_KEY = {
+  what: 'the encryption key is another than its peers have',
+  make: (lab) => Object.assign(lab, { restarted: true }),
+};
 
 /** The system, without scenarios, with an agent on each of `hosts`. */
 export const serfOn = (hosts) => ({
@@ -72,6 +78,11 @@ export const system = {
     'port-taken': failsAgain('ash', portTaken(7946), { stop: leave, match: 'serf agent' }),
     'packet-loss': losePackets('ash', 65),
     'cpu-starved': starve('elm', 0.1, { also: ['latency-spike', 'membership-flapping'] }),
+    'from-start-isolate': walledOff('ash'),
+    'from-start-port-blocked': portsClosed('elm', [7946]),
+    'from-start-wrong-password': wrongSecret('elm', OTHER_KEY, { wrongKey: 'elm' }),
+    'healthy-late-member': lateMember('ash', 30),
+    'pause-killed-by-probe': killedByProbe(pause('elm', { match: 'serf agent' })),
   },
 };
 

@@ -14,8 +14,10 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { killedByProbe, restartedInVain } from '../responses.mjs';
 
 const HOSTS = ['tar1', 'tar2', 'tar3'];
 
@@ -105,6 +107,12 @@ export const system = {
     rejected: reject('tar1', HOSTS, 'tcp-reset', { also: ['replication-lag'] }),
     'packet-loss': losePackets('tar3', 60, { also: ['replication-lag'] }),
     'cpu-starved': starve('tar2', 0.1),
+    'from-start-isolate': walledOff('tar3'),
+    'from-start-absent': absent('tar2'),
+    'from-start-port-blocked': portsClosed('tar1', [3301]),
+    'healthy-late-member': lateMember('tar3', 20),
+    'pause-killed-by-probe': killedByProbe(pause('tar1', { match: 'tarantool' })),
+    'isolate-restarted-in-vain': restartedInVain(cutOff('tar2')),
   },
 };
 

@@ -475,6 +475,9 @@
       - 'because its session has timed out'
       - 'fencing broker <peer>'
       - '<peer> (id: <n> rack: null). Reconnecting to broker'
+    # Result -1 of the LDAP library is LDAP_SERVER_DOWN.
+    openldap:
+      - 'ldap_sasl_bind_s failed (-1)'
     nats:
       - 'error trying to connect to route'
       - 'route connection closed'

@@ -15,6 +15,7 @@ import { buildFindings } from './build-findings.ts';
 import { buildTimeline } from './build-timeline.ts';
 import { type BuiltCase, writerOf } from './case/build-case.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
+import { emptyLogs } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { missingLogs } from './missing-logs.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
@@ -97,7 +98,11 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
       see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
     });
   }
-  warnings.unshift(...missingLogs(findings, judged.input), ...tellOutside(diagnosis, findings));
+  warnings.unshift(
+    ...missingLogs(findings, judged.input),
+    ...emptyLogs(found.files),
+    ...tellOutside(diagnosis, findings),
+  );
   if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
   const timeline = buildTimeline(diagnosis, findings);
   const ruledOut: RuledOut[] = diagnosis.rivals.map(({ wouldTell, ...rival }) => ({

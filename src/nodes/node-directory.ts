@@ -259,9 +259,9 @@ export class NodeDirectory {
 /** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */
 const UPSTREAM =
   /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:]{3,39}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
-/** The member of a record that names whom its speaker calls. */
+/** The member of a record, or the host of a URL, that names whom its speaker calls. */
 const OTHER_END =
-  /(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?"?([a-z][\w-]{0,40}\d)(?![\w.-])/i;
+  /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?"?|:\/\/)([a-z][\w-]{0,40}\d)(?![\w.-])/i;
 /** Before an address: it is the one who asked, not the one who was asked. */
 const REQUESTER = /(?:client|remote_addr|src|source)(?:_?(?:ip|addr(?:ess)?))?"?[:=] ?"?$/i;
 /** Before a word: it names what a database holds (`database: 'shop'`, `user "shop"`), not a node that may bear the same name. */

@@ -41,13 +41,9 @@ export function neverReached(input: Case, lives: Lives): NeverReached | undefine
   const first = own.find((edge) => edge.timeMs <= upMs(lives, edge) + FIRST_TRY_MS);
   if (first === undefined || own.length < TRIES) return undefined;
   const sinceMs = upMs(lives, first);
+  const tries = own.map(({ seen }) => seen);
   // Some software says only once that it gets no answer.
-  const lastMs = isLeftOut(input, node)
-    ? input.endMs
-    : toldUntilEnd(
-        input,
-        own.map(({ seen }) => seen),
-      );
+  const lastMs = isLeftOut(input, node) ? input.endMs : toldUntilEnd(input, tries);
   return lastMs !== undefined && lastMs - sinceMs >= FORMED_MS ? { node, sinceMs, edges: own } : undefined;
 }
 

@@ -33,6 +33,5 @@ export function whyNoStart({ input, lives }: ClusterModel, life: Life | undefine
 function whyNoFirstStart(input: Case, { node, startMs, endMs }: Life): Observation | undefined {
   if (endMs - startMs > STARTING_MS) return undefined;
   const last = { observer: node, fromMs: endMs - LAST_WORDS_MS, toMs: endMs + SAME_MS };
-  const isAllItSaid = endMs - startMs <= LAST_WORDS_MS;
-  return observationsOf(input, isAllItSaid ? ['startup-failed', 'dns-failure'] : ['startup-failed'], last)[0];
+  return observationsOf(input, ['startup-failed'], last)[0];
 }

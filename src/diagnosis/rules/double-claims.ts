@@ -93,7 +93,11 @@ function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
     // Before its log begins, nobody knows what a worker did.
     const isUnheard = (node: Node): boolean =>
       (input.activity.get(node)?.firstMs ?? 0) > fact.startMs - LASTING_MS;
-    return pair.some(isMeant) || pair.some(isUnheard) ? [] : [{ fact, pair }];
+    // Both serve a fellow that has just come.
+    const isNewcomer = (node: Node): boolean =>
+      node.family === other.family &&
+      Math.abs((input.activity.get(node)?.firstMs ?? 0) - fact.startMs) <= LASTING_MS;
+    return pair.some(isMeant) || pair.some(isUnheard) || input.nodes.some(isNewcomer) ? [] : [{ fact, pair }];
   });
   return facts.map(({ fact, pair }) => {
     const together = facts.filter(

@@ -124,6 +124,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const unproven =
     !isBack &&
     !isOnlyLog &&
+    reason === undefined &&
     (missed.length === 0 || young) &&
     leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
   // A cry without a time of its own may stand long after the record that it seems to belong to.
