@@ -14,15 +14,18 @@ const SLUGS = CATEGORIES.flatMap((category) =>
 const Pattern = z.string().refine((slug) => SLUGS.includes(slug), 'is no slug of the catalogue');
 const Command = z.custom<(...arguments_: unknown[]) => unknown>((value) => typeof value === 'function');
 
-const Scenario = z.object({
+const Fault = z.object({
   fault: z.string().min(1),
   pattern: Pattern.or(z.literal('none')),
   also: z.array(Pattern).optional(),
   culpritsAccepted: z.array(z.string()).optional(),
   pick: z.union([z.string(), z.array(z.string()), Command]),
-  inject: Command,
-  heal: Command,
 });
+/** What is there from the start is never healed, and a member that is not started needs nothing done to it. */
+const Scenario = z.union([
+  Fault.extend({ inject: Command, heal: Command }),
+  Fault.extend({ fromStart: z.literal(true), inject: Command.optional() }),
+]);
 const System = z.object({
   name: z.string(),
   packages: z.array(z.string()).min(1),
