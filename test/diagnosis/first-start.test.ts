@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { caseOf, diagnoseLogs, modelOf, nodeNamed } from './diagnose-logs.ts';
 import { meets, member, tries, twoOfThree, work } from './forming-cluster.ts';
-import { atSecond, every, postgres, service } from './write-log.ts';
+import { atSecond, etcd, every, postgres, service } from './write-log.ts';
 
 const REFUSED = 'connect: connection refused';
 
@@ -16,6 +16,20 @@ describe('a fault that lasts to the end', () => {
     expect(Date.parse(first?.start ?? '')).toBe(atSecond(50));
     expect(first?.summary).not.toContain('no time when it worked');
   });
+});
+
+it('does not take a restart for the first start where others had met the member before', () => {
+  const third = etcd(
+    '40 info "starting an etcd server" "etcd-version":"3.5.9","name":"etcd3","initial-advertise-peer-urls":["http://10.0.0.3:2380"]',
+    tries(1, 42, 90),
+    tries(2, 42, 90),
+  );
+  const titles = (before: string): string[] =>
+    diagnoseLogs({ ...twoOfThree(`${before}\n${tries(3, 42, 90)}`), 'etcd3.log': third }).map(
+      ({ title }) => title,
+    );
+  expect(titles('')).toContain('etcd3 started, but cannot be reached');
+  expect(titles(meets(3))).not.toContain('etcd3 started, but cannot be reached');
 });
 
 describe('logins that are refused while a cluster forms', () => {

@@ -41,10 +41,18 @@ export function neverReached(input: Case, lives: Lives): NeverReached | undefine
   const first = own.find((edge) => edge.timeMs <= upMs(lives, edge) + FIRST_TRY_MS);
   if (first === undefined || own.length < TRIES) return undefined;
   const sinceMs = upMs(lives, first);
+  if (wasMetBefore(input, node, lives.get(node)?.[0]?.startMs ?? 0)) return undefined;
   const tries = own.map(({ seen }) => seen);
   // Some software says only once that it gets no answer.
   const lastMs = isLeftOut(input, node) ? input.endMs : toldUntilEnd(input, tries);
   return lastMs !== undefined && lastMs - sinceMs >= FORMED_MS ? { node, sinceMs, edges: own } : undefined;
+}
+
+/** Whether others knew it before the start with which its log begins: that was a restart. */
+function wasMetBefore(input: Case, node: Node, startMs: number): boolean {
+  return observationsOf(input, MET, { toMs: startMs - SETTLED_MS }).some(({ subjects }) =>
+    subjects.includes(node),
+  );
 }
 
 /** Complaints between two that run, once each, of one that was seen to start. */

@@ -1,3 +1,4 @@
+import { STARTING_MS } from '../background/old-complaints.ts';
 import { type Case, type Observation, placeOf } from '../case.ts';
 import { FIRST_TRY_MS } from '../forming/meetings.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
@@ -8,15 +9,17 @@ const CALM_MS = 15_000;
 
 /**
  * What goes wrong while a cluster forms is forgiven. A fault that lasts to the end, and whose words go back to that time without
- * a calm, was there at the start: it is dated so, and says that nothing broke.
+ * a calm, was there at the start: it is dated so, and says that.
  */
 export function sinceStart({ input, lives }: ClusterModel, fault: Hypothesis): Hypothesis {
-  if (fault.endMs !== undefined || fault.background || fault.firstMove) return fault;
+  if (fault.endMs !== undefined || fault.background) return fault;
   // One that wrote and then died did run.
   if (fault.pattern === 'node-crash' && fault.culprits.some((node) => lives.get(node)?.length)) return fault;
   const first = firstOfItsWords(input, fault);
   const life = first && lives.get(first.observer)?.[0];
   if (!first || !life?.startBy || first.timeMs > life.startMs + FIRST_TRY_MS) return fault;
+  // It is dated so already, or other logs tell of a time before.
+  if (fault.startMs <= life.startMs || life.startMs > input.startMs + STARTING_MS) return fault;
   return {
     ...fault,
     startMs: Math.min(fault.startMs, first.timeMs),

@@ -3,15 +3,15 @@ import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothe
 import { clock, duration } from '../wording.ts';
 import { nodeCrash } from './node-crash.ts';
 
-/** A node that is cut off writes on for so long after others began to wait. */
-const STILL_WRITING_MS = 1_000;
+/** One that still wrote when others gave up waiting was cut off, and did not hang. */
+const SILENT_MS = 1_000;
 
 /** A process that hung, and was killed for it by a liveness probe, a watchdog or a person: its end is the remedy, not the fault. */
 export function hungAndKilled(model: ClusterModel): Hypothesis[] {
   return model.crashes.flatMap((absence) => {
     const { node, fromMs, toMs } = absence;
     const { waited, closed } = unansweredBeforeDeath(model, absence) ?? {};
-    if (waited === undefined || closed === undefined || hasJustWritten(fromMs, waited.timeMs)) return [];
+    if (waited === undefined || closed === undefined || waited.timeMs - fromMs < SILENT_MS) return [];
     const crash = nodeCrash(model).find(
       (one) =>
         one.pattern === 'node-crash' &&
@@ -30,8 +30,4 @@ export function hungAndKilled(model: ClusterModel): Hypothesis[] {
       absorbs: [crash],
     };
   });
-}
-
-function hasJustWritten(lastMs: number, waitedMs: number): boolean {
-  return waitedMs - lastMs < STILL_WRITING_MS;
 }

@@ -1,6 +1,6 @@
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
-import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
+import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -30,12 +30,9 @@ function unformed(model: ClusterModel, said: readonly Observation[]): Hypothesis
   if (placesOf(said).size < RECORDS || last.timeMs - life.startMs < FORMED_MS) return [];
   if (toldUntilEnd(input, said) === undefined) return [];
   const sayers = distinct(said.map(({ observer }) => observer));
+  const there = new Set([...sayers, ...observationsOf(input, MET).flatMap(({ subjects }) => subjects)]);
   const missed = observationsOf(input, UNREACHABLE).filter(
-    ({ observer, subjects: [node] }) =>
-      sayers.includes(observer) &&
-      node !== undefined &&
-      !sayers.includes(node) &&
-      !observationsAbout(input, node).some(({ signal }) => MET.includes(signal)),
+    ({ observer, subjects: [node] }) => sayers.includes(observer) && node !== undefined && !there.has(node),
   );
   const gone = distinct(
     missed.flatMap(({ subjects }) => subjects.slice(0, 1)),
