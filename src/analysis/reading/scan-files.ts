@@ -7,6 +7,7 @@ import { groupRotated } from './group-rotated.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { JoinedLogs, sourceOf } from './joined-logs.ts';
 import { TimeOrder } from './time-order.ts';
+import { withinTime } from './within-time.ts';
 
 /** A log of this size is read as a long one where all together are long; smaller ones are read closely beside any. */
 const SIZEABLE_BYTES = 2 * 2 ** 20;
@@ -117,7 +118,10 @@ async function scanFile(
   let source = sourceOf(file, 1);
   let events = 0;
   let cut = false;
-  let isOutside = false;
+  const asked = withinTime(sinceMs, untilMs, (event) => {
+    if (file.joins !== undefined) source = sourceOf(file, event.line);
+    scan.add(file.name, source, event);
+  });
   const report = await readEvents(
     file,
     (event) => {
@@ -129,11 +133,7 @@ async function scanFile(
       order.see(event);
       joined.see(event);
       index.see(event);
-      // A record without a time is of that before it.
-      if (event.timeMs !== undefined) isOutside = event.timeMs < sinceMs || event.timeMs > untilMs;
-      if (isOutside) return undefined;
-      if (file.joins !== undefined) source = sourceOf(file, event.line);
-      scan.add(file.name, source, event);
+      asked.see(event);
       return undefined;
     },
     {
@@ -144,6 +144,7 @@ async function scanFile(
       onBytes: context.onBytes,
     },
   );
+  asked.end();
   const joins = isKnown ? [] : joined.lines();
   const newestFirst = !isKnown && order.isNewestFirst && report.bytes <= MOST_TURNED_BYTES;
   const again = newestFirst ? { newestFirst } : joins.length > 0 ? { joins } : undefined;

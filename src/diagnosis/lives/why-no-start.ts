@@ -33,5 +33,6 @@ export function whyNoStart({ input, lives }: ClusterModel, life: Life | undefine
 function whyNoFirstStart(input: Case, { node, startMs, endMs }: Life): Observation | undefined {
   if (endMs - startMs > STARTING_MS) return undefined;
   const last = { observer: node, fromMs: endMs - LAST_WORDS_MS, toMs: endMs + SAME_MS };
-  return observationsOf(input, ['startup-failed'], last)[0];
+  // What names another node is of a link to it that does not start.
+  return observationsOf(input, ['startup-failed'], last).find(({ subjects }) => subjects.length === 0);
 }
