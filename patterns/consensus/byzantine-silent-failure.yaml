@@ -202,6 +202,12 @@ mitigations:
   - remove it from the voters if it does not recover
   - make health checks do real work (a read or write through the group)
   - end the process when a vital thread dies, in place of keeping the error
+advice:
+  lasting: take a thread dump of <node>, then restart it
+  over:
+    - 'find what <node> was doing from <time> on (thread dumps, its metrics, the kernel log): it ran and did no work'
+    - make health checks do real work (a read or write through the group)
+    - end the process when a vital thread dies, in place of keeping the error
 verify:
   - the member acknowledges writes again at the rate of its peers, not just its health check is green
   - that it caught up fully before it votes, and that a restart did not only hide a hung thread

@@ -179,6 +179,12 @@ mitigations:
   - remove that cause; move the member or the noisy neighbour
   - raise heartbeat and election timeouts to at least ten times the round-trip time between sites
   - switch on pre-vote and check-quorum
+advice:
+  lasting: find which of <node> starts the elections and why it misses heartbeats (disk, CPU, pause, link)
+  over:
+    - find what made <node> miss heartbeats from <time> on (sync times, CPU, collector, packet loss)
+    - raise heartbeat and election timeouts to at least ten times the round-trip time between sites
+    - switch on pre-vote and check-quorum
 verify:
   - one leader and one term for at least an hour of usual load, no late heartbeats
   - 'larger election timeouts lengthen every failover: kill the leader on purpose and measure it'

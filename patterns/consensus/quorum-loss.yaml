@@ -194,6 +194,12 @@ mitigations:
   - mend what took them out (disk, network, crash) before any forced reconfiguration
   - only if their data is lost for good, restore from a snapshot or force a new cluster on the member with the newest data
   - remove dead members from the configuration before adding new ones
+advice:
+  lasting: bring back one of the missing members (<node>); it decides faster than anything else
+  over:
+    - check that <node> caught up, then find what they had in common at <time> (host, rack, switch, a restart that did not wait)
+    - 'tell the owners of requests that failed meanwhile: a write that timed out may have been applied or not'
+    - spread the members so that no single failure takes a majority
 verify:
   - a write succeeds, and every member names the same leader and the same log position within seconds
   - 'forced reconfigurations lose writes: compare the newest acknowledged writes with what is there'

@@ -195,6 +195,12 @@ mitigations:
   - decide which side is the truth, then rebuild the other from it
   - reconcile the writes of the losing side with their owners
   - require a minimum of connected replicas, leases or fencing so that it cannot happen again
+advice:
+  lasting: stop writes to one of the two leaders at once (read-only, fence, or take it off the network); the fault is on <node>
+  over:
+    - 'find what was written to <node> from <time> on and save it (backups, the clients'' logs): the side that lost has its writes discarded'
+    - reconcile the writes of the losing side with their owners
+    - let a leader refuse writes when it has lost its majority, or fence it before another is promoted
 verify:
   - exactly one node takes writes, and the other one follows it; both hold the same data
   - 'writes of the losing side: each one kept, merged or reported; then cut the link again in a test and see one side refuse'

@@ -146,6 +146,11 @@ mitigations:
   - compare the data of both leaders of that term
   - make sure that votes are synced to disk and that no two processes share one identity
   - after a disk is restored from a backup, give the member a new identity in place of its old vote
+advice:
+  lasting: take <node> out of the voters and keep its data for analysis
+  over:
+    - compare the data of the leaders of the term in which <node> voted twice, at <time>
+    - make sure that votes are synced to disk and that no two processes share one identity
 verify:
   - one vote for each member and term in the logs since, and one leader a term
   - 'data committed in the doubtful term: compare it on all members'

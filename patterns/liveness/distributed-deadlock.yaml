@@ -164,6 +164,12 @@ mitigations:
   - take locks in one fixed order in all code paths
   - keep transactions short and use lock timeouts
   - do not call another service while holding a lock
+advice:
+  lasting: end one of the parties that wait at <node> (the youngest transaction) so that the others go on
+  over:
+    - 'find the code paths that took the same locks in opposite order at <node> from <time> on: they will meet again'
+    - take locks in one fixed order in all code paths
+    - keep transactions short, use lock timeouts, and try the one that was ended again
 verify:
   - no deadlock under the same load for as long as it took to show before
   - 'lock timeouts or a new lock order turn up as aborted or slower transactions: watch error rate and latency'

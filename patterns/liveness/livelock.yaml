@@ -178,6 +178,12 @@ mitigations:
   - add jitter and a limit to retries, then a dead-letter queue
   - let one party win (priorities, ordered locks)
   - write only when something changed, so that a controller's own update does not wake it again
+advice:
+  lasting: stop one of the parties (<node>), or move the message that they try again and again aside
+  over:
+    - find what <node> tried again and again from <time> on, and what ended that
+    - add jitter and a limit to retries, then a dead-letter queue
+    - let one party win (priorities, ordered locks)
 verify:
   - completions rise with attempts; the same item is not attempted twice in a row
   - what was set aside (dead letters, the party that was stopped) is worked off or reported

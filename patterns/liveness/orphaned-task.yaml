@@ -135,6 +135,11 @@ mitigations:
   - look for expired leases of all owners, not only those of the worker's own id
   - free slots of expired claims when counting capacity
   - make the work idempotent or fence the old owner before handing it over
+advice:
+  lasting: return the tasks of <node> to the queue, after checking that they may run twice
+  over:
+    - check that the tasks which <node> held at <time> were finished, and only once
+    - give each claim a lease that the worker renews, and a reaper that returns what is not renewed
 verify:
   - every task in progress has a live owner; end a worker on purpose and see its task taken over
   - 'tasks that were returned ran twice where the old owner was alive after all: look for doubled effects'

@@ -136,6 +136,12 @@ mitigations:
   - set a delivery limit and a dead letter queue on every queue
   - acknowledge or reject without requeue when the message cannot be parsed; requeue only what may succeed later
   - mend the handler with the message as test case, then feed it in again
+advice:
+  lasting: set the message that fails at <node> aside (dead letter queue, a file) and let the queue move on
+  over:
+    - 'find where the message went that failed at <node> from <time> on: it may have been dropped, or come again'
+    - set a delivery limit and a dead letter queue on every queue
+    - mend the handler with the message as test case, then feed it in again
 verify:
   - the queue moves on, and redeliveries fall to zero
   - 'the dead letter queue: good messages that were set aside with the bad one'

@@ -160,6 +160,11 @@ mitigations:
   - pass causal tokens (session, version vector, last seen index) along with requests
   - read from a replica that has seen the cause
   - hold an event back until what it depends on is there, and bound that wait
+advice:
+  lasting: compare the events of <node> by logical clock, not by time, to see whether it is real
+  over:
+    - compare the events of <node> from <time> on by logical clock, not by time, to see whether it was real
+    - pass causal tokens (session, version vector, last seen index) along with requests
 verify:
   - a checker that reads what it wrote finds no violation for an hour of usual load
   - 'reads that wait for their cause make latency grow: watch the slowest percentile'

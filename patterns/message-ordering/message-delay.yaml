@@ -166,6 +166,12 @@ mitigations:
   - add consumers or speed up the handler
   - lower the prefetch, so that one slow consumer does not sit on messages that others could take
   - drop or expire what is too old to matter
+advice:
+  lasting: find the hop where messages wait on their way to <node> (broker queue, consumer, network)
+  over:
+    - find where messages waited from <time> on (queue depth, the handling times of <node>), and whether any came too late to count
+    - add consumers or speed up the handler
+    - drop or expire what is too old to matter
 verify:
   - the age of the oldest message is back at its usual value and stays there at peak load
   - faster consumers press on what they call; order and prefetch may have changed

@@ -179,6 +179,12 @@ mitigations:
   - make handlers idempotent with the message identifier as key
   - set the acknowledgement timeout above the longest processing time
   - correct the doubled effects
+advice:
+  lasting: find why the acknowledgements of <node> do not count (slow handler, timeout, consumer killed, rebalance)
+  over:
+    - correct the doubled effects of what <node> handled from <time> on
+    - find why the acknowledgement did not count (slow handler, timeout, consumer killed, rebalance)
+    - make handlers idempotent with the message identifier as key
 verify:
   - each message id is processed once under the load that doubled it before
   - what the duplicates did (charges, mails, counters) is corrected; longer acknowledgement times delay real redelivery

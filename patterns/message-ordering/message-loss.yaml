@@ -196,6 +196,12 @@ mitigations:
   - send the missing messages again from the source if it still has them
   - confirm only after durable storage on enough replicas, acknowledge only after processing
   - bound and watch queues; use a dead-letter queue in place of dropping
+advice:
+  lasting: find the hop before or at <node> between the last trace of a lost message and the first place it is missing
+  over:
+    - list the messages that are missing at <node> from <time> on, and send them again while the source still has them
+    - find the hop between the last trace of a lost message and the first place it is missing
+    - confirm only after durable storage on enough replicas, acknowledge only after processing
 verify:
   - as many messages consumed as published over a full run, no holes in the sequence
   - 'resending what was lost doubles what had arrived after all: see that handlers are idempotent'

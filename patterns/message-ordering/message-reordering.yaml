@@ -164,6 +164,12 @@ mitigations:
   - limit requests in flight or use an idempotent producer
   - refuse or buffer messages that come too early
   - drop an update whose version is lower than the stored one
+advice:
+  lasting: let <node> process one key in one place at a time
+  over:
+    - 'check the state of the keys whose messages came out of order at <node> from <time> on: an older update may have won'
+    - process one key in one place at a time
+    - drop an update whose version is lower than the stored one
 verify:
   - no older version overwrites a newer one; sequence numbers of each key only rise
   - 'one consumer or one request in flight for each key costs throughput: watch the backlog'

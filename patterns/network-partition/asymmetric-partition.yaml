@@ -173,6 +173,12 @@ mitigations:
   - drain or restart the node with the bad link so that the rest agrees on the membership
   - repair the link (firewall rule, route, cable, MTU, switch) before letting the node back
   - switch on pre-vote, check-quorum or indirect probes where the system has them
+advice:
+  lasting: try the links of <node> in both directions (nc -vz to the cluster ports), and look at the firewall rules and routes at both ends
+  over:
+    - find what changed on the links of <node> at <time> (firewall rule, route, MTU, switch port), or it will come again
+    - check that all members agree on the membership again
+    - switch on pre-vote, check-quorum or indirect probes where the system has them
 verify:
   - each node reaches each other one, in both directions, on the cluster ports
   - the same rule, route or switch on other pairs; the node that was left out has caught up

@@ -171,6 +171,12 @@ mitigations:
   - shed load at the edge and open circuit breakers to the failing component
   - cap retries and shorten timeouts so that callers release threads and connections
   - bring services back from the bottom up, with limited traffic
+advice:
+  lasting: 'mend <node> first: the errors of the others lead there'
+  over:
+    - 'find what befell <node> at <time> (its own log, locks, load, a change): the errors of the others lead there'
+    - cap retries and shorten timeouts so that callers release threads and connections
+    - put circuit breakers before it, so that its callers stay up without it
 verify:
   - the deepest component answers as fast as before, then each caller above it, without help
   - 'bringing traffic back at once overloads what just recovered: raise it in steps and watch queues'

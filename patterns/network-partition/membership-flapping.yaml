@@ -170,6 +170,11 @@ mitigations:
   - check its link, CPU quota and garbage collection against the heartbeat timeout
   - give the failure detector more slack (timeout, multiplier, session time) if the member is only slow
   - let it back when it has been steady for a while
+advice:
+  lasting: take <node> out of the group so that the rest is stable
+  over:
+    - 'check the link, CPU quota and garbage collection of <node> from <time> on against the heartbeat timeout: a calm may be only the next pause in it'
+    - give the failure detector more slack (timeout, multiplier, session time) if the member was only slow
 verify:
   - the membership stays unchanged for an hour, under load
   - the member that was taken out has caught up; a larger timeout notices real failures later

@@ -184,6 +184,12 @@ mitigations:
   - do not force a new leader or bootstrap on the minority side
   - after the heal check that every replica has caught up before failing anything back
   - look for writes that were accepted on both sides
+advice:
+  lasting: find the cut (ping and TCP to the cluster ports, from <node> to the others and back) and undo the last network or firewall change
+  over:
+    - find what cut <node> off at <time> (firewall or route changes, link events in the kernel log, the switch), or it will come again
+    - check that every replica has caught up before failing anything back
+    - look for writes that the smaller side took meanwhile
 verify:
   - every node lists all others as reachable, and replication is level on all of them
   - writes taken on both sides and clients left on the wrong side; the same cut may come back with the next change of rules

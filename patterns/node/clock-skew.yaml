@@ -166,6 +166,12 @@ mitigations:
   - take a node with a large offset out before its clock is set, then restart it
   - slew small offsets, step only stopped processes
   - use monotonic clocks for durations and logical clocks for order
+advice:
+  lasting: measure the offset of <node> (chronyc tracking, timedatectl) and mend its time service
+  over:
+    - check that the clock of <node> is right now (chronyc tracking), and find what set it at <time> (its time service, a resumed or moved machine)
+    - slew small offsets, step only stopped processes
+    - use monotonic clocks for durations and logical clocks for order
 verify:
   - offsets of all hosts are below a few milliseconds, and stay so for an hour
   - 'what was written with wrong times: leases, tokens, expiry dates, "last write wins" records'

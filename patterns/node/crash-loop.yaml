@@ -153,6 +153,11 @@ mitigations:
   - read the last error before each exit; it names the cause in most cases
   - roll back the last change of version or configuration
   - if a data file is damaged, rebuild the node from a healthy replica
+advice:
+  lasting: stop the restarts of <node> and keep its data directory as it is
+  over:
+    - 'read the last error before each exit of <node> from <time> on, and find what ended the loop: a restart alone mends nothing'
+    - check that its data is whole and that it has caught up
 verify:
   - the process runs longer than ten times the old loop, under load, without a restart
   - what the rollback or the rebuilt data took away; the alarm that must fire if it loops again

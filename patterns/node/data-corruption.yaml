@@ -74,6 +74,12 @@ mitigations:
   - make sure that another replica, or a backup, holds the data and reads it well
   - rebuild the node from that, on another disk if this one shows errors
   - let a repair tool cut out the damage only where no good copy exists, since that loses data
+advice:
+  lasting: stop <node> and copy its data folder before anything repairs it
+  over:
+    - 'compare the data of <node> with another replica or a backup: a repair since <time> may have cut out what was damaged'
+    - look for errors of its disk (kernel log, SMART)
+    - rebuild the node from a good copy if they differ
 verify:
   - a full read of the node's data (a scrub, a dump, a check of checksums) finds no error
   - no backup or replica that was made from the node meanwhile holds the damage

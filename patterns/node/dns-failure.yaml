@@ -152,6 +152,11 @@ mitigations:
   - restart or bypass the failing resolver; use a cached address for a while
   - undo the last change of the zone or of service discovery
   - keep caches with sensible lifetimes and more than one resolver
+advice:
+  lasting: ask the resolver and the authority directly for the name in these lines (dig), to see which one fails; the fault shows on <node>
+  over:
+    - find what changed at <time> in the resolver, the zone or service discovery; the fault showed on <node>
+    - keep caches with sensible lifetimes and more than one resolver
 verify:
   - each client resolves each name it uses, against each resolver, at its usual rate
   - 'addresses that were pinned or cached to get by: undo them, or they break at the next move'

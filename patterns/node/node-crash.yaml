@@ -174,6 +174,12 @@ mitigations:
   - if it is one of a cluster, check that the others have a quorum and a leader
   - restart the node and watch it catch up
   - if it dies again, keep it out and follow the reason
+advice:
+  lasting: read why <node> ended (panic text, signal, exit code, out-of-memory kill) in its supervisor and the kernel log
+  over:
+    - read why <node> ended at <time> (panic text, signal, exit code, out-of-memory kill) in its supervisor and the kernel log
+    - check that it has caught up, and what became of the work that it held
+    - if it dies again, keep it out and follow the reason
 verify:
   - the node serves its share and has caught up; no start without an orderly stop before it since
   - 'why it died: without the exit reason it will again; see how the rest carried its load meanwhile'

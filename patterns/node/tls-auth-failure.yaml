@@ -169,6 +169,12 @@ mitigations:
   - put the right certificate, authority or secret on the culprit and reload it
   - when rotating, trust old and new authority on all nodes first, then replace certificates
   - watch expiry dates
+advice:
+  lasting: read the reason on the side that refuses, and compare the certificate or secret of <node> with that of a member that is let in
+  over:
+    - find what changed in the certificates or secrets of <node> at <time>, and whether the same awaits other nodes
+    - when rotating, trust old and new authority or secret on all nodes first, then replace them
+    - watch expiry dates
 verify:
   - each pair of components logs in, after a restart of both
   - a check that was loosened or a secret that was shared to get by; old credentials that still work

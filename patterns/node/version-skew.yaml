@@ -129,6 +129,12 @@ mitigations:
   - upgrade in the order and in the steps that the release notes allow, without skipping a version
   - switch on new formats and features only when every node runs the new version
   - test each pair of adjacent versions side by side, with a rollback in the middle
+advice:
+  lasting: halt the upgrade at <node>; bring all nodes to one version, forward if data was already written in the new format
+  over:
+    - check that all nodes run one version now, and what <node> wrote in another format from <time> on
+    - upgrade in the order and in the steps that the release notes allow, without skipping a version
+    - test each pair of adjacent versions side by side, with a rollback in the middle
 verify:
   - all nodes report one version, and no message is refused for its version
   - data that the newer version wrote and the older cannot read, where it was rolled back

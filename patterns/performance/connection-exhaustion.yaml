@@ -171,6 +171,12 @@ mitigations:
   - raise the limit only if memory and descriptors allow it
   - put a pooler in front and set pool sizes so that their sum stays below the limit
   - mend the leak (close in every path, leak detection)
+advice:
+  lasting: find who holds most connections at <node> (ss -tnp, the server's list of sessions) and restart or throttle it
+  over:
+    - find who held the connections of <node> at <time>, and whether their number is growing again
+    - put a pooler in front and set pool sizes so that their sum stays below the limit
+    - raise the limit only if memory and descriptors allow it
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours
   - 'higher limits cost memory, smaller pools make callers wait: watch both'

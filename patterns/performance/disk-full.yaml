@@ -163,6 +163,12 @@ mitigations:
   - clear the alarm or read-only flag where the system keeps one
   - restart the process if it stopped, and watch it recover
   - alert at 80 percent
+advice:
+  lasting: free space on <node> or extend the volume; remove old logs and dumps first, never the write-ahead log by hand
+  over:
+    - see how much space <node> has now (df -h, df -i), and find what had filled it by <time>
+    - clear the alarm or read-only flag where the system keeps one
+    - check that what it wrote last is whole
 verify:
   - free space grows or holds at the usual write rate; writes succeed on every node
   - the node that had stopped has caught up, its data is whole, and what was deleted is not missed

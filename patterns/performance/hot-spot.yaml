@@ -156,6 +156,12 @@ mitigations:
   - cache or replicate the hot key
   - change the key so that load spreads
   - limit the tenant that causes it
+advice:
+  lasting: split or move the hot key or shard of <node>
+  over:
+    - find who sent the load on the hot key or shard of <node> from <time> on
+    - cache or replicate the hot key, or change the key so that load spreads
+    - limit the tenant that causes it
 verify:
   - the share of the largest shard is near its even share under the same traffic
   - splitting and moving is load of its own; caches serve old values

@@ -167,6 +167,11 @@ mitigations:
   - look into the component whose own time grew (traces, self time) and treat its cause
   - shed load or move traffic away from it
   - shorten timeouts where callers pile up
+advice:
+  lasting: look into what <node> spends its time on (traces, self time, locks, CPU) and treat that
+  over:
+    - find what else happened on <node> at <time> (a job, a lock, a release, its CPU and disk)
+    - shorten timeouts where callers piled up
 verify:
   - the slow operation is back at its usual percentiles under the same load, at the component and at the edge
   - 'shorter timeouts turn slowness into errors and retries: watch error rate along with latency'

@@ -160,6 +160,12 @@ mitigations:
   - restart it with more memory if it cannot recover
   - bound queues, caches and request sizes
   - set limits below the host's memory so that the process is told before the kernel kills
+advice:
+  lasting: relieve <node> (drain the backlog, move traffic, stop the large job)
+  over:
+    - see how much memory <node> has left now, and find what had taken it by <time> (a backlog, a large job, a limit that was changed)
+    - bound queues, caches and request sizes
+    - set limits below the host's memory so that the process is told before the kernel kills
 verify:
   - memory stays below its limit at peak load, no kills and no alarms since
   - 'tighter bounds refuse or drop work: watch rejected requests and queue length'

@@ -157,6 +157,12 @@ mitigations:
   - compare heap dumps to find what grows
   - roll back the version in which the growth began
   - bound caches and listeners
+advice:
+  lasting: take a heap dump of <node>, then restart it before it reaches the limit, one instance at a time
+  over:
+    - watch whether the memory of <node> grows again as it did from <time> on, and compare two heap dumps if so
+    - roll back the version in which the growth began
+    - bound caches and listeners
 verify:
   - memory after collection is level over several hours of usual load
   - restarts that hide the leak; caches that were cut and now miss

@@ -170,6 +170,12 @@ mitigations:
   - find what stopped it (garbage collection log, hypervisor events, SIGSTOP, swap)
   - give it enough memory and turn off swap; tune the collector
   - set lease and session times above the longest expected pause, and fence late writers
+advice:
+  lasting: take a stack dump of <node> and look at its state (T or D in ps); fence it before it wakes if it held a lease or the lead
+  over:
+    - find what stopped <node> at <time> (garbage collection log, hypervisor events, SIGSTOP, swap)
+    - check whether it acted on a lease or a lead that it had lost meanwhile
+    - set lease and session times above the longest expected pause, and fence late writers
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
   - what the process did with a lease it had lost; longer leases notice real deaths later

@@ -161,6 +161,12 @@ mitigations:
   - let traffic back slowly
   - retry in one layer only, with exponential backoff, jitter and a retry budget
   - reject early and cheaply when overloaded
+advice:
+  lasting: cut the retries that go to <node> (switch them off, open circuit breakers) or shed load at the edge until the queue is empty
+  over:
+    - 'find what made the calls to <node> fail at <time>, and in how many layers they are tried again: the next hiccup will start it anew'
+    - retry in one layer only, with exponential backoff, jitter and a retry budget
+    - reject early and cheaply when overloaded
 verify:
   - attempts for each request are back near one, and stay so when a callee fails on purpose
   - 'fewer retries let short faults through to users: watch the error rate at the edge'

@@ -163,6 +163,11 @@ mitigations:
   - stop or throttle the other users of the disk
   - move the write-ahead log to its own fast device, or replace the failing one
   - check cloud volume limits and burst credits
+advice:
+  lasting: see who else uses the disk of <node> (iostat -x, iotop); if it leads, move that role away
+  over:
+    - find what used or throttled the disk of <node> from <time> on (a backup, a compaction, a neighbour, burst credits)
+    - move the write-ahead log to its own fast device, or replace the failing one
 verify:
   - sync times are back at their usual percentiles under the same write load
   - whatever was moved or throttled off the disk now presses elsewhere

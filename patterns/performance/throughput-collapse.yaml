@@ -172,6 +172,11 @@ mitigations:
   - find the bottleneck (lock, pool, disk, one partition) and relieve it
   - reduce the offered load until the backlog shrinks
   - add capacity only where the bottleneck is
+advice:
+  lasting: find the bottleneck at <node> (lock, pool, disk, one partition) and relieve it
+  over:
+    - find what <node> waited for from <time> on (lock, pool, disk, one partition), and see that the backlog is worked off
+    - add capacity only where the bottleneck was
 verify:
   - completed work is back at its usual rate while the same work is offered
   - 'the backlog of the bad time: work it off in steps, and watch latency meanwhile'

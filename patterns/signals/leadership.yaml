@@ -285,7 +285,7 @@
       - 'change leader'
       - 'switch leader'
     ceph:
-      - 'is new leader, mons'
+      - 'mon.<peer> is new leader, mons'
       - 'won leader election with quorum'
     tarantool:
       - 'RAFT: enter leader state'

@@ -236,6 +236,27 @@
       - 'Nov 20 10:00:04 gate1 sshd[2812]: Failed password for invalid user admin from 203.0.113.9 port 40122 ssh2'
       - 'Nov 20 10:00:04 gate1 sshd(pam_unix)[2812]: authentication failure; logname= uid=0 euid=0 tty=NODEVssh ruser= rhost=203.0.113.9'
 
+- signal: certificate-expired
+  summary: The reason for which a certificate was not accepted is that its last day has passed.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - '{certificate|cert} {has|is} expired'
+      - '{certificate|cert} expired'
+      - 'expired {certificate|cert}'
+      - '{certificate_expired|cert_expired|CERT_HAS_EXPIRED|CertificateExpiredException}'
+  unless:
+    # Go has one sentence for both ends of the time of validity.
+    - 'current time <any> is before'
+  cases:
+    says:
+      - 'x509: certificate has expired or is not yet valid: current time 2026-03-02T10:00:00Z is after 2026-03-01T00:00:00Z'
+      - 'SSL routines:ssl3_read_bytes:sslv3 alert certificate expired:SSL alert number 45'
+    silent:
+      - 'x509: certificate has expired or is not yet valid: current time 2026-03-02T10:00:00Z is before 2026-03-09T00:00:00Z'
+      - 'the certificate expires in 20 days'
+
 - signal: certificate-rejected
   summary: A component looked at the certificate of the other end and did not accept it.
   tone: bad

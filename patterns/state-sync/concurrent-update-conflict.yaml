@@ -172,6 +172,12 @@ mitigations:
   - shorten transactions and retry with backoff
   - split the hot object
   - write only the field that changed (patch, increment) in place of the whole object
+advice:
+  lasting: let one writer own the key that is fought over at <node>, or queue the updates
+  over:
+    - find which writers met on one key at <node> from <time> on, and whether the updates that lost were tried again
+    - let one writer own the key, or queue the updates
+    - write only the field that changed (patch, increment) in place of the whole object
 verify:
   - conflicts are back at their usual share under the same writers
   - 'retries and locks that were added lengthen writes: watch latency and lock waits'

@@ -188,6 +188,12 @@ mitigations:
   - restore the lost values from logs or the copy of the old primary
   - use compare-and-set, versions or atomic updates in place of read, change, write
   - acknowledge writes only after a majority has them
+advice:
+  lasting: stop the path at <node> that loses updates, or make it take a lock
+  over:
+    - 'restore the values that were overwritten at <node> from <time> on: they are still wrong'
+    - use compare-and-set, versions or atomic updates in place of read, change, write
+    - acknowledge writes only after a majority has them
 verify:
   - 'count acknowledged updates against the stored result in a test with the old concurrency: they are equal'
   - 'conditional writes are refused now and then: callers must retry them'

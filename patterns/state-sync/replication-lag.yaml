@@ -183,6 +183,11 @@ mitigations:
   - if a needed log segment is gone, rebuild the replica or restore the segment from the archive
   - stop long queries or heavy writes that hold the replay
   - keep lagging replicas out of reads and of failover
+advice:
+  lasting: see whether the replication of <node> is connected, and mend the connection first
+  over:
+    - check that the replication of <node> is level again, and find what held it up at <time>
+    - keep lagging replicas out of reads and of failover
 verify:
   - the replica is level with its source and stays so at peak write rate
   - reads and failover candidates that were taken away come back; a rebuilt replica is whole

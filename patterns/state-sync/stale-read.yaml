@@ -179,6 +179,12 @@ mitigations:
   - read from the leader or with a quorum where it matters
   - take the lagging replica out of reads
   - pass a token of the last seen position with each read
+advice:
+  lasting: read from the leader or with a quorum in place of <node> where it matters
+  over:
+    - find what was decided on the old values that were read at <node> from <time> on
+    - read from the leader or with a quorum where it matters
+    - pass a token of the last seen position with each read
 verify:
   - a checker that writes and reads at once sees its own write each time
   - reads that go to the leader or to a quorum add load and latency there

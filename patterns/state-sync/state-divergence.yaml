@@ -198,6 +198,12 @@ mitigations:
   - rebuild the wrong copy from it
   - look for the write or upgrade at which they parted
   - after a heal, reconcile by a rule that loses nothing silently (version vectors, merge, a queue for people)
+advice:
+  lasting: stop reads from <node>
+  over:
+    - 'compare the data of <node> with that of its peers: that the complaints since <time> have ended does not make them equal'
+    - rebuild the wrong copy from the right one (majority, newest acknowledged writes)
+    - look for the write or upgrade at which they parted
 verify:
   - counts and checksums are equal on all replicas, twice, some time apart
   - 'the cause: the write or upgrade at which they parted, or they will part again'

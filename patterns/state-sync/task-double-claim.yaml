@@ -128,6 +128,12 @@ mitigations:
   - treat a claim that changed no row as lost and take another task
   - put a unique constraint on the running claim of a task
   - make the effect of a task idempotent with the task id as key
+advice:
+  lasting: stop one of the owners (<node>) and find out what both have written
+  over:
+    - find what was written twice for the tasks that had two owners from <time> on (<node>)
+    - claim in one atomic step (UPDATE ... WHERE state = 'free' and one changed row, SELECT ... FOR UPDATE SKIP LOCKED, compare-and-swap on a version)
+    - put a unique constraint on the running claim of a task
 verify:
   - each task has one owner under the concurrency that doubled it before
   - what the second run of each doubled task did; claims that now wait for a lock

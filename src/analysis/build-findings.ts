@@ -3,6 +3,7 @@ import type { Ranked } from '../diagnosis/ranking/rank.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { quoteEvidence } from '../safety/quote-line.ts';
+import { adviceOf } from './advice-of.ts';
 import { chooseProofs } from './choose-proofs.ts';
 import type { AnalyzeRequest, Evidence, Finding, Severity } from './finding.ts';
 import { SEVERITIES } from './finding.ts';
@@ -78,20 +79,20 @@ function findingOf(
     ...(timed && hypothesis.occurrences && { occurrences: hypothesis.occurrences.map(timesOf) }),
     evidence,
     evidence_count: Math.max(hypothesis.support, evidence.length),
-    ...adviceOf(pattern, role, severity, hypothesis.firstMove),
+    ...remediesOf(hypothesis, pattern, role, severity),
     next_steps: nextSteps(timed ? hypothesis.startMs : undefined, lines, steps),
   };
 }
 
 /** What follows from its cause mends with it; it needs advice of its own only where it is grave. */
-function adviceOf(
+function remediesOf(
+  hypothesis: Hypothesis,
   pattern: PatternEntry | undefined,
   role: Finding['role'],
   severity: Severity,
-  firstMove: string | undefined,
 ): Pick<Finding, 'recommendations' | 'verify'> {
   if (pattern === undefined) return {};
-  const recommendations = [...(firstMove ? [firstMove] : []), ...pattern.mitigations].slice(0, 4);
+  const recommendations = adviceOf(hypothesis, pattern);
   if (role === 'root-cause') return { recommendations, verify: [...pattern.verify] };
   return SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf('high') ? { recommendations } : {};
 }

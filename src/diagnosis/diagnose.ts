@@ -4,6 +4,7 @@ import { type Case, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
+import { withLead } from './leaders/with-lead.ts';
 import { caseWith, type Proposal, propose } from './proposal.ts';
 import { afterRestart } from './ranking/after-restart.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
@@ -97,7 +98,7 @@ function ranking(
   for (const root of roots)
     root.hypothesis = afterRestart(model, sinceFirstSign(model, datedByDeath(root, ranked), causes));
   for (const one of ranked) one.hypothesis = untilMended(model, one.hypothesis);
-  for (const root of roots) root.hypothesis = sinceStart(model, root.hypothesis);
+  for (const root of roots) root.hypothesis = withLead(model, sinceStart(model, root.hypothesis));
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)
     .map(({ hypothesis }) => hypothesis)

@@ -30,8 +30,8 @@ export interface Hypothesis {
   endUnconfirmed?: boolean;
   title: string;
   summary: string;
-  /** What to do before the mitigations of its pattern, where more is known than the pattern. */
-  firstMove?: string | undefined;
+  /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. */
+  firstMove?: { lasting?: string; over?: string } | undefined;
   proofs: Proof[];
   /** Records that support it in all. */
   support: number;

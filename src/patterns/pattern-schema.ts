@@ -19,6 +19,7 @@ const observation = text.refine(
   (each) => !/^(?:or|and)\s/i.test(each),
   'must be an observation by itself, not the rest of the one before',
 );
+const ofNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
 const atLeast = <Item extends z.ZodType>(least: number, item: Item) =>
   z.array(item).min(least, `needs at least ${least}`);
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
@@ -70,6 +71,15 @@ export const patternFile = z
     ).describe('What looks alike'),
     collect: atLeast(2, text).describe('What to gather to confirm or refute it'),
     mitigations: atLeast(3, text).describe('What to do, in this order'),
+    advice: z
+      .strictObject({
+        lasting: ofNode
+          .refine((each) => !each.includes('<time>'), 'must not hold <time>: not every log tells it')
+          .describe('Stands for the first mitigation while it lasts'),
+        over: z.tuple([ofNode], text).describe('What to do when it is over; <time> is when it began'),
+      })
+      .optional()
+      .describe('What a finding in logs advises; <node> stands for the nodes at fault'),
     verify: z
       .tuple([text, text])
       .describe('How to see that it is mended, and what it or its cure may have left behind or broken'),

@@ -11,7 +11,10 @@ const ASK_KUBERNETES =
 const MAY_HAVE_HUNG =
   'They ran into timeouts, not into closed connections: it may have hung before it ended, or its machine was gone.';
 /** The first thing to do about a process that says why it cannot start. */
-const MEND_START = 'mend what its own error names, or undo the last change, and start it again';
+const MEND_START = {
+  lasting: 'mend what its own error names, or undo the last change, and start it again',
+  over: 'see that what its own error names is mended for good, and on the other members before their next start',
+};
 
 /** What the log of a node tells of its death. */
 interface Ending {

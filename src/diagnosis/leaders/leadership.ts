@@ -47,18 +47,18 @@ export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): L
 const OWN_ROLE_MS = 2_000;
 
 /**
- * Whom a record declares leader: the speaker where it speaks of its own role, then or just before or after, else the
- * one it names (the last one: `a elected leader b`). A record that names nobody says only that an election is over.
+ * Whom a record declares leader: the one that its wording puts in that place; the speaker where it speaks of its own role,
+ * then or just before or after; else the last one it names. A record that names nobody says only that an election is over.
  */
 function leaderIn(input: Pick<Case, 'observations' | 'directory'>, seen: Observation): Node | undefined {
   const { observer, timeMs } = seen;
   if (seen.signal === 'role-primary') return observer;
+  const { peer } = seen.attrs;
+  const stated = peer === undefined ? undefined : input.directory.resolve(peer, observer);
+  if (stated !== undefined && seen.named.includes(stated)) return stated;
   const near = { observer, fromMs: timeMs - OWN_ROLE_MS, toMs: timeMs + OWN_ROLE_MS };
   if (observationsOf(input, ['role-primary'], near).length > 0) return observer;
   const named = seen.named.at(-1);
   // It names a leader, by a name that is nobody's here: not the one who says so.
-  const { peer } = seen.attrs;
-  if (named === observer && peer !== undefined && input.directory.resolve(peer, observer) !== observer)
-    return undefined;
-  return named;
+  return named === observer && peer !== undefined && stated !== observer ? undefined : named;
 }

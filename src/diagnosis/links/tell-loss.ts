@@ -50,7 +50,10 @@ export function tellLoss(
     title: `${who} did not answer`,
     summary: `${what}; ${unknown}: a cut link, a process that stands still and a machine that is gone look alike.`,
     undecided: true,
-    firstMove: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
+    firstMove: {
+      lasting: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
+      over: `find whether ${who} stood still at ${clock(startMs)} (its collector, its CPU limit, the hypervisor) or was cut off (link events, firewall changes): the metrics of its machine tell`,
+    },
   };
 }
 

@@ -52,7 +52,10 @@ function throttled(
     ...tooSlow(loss, node, moments),
     structural: true,
     summary: `From ${clock(loss.startMs)} on ${node.name} seems cut off, but the ${moments.length} times that it tells of it all fall on the same few milliseconds of each tenth of a second. So writes a process that has used up its CPU quota.`,
-    firstMove: `look at the CPU limit of ${node.name} and at how often it is throttled (nr_throttled in cpu.stat)`,
+    firstMove: {
+      lasting: `look at the CPU limit of ${node.name} and at how often it is throttled (nr_throttled in cpu.stat)`,
+      over: `compare the CPU limit of ${node.name} with what it used at ${clock(loss.startMs)} (nr_throttled in cpu.stat)`,
+    },
   };
 }
 
@@ -69,7 +72,10 @@ function late({ input }: ClusterModel, loss: Hypothesis, node: Node, span: Span)
     ...tooSlow(loss, node, said),
     startMs,
     summary: `From ${clock(startMs)} on ${node.name} tells of its own delays, and from ${clock(fromMs)} on it seems cut off. No network makes a process late.`,
-    firstMove: `look at the CPU limit, the swap and the disk of ${node.name}`,
+    firstMove: {
+      lasting: `look at the CPU limit, the swap and the disk of ${node.name}`,
+      over: `look at what the CPU, the swap and the disk of ${node.name} did from ${clock(startMs)} on`,
+    },
   };
 }
 

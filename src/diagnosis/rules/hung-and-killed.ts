@@ -19,12 +19,13 @@ export function hungAndKilled(model: ClusterModel): Hypothesis[] {
         overlap(one, { startMs: fromMs, endMs: toMs }, 0),
     );
     if (crash === undefined) return [];
+    const move = `find why ${node.name} hung (a stack dump before the next kill, its collector, its disk): what killed it, most likely a liveness probe or a watchdog, only answered to that`;
     return {
       ...crash,
       pattern: 'process-pause',
       title: `${node.name} hung for at least ${duration(closed.timeMs - waited.timeMs)} and was then killed`,
       summary: `${node.name} wrote last at ${clock(fromMs)}. From ${clock(waited.timeMs)} on others waited for it in vain; its connections were closed only at ${clock(closed.timeMs)}, and it started anew.`,
-      firstMove: `find why ${node.name} hung (a stack dump before the next kill, its collector, its disk): what killed it, most likely a liveness probe or a watchdog, only answered to that`,
+      firstMove: { lasting: move, over: move },
       undecided: false,
       proofs: [proofOf(waited, 6), proofOf(closed, 6), ...crash.proofs],
       absorbs: [crash],

@@ -53,7 +53,7 @@ function absent({ input, outages }: ClusterModel, missed: readonly Observation[]
       endMs: undefined,
       title: `${node.name} has not joined`,
       summary: `${listNames(fellows)} tried ${node.name} in vain at the start (${clock(first.timeMs)}). In the ${duration(forMs)} that the logs go on the others meet, and none says so of it. Its own log is not among the files or is empty.`,
-      firstMove: `see whether the process on ${node.name} runs, and read its log`,
+      firstMove: { lasting: `see whether the process on ${node.name} runs, and read its log` },
       undecided: true,
       proofs: [...firstOfEach(missed).map((seen) => proofOf(seen, 4)), proofOf(met, 2)],
       support: placesOf(missed).size,

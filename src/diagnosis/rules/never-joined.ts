@@ -38,7 +38,9 @@ export function neverJoined({ input, lives, unreached }: ClusterModel): Hypothes
           ? `${node.name} started, but cannot be reached`
           : `${node.name} started, but cannot reach ${listNames(called)}`,
       summary: `From the start at ${clock(sinceMs)} to the end of the logs ${tries.join(', and ')}: no answer, and no refusal.${isInbound ? ` Connections that ${node.name} makes itself come about.` : ''}`,
-      firstMove: `try the address and port in these lines from ${(callers[0] ?? node).name} (nc -vz): it has not worked since this start, so look at how it is set up (firewall, security group, network policy, advertised address)`,
+      firstMove: {
+        lasting: `try the address and port in these lines from ${(callers[0] ?? node).name} (nc -vz): it has not worked since this start, so look at how it is set up (firewall, security group, network policy, advertised address)`,
+      },
       proofs: [
         ...firstOfEach(edges.map(({ seen }) => seen)).map((seen) => proofOf(seen, 4)),
         ...[start, met[0], edges.at(-1)?.seen].flatMap((seen) => (seen ? proofOf(seen, 3) : [])),

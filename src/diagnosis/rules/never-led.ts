@@ -49,8 +49,10 @@ function unformed(model: ClusterModel, said: readonly Observation[]): Hypothesis
       endMs: undefined,
       title: 'the cluster has had no leader since it started',
       summary: `From the start at ${clock(life.startMs)} on, for ${duration(last.timeMs - life.startMs)}, ${listNames(sayers)} looked for a leader in vain. ${who}`,
-      firstMove:
-        'count the members that run and see each other against those that the settings ask for (initial cluster, expected servers); start or reach the missing ones, and bootstrap none alone',
+      firstMove: {
+        lasting:
+          'count the members that run and see each other against those that the settings ask for (initial cluster, expected servers); start or reach the missing ones, and bootstrap none alone',
+      },
       proofs: [
         ...firstOfEach(missed)
           .slice(0, 3)

@@ -142,7 +142,10 @@ function tipped(
     title: `quorum lost: ${loss.title} while ${listNames(absent)} ${absent.length > 1 ? 'were' : 'was'} away`,
     summary: `From ${clock(startMs)} on too few of the ${members.length} members were left to decide. ${away.map(tell).join(' ')} Then ${loss.summary.replace(/^From /, 'from ')}`,
     ...(stopped.length > 0 && {
-      firstMove: `start ${listNames(stopped)} again, and restart no other member before it has caught up`,
+      firstMove: {
+        lasting: `start ${listNames(stopped)} again, and restart no other member before it has caught up`,
+        over: `let no member be stopped before the others have caught up: ${listNames(stopped)} had been stopped on purpose`,
+      },
     }),
     proofs: [
       ...[...named.slice(0, 2), ...unrest.slice(0, 2)].map((seen) => proofOf(seen, 5)),

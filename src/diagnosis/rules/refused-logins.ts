@@ -1,5 +1,6 @@
 import { isPublicAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { neededIn } from '../excerpt.ts';
@@ -7,6 +8,7 @@ import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { endAtFault, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
+import { tellRefusal } from '../tell-refusal.ts';
 import { clock } from '../wording.ts';
 
 const AT_LEAST = 2;
@@ -34,27 +36,38 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
     )
       continue;
     const culprit = endAtFault(model, episode);
-    if (!culprit) continue;
-    const byPair = new Map<string, Observation>();
-    for (const seen of episode) {
-      const key = `${seen.observer.name} ${seen.signal} ${seen.templateId}`;
-      if (!byPair.has(key)) byPair.set(key, seen);
-    }
-    const speakers = distinct(episode.map((seen) => seen.observer));
-    found.push({
-      pattern: 'tls-auth-failure',
-      culprits: [culprit],
-      nodes: distinct([culprit], speakers),
-      startMs: first.timeMs,
-      endMs: endOfTrouble(model.input, episode),
-      title: `logins between ${culprit.name} and ${othersThan(culprit, episode)} are refused`,
-      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(speakers)} logged ${countOf(episode)} refused logins or handshakes.`,
-      proofs: [...byPair.values()].slice(0, 8).map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
-      support: countOf(episode),
-      strength: Math.min(0.94, 0.64 + 0.04 * countOf(episode)),
-    });
+    if (culprit) found.push(refusedAt(model.input, culprit, episode, first, last));
   }
   return found;
+}
+
+function refusedAt(
+  input: Case,
+  culprit: Node,
+  episode: readonly Observation[],
+  first: Observation,
+  last: Observation,
+): Hypothesis {
+  const kinds = groupBy(episode, (seen) => `${seen.observer.name} ${seen.signal} ${seen.templateId}`);
+  const samples = [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).slice(0, 8);
+  const speakers = distinct(episode.map((seen) => seen.observer));
+  const why = tellRefusal(input, culprit, episode);
+  return {
+    pattern: 'tls-auth-failure',
+    culprits: [culprit],
+    nodes: distinct([culprit], speakers),
+    startMs: first.timeMs,
+    endMs: endOfTrouble(input, episode),
+    title: `logins between ${culprit.name} and ${othersThan(culprit, episode)} are refused${why ? `: ${why.reason}` : ''}`,
+    summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(speakers)} logged ${countOf(episode)} refused logins or handshakes.`,
+    firstMove: why?.firstMove,
+    proofs: [
+      ...(why ? [proofOf(why.seen, 6)] : []),
+      ...samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
+    ],
+    support: countOf(episode),
+    strength: Math.min(0.94, 0.64 + 0.04 * countOf(episode)),
+  };
 }
 
 const TURNED_AWAY = 8;

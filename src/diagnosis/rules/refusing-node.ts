@@ -67,7 +67,10 @@ function listensElsewhere(model: ClusterModel, life: Life, refusals: readonly Ob
     startMs,
     title: `${node.name} runs, but has refused connections since its start`,
     summary: `${node.name} was started at ${clock(startMs)} and did not end, yet ${listNames(base.nodes.slice(1))} found nothing listening there.`,
-    firstMove: `compare the address and port that ${node.name} listens on (ss -ltnp) with those that are called`,
+    firstMove: {
+      lasting: `compare the address and port that ${node.name} listens on (ss -ltnp) with those that are called`,
+      over: `find what ${node.name} was told to listen on at its start at ${clock(startMs)}, and who changed that`,
+    },
     proofs: [...local.slice(0, 1).map((seen) => proofOf(seen, 6)), ...base.proofs],
   };
 }
@@ -108,7 +111,10 @@ function rejected({ input }: ClusterModel, { node }: Life, refusals: readonly Ob
     endMs: endOfTrouble(input, refusals),
     title: `${node.name} runs, but refuses connections`,
     summary: `From ${clock(startMs)} on ${listNames(witnesses)} found nothing listening at ${node.name}, whose log goes on without a restart. A firewall rule that rejects looks so, and a listener that was closed.`,
-    firstMove: 'look for a rule that rejects at both ends (iptables -S, nft list ruleset, network policies)',
+    firstMove: {
+      lasting: 'look for a rule that rejects at both ends (iptables -S, nft list ruleset, network policies)',
+      over: `find what changed at ${clock(startMs)} in the firewall rules or network policies of ${node.name}, or what closed its listener`,
+    },
     proofs: [...firstOfEach(refusals), ...refusals.slice(-1)].map((seen) => proofOf(seen, 4)),
     support: refusals.length,
     strength: witnesses.length > 1 ? 0.85 : 0.75,

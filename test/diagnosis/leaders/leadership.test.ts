@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { handoversOf } from '../../../src/diagnosis/leaders/handovers.ts';
 import { leadershipOf } from '../../../src/diagnosis/leaders/leadership.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
+import { caseOf } from '../diagnose-logs.ts';
 import { caseWith, says, speaker } from '../observe.ts';
+import { log4j } from '../write-log.ts';
 
 const [a, b, c] = ['n1', 'n2', 'n3'].map(speaker) as [Node, Node, Node];
 const elected = (s: number, observer: Node, leader: Node, term?: number) =>
@@ -30,6 +32,13 @@ describe('who leads', () => {
   });
   it('is the speaker of a role of its own', () => {
     expect(names([says(10, b, 'role-primary', [a])])).toEqual(['n2']);
+  });
+  it('is the one whom the wording names as leader, not the last of those who follow it', () => {
+    const input = caseOf({
+      'mon-a.log': log4j('5 INFO mon.mon-a is new leader, mons mon-a,mon-b in quorum (ranks 0,1)'),
+      'mon-b.log': log4j('6 INFO osdmap e1: 0 total'),
+    });
+    expect(leadershipOf(input).reigns.map(({ leader }) => leader.name)).toEqual(['mon-a']);
   });
   it('is nobody where an election names nobody', () => {
     expect(names([says(10, b, 'leader-elected')])).toEqual([]);

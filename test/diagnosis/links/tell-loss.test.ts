@@ -53,7 +53,7 @@ describe('a cut', () => {
     const { title, summary, firstMove } = told('n2>n1', { ofFirst });
     expect(title).toBe('n1 did not answer');
     expect(summary).not.toContain('went on running');
-    expect(firstMove).toContain('ping n1');
+    expect(firstMove?.lasting).toContain('ping n1');
   });
 
   it('is claimed of a silent one to which no route leads', () => {

@@ -1,0 +1,25 @@
+import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
+import { clock } from '../diagnosis/wording.ts';
+import type { PatternEntry } from '../patterns/pattern-schema.ts';
+
+const MOST = 4;
+
+/**
+ * What to do about a fault, in this order, with its nodes named. While it lasts that is how to end it; once it is over,
+ * how to find what it was and what it left behind. What may well go on, or bears no time, is taken to last.
+ */
+export function adviceOf(hypothesis: Hypothesis, { advice, mitigations }: PatternEntry): string[] {
+  const { culprits, startMs, endMs, endUnconfirmed, proofs, firstMove } = hypothesis;
+  const isOver = endMs !== undefined && !endUnconfirmed && proofs.some(({ timeMs }) => timeMs !== undefined);
+  const own = firstMove?.[isOver ? 'over' : 'lasting'];
+  const usual =
+    advice === undefined || culprits.length === 0
+      ? mitigations
+      : isOver
+        ? advice.over
+        : [advice.lasting, ...mitigations.slice(1)];
+  const filled = usual.map((step) =>
+    step.replaceAll('<time>', clock(startMs)).replaceAll('<node>', () => listNames(culprits)),
+  );
+  return [...(own === undefined ? [] : [own]), ...filled].slice(0, MOST);
+}

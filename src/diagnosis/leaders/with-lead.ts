@@ -1,0 +1,37 @@
+import type { Observation } from '../case.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { clock } from '../wording.ts';
+
+/** These tell of leaders themselves. */
+const OF_LEADERS = new Set(['split-brain', 'leader-election-churn', 'quorum-loss', 'vote-manipulation']);
+/** The first sign of a fault is often a timeout, and the election that it set off may come as much earlier. */
+const ELECTED_BEFORE_MS = 3_000;
+/** One who takes over later does so for another reason. */
+const TAKEN_OVER_MS = 120_000;
+
+/**
+ * Adds to a fault whether it befell the one who led, and which of its fellows took the lead while it lasted: that tells a
+ * lost member from a lost service. Only what a line states is told, with its place; not all that lead say so.
+ */
+export function withLead({ leadership, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
+  if (OF_LEADERS.has(fault.pattern) || fault.background) return fault;
+  const reigns = leadership.reigns.filter(
+    ({ leader, seen }) => fault.culprits.some(({ family }) => family === leader.family) && !seen[0]?.untimed,
+  );
+  const fromMs = fault.startMs - ELECTED_BEFORE_MS;
+  const toMs = Math.min(fault.endMs ?? Number.POSITIVE_INFINITY, fault.startMs + TAKEN_OVER_MS);
+  const before = reigns.findLast(({ startMs }) => startMs < fromMs);
+  if (before !== undefined && !fault.culprits.includes(before.leader)) return fault;
+  const next = reigns
+    .filter(({ startMs }) => startMs >= fromMs && startMs <= toMs)
+    .find(({ leader, startMs }) => !fault.culprits.includes(leader) && !isForming(leader, startMs));
+  const told = [
+    ...(before ? [`${before.leader.name} had the lead (${placeIn(before.seen)})`] : []),
+    ...(next ? [`${next.leader.name} took the lead at ${clock(next.startMs)} (${placeIn(next.seen)})`] : []),
+  ];
+  return told.length === 0 ? fault : { ...fault, summary: `${fault.summary} ${told.join('; ')}.` };
+}
+
+function placeIn([first]: readonly Observation[]): string {
+  return `${first?.file}:${first?.line}`;
+}

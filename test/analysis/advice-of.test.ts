@@ -1,0 +1,66 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { adviceOf } from '../../src/analysis/advice-of.ts';
+import { type Hypothesis, proofOf } from '../../src/diagnosis/hypothesis.ts';
+import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
+import { says, speaker } from '../diagnosis/observe.ts';
+import { atSecond } from '../diagnosis/write-log.ts';
+
+const node = speaker('db2');
+const { patterns } = loadCatalogue();
+
+function advice(more: Partial<Hypothesis> = {}): string[] {
+  const fault: Hypothesis = {
+    pattern: 'quorum-loss',
+    culprits: [node],
+    nodes: [node],
+    startMs: atSecond(10),
+    endMs: atSecond(40),
+    title: '',
+    summary: '',
+    proofs: [proofOf(says(10, node, 'quorum-lost'))],
+    support: 1,
+    strength: 0.9,
+    ...more,
+  };
+  const pattern = patterns.get(fault.pattern);
+  return pattern ? adviceOf(fault, pattern) : [];
+}
+
+describe('advice', () => {
+  it('is how to end a fault that lasts, and names its node', () => {
+    expect(advice({ endMs: undefined })[0]).toContain('bring back one of the missing members (db2)');
+  });
+  it('is not how to end a fault that is over, but where and when to look', () => {
+    expect(advice().join()).not.toContain('bring back');
+    expect(advice()[0]).toMatch(/db2.*10:00:10/);
+  });
+  it('takes a fault to last whose end nothing confirms', () => {
+    expect(advice({ endUnconfirmed: true })).toEqual(advice({ endMs: undefined }));
+  });
+  it('tells no time where the logs have none', () => {
+    const proofs = [proofOf(says(10, node, 'quorum-lost', [], { untimed: true }))];
+    expect(advice({ proofs })).toEqual(advice({ endMs: undefined }));
+  });
+  it('is that of the pattern where no node is at fault', () => {
+    expect(advice({ culprits: [] })).toEqual(patterns.get('quorum-loss')?.mitigations);
+  });
+  it('begins with what the rule knows better, for the time that it is meant for', () => {
+    const firstMove = { lasting: 'start db2' };
+    expect(advice({ firstMove, endMs: undefined })[0]).toBe('start db2');
+    expect(advice({ firstMove })).not.toContain('start db2');
+  });
+  it('takes a name as it is', () => {
+    expect(advice({ culprits: [speaker('a$&<time>')] })[0]).toContain('a$&<time>');
+  });
+});
+
+it('has advice in each pattern that a rule can find', () => {
+  const folder = new URL('../../src/diagnosis/', import.meta.url);
+  const found = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) => [...readFileSync(new URL(file, folder), 'utf8').matchAll(/pattern: '([a-z-]+)'/g)])
+    .map(([, slug]) => slug ?? '');
+  expect(found.length).toBeGreaterThan(40);
+  expect(found.filter((slug) => patterns.get(slug)?.advice === undefined)).toEqual([]);
+});
