@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, rmdirSync, statSync, writeFileSync } from 'nod
 import { pidsOn, run, signal } from './network.mjs';
 
 const CGROUPS = '/sys/fs/cgroup/blkio';
-const FAKETIME = '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1';
+export const FAKETIME = '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1';
 
 /** A host's link goes down and comes back. */
 export const cutOff = (pick, truth = {}) => ({

@@ -77,6 +77,7 @@ async function record(out) {
   const network = await startCleanNetwork();
   const lab = createLab(system, together(scenarios), network, out);
   await system.prepare(lab);
+  await lab.scenario.setUp?.(lab);
   const { faults, upMs } = lab.scenario.fromStart
     ? await runFromStart(system, lab, loads)
     : await runFromHealth(lab, network);

@@ -1,4 +1,5 @@
 // Consul: three servers, an agent on each of three hosts with ferry programs that it checks and that use its store.
+
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
 import {
@@ -24,13 +25,16 @@ import {
   pause,
   planned,
   restartEach,
+  slowDisk,
   smallDisk,
   stopGently,
 } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
+import { churn, narrowLink, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, wrongOneRestarted } from '../responses.mjs';
+import { allKilled, briefPause, duringRestart, successorCrash } from '../timings.mjs';
 
 const SERVERS = ['consul1', 'consul2', 'consul3'];
 const PROGRAMS = { app1: ['board', 'dispatcher'], app2: ['board', 'kiosk'], app3: ['dispatcher'] };
@@ -182,6 +186,42 @@ export const system = {
       patience: 15,
     }),
     'healthy-late-member': lateMember('consul3', 25, { patience: 45, seconds: 70 }),
+    'brief-pause': briefPause(leader, 10),
+    'isolate-during-restart': duringRestart(cutOff(leader), SERVERS, { settleSeconds: 14 }),
+    'successor-crash': successorCrash(leader),
+    'all-killed': allKilled(SERVERS),
+    'leader-churn': churn(leader, 'stopped', { awaySeconds: 11 }),
+    'slow-disk': slowDisk(leader, { seconds: 35 }),
+    'follower-behind': narrowLink(
+      follower,
+      '500kbit',
+      (lab) =>
+        repeat(
+          lab,
+          lab.host(leader(lab)),
+          'head -c 200000 /dev/urandom | /srv/bin/consul kv put ferries/maps/$((i % 9)) -',
+          { seconds: 33 },
+        ),
+      { after: 25 },
+    ),
+    'recovered-alone': {
+      fault:
+        '{culprits} cut off, and 10 s later restarted with a peers.json that names it alone, while the others go on; both sides take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: follower,
+      seconds: 25,
+      after: 1,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(10);
+        await stopGently(host);
+        recoverAlone(host);
+        lab.startHost(host);
+        await lab.until('a write', () => consul(lab, host, 'kv', 'put', 'ferries/notice', 'storm'));
+      },
+      heal: () => {},
+    },
   },
 };
 
@@ -241,4 +281,15 @@ function reloadWithLevel(lab, level) {
     run(host, ['sed', '-i', `1a "log_level": "${level}",`, '/srv/consul.json']);
     return run(host, ['/srv/bin/consul', 'reload']);
   });
+}
+
+function follower(lab) {
+  const first = leader(lab);
+  return SERVERS.findLast((name) => name !== first);
+}
+
+/** The recovery that is meant for the last server of a lost cluster. */
+function recoverAlone(host) {
+  const peer = { id: run(host, ['cat', '/srv/data/node-id']).trim(), address: `${host.ip}:8300` };
+  writeFile(host, '/srv/data/raft/peers.json', JSON.stringify([peer]));
 }

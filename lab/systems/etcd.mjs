@@ -1,4 +1,5 @@
 // etcd: three members.
+
 import { certify, TLS } from '../certificates.mjs';
 import {
   failsAgain,
@@ -39,7 +40,9 @@ import {
 } from '../grey-faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, rebuild, staggeredStart } from '../operations.mjs';
+import { churn, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allFrozen, briefIsolate, duringRestart, repeatedPauses, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['etcd-a', 'etcd-b', 'etcd-c'];
 const PEER_TLS = {
@@ -246,6 +249,48 @@ export const system = {
       tls: true,
     }),
     'healthy-late-member': lateMember('etcd-b', 30),
+    'brief-isolate': briefIsolate(leader, 4),
+    'crash-during-restart': duringRestart(crash(leader), HOSTS),
+    'successor-crash': successorCrash(leader),
+    'all-frozen': allFrozen(HOSTS),
+    'repeated-pauses': repeatedPauses(leader, 6),
+    'leader-churn': churn(leader, 'cut off', { times: 5, awaySeconds: 4 }),
+    'data-differs': {
+      fault:
+        'a value in the database file of {culprits} changed while it runs; the leader compares hashes every 10 s; it is not mended',
+      pattern: 'state-divergence',
+      also: ['data-corruption'],
+      pick: follower,
+      settings: { 'experimental-corrupt-check-time': '10s' },
+      seconds: 30,
+      after: 1,
+      leadUp: (lab) => {
+        etcdctl(lab, ['put', 'tea', 'price-100']);
+        return lab.sleep(3);
+      },
+      inject: (_lab, [host]) =>
+        inData(
+          host,
+          'for at in $(grep -abo price-100 snap/db | cut -d: -f1); do printf price-999 | dd of=snap/db bs=1 seek=$at conv=notrunc; done',
+        ),
+      heal: () => {},
+    },
+    'forced-new-cluster': {
+      fault:
+        '{culprits} cut off, and 10 s later restarted with --force-new-cluster while the others go on; both sides take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: follower,
+      seconds: 25,
+      after: 1,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(10);
+        await restartWith(lab, host, { 'force-new-cluster': true });
+        repeat(lab, host, `etcdctl --endpoints=${host.ip}:2379 put k1 $i`, { seconds: 25 });
+      },
+      heal: () => {},
+    },
   },
 };
 

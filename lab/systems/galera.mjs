@@ -1,4 +1,5 @@
 // MariaDB Galera: three nodes that certify each other's transactions, a shop that writes to one of them.
+
 import { failsAgain, failsOnce, inSteps, memberAdded, portTaken, startedWith, wiped } from '../changes.mjs';
 import {
   crash,
@@ -17,11 +18,14 @@ import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { blockPorts, loseLargePackets, losePackets, reboot, starve } from '../grey-faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, rebuild, stopBy } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { fenced, killedByProbe, restartedInVain } from '../responses.mjs';
+import { allFrozen, briefIsolate, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['maria1', 'maria2', 'maria3'];
 const SOCKET = ['--no-defaults', '--socket=/srv/mariadb.sock'];
 const CLIENT = [...SOCKET, '--connect-timeout=3'];
+const NO_TRANSFER = 'INPUT -i eth0 -p tcp --dport 4444 -j REJECT'.split(' ');
 
 /** The system, without scenarios, with a node on each of `hosts`. */
 export const galeraOn = (hosts) => ({
@@ -188,6 +192,67 @@ export const system = {
       inject: (lab) => Object.assign(lab, { formed: true }),
     }),
     'healthy-late-member': lateMember('maria3', 30, { patience: 15, seconds: 75 }),
+    'brief-isolate': briefIsolate('maria1', 8),
+    'crash-during-restart': duringRestart(crash('maria1', { match: 'mariadbd' }), HOSTS, {
+      settleSeconds: 12,
+    }),
+    'all-frozen': allFrozen(HOSTS),
+    'repeated-pauses': repeatedPauses('maria2', 8, { match: 'mariadbd' }),
+    'second-bootstrap': {
+      fault:
+        '{culprits} cut off and then bootstrapped as a primary component of its own; both sides take orders; later the link is back',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'maria3',
+      seconds: 25,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(12);
+        run(host, ['mariadb', ...CLIENT, '-e', "set global wsrep_provider_options = 'pc.bootstrap=yes'"]);
+        repeatSql(lab, host, "insert into shop.orders (item) values ('tea')", 25);
+      },
+      heal: cutOff().heal,
+    },
+    'rows-differ': {
+      fault:
+        'orders deleted on {culprits} alone, with replication off; then they are changed on maria1; it is not mended',
+      pattern: 'state-divergence',
+      pick: 'maria2',
+      inject: (lab, [host]) => {
+        run(host, ['mariadb', ...CLIENT, '-e', 'set wsrep_on = off; delete from shop.orders limit 10']);
+        repeatSql(lab, lab.host('maria1'), "update shop.orders set item = 'sent $i' limit 10", 20);
+      },
+      heal: () => {},
+      after: 3,
+    },
+    'write-conflicts': {
+      fault: 'the same row is changed on {culprits} at once, again and again',
+      pattern: 'concurrent-update-conflict',
+      pick: HOSTS,
+      seconds: 26,
+      options: ['--wsrep-log-conflicts'],
+      inject: (lab, hosts) => {
+        const change =
+          'begin; update shop.orders set item = uuid() order by id limit 1; do sleep(0.4); commit';
+        for (const host of hosts) repeatSql(lab, host, change, 25);
+      },
+      heal: () => {},
+    },
+    'transfer-fails': failsAgain(
+      'maria3',
+      wiped('/srv/db', {
+        what: 'its firewall rejects the port of state transfers',
+        make: (_lab, host) => run(host, ['iptables', '-A', ...NO_TRANSFER]),
+        undo: (_lab, host) => run(host, ['iptables', '-D', ...NO_TRANSFER]),
+      }),
+      {
+        pattern: 'snapshot-loop',
+        also: ['crash-loop', 'node-crash', 'membership-flapping'],
+        match: 'mariadbd',
+        times: 11,
+        after: 22,
+      },
+    ),
   },
 };
 
@@ -217,4 +282,8 @@ async function addNode(lab, host) {
   run(host, ['install', '-d', '-o', 'mysql', '/srv/db']);
   await lab.startHost(host);
   await lab.until(`${host.name} is synced`, () => stateOf(lab, host) === 'Synced', 80);
+}
+
+function repeatSql(lab, host, text, seconds) {
+  repeat(lab, host, `mariadb ${CLIENT.join(' ')} -e "${text}"`, { seconds });
 }

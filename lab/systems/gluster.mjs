@@ -1,7 +1,9 @@
 // GlusterFS: a replicated volume over three servers, written through a client on a fourth host.
+import { edited, misconfigured } from '../changes.mjs';
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { reject } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 
 const HOSTS = ['gfs1', 'gfs2', 'gfs3'];
 const BRICK = '/srv/brick';
@@ -84,5 +86,45 @@ export const system = {
     'isolate-other-server': cutOff('gfs3', { seconds: 30 }),
     'other-server-pause': pause('gfs1', { seconds: 30 }),
     rejected: reject('gfs2', [...HOSTS, 'client'], 'icmp-port-unreachable'),
+    'both-sides-written': {
+      fault:
+        'quorum is off; the client reaches gfs1 alone, then the two others alone, and writes the same files on both sides; it is not mended',
+      pattern: 'split-brain',
+      also: ['state-divergence', 'network-partition', 'asymmetric-partition'],
+      pick: 'gfs1',
+      culpritsAccepted: [...HOSTS, 'client'],
+      seconds: 22,
+      after: 1,
+      leadUp: (lab, [host]) => {
+        for (const setting of ['quorum-type none', 'self-heal-daemon off'])
+          run(host, `gluster --mode=script volume set gv0 cluster.${setting}`.split(' '));
+        return lab.sleep(5);
+      },
+      inject: async (lab) => {
+        const wall = (action, names) =>
+          run(lab.host('client'), [
+            'iptables',
+            action,
+            'OUTPUT',
+            '-d',
+            names.map((name) => lab.host(name).ip).join(),
+            '-j',
+            'DROP',
+          ]);
+        wall('-A', HOSTS.slice(1));
+        await lab.sleep(24);
+        wall('-A', ['gfs1']);
+        await lab.sleep(8);
+        wall('-D', HOSTS.slice(1));
+        await lab.sleep(22);
+        wall('-D', ['gfs1']);
+      },
+      heal: () => {},
+    },
+    'volume-info-differs': misconfigured(
+      'gfs2',
+      edited('/var/lib/glusterd/vols/gv0/info', 'ping-timeout=6', 'ping-timeout=9'),
+      { pattern: 'state-divergence', stop: stopBy('SIGTERM', 'glusterd --no-daemon'), seconds: 28 },
+    ),
   },
 };

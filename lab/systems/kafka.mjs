@@ -1,5 +1,6 @@
 // Apache Kafka: three brokers over a ZooKeeper server, a wind farm that publishes readings, a group that archives them.
 // Neither Debian nor conda-forge has a package of Kafka; the broker's jars come with Presto's connector.
+
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -12,6 +13,7 @@ import {
   cutPair,
   fillDisk,
   flap,
+  leak,
   limit,
   pause,
   planned,
@@ -23,6 +25,8 @@ import {
 import { lateMember, portsClosed, unresolved, wrongSecret } from '../first-start.mjs';
 import { reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { churn, narrowLink, stepClock } from '../rare-faults.mjs';
+import { allFrozen, briefPause, duringRestart, successorCrash } from '../timings.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const BROKERS = ['kafka1', 'kafka2', 'kafka3'];
@@ -165,6 +169,39 @@ const scenarios = {
     { ...FIRST_START, passwords: true },
   ),
   'healthy-late-member': lateMember('kafka3', 25, { patience: 50 }),
+  'brief-pause': briefPause(controller, 9),
+  'pause-during-restart': duringRestart(pause(controller), BROKERS, {
+    stop: stopWhenInSync,
+    settleSeconds: 14,
+  }),
+  'successor-crash': successorCrash(controller, { also: ['quorum-loss'] }),
+  'all-frozen': allFrozen([...BROKERS, 'zk']),
+  'controller-churn': churn(controller, 'stopped', { awaySeconds: 9, backSeconds: 6 }),
+  'follower-behind': narrowLink(ordinary, '1mbit', (lab) => flood(lab, 35), {
+    seconds: 40,
+    realDisk: true,
+    after: 20,
+  }),
+  'connection-limit': {
+    fault:
+      'a program on the host of {culprits} keeps 40 connections to each broker, which allow 15 from one address; the archiver is restarted meanwhile',
+    pattern: 'connection-exhaustion',
+    pick: 'archiver1',
+    culpritsAccepted: ['archiver1', ...BROKERS],
+    settings: 'max.connections.per.ip=15\n',
+    after: 15,
+    inject: async (lab, [host]) => {
+      await stopGently(host);
+      for (const name of BROKERS) lab.start(host, leak(lab.host(name), 9092, 40), { log: null });
+      startClient(lab, host);
+    },
+    heal: (_lab, [host]) => signal(host, 'SIGKILL', 'leak'),
+  },
+  'producer-clock': stepClock('windfarm', 300, {
+    settings: 'log.message.timestamp.difference.max.ms=60000\n',
+    also: ['message-loss'],
+    after: 15,
+  }),
 };
 
 export const system = {
@@ -338,3 +375,17 @@ const BROKER_LOG = [
   ownFile('state.change.logger', 'INFO', 'state-change'),
   'log4j.logger.kafka.log.LogCleaner=OFF\n',
 ].join('');
+
+/** Some 1 MB a second of large readings, which wait for the leader alone. */
+function flood(lab, seconds) {
+  const lines = `for i in $(seq ${seconds * 10}); do head -c 75000 /dev/urandom | base64 -w0; echo; sleep 0.1; done`;
+  const producer = java(
+    lab,
+    'kafka.tools.ConsoleProducer',
+    '--broker-list',
+    'kafka1:9092,kafka2:9092',
+    '--topic',
+    'readings',
+  );
+  lab.start(lab.host('admin'), ['bash', '-c', `${lines} | ${producer.join(' ')}`], { log: null });
+}

@@ -1,4 +1,5 @@
 // MariaDB: a primary and two replicas that follow it by GTID, an application that writes to one and reads the others.
+
 import { fileURLToPath } from 'node:url';
 import { failsAgain, failsOnce, ownedByRoot, portTaken, reconfigured, startedWith } from '../changes.mjs';
 import { rot, rotAtRest } from '../damage.mjs';
@@ -12,12 +13,15 @@ import {
   pause,
   planned,
   restartEach,
+  slowDisk,
   smallDisk,
 } from '../faults.mjs';
 import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { reboot, reject } from '../grey-faults.mjs';
 import { mountFile, run, signal } from '../network.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { allKilled, briefCrash, briefIsolate, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['sql1', 'sql2', 'sql3'];
 const SERVER = 'mariadbd';
@@ -213,6 +217,77 @@ export const system = {
     'from-start-port-blocked': portsClosed('sql1', [3306]),
     'healthy-late-member': lateMember('sql2', 30, { patience: 45 }),
     'pause-killed-by-probe': killedByProbe(pause('sql1', { match: SERVER })),
+    'brief-isolate': briefIsolate('sql1', 12),
+    'brief-crash': briefCrash('sql1'),
+    'pause-during-restart': duringRestart(pause('sql1'), HOSTS),
+    'all-killed': allKilled(HOSTS, { also: [] }),
+    'slow-disk': slowDisk('sql1', { match: SERVER }),
+    'delayed-replica': {
+      fault: '{culprits} applies changes 20 s late, by a master_delay meant for another server',
+      pattern: 'replication-lag',
+      also: ['stale-read'],
+      pick: 'sql3',
+      seconds: 30,
+      inject: (lab, [host]) =>
+        sql(lab, host.name, 'stop slave; change master to master_delay = 20; start slave'),
+      heal: (lab, [host]) =>
+        sql(lab, host.name, 'stop slave; change master to master_delay = 0; start slave'),
+    },
+    'two-primaries': {
+      fault:
+        '{culprits} promoted while sql1 goes on, and a second application writes to it; after 20 s it is told to follow sql1 again; it is not mended',
+      pattern: 'split-brain',
+      also: ['state-divergence', 'stale-read'],
+      pick: 'sql2',
+      culpritsAccepted: ['sql1', 'sql2'],
+      seconds: 15,
+      after: 1,
+      inject: async (lab, [host]) => {
+        sql(lab, host.name, 'stop slave; set global read_only = 0');
+        lab.node('shop2', lab.host('shop'));
+        lab.start(lab.host('shop'), ['timeout', '20', '/usr/bin/python3', APPLICATION, host.name], {
+          log: 'shop2.log',
+        });
+        await lab.sleep(20);
+        follow(lab, host.name, 'sql1');
+      },
+      heal: () => {},
+    },
+    deadlocks: {
+      fault:
+        'a job on {culprits} changes the same two customers on sql1 in opposite orders at once, again and again',
+      pattern: 'distributed-deadlock',
+      pick: 'shop',
+      culpritsAccepted: ['shop', 'sql1'],
+      options: ['--innodb-print-all-deadlocks'],
+      seconds: 26,
+      inject: (lab, [host]) => {
+        const raise = (id) => `update customers set orders = orders + 1 where id = ${id}`;
+        for (const [first, second] of [
+          [1, 2],
+          [2, 1],
+        ]) {
+          const text = `begin; ${raise(first)}; do sleep(1); ${raise(second)}; commit`;
+          repeat(lab, host, `mariadb --no-defaults -h sql1 -u orders -porders shop -e '${text}'`, {
+            seconds: 25,
+          });
+        }
+      },
+      heal: () => {},
+    },
+    'schema-ahead': {
+      fault:
+        'a migration changes the type of a column on {culprits} alone: rows of the primary no longer fit; later taken back',
+      pattern: 'version-skew',
+      also: ['state-divergence', 'replication-lag', 'stale-read'],
+      pick: 'sql2',
+      options: ['--binlog-format=ROW'],
+      seconds: 28,
+      inject: (lab, [host]) =>
+        sql(lab, host.name, 'set sql_log_bin = 0; alter table shop.orders modify customer bigint'),
+      heal: (lab, [host]) =>
+        sql(lab, host.name, 'set sql_log_bin = 0; alter table shop.orders modify customer int; start slave'),
+    },
   },
 };
 

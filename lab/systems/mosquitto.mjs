@@ -1,14 +1,18 @@
 // Mosquitto: a central MQTT broker, two of sites that bridge to it, sensors at the sites and a reader at the centre.
+
 import { edited, failsAgain, unreachable } from '../changes.mjs';
 import { crash, cutOff, flap, pause, restartEach } from '../faults.mjs';
 import { absent, lateMember, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { reject } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { killedByProbe, restartedInVain } from '../responses.mjs';
+import { allFrozen, briefCrash, duringRestart } from '../timings.mjs';
 
 const SITES = ['north', 'south'];
 const BROKER = { stop: stopBy('SIGTERM', 'mosquitto -c'), match: 'mosquitto -c' };
+const ARCHIVER = 'mosquitto_sub -i archiver -c -q 1 -t sensors/#'.split(' ');
 const OLD_PASSWORD = edited('/srv/mosquitto.conf', 'remote_password secret', 'remote_password outdated');
 
 export const system = {
@@ -111,6 +115,42 @@ export const system = {
     'healthy-late-member': lateMember('south', 30),
     'pause-killed-by-probe': killedByProbe(pause('north', { match: 'mosquitto -c' })),
     'isolate-restarted-in-vain': restartedInVain(cutOff('south'), { match: 'mosquitto -c' }),
+    'brief-crash': briefCrash('centre', { match: BROKER.match }),
+    'isolate-during-restart': duringRestart(cutOff('north'), ['south', 'centre'], { stop: BROKER.stop }),
+    'all-frozen': allFrozen(['centre', ...SITES]),
+    'queue-overflow': {
+      fault:
+        'an archiver with a lasting session at {culprits} is away during a burst: all beyond 50 queued messages is dropped',
+      pattern: 'message-loss',
+      pick: 'centre',
+      limits: 'max_queued_messages 50\n',
+      seconds: 25,
+      leadUp: (lab, [host]) => lab.ask(host, [...ARCHIVER, '-W', '3']),
+      inject: (lab) =>
+        repeat(
+          lab,
+          lab.host('north'),
+          'mosquitto_pub -i north-meter -t sensors/north/power -m $i -q 1 --repeat 30',
+          { seconds: 25, apartSeconds: 1 },
+        ),
+      heal: (lab, [host]) => lab.start(host, ARCHIVER, { log: null }),
+    },
+    'memory-limit': {
+      fault:
+        'a camera publishes retained pictures of 300 KB to {culprits}, which may use 4 MB; later the broker is restarted',
+      pattern: 'memory-exhaustion',
+      pick: 'centre',
+      limits: 'memory_limit 4000000\n',
+      seconds: 28,
+      inject: (lab, [host]) =>
+        repeat(lab, host, 'head -c 300000 /dev/zero | mosquitto_pub -i camera -t pictures/$i -r -q 1 -s', {
+          seconds: 27,
+        }),
+      heal: async (lab, [host]) => {
+        await BROKER.stop(lab, host);
+        await lab.startHost(host);
+      },
+    },
   },
 };
 

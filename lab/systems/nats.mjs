@@ -1,4 +1,5 @@
 // NATS: three servers with a replicated JetStream stream, a shop that publishes orders and waits for their acks.
+
 import { fileURLToPath } from 'node:url';
 import {
   edited,
@@ -29,7 +30,9 @@ import { lateMember, majorityAbsent, walledOff, wrongSecret } from '../first-sta
 import { blockPorts, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, maintenance, staggeredStart, stopBy } from '../operations.mjs';
+import { churn } from '../rare-faults.mjs';
 import { killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allKilled, briefCrash, briefIsolate, duringRestart, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['nats-a', 'nats-b', 'nats-c'];
 const CLIENT = ['/usr/bin/python3', fileURLToPath(new URL('../services/nats_client.py', import.meta.url))];
@@ -197,6 +200,42 @@ export const system = {
       make: (lab, host) => configure(lab, host, 'wrong'),
     }),
     'healthy-late-member': lateMember('nats-c', 30, { patience: 40 }),
+    'brief-isolate': briefIsolate(leader, 10),
+    'brief-crash': briefCrash(leader),
+    'pause-during-restart': duringRestart(pause(leader), HOSTS, { settleSeconds: 10 }),
+    'successor-crash': successorCrash(leader),
+    'all-killed': allKilled(HOSTS),
+    'leader-churn': churn(leader, 'stopped', { awaySeconds: 11, backSeconds: 3 }),
+    'memory-store-full': {
+      fault:
+        'prices are kept in a stream in memory without a limit, until the 64 MB that {culprits} allow are used; later it is deleted',
+      pattern: 'memory-exhaustion',
+      pick: HOSTS,
+      seconds: 30,
+      inject: (lab) => {
+        api(
+          lab,
+          'STREAM.CREATE.PRICES',
+          JSON.stringify({ ...STREAM, name: 'PRICES', subjects: ['prices'], storage: 'memory' }),
+        );
+        for (const name of HOSTS) startClient(lab, 'prices', name);
+      },
+      heal: (lab) => {
+        signal(lab.host('client'), 'SIGTERM', 'prices');
+        api(lab, 'STREAM.DELETE.PRICES');
+      },
+    },
+    'stream-limit': {
+      fault:
+        'the stream, led by {culprits}, is limited to 50 messages and discards new ones; the shop does not send them again',
+      pattern: 'message-loss',
+      pick: leader,
+      culpritsAccepted: [...HOSTS, 'client'],
+      seconds: 25,
+      inject: (lab) =>
+        api(lab, 'STREAM.UPDATE.ORDERS', JSON.stringify({ ...STREAM, max_msgs: 50, discard: 'new' })),
+      heal: (lab) => api(lab, 'STREAM.UPDATE.ORDERS', JSON.stringify(STREAM)),
+    },
   },
 };
 

@@ -1,4 +1,5 @@
 // OpenLDAP: three providers, each replicating from the two others (multi-provider syncrepl); logs through syslog.
+
 import { edited, failsOnce } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
@@ -93,6 +94,27 @@ export const system = {
     'from-start-wrong-password': wrongSecret('ldap3', edited('/srv/slapd.conf', '=secret', '=wrong')),
     'healthy-late-member': lateMember('ldap3', 30),
     'pause-killed-by-probe': killedByProbe(pause('ldap2', { match: 'slapd' })),
+    'schema-differs': {
+      fault:
+        '{culprits} lacks a schema that the others have, and entries that need it are added; later it is restarted with it',
+      pattern: 'version-skew',
+      also: ['replication-lag', 'state-divergence'],
+      pick: 'ldap3',
+      seconds: 28,
+      setUp: (lab) => {
+        for (const name of ['ldap1', 'ldap2']) addSchema(lab.host(name));
+      },
+      inject: (lab) =>
+        run(
+          lab.host('client'),
+          ['ldapadd', '-x', '-H', 'ldap://ldap1', '-D', `cn=admin,${SUFFIX}`, '-w', 'secret'],
+          { input: `dn: uid=anna,${SUFFIX}\nobjectClass: account\nuid: anna\nhost: desk7\n` },
+        ),
+      heal: (lab, [host]) => {
+        addSchema(host);
+        return restart(lab, host);
+      },
+    },
   },
 };
 
@@ -125,4 +147,8 @@ overlay syncprov
 ${from.join('\n')}
 multiprovider on
 `;
+}
+
+function addSchema(host) {
+  run(host, ['sed', '-i', '1a include /etc/ldap/schema/cosine.schema', '/srv/slapd.conf']);
 }

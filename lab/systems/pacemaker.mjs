@@ -1,8 +1,10 @@
 // Pacemaker on Corosync: three nodes that run a service on one of them.
+import { edited, misconfigured } from '../changes.mjs';
 import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mjs';
 import { absent, lateMember, majorityAbsent, walledOff } from '../first-start.mjs';
 import { losePackets, reboot } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
+import { churn } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
 
 const HOSTS = ['pcmk1', 'pcmk2', 'pcmk3'];
@@ -70,6 +72,28 @@ export const system = {
     'from-start-alone': majorityAbsent(['pcmk2', 'pcmk3'], { patience: 35 }),
     'healthy-late-member': lateMember('pcmk3', 30, { patience: 60 }),
     'pause-killed-by-probe': killedByProbe(pause('pcmk3', { match: 'corosync' })),
+    'quorum-ignored': cutOff('pcmk1', {
+      fault:
+        'no-quorum-policy is ignore and there is no fencing; {culprits}, which runs the service, is cut off: it runs on both sides; later the link is back',
+      pattern: 'split-brain',
+      also: ['network-partition'],
+      seconds: 28,
+      after: 22,
+      leadUp: (lab, [host]) => {
+        run(host, ['crm_attribute', '--name', 'no-quorum-policy', '--update', 'ignore']);
+        return lab.sleep(5);
+      },
+    }),
+    'controller-churn': churn(controller, 'cut off', {
+      awaySeconds: 10,
+      backSeconds: 8,
+      also: ['network-partition', 'membership-flapping'],
+    }),
+    'other-transport': misconfigured(
+      'pcmk3',
+      edited('/etc/corosync/corosync.conf', 'transport: udpu', 'transport: knet'),
+      { pattern: 'version-skew', also: ['network-partition'], stop, after: 20 },
+    ),
   },
 };
 
@@ -108,3 +132,8 @@ logging {
 
 const SERVICE =
   '<primitive id="shop" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="shop-monitor" name="monitor" interval="10s"/></operations></primitive>';
+
+/** The designated controller, as the first node knows it. */
+function controller(lab) {
+  return lab.ask(lab.host('pcmk1'), ['crm_mon', '-1'])?.match(/Current DC: (pcmk\d)/)?.[1];
+}

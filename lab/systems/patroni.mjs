@@ -1,11 +1,14 @@
 // Patroni: three PostgreSQL servers that Patroni keeps, over one ZooKeeper server.
+
 import { edited, failsOnce, inSteps, portTaken } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, stopBy } from '../operations.mjs';
+import { churn, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allFrozen, briefCrash, briefIsolate, duringRestart } from '../timings.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const HOSTS = ['db-a', 'db-b', 'db-c'];
@@ -236,6 +239,32 @@ export const system = {
       { ...FIRST_START, startsAt: { 'db-c': 8 } },
     ),
     'healthy-late-member': lateMember('db-c', 30, FIRST_START),
+    'brief-isolate': briefIsolate(leader, 10, { reaps: true, after: 25 }),
+    'brief-crash': briefCrash(leader, { reaps: true }),
+    'isolate-during-restart': duringRestart(cutOff(leader), HOSTS, {
+      stop: stopPatroni,
+      settleSeconds: 10,
+      reaps: true,
+    }),
+    'all-frozen': allFrozen([...HOSTS, 'zk'], { reaps: true, after: 25 }),
+    'leader-churn': churn(leader, 'cut off', { times: 3, awaySeconds: 27, backSeconds: 12, reaps: true }),
+    'promoted-by-hand': {
+      fault:
+        'the cluster in maintenance mode, {culprits} promoted by pg_ctl while the leader goes on; both take writes; later the mode is ended',
+      pattern: 'split-brain',
+      also: ['state-divergence'],
+      pick: replica,
+      culpritsAccepted: HOSTS,
+      reaps: true,
+      seconds: 28,
+      after: 22,
+      leadUp: (_lab, [host]) => run(host, ['patronictl', '-c', '/srv/patroni.yml', 'pause', '--wait']),
+      inject: (lab, [host]) => {
+        run(host, [`${BIN}/pg_ctl`, 'promote', '-D', '/srv/pg/data'], { user: 'postgres' });
+        repeat(lab, host, 'psql -U postgres -c "insert into seen default values"', { seconds: 28 });
+      },
+      heal: (_lab, [host]) => run(host, ['patronictl', '-c', '/srv/patroni.yml', 'resume']),
+    },
   },
 };
 

@@ -1,4 +1,5 @@
 // PostgreSQL: a primary and two streaming standbys, an application that writes and one that watches.
+
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
@@ -19,6 +20,7 @@ import {
   crashLoop,
   cutOff,
   fillDisk,
+  memoryOf,
   pause,
   planned,
   restartEach,
@@ -29,12 +31,15 @@ import { absent, lateMember, portsClosed, unresolved, walledOff, wrongSecret } f
 import { largeWrites, loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
 import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allKilled, briefCrash, briefPause, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['db1', 'db2', 'db3'];
 const BIN = '/srv/bin';
 const DATA = '/srv/pg/data';
 const PRIMARY = 'host=db1 user=copy password=copy';
+const PSQL = `${BIN}/psql 'host=db1 user=app password=app dbname=postgres' -c`;
 const CLIENT = fileURLToPath(new URL('../services/sql_client.py', import.meta.url));
 const AS = { user: 'postgres', env: { HOME: '/srv' } };
 
@@ -307,6 +312,71 @@ export const system = {
       edited(`${DATA}/postgresql.auto.conf`, 'password=copy', 'password=wrong'),
     ),
     'healthy-late-member': lateMember('db2', 25),
+    'brief-pause': briefPause('db1', 10),
+    'brief-crash': briefCrash('db1'),
+    'crash-during-restart': duringRestart(crash('db1'), HOSTS, { stop }),
+    'all-killed': allKilled(HOSTS, { also: [] }),
+    'repeated-pauses': repeatedPauses('db2', 10),
+    deadlocks: {
+      fault: 'two jobs on {culprits} change the same two rows in opposite order, again and again',
+      pattern: 'distributed-deadlock',
+      pick: 'client',
+      culpritsAccepted: ['client', 'db1'],
+      seconds: 27,
+      leadUp: (lab) => sql(lab, 'db1', 'insert into counters values (2, 0)'),
+      inject: (lab) => {
+        const raise = (id) => `update counters set value = value + 1 where id = ${id}`;
+        for (const [first, second] of [
+          [1, 2],
+          [2, 1],
+        ])
+          repeatSql(lab, `${raise(first)}; select pg_sleep(0.7); ${raise(second)}`, 25);
+      },
+      heal: () => {},
+    },
+    'many-connections': {
+      fault: 'a job on the client opens some 70 connections to {culprits} and keeps them; it allows 40',
+      pattern: 'connection-exhaustion',
+      pick: 'db1',
+      culpritsAccepted: ['db1', 'client'],
+      seconds: 27,
+      inject: (lab) => {
+        for (let i = 0; i < 6; i += 1)
+          repeat(lab, lab.host('client'), `(${PSQL} 'select pg_sleep('$((27 - SECONDS))')' &)`, {
+            seconds: 25,
+            apartSeconds: i === 0 ? 1 : 2.5,
+          });
+      },
+      heal: () => {},
+    },
+    'out-of-memory': {
+      fault:
+        'processes of {culprits} may have 60 MB more than they have, and a report builds a huge array again and again',
+      pattern: 'memory-exhaustion',
+      pick: 'db1',
+      culpritsAccepted: ['db1', 'client'],
+      seconds: 26,
+      inject: (lab, [host]) => {
+        const bytes = memoryOf(host, BIN) + 60_000_000;
+        run(host, ['sh', '-c', `prlimit --pid $(head -1 ${DATA}/postmaster.pid) --as=${bytes}:`], AS);
+        repeatSql(
+          lab,
+          'select cardinality(array_agg(repeat(i::text, 2000))) from generate_series(1, 40000) i',
+          25,
+        );
+      },
+      heal: () => {},
+    },
+    'standby-set-lower': failsAgain(
+      'db2',
+      edited(`${DATA}/postgresql.conf`, 'max_connections = 40', 'max_connections = 20'),
+      {
+        stop,
+        pattern: 'version-skew',
+        also: ['crash-loop', 'node-crash'],
+        notes: 'A setting that may not be lower than that of the primary, not a version.',
+      },
+    ),
   },
 };
 
@@ -426,4 +496,8 @@ function addStandby(lab, host) {
 function asRole(lab, [user, password, text]) {
   const address = `host=db1 dbname=postgres user=${user} password=${password}`;
   return lab.ask(lab.host('client'), [`${BIN}/psql`, address, '-c', text]);
+}
+
+function repeatSql(lab, text, seconds) {
+  repeat(lab, lab.host('client'), `${PSQL} '${text}'`, { seconds, apartSeconds: 1 });
 }

@@ -1,4 +1,5 @@
 // RabbitMQ: three nodes in a cluster.
+
 import { fileURLToPath } from 'node:url';
 import { clientRedeployed, edited, failsAgain, failsOnce, inSteps, portTaken } from '../changes.mjs';
 import {
@@ -18,9 +19,11 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reboot, reject } from '../grey-faults.mjs';
-import { run, writeFile } from '../network.mjs';
+import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, plannedOn, stopBy } from '../operations.mjs';
+import { churn } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allFrozen, allKilled, briefPause, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['mq1', 'mq2', 'mq3'];
 const CLIENT = fileURLToPath(new URL('../services/amqp_client.py', import.meta.url));
@@ -238,6 +241,35 @@ export const system = {
     'from-start-unknown-name': unresolved('mq3', FIRST_START),
     'from-start-wrong-cookie': wrongSecret('mq3', edited('/srv/.erlang.cookie', 'LAB', 'OTHER'), FIRST_START),
     'healthy-late-member': lateMember('mq3', 25, { ...FIRST_START, seconds: 80 }),
+    'brief-pause': briefPause('mq1', 14, { match: 'beam' }),
+    'crash-during-restart': duringRestart(crash('mq1'), HOSTS, { settleSeconds: 14 }),
+    'all-frozen': allFrozen(HOSTS),
+    'all-killed': allKilled(HOSTS, { after: 30 }),
+    'queue-overflow': {
+      fault:
+        'the consumer on {culprits} stands still for 7 s, four times; the queue holds 8 messages and drops the oldest',
+      pattern: 'message-loss',
+      also: ['process-pause'],
+      pick: 'client',
+      culpritsAccepted: ['client', 'mq1'],
+      queue: '[{<<"x-max-length">>,long,8}]',
+      seconds: 0,
+      inject: async (lab, [host]) => {
+        for (let i = 0; i < 4; i += 1) {
+          signal(host, 'SIGSTOP', 'consumer');
+          await lab.sleep(7);
+          signal(host, 'SIGCONT', 'consumer');
+          await lab.sleep(2);
+        }
+      },
+      heal: () => {},
+    },
+    'leader-churn': churn(queueLeader, 'stopped', {
+      times: 3,
+      awaySeconds: 16,
+      backSeconds: 8,
+      also: ['process-pause', 'network-partition'],
+    }),
   },
 };
 
@@ -294,4 +326,9 @@ function leave(lab, host) {
   operate(host, 'rabbitmq-queues', 'shrink', `rabbit@${host.name}`);
   shutDown(lab, host);
   operate(lab.host('mq1'), 'rabbitmqctl', 'forget_cluster_node', `rabbit@${host.name}`);
+}
+
+/** The node that leads the quorum queue. */
+function queueLeader(lab) {
+  return control(lab, "eval ra_leaderboard:lookup_leader('%2F_orders').")?.match(/@(mq\d)/)?.[1];
 }

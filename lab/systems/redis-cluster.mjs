@@ -1,11 +1,16 @@
 // Redis Cluster: three masters with a replica each, on six hosts.
+
 import { failsAgain, memberAdded, readOnly, startedWith, unreachable } from '../changes.mjs';
-import { crash, cutOff, oneWay, pause, restartEach } from '../faults.mjs';
+import { crash, cutOff, oneWay, pause, restartEach, slowDisk } from '../faults.mjs';
 import { loseLargePackets, losePackets } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
+import { churn, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allKilled, briefPause, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['shard-a1', 'shard-b1', 'shard-c1', 'shard-a2', 'shard-b2', 'shard-c2'];
+/** A key in a slot of the first master. */
+const FIRST_KEY = 'b';
 
 /** The system, without scenarios, with a server on each of `hosts`: the first half are masters. */
 export const redisClusterOn = (hosts) => ({
@@ -79,6 +84,61 @@ export const system = {
     'crash-all-restarted': allRestarted(crash('shard-a1'), HOSTS, { atOnce: true }),
     'pause-killed-by-probe': killedByProbe(pause('shard-b1', { match: 'redis-server' })),
     'isolate-fenced': fenced(cutOff('shard-c1')),
+    'brief-pause': briefPause('shard-a1', 7),
+    'crash-during-restart': duringRestart(crash('shard-c1'), ['shard-a2', 'shard-b2']),
+    'isolate-during-restart': duringRestart(cutOff('shard-a1'), ['shard-b2', 'shard-c2']),
+    'all-killed': allKilled(HOSTS),
+    'repeated-pauses': repeatedPauses('shard-b1', 7),
+    'master-churn': churn(masterOfFirstShard, 'stopped', { awaySeconds: 9, backSeconds: 9, times: 3 }),
+    takeover: {
+      fault:
+        '{culprits} cut off with a client, and its replica made master by FAILOVER TAKEOVER before any timeout: both take writes for the same slots; later the link is back',
+      pattern: 'split-brain',
+      also: ['network-partition'],
+      pick: 'shard-a1',
+      culpritsAccepted: ['shard-a1', ...HOSTS.slice(3)],
+      settings: { 'cluster-node-timeout': 30000 },
+      seconds: 22,
+      inject: (lab, [host]) => {
+        const replica = lab.hosts().find((one) => redis(lab, one, 'role')?.startsWith(`slave\n${host.ip}\n`));
+        cutOff().inject(lab, [host]);
+        redis(lab, replica, 'cluster failover takeover');
+        lab.say(`taken over by ${replica.name}`);
+        for (const one of [host, replica])
+          repeat(lab, one, `redis-cli -h ${one.ip} incr ${FIRST_KEY}`, { seconds: 22 });
+      },
+      heal: cutOff().heal,
+    },
+    'resync-loop': {
+      fault:
+        'a burst of large writes to {culprits}, whose snapshots take long: each full resynchronisation of its replica overruns the buffer of 1 MB',
+      pattern: 'snapshot-loop',
+      also: ['replication-lag'],
+      pick: 'shard-a1',
+      culpritsAccepted: ['shard-a1', ...HOSTS.slice(3)],
+      seconds: 35,
+      settings: { 'repl-diskless-sync-delay': 1, 'repl-backlog-size': '64kb' },
+      inject: (lab, [host]) => {
+        redis(lab, host, 'config set rdb-key-save-delay 100000');
+        lab.ask(host, [
+          'redis-cli',
+          '-h',
+          host.ip,
+          'config',
+          'set',
+          'client-output-buffer-limit',
+          'replica 1mb 0 0',
+        ]);
+        repeat(
+          lab,
+          lab.host('client'),
+          `head -c 1200000 /dev/zero | redis-cli -h ${host.ip} -x set {${FIRST_KEY}}$((i % 5))`,
+          { seconds: 34, apartSeconds: 2.5 },
+        );
+      },
+      heal: (lab, [host]) => redis(lab, host, 'config set rdb-key-save-delay 0'),
+    },
+    'slow-disk': slowDisk('shard-b1'),
   },
 };
 
@@ -92,4 +152,12 @@ async function addShard(lab, host) {
   await lab.sleep(6);
   const id = cli(`-h ${host.ip} cluster myid`).trim();
   cli(`--cluster reshard ${first} --cluster-from all --cluster-to ${id} --cluster-slots 300 --cluster-yes`);
+}
+
+const redis = (lab, host, command) => lab.ask(host, ['redis-cli', '-h', host.ip, ...command.split(' ')]);
+
+/** The master of slot 0, as another master knows it. */
+function masterOfFirstShard(lab) {
+  const ip = redis(lab, lab.host('shard-b1'), 'cluster nodes')?.match(/ ([\d.]+):6379.* 0-\d+/)?.[1];
+  return lab.hosts().find((host) => host.ip === ip)?.name;
 }

@@ -1,4 +1,5 @@
 // Redis with Sentinel: a master and two replicas, a sentinel beside each.
+
 import { edited, failsAgain, failsOnce, inSteps, memberAdded, portTaken } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
 import {
@@ -6,6 +7,7 @@ import {
   crashLoop,
   cutOff,
   fillDisk,
+  leak,
   limit,
   memoryOf,
   oneWay,
@@ -19,7 +21,9 @@ import { absent, lateMember, portsClosed, walledOff, wrongSecret } from '../firs
 import { loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, stopBy, terminate } from '../operations.mjs';
+import { churn, narrowLink, repeat, stepClock } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allFrozen, briefCrash, briefIsolate, duringRestart, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['cache1', 'cache2', 'cache3'];
 const APPENDING = 'appendonly yes\n';
@@ -231,6 +235,73 @@ export const system = {
       { settings: 'user copy on >right +@all\nmasteruser copy\nmasterauth right\n' },
     ),
     'healthy-late-member': lateMember('cache2', 28),
+    'brief-isolate': briefIsolate('cache1', 7, { also: ['split-brain'] }),
+    'brief-crash': briefCrash('cache1', { ...SERVER_ALONE, settings: APPENDING }),
+    'pause-during-restart': duringRestart(pause('cache1'), HOSTS, { settleSeconds: 10 }),
+    'successor-crash': successorCrash(currentMaster, { after: 25 }),
+    'all-frozen': allFrozen(HOSTS, { after: 34 }),
+    'master-churn': churn(master, 'stopped', {
+      awaySeconds: 9,
+      backSeconds: 12,
+      setUp: (lab) => {
+        for (const name of HOSTS)
+          edited('/srv/sentinel.conf', 'main 15000', 'main 5000').make(lab, lab.host(name));
+      },
+    }),
+    'clock-stepped': stepClock('cache2', -120),
+    'resync-loop': narrowLink(
+      'cache3',
+      '2mbit',
+      (lab) => {
+        redis(lab, lab.host('cache1'), 'config set rdbcompression no');
+        const write = `head -c 300000 /dev/urandom | redis-cli -h ${lab.host('cache1').ip} -x set big$((i % 40))`;
+        repeat(lab, lab.host('client'), write, { seconds: 40, apartSeconds: 0.1 });
+      },
+      {
+        fault:
+          'the link to {culprits} carries 2 Mbit/s during a burst of writes: each full resynchronisation overruns the buffer of 4 MB',
+        pattern: 'snapshot-loop',
+        also: ['replication-lag'],
+        culpritsAccepted: ['cache1', 'cache3', 'sentinel-cache3'],
+        seconds: 40,
+        settings: 'client-output-buffer-limit replica 4mb 0 0\nrepl-diskless-sync-delay 1\n',
+      },
+    ),
+    'slow-subscriber': {
+      fault:
+        'a subscriber at {culprits} does not read: it is dropped with the 1 MB of messages that wait for it, again and again',
+      pattern: 'message-loss',
+      pick: 'cache1',
+      culpritsAccepted: ['cache1', 'client'],
+      seconds: 30,
+      settings: 'client-output-buffer-limit pubsub 1mb 0 0\n',
+      inject: (lab, [host]) => {
+        const client = lab.host('client');
+        repeat(lab, client, `(echo subscribe prices; sleep 4) > /dev/tcp/${host.ip}/6379`, { seconds: 28 });
+        repeat(lab, client, `head -c 300000 /dev/zero | redis-cli -h ${host.ip} -x publish prices`, {
+          seconds: 30,
+          apartSeconds: 0.1,
+        });
+      },
+      heal: () => {},
+    },
+    'many-connections': {
+      fault:
+        'the client keeps 60 connections to {culprits}, which allows 30, then 25; its replicas have to connect anew',
+      pattern: 'connection-exhaustion',
+      also: ['replication-lag'],
+      pick: 'cache1',
+      culpritsAccepted: ['cache1', 'client'],
+      settings: 'maxclients 30\n',
+      seconds: 25,
+      inject: async (lab, [host]) => {
+        const admin = `(sleep 2; echo config set maxclients 25; echo client kill type replica) | redis-cli -h ${host.ip}`;
+        lab.start(host, ['sh', '-c', admin], { log: null });
+        await lab.sleep(0.5);
+        lab.start(lab.host('client'), leak(host, 6379, 60), { log: null });
+      },
+      heal: (lab) => signal(lab.host('client'), 'SIGKILL', 'leak'),
+    },
   },
 };
 
@@ -242,6 +313,12 @@ const redis = (lab, host, command, password) =>
     ...(password ? ['-a', password] : []),
     ...command.split(' ').map((word) => word.replace('""', '')),
   ]);
+
+/** The host of the master, as the last sentinel knows it. */
+function currentMaster(lab) {
+  const answer = redis(lab, lab.host('cache3'), '-p 26379 sentinel get-master-addr-by-name main');
+  return HOSTS.find((name) => lab.host(name).ip === answer?.split('\n')[0]);
+}
 
 function isUp(lab) {
   return lab
@@ -262,4 +339,12 @@ async function leave(lab, host) {
     redis(lab, other, '-p 26379 sentinel reset main');
     await lab.sleep(30);
   }
+}
+
+/** The host that most sentinels take for the master. */
+function master(lab) {
+  const answers = HOSTS.map((name) =>
+    redis(lab, lab.host(name), '-p 26379 sentinel get-master-addr-by-name main'),
+  );
+  return HOSTS.find((name) => answers.filter((one) => one?.startsWith(lab.host(name).ip)).length > 1);
 }

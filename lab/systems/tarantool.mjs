@@ -1,4 +1,5 @@
 // Tarantool: a master that a shop writes to, and two replicas that take its changes from each other as well.
+
 import { edited, failsAgain, failsOnce, portTaken, reconfigured, unreachable } from '../changes.mjs';
 import { rot } from '../damage.mjs';
 import {
@@ -11,6 +12,7 @@ import {
   oneWay,
   pause,
   restartEach,
+  slowDisk,
   smallDisk,
   stopGently,
 } from '../faults.mjs';
@@ -18,6 +20,7 @@ import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { killedByProbe, restartedInVain } from '../responses.mjs';
+import { briefCrash, briefIsolate, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['tar1', 'tar2', 'tar3'];
 
@@ -113,6 +116,32 @@ export const system = {
     'healthy-late-member': lateMember('tar3', 20),
     'pause-killed-by-probe': killedByProbe(pause('tar1', { match: 'tarantool' })),
     'isolate-restarted-in-vain': restartedInVain(cutOff('tar2')),
+    'brief-isolate': briefIsolate('tar1', 6),
+    'brief-crash': briefCrash('tar1'),
+    'isolate-during-restart': duringRestart(cutOff('tar1'), HOSTS),
+    'pause-during-restart': duringRestart(pause('tar3'), ['tar2', 'tar1']),
+    'repeated-pauses': repeatedPauses('tar1', 6),
+    'two-masters': {
+      fault:
+        '{culprits} cut off and made writable while tar1 goes on; both store invoices under the same numbers; then the link is back; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'tar2',
+      culpritsAccepted: ['tar1', 'tar2'],
+      seconds: 20,
+      after: 3,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(7);
+        evaluate(host, 'box.cfg{read_only = false}');
+        for (const one of [host, lab.host('tar1')])
+          evaluate(one, 'for i = 1, 20 do box.space.orders:insert{i, box.info.uuid} end');
+        await lab.sleep(7);
+        cutOff().heal(lab, [host]);
+      },
+      heal: () => {},
+    },
+    'slow-disk': slowDisk('tar1', { settings: "wal_mode = 'fsync', " }),
   },
 };
 
@@ -140,4 +169,9 @@ fiber.create(function()
   end
 end)
 `;
+}
+
+/** Runs Lua in the member on a host. */
+function evaluate(host, code) {
+  run(host, ['tarantool', '-e', `require('net.box').connect(3301):eval([[${code}]]) os.exit()`]);
 }

@@ -1,4 +1,5 @@
 // HashiCorp Vault: three servers with integrated storage (Raft) and TLS, a provider of mailboxes that keeps keys there.
+
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
 import { failsOnce, portTaken, restartedTooFast } from '../changes.mjs';
@@ -14,12 +15,15 @@ import {
   pause,
   planned,
   restartEach,
+  slowDisk,
   smallDisk,
   stopGently,
 } from '../faults.mjs';
 import { lateMember, portsClosed, unresolved, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
-import { pidsOn, signal, writeFile } from '../network.mjs';
+import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { churn } from '../rare-faults.mjs';
+import { allFrozen, briefCrash, duringRestart, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['vault1', 'vault2', 'vault3'];
 const APPLICATION = fileURLToPath(new URL('../services/mailboxes.py', import.meta.url));
@@ -44,6 +48,7 @@ export const system = {
       lab.node(host.name, host);
       if (!HOSTS.includes(host.name)) continue;
       smallDisk(host, '/srv/data', '1g');
+      if (lab.scenario.realDisk) run(host, ['umount', '/srv/data']);
       smallDisk(host, '/srv/audit', '40m');
       configure(host);
     }
@@ -159,6 +164,32 @@ export const system = {
     'from-start-port-blocked': portsClosed('vault2', [8201]),
     'from-start-unknown-name': unresolved('vault3'),
     'healthy-late-member': lateMember('vault3', 35, { seconds: 80 }),
+    'brief-crash': briefCrash(leader),
+    'crash-during-restart': duringRestart(crash(leader), HOSTS, { settleSeconds: 12 }),
+    'successor-crash': successorCrash(leader),
+    'all-frozen': allFrozen(HOSTS),
+    'leader-churn': churn(leader, 'cut off', { times: 3, awaySeconds: 13, backSeconds: 6 }),
+    'slow-disk': slowDisk(leader, { match: SERVER, realDisk: true, seconds: 35 }),
+    'recovered-alone': {
+      fault:
+        '{culprits} cut off, and 10 s later killed and started with a peers.json that names it alone, while the others go on: two are active and take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'vault3',
+      seconds: 22,
+      after: 1,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(10);
+        signal(host, 'SIGKILL', SERVER);
+        await lab.sleep(1);
+        writeFile(host, '/srv/peers.json', JSON.stringify([{ id: host.name, address: `${host.name}:8201` }]));
+        run(host, ['mv', '/srv/peers.json', '/srv/data/raft']);
+        await lab.startHost(host);
+        await lab.until('a write', () => vault(lab, host.name, 'kv put -mount=secret mailboxes/new key=1'));
+      },
+      heal: () => {},
+    },
   },
 };
 

@@ -1,5 +1,6 @@
 // ZooKeeper: three servers.
-import { edited, failsAgain, readOnly, restartedTooFast, unreachable } from '../changes.mjs';
+
+import { edited, failsAgain, misconfigured, readOnly, restartedTooFast, unreachable } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
 import {
   crash,
@@ -21,7 +22,9 @@ import { absent, lateMember, majorityAbsent, portsClosed, walledOff, wrongSecret
 import { blockPorts, loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, staggeredStart, terminate } from '../operations.mjs';
+import { narrowLink } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { allKilled, briefPause, duringRestart, repeatedPauses, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['zk1', 'zk2', 'zk3'];
 const LOGINS =
@@ -228,6 +231,46 @@ export const system = {
       { logins: true, settings: LOGINS },
     ),
     'healthy-late-member': lateMember('zk3', 35),
+    'brief-pause': briefPause(leader, 6),
+    'isolate-during-restart': duringRestart(cutOff(leader), HOSTS, { settleSeconds: 10 }),
+    'successor-crash': successorCrash(leader),
+    'all-killed': allKilled(HOSTS),
+    'repeated-pauses': repeatedPauses(follower, 6),
+    'started-standalone': {
+      ...misconfigured('zk1', edited('/srv/zoo.cfg', '^server', '#server'), {
+        pattern: 'split-brain',
+        also: ['state-divergence'],
+        seconds: 30,
+      }),
+      fault:
+        '{culprits} restarted without its list of servers: it serves alone beside the ensemble, and both take writes; later mended',
+      inject: async (lab, [host]) => {
+        await lab.startHost(host);
+        await lab.sleep(3);
+        for (const name of ['zk1', 'zk2'])
+          lab.start(
+            lab.host('client'),
+            shell(lab, 'for i in $(seq 50); do echo create -s /job x; sleep 0.5; done; echo quit', [name]),
+            { log: null },
+          );
+      },
+    },
+    'resync-loop': narrowLink(
+      follower,
+      '1mbit',
+      (lab) => {
+        const creates =
+          'for i in $(seq 30); do echo create /big$i $(head -c 300000 /dev/urandom | base64 -w0); done; echo quit';
+        lab.start(lab.host('client'), shell(lab, creates, [leader(lab)]), { log: null });
+      },
+      {
+        fault:
+          'the link to {culprits} carries 1 Mbit/s and 12 MB are written: it drops out, and no synchronisation ends within initLimit',
+        pattern: 'snapshot-loop',
+        also: ['replication-lag', 'membership-flapping'],
+        seconds: 55,
+      },
+    ),
   },
 };
 
