@@ -89,6 +89,7 @@
     cassandra:
       - 'is too far in the future'
     kafka:
+      - 'InvalidTimestampException'
       - 'INVALID_TIMESTAMP'
       - 'is out of range. The timestamp should be within'
     consul:

@@ -1424,11 +1424,14 @@
       - 'cluster cannot be downgraded (current version'
     redis:
       - 'Can''t handle RDB format version <n>'
+    corosync:
+      - 'Message received from <peer> has bad magic number'
   unless:
     - 'tls'
     - 'ssl'
   cases:
     says:
+      - 'warning [TOTEM ] Message received from 10.0.0.3 has bad magic number (probably sent by unencrypted Kronosnet).. Ignoring'
       - 'java.lang.IllegalStateException: Received message from unsupported version: [2.0.0] minimal compatible version is: [5.6.0]'
       - 'C | membership: cluster cannot be downgraded (current version: 3.0.17 is lower than determined cluster version: 3.2).'
       - '# Can''t handle RDB format version 12'

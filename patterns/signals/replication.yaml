@@ -460,6 +460,36 @@
       - '[INF] JetStream cluster stream is current'
       - '10:00:06 node3: behind by 0 entries'
 
+- signal: copy-begun
+  summary: A replica says that it begins to take a full copy of its source.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{receiving|installing|downloading|fetching} {a snapshot|snapshot|full snapshot|a full copy} from'
+      - 'starting {a full|full} {resync|resynchronization|resynchronisation}'
+    redis:
+      - 'Full resync from {master|primary}'
+    zookeeper:
+      - 'Getting a snapshot from leader'
+    etcd:
+      - 'starts to restore snapshot'
+    consul:
+      - 'installed remote snapshot'
+    galera:
+      - 'Prepared SST request'
+    mongodb:
+      - 'Starting initial sync attempt'
+    rabbitmq:
+      - 'follower receiving snapshot'
+  cases:
+    says:
+      - '9:S 27 Dec 2026 04:40:40.288 * Full resync from master: 0ea04d42625abb0ebcb7c6ab92d0803c9d7db4d1:1201057'
+      - '[INFO]  agent.server.raft: Installed remote snapshot'
+    silent:
+      - '9:M 27 Dec 2026 04:40:40.288 * Full resync requested by replica 10.0.0.3:6379'
+      - 'loading snapshot from /var/lib/db/00000000000000000042.snap'
+
 - signal: full-resync
   summary: A replica must copy everything again.
   tone: neutral
@@ -554,6 +584,8 @@
       - 'mismatched state ... {replica|replicas|leader|primary|nodes|peer}'
       - '{replica|replicas|copies|nodes|members|log|entry} ... different contents'
     etcd:
+      - 'hashes must match ... "follower-peer-id":"<peer>"'
+      - 'then hashes must match'
       - 'found data inconsistency with peers'
       - 'data corruption detected'
       - 'found hash mismatch'
@@ -572,6 +604,7 @@
       - 'invalid contrecord'
       - 'could not find common ancestor'
     mysql:
+      - 'would create an out-of-order sequence number with existing GTID'
       - '{Slave|Replica} SQL: Error ''Duplicate entry'
       - 'HA_ERR_FOUND_DUPP_KEY'
       - 'This member has more executed transactions than those present in the group'
@@ -620,6 +653,7 @@
       - 'peer zxid is from different epoch'
       - 'Cannot send TRUNC to peer'
     glusterfs:
+      - 'Version of Cksums <any> differ'
       - 'split-brain on'
       - 'gfid mismatch'
     cometbft:
@@ -642,6 +676,7 @@
     - '{no|found 0|, 0|: 0} scrub errors'
   cases:
     says:
+      - '{"level":"warn","msg":"same compact revision then hashes must match","leader-hash":2471266598,"follower-hash":4093223381}'
       - 'E> error applying row: {type: ''INSERT'', replica_id: 1, lsn: 105, space_id: 512}'
       - '2026-12-18 10:05:54 8 [ERROR] Slave SQL: Error ''Duplicate entry ''52'' for key ''PRIMARY'''' on query. Default database: ''shop'''
       - '2026-12-18 10:05:54 8 [ERROR] Slave SQL: Could not execute Write_rows_v1 event on table shop.orders; Duplicate entry ''61'' for key ''PRIMARY'', Error_code: 1062; handler error HA_ERR_FOUND_DUPP_KEY; the event''s master log binlog.000001'
@@ -808,6 +843,7 @@
     linux:
       - 'fails to verify checksum'
   unless:
+    - '{message|packet|frame|datagram} received from ... bad magic'
     - 'which can cause data corruption'
     - 'corrupted_blocks: 0'
     - 'corrupt blocks: 0'

@@ -5,6 +5,7 @@ import { crashesOf } from './absences/crashes.ts';
 import { pauseToEnd } from './absences/missed-to-end.ts';
 import { pausesOf } from './absences/pauses.ts';
 import { stoppedWhenAlone } from './absences/stopped-when-alone.ts';
+import { wokeTogether } from './absences/woke-together.ts';
 import { type Case, observationsOf } from './case.ts';
 import { neverReached } from './forming/never-reached.ts';
 import type { ClusterModel } from './hypothesis.ts';
@@ -96,7 +97,12 @@ export function buildModel(given: Case): ClusterModel {
   const living = [...lives.values()]
     .map((own) => own.at(-1))
     .filter((last) => !crashes.some(({ life }) => life === last) && last?.node !== unreached?.node);
-  const pauses = [...pausesOf(input, lives), ...living.flatMap((life) => pauseToEnd(input, life))];
+  const stills = pausesOf(input, lives);
+  const pauses = [
+    ...stills,
+    ...wokeTogether(input, stills),
+    ...living.flatMap((life) => pauseToEnd(input, life)),
+  ];
   const isAbsent = absenceTest([...crashes.filter((crash) => !stoppedWhenAlone(input, crash)), ...pauses]);
   const leadership = leadershipOf(input);
   const handovers = handoversOf(input, leadership);

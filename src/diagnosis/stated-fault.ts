@@ -114,7 +114,13 @@ function isMereClient({ input }: ClusterModel, node: Node): boolean {
 function placeOf(model: ClusterModel, seen: Observation): Node {
   const about = model.input.catalogue.signals.get(seen.signal)?.about ?? 'self';
   if (about === 'self' && !isToldByClient(model, seen))
-    return toldOfOther(model, seen) ?? namedBefore(model, seen) ?? toldOfServer(model, seen) ?? seen.observer;
+    return (
+      toldOfOther(model, seen) ??
+      namedByAll(model, seen) ??
+      namedBefore(model, seen) ??
+      toldOfServer(model, seen) ??
+      seen.observer
+    );
   return seen.subjects[0] ?? seen.observer;
 }
 
@@ -137,6 +143,17 @@ function toldOfOther(
 }
 
 const SAME_MATTER_MS = 5_000;
+
+/** The one node that several name in the same words at one time: they quote its answer. */
+function namedByAll({ input }: ClusterModel, { signal, timeMs, templateId }: Observation): Node | undefined {
+  if (!PASSED_ON.has(signal)) return undefined;
+  const near = { fromMs: timeMs - SAME_MATTER_MS, toMs: timeMs + SAME_MATTER_MS };
+  const alike = observationsOf(input, [signal], near).filter((seen) => seen.templateId === templateId);
+  const [named, ...others] = distinct(alike.map(({ subjects }) => subjects[0]));
+  return others.length === 0 && distinct(alike.map(({ observer }) => observer)).length > 1
+    ? named
+    : undefined;
+}
 
 /** The server that a client named with the same words shortly before or after, where it names nobody: it sums up. */
 function namedBefore(

@@ -127,6 +127,8 @@ function pauseIn(
   // The machine of a process that stands still answers for its address.
   if (!hasWords && routesLost(input, node, span).length > 0) return undefined;
   const isOfOwnStart = (seen: Observation): boolean => isOfStart(lives.get(node) ?? [], seen);
+  // A process that starts is busy with itself for a moment, and some tell of that.
+  if (missed.every(isOfOwnStart) && waking.length > 0 && waking.every(isOfOwnStart)) return undefined;
   if (!hasWords && missed.length > 0 && missed.every(isOfOwnStart)) return undefined;
   if (!hasWords && !isMute && isBeforeItsLog(input, node, span, missed)) return undefined;
   if (!hasWords && wasCutOff(input, node, span, missed)) return undefined;

@@ -195,7 +195,18 @@ function roundsOf(members: readonly (readonly Restart[])[]): Life[][] {
   }
   return rounds
     .filter((round) => !rounds.some((other) => isBrisker(other, round)))
-    .map((round) => round.map(({ life }) => life));
+    .map((round) => round.filter((restart) => !standsOut(restart, round)).map(({ life }) => life));
+}
+
+const LONGER_MS = 5_000;
+
+/** Whether all others of a round said goodbye and were back much sooner: this one died while they were being restarted. */
+function standsOut(restart: Restart, round: readonly Restart[]): boolean {
+  const awayMs = ({ downMs, upMs }: Restart): number => upMs - downMs;
+  return round.every(
+    (other) =>
+      other === restart || (other.life.ending === 'orderly' && awayMs(other) + LONGER_MS < awayMs(restart)),
+  );
 }
 
 const BRISKER = 2;

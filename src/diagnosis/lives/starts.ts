@@ -4,6 +4,7 @@ import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { CHATTER_MS, leadsUpTo, otherStopped } from './chatter.ts';
 import { earlierTries } from './earlier-tries.ts';
 import {
   beginsAnew,
@@ -22,7 +23,6 @@ import { lacksBanner } from './lacks-banner.ts';
 const SAME_START_MS = 3_000;
 /** A pause within start-up lines that makes the next line a new start. */
 const QUIET_MS = 900;
-const CHATTER_MS = 20_000;
 /** The log's own beginning. */
 const OPENING_MS = 5_000;
 /** A kind of line that comes more often is no sign of a start. */
@@ -135,7 +135,7 @@ function clustersOf(
       (opensWithStart && firstKindsIn(cluster) >= SURE_FIRST);
     if (first && begins && !lacksBanner(own, cluster, opening) && !isOfSideLog(own, cluster)) {
       const talk = isKnown(first.before) || first.templateId === veryFirst?.templateId ? [] : chatter;
-      starts.push(talk.find((seen) => leadsUpTo(own, seen, first)) ?? first);
+      starts.push(talk.find((seen) => leadsUpTo(own, seen, first, complaints)) ?? first);
       chatter.length = 0;
     } else if (first?.signal === FIRST_LINES_AGAIN) chatter.push(first);
     cluster = [];
@@ -160,7 +160,8 @@ function clustersOf(
       !goesOn(last, seen) &&
       (seen.timeMs - last.timeMs > SAME_START_MS ||
         quietMs > QUIET_MS + coarseMs ||
-        stoppedBetween(own, last, seen))
+        stoppedBetween(own, last, seen) ||
+        otherStopped(own, last, seen))
     )
       close();
     cluster.push(seen);
@@ -190,15 +191,6 @@ function beginAmid(own: readonly Observation[]): Set<string> {
     isRequest(seen) ||
     [...first.values()].some(({ file, line }) => file === seen.file && line + SURE_FIRST < seen.line);
   return new Set([...first].flatMap(([speaker, seen]) => (isAmid(seen) ? speaker : [])));
-}
-
-/** Whether a line may be of the start that a later one tells of: shortly before it, and with no goodbye between. */
-function leadsUpTo(own: readonly Observation[], seen: Observation, start: Observation): boolean {
-  const between = { fromMs: seen.timeMs + 1, toMs: start.timeMs };
-  return (
-    start.timeMs - seen.timeMs < CHATTER_MS &&
-    observationsOf({ observations: own }, ['process-stopping'], between).length === 0
-  );
 }
 
 /** Whether lines that look like a start are one: the log begins with such lines too, or something ended before them. */

@@ -20,7 +20,7 @@ export function withBannerTimes(input: Case): Case {
   const moved = new Map<Observation, Observation>();
   for (const banner of observationsOf(input, [...OF_A_START, 'process-stopping']).filter(isTimeless)) {
     const placed =
-      banner.signal === 'process-stopping' ? atStop(input, banner, starts) : atStart(banner, starts);
+      banner.signal === 'process-stopping' ? atStop(input, banner, starts) : atStart(input, banner, starts);
     if (placed !== undefined && placed.timeMs > banner.timeMs) moved.set(banner, placed);
   }
   if (moved.size === 0) return input;
@@ -28,14 +28,24 @@ export function withBannerTimes(input: Case): Case {
   return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
 }
 
-function atStart(banner: Observation, starts: readonly Observation[]): Observation | undefined {
-  const next = starts.find(
-    ({ file, line, previous }) =>
-      file === banner.file &&
-      line > banner.line &&
-      (line - banner.line <= LINES_BEFORE || (previous !== undefined && previous.line <= banner.line)),
+function atStart(
+  { activity }: Case,
+  banner: Observation,
+  starts: readonly Observation[],
+): Observation | undefined {
+  const next = starts.find(({ file, line }) => file === banner.file && line > banner.line);
+  if (next === undefined) return undefined;
+  const { line, timeMs, previous } = next;
+  if (line - banner.line <= LINES_BEFORE || (previous !== undefined && previous.line <= banner.line))
+    return { ...banner, timeMs, previous };
+  // The very first records of a start may differ from those of the last.
+  const own = activity.get(banner.observer);
+  const isAmidStart = starts.some(
+    (seen) => seen.file === banner.file && Math.abs(banner.timeMs - seen.timeMs) < COUNTED_MS,
   );
-  return next && { ...banner, timeMs: next.timeMs, previous: next.previous };
+  if (own === undefined || isAmidStart) return undefined;
+  const between = [banner.timeMs + COUNTED_MS, timeMs - COUNTED_MS] as const;
+  return between[0] < between[1] && own.count(...between) === 0 ? { ...banner, timeMs } : undefined;
 }
 
 /** A goodbye at the records that follow it, unless these are of the next start. */

@@ -29,10 +29,22 @@ export function condense(ranked: readonly Ranked[]): Ranked[] {
   return earlierFirst(fold(told, alike, withOthers));
 }
 
-/** The two times of one fault keep their places in the list, the earlier in the better one. */
+/** The two times of one fault, and sure faults of one kind that befall fellows in turn, keep their places in the list, the earlier in the better one. */
 function earlierFirst(ranked: readonly Ranked[]): Ranked[] {
+  const kindOf = (one: Ranked): string | undefined =>
+    faultOf(one) && one.confidence >= SURE && !ranked.some((other) => isBeside(one, other))
+      ? `${one.hypothesis.pattern} ${one.hypothesis.culprits[0]?.family}`
+      : undefined;
+  return [faultOf, kindOf].reduce(byTime, [...ranked]);
+}
+
+function isBeside({ hypothesis: one }: Ranked, { hypothesis: other, confidence }: Ranked): boolean {
+  return other !== one && confidence >= SURE && other.pattern === one.pattern && overlap(one, other, 0);
+}
+
+function byTime(ranked: readonly Ranked[], keyOf: (one: Ranked) => string | undefined): Ranked[] {
   const waiting = new Map(
-    groupsOf(ranked, faultOf).flatMap((group) => group.map((one) => [one, group] as const)),
+    groupsOf(ranked, keyOf).flatMap((group) => group.map((one) => [one, group] as const)),
   );
   return ranked.map((one) => waiting.get(one)?.shift() ?? one);
 }

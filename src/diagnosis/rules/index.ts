@@ -33,6 +33,7 @@ import { refusedLogins } from './refused-logins.ts';
 import { refusingNode } from './refusing-node.ts';
 import { resources } from './resources.ts';
 import { restlessGroup } from './restless-group.ts';
+import { resyncLoop } from './resync-loop.ts';
 import { sharedStandstill } from './shared-standstill.ts';
 import { splitBrain } from './split-brain.ts';
 import { staleReads } from './stale-reads.ts';
@@ -80,6 +81,7 @@ export const RULES: readonly Rule[] = [
   refusingNode,
   resources,
   restlessGroup,
+  resyncLoop,
   sharedStandstill,
   splitBrain,
   staleReads,

@@ -1,33 +1,80 @@
+import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
+import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Reign } from '../leaders/leadership.ts';
 import { clock, duration } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+import { quorumLoss } from './quorum-loss.ts';
 
-const WINDOW_MS = 90_000;
+const CALM_MS = 45_000;
 const AT_LEAST = 4;
+const SOON_MS = 5_000;
 
-/** Leaders that follow each other without lasting: at least four changes within 90 s, planned ones not counted. */
+/**
+ * Leaders that follow each other without lasting: at least four changes, each within 45 s of the last, planned ones not
+ * counted. Three are enough where each time the one who led was lost.
+ */
 export function leaderElectionChurn(model: ClusterModel): Hypothesis[] {
   const byFamily = groupBy(model.leadership.reigns, ({ leader }) => leader.family);
-  return [...byFamily.values()].flatMap((reigns) =>
-    churnsIn(reigns.filter((reign, i) => i > 0 && !isPlanned(model, reign))),
+  return [...byFamily.values()].flatMap((reigns) => {
+    const changes = reigns.filter((reign, i) => i > 0 && !isPlanned(model, reign));
+    const followsLoss = (reign: Reign): boolean => wasLost(model, reigns[reigns.indexOf(reign) - 1], reign);
+    return runsOf(changes)
+      .filter((run) => run.length >= AT_LEAST || (run.length === AT_LEAST - 1 && run.every(followsLoss)))
+      .map(churn)
+      .map((found) => {
+        const absorbs = lostInTurn(model, found, reigns);
+        return {
+          ...found,
+          absorbs,
+          startMs: Math.min(found.startMs, ...absorbs.map(({ startMs }) => startMs)),
+        };
+      });
+  });
+}
+
+/** Whether a leader stood still when another took its place, or was missed by two. */
+function wasLost({ input, pauses }: ClusterModel, before: Reign | undefined, next: Reign): boolean {
+  if (before === undefined || before.leader === next.leader) return false;
+  const { leader, startMs } = before;
+  const missed = observationsOf(input, UNREACHABLE, { fromMs: startMs, toMs: next.startMs + SOON_MS }).filter(
+    ({ subjects, observer }) => subjects.includes(leader) && observer.family === leader.family,
+  );
+  return (
+    distinct(missed.map(({ observer }) => observer)).length > 1 ||
+    pauses.some(
+      ({ node, fromMs, toMs = fromMs }) => node === leader && fromMs <= next.startMs && toMs > startMs,
+    )
+  );
+}
+
+const NOTICED_MS = 15_000;
+
+/** What tells of several leaders as if they had been lost together: each election between shows that a majority was there. */
+function lostInTurn(model: ClusterModel, churn: Hypothesis, reigns: readonly Reign[]): Hypothesis[] {
+  const first = reigns.findLast(({ startMs }) => startMs < churn.startMs)?.leader;
+  const isLeader = (node: Node): boolean => node === first || churn.culprits.includes(node);
+  return [...networkPartition(model), ...quorumLoss(model)].filter(
+    ({ culprits, startMs, endMs = Number.POSITIVE_INFINITY }) =>
+      culprits.length > 1 &&
+      culprits.every(isLeader) &&
+      startMs >= churn.startMs - CALM_MS &&
+      startMs <= churn.startMs + NOTICED_MS &&
+      endMs >= (churn.endMs ?? endMs) - NOTICED_MS,
   );
 }
 
 /** Runs of changes that follow each other closely. */
-function churnsIn(changes: readonly Reign[]): Hypothesis[] {
-  const found: Hypothesis[] = [];
-  let run: Reign[] = [];
+function runsOf(changes: readonly Reign[]): Reign[][] {
+  const runs: Reign[][] = [];
   for (const change of changes) {
-    const last = run.at(-1);
-    if (last && change.startMs - last.startMs > WINDOW_MS / 2) {
-      if (run.length >= AT_LEAST) found.push(churn(run));
-      run = [];
-    }
-    run.push(change);
+    const run = runs.at(-1);
+    if (run && change.startMs - (run.at(-1)?.startMs ?? 0) <= CALM_MS) run.push(change);
+    else runs.push([change]);
   }
-  if (run.length >= AT_LEAST) found.push(churn(run));
-  return found;
+  return runs;
 }
 
 function churn(run: readonly Reign[]): Hypothesis {

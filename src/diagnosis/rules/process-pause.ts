@@ -112,7 +112,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     (pauseWords.length > 0 ? 0.2 : 0) +
     (missed.length === 0 && givenUpIn(waking).length > 1 ? 0.25 : 0) -
     (routeLost.length > 0 || (refused && pauseWords.length === 0) ? 0.45 : 0);
-  const noticed = missed.find(({ timeMs }) => timeMs < toMs);
+  const noticed = missed.find((seen) => seen.timeMs < toMs && !isOnWaking(model, seen));
   const startMs = Math.max(
     absence.fromMs,
     noticed ? absence.fromMs : toldSinceMs(absence),
@@ -145,6 +145,13 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     support: missed.length + waking.length + 2,
     strength: Math.max(0.05, Math.min(isUndecided ? MOST_IF_OPEN : 0.95, strength)),
   };
+}
+
+/** Who has just woken itself does not know since when another has been silent. */
+function isOnWaking({ pauses }: ClusterModel, seen: Observation): boolean {
+  return pauses.some(({ waking }) =>
+    waking.some((word) => word.observer === seen.observer && Math.abs(word.timeMs - seen.timeMs) < 1_000),
+  );
 }
 
 /** Since when it stood still by its own word, else since its last record. */

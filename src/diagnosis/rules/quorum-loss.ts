@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Absence } from '../absences/absences.ts';
+import { allAtOnce } from '../absences/all-at-once.ts';
 import { observationsAbout, observationsOf } from '../case.ts';
 import {
   type ClusterModel,
@@ -113,7 +114,8 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
         observationsOf(model.input, [...VOTING, 'quorum-lost']).length === 0
       )
         continue;
-      found.push(hypothesisOf(model, group, goneHere, members));
+      const lost = hypothesisOf(model, group, goneHere, members);
+      found.push(allAtOnce(model, lost, group, members) ?? lost);
     }
   }
   return found;

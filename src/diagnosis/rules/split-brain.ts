@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
+import { leadersAlone } from '../leaders/leader-alone.ts';
 import type { Reign } from '../leaders/leadership.ts';
 import { rivalLeaders } from '../leaders/rival-leaders.ts';
 import { unseatedLeaders } from '../leaders/unseated-leader.ts';
@@ -53,7 +54,8 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
       yielded.timeMs < untilMs &&
       reign.seen.some((seen) => seen.signal === 'role-primary');
     if (lost.length === 0 && !contested) return;
-    if (isFenced(model, before, reign) || areOfTwoPrograms(model, before, reign)) return;
+    if (isFenced(model, before, reign) || (harm.length === 0 && areOfTwoPrograms(model, before, reign)))
+      return;
     found.push({
       pattern: 'split-brain',
       culprits: lost.length > 0 ? [deposed] : [deposed, reign.leader],
@@ -73,7 +75,9 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
       strength: harm.length > 0 ? 0.97 : 0.8,
     });
   });
-  const all = [...found, ...unseatedLeaders(model)];
+  const alone = leadersAlone(model);
+  const others = found.filter(({ startMs }) => !alone.some((one) => one.startMs === startMs));
+  const all = [...alone, ...others, ...unseatedLeaders(model)];
   return all.length > 0 ? all : rivalLeaders(model);
 }
 

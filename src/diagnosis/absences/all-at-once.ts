@@ -1,0 +1,53 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { observationsAbout } from '../case.ts';
+import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
+import { clock } from '../wording.ts';
+
+const FATES: Readonly<Record<string, { what: string; shared: string }>> = {
+  'node-crash': {
+    what: 'went down',
+    shared: 'their power, their host, a command that was sent to all, a request that kills each',
+  },
+  'process-pause': {
+    what: 'stood still',
+    shared: 'their hypervisor, a snapshot or migration, their storage',
+  },
+};
+
+/**
+ * A lost quorum as what it is where no member is left and none saw another go: one blow hit all, and that there is no
+ * quorum then says nothing. Undefined where the members had different fates, or went in turn.
+ */
+export function allAtOnce(
+  { input, crashes }: ClusterModel,
+  lost: Hypothesis,
+  losses: readonly Hypothesis[],
+  members: readonly Node[],
+): Hypothesis | undefined {
+  const pattern = losses[0]?.pattern ?? '';
+  const fate = FATES[pattern];
+  if (!fate || lost.culprits.length < members.length || losses.some((loss) => loss.pattern !== pattern))
+    return undefined;
+  // Last words tell a cause of their own.
+  if (crashes.some(({ node, life }) => members.includes(node) && life?.ending === 'panic')) return undefined;
+  // Who writes seldom seems to have gone sooner.
+  const startMs = Math.max(...losses.map((loss) => loss.startMs));
+  const wasSeenToGo = members.some((node) =>
+    observationsAbout(input, node).some(
+      ({ observer, tone, timeMs }) =>
+        tone === 'bad' && members.includes(observer) && timeMs >= lost.startMs && timeMs < startMs,
+    ),
+  );
+  if (wasSeenToGo) return undefined;
+  const move = `look for what ${listNames(members)} share (${fate.shared}), and what befell that at ${clock(startMs)}`;
+  return {
+    ...lost,
+    pattern,
+    startMs,
+    title: `all ${members.length} members ${fate.what} together`,
+    summary: `From ${clock(startMs)} on ${listNames(members)} ${fate.what}, and none of them saw another go: the cause is something that they share.`,
+    firstMove: { lasting: move, over: move },
+    strength: Math.max(lost.strength, ...losses.map(({ strength }) => strength)),
+    proofs: losses.flatMap(({ proofs }) => proofs),
+  };
+}

@@ -1,0 +1,94 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import type { Span } from '../absences/silent-nodes.ts';
+import { type Observation, observationsOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { episodesOf } from '../stated-fault.ts';
+import { during } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+import { processPause } from './process-pause.ts';
+
+const COPIES = 4;
+/** A copy of much data takes minutes. */
+const CALM_MS = 600_000;
+const BROKEN = ['replication-broken', 'peer-unreachable', 'message-dropped', 'connection-reset'];
+
+/**
+ * Replicas that are copied in full again and again while they and their source run: each copy is out of date or breaks off
+ * before it can follow the log (the pattern `snapshot-loop`). Where it befalls several, the fault is at their source.
+ */
+export function resyncLoop(model: ClusterModel): Hypothesis[] {
+  const begun = observationsOf(model.input, ['copy-begun']).filter(
+    ({ observer, timeMs }) => !model.isExcused(observer, timeMs) && !model.isForming(observer, timeMs),
+  );
+  return [...groupBy(begun, ({ templateId }) => templateId).values()]
+    .flatMap((alike) => episodesOf(alike, CALM_MS))
+    .flatMap((copies) => {
+      const often = [...groupBy(copies, ({ observer }) => observer).values()].filter(
+        (own) => own.length >= COPIES,
+      );
+      return loopOf(
+        model,
+        copies.filter((seen) => often.some((own) => own.includes(seen))),
+      );
+    });
+}
+
+function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis[] {
+  const [first, last] = [copies[0], copies.at(-1)];
+  if (!first || !last) return [];
+  const span = { fromMs: first.timeMs, toMs: last.timeMs };
+  if (hadReason(model, first.observer, span)) return [];
+  const replicas = distinct(copies.map(({ observer }) => observer));
+  const breaks = observationsOf(model.input, BROKEN, span).filter(({ observer, subjects }) =>
+    [observer, ...subjects].some((node) => replicas.includes(node)),
+  );
+  const nodes = distinct(
+    replicas,
+    breaks.map(({ observer }) => observer),
+  );
+  const [source, ...others] = nodes.slice(replicas.length);
+  const who = listNames(replicas);
+  const move = `compare what is written during one copy to ${who} with the log, backlog or buffer that the source keeps for it, and raise that (pattern snapshot-loop)`;
+  const kinds = [...groupBy(breaks, ({ templateId }) => templateId).values()];
+  return [
+    {
+      pattern: 'replication-lag',
+      culprits: replicas.length > 1 && source && others.length === 0 ? [source] : replicas,
+      nodes,
+      startMs: first.timeMs,
+      endMs: endOfTrouble(model.input, copies),
+      title: `${who} ${replicas.length > 1 ? 'are' : 'is'} copied in full again and again`,
+      summary: `${who} began ${copies.length} full copies ${during(span.fromMs, span.toMs)}, without a restart or a new source: after none could a replica follow for long.`,
+      firstMove: { lasting: move, over: move },
+      proofs: [
+        ...[first, last].map((seen) => proofOf(seen, 5)),
+        ...kinds.flatMap((kind) => kind.slice(0, 1).map((seen) => proofOf(seen, 4))),
+      ],
+      absorbs: seemingAbsences(model, nodes, span),
+      support: copies.length + breaks.length,
+      strength: Math.min(0.92, 0.64 + 0.04 * copies.length),
+    },
+  ];
+}
+
+const NEAR_MS = 5_000;
+
+/** The connections that break after each copy are no cut link, and the wait for the next is no pause. */
+function seemingAbsences(model: ClusterModel, nodes: readonly Node[], { fromMs, toMs }: Span): Hypothesis[] {
+  return [...networkPartition(model), ...processPause(model)].filter(
+    ({ pattern, culprits, startMs }) =>
+      pattern !== 'membership-flapping' &&
+      culprits.every((node) => nodes.includes(node)) &&
+      startMs > fromMs - NEAR_MS &&
+      startMs < toMs,
+  );
+}
+
+/** Each start of a replica or of its source may begin with a copy, and so may each change of the source. */
+function hadReason({ lives, leadership }: ClusterModel, { family }: Node, { fromMs, toMs }: Span): boolean {
+  const starts = [...lives.values()].flat().filter(({ node, startBy }) => startBy && node.family === family);
+  const reigns = leadership.reigns.filter(({ leader }) => leader.family === family);
+  return [...starts, ...reigns].some(({ startMs }) => startMs > fromMs && startMs < toMs);
+}
