@@ -571,6 +571,7 @@
     bucardo:
       - 'Found stopfile'
   unless:
+    - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
     - 'Stopped fetchers as part of'
     - 'Shutdown request of Member'

@@ -460,6 +460,26 @@
       - '[INF] JetStream cluster stream is current'
       - '10:00:06 node3: behind by 0 entries'
 
+- signal: replay-stopped
+  summary: A replica no longer applies the changes that it receives.
+  tone: bad
+  about: self
+  phrases:
+    any:
+      - '{replay|applier|apply thread} {paused|is paused|was paused|aborted}'
+    postgres:
+      - 'recovery has paused'
+    mysql:
+      - '{slave|replica} SQL thread aborted'
+      - 'applier thread execution was aborted'
+  cases:
+    says:
+      - 'LOG:  recovery has paused'
+      - '[ERROR] Error running query, slave SQL thread aborted. Fix the problem, and restart the slave SQL thread with "SLAVE START".'
+    silent:
+      - 'LOG:  recovery restart point at 0/4000028'
+      - '[Note] Slave SQL thread exiting, replication stopped in log ''binlog.000001'' at position 49850'
+
 - signal: copy-begun
   summary: A replica says that it begins to take a full copy of its source.
   tone: neutral
@@ -594,6 +614,8 @@
       - 'same revision but different hash'
       - 'tocommit(<n>) is out of range [lastIndex(<n>)]'
     postgres:
+      - 'CONFLICT: remote ... (tuple not found)'
+      - 'conflict={update_missing|delete_missing}'
       - 'highest timeline <n> of the primary is behind recovery timeline <n>'
       - 'new timeline <n> forked off current database system timeline <n> before current recovery point'
       - 'requested starting point <any> on timeline <n> is not in this server''s history'
@@ -668,6 +690,8 @@
       - 'History is not continuous'
     tarantool:
       - 'error applying row'
+    redis:
+      - 'This replica is sending an error to its {master|primary}'
   unless:
     - 'may be returned transiently'
     - 'no inconsistency'

@@ -381,8 +381,10 @@
       - 'imuxsock lost <n> messages'
       - 'Suppressed <n> messages from'
     redis:
+      - 'closed ASAP for overcoming of output buffer limits'
       - 'closed for overcoming of output buffer limits'
   unless:
+    - 'flags=S db='
     - 'dropped: 0'
     - 'lost: 0'
     - 'missed: 0'

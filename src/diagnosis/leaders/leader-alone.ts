@@ -5,11 +5,10 @@ import type { Reign } from './leadership.ts';
 
 /** Late complaints of a node that has just come back stop within so long. */
 const AFTER_MS = 5_000;
-const RESTARTED_MS = 20_000;
 const GAVE_UP = ['leader-stepped-down', 'leader-lost', 'role-replica', 'quorum-lost', 'process-stopping'];
 
 /**
- * A member that is started anew while it is out of reach and makes itself leader, while the others keep theirs: it was
+ * A member that makes itself leader while it is out of reach and the others keep theirs: it was most likely
  * told to form a cluster of its own. Terms fence nobody then, for each side counts its own.
  */
 export function leadersAlone(model: ClusterModel): Hypothesis[] {
@@ -24,14 +23,12 @@ export function leadersAlone(model: ClusterModel): Hypothesis[] {
 
 function besideOther({ input, outages }: ClusterModel, reign: Reign, other: Reign): Hypothesis[] {
   const { leader, startMs, seen } = reign;
-  const before = { observer: leader, fromMs: startMs - RESTARTED_MS, toMs: startMs };
-  const [start] = observationsOf(input, ['process-started'], before);
-  if (start === undefined || seen.some(({ observer }) => observer !== leader)) return [];
+  if (seen.some(({ observer }) => observer !== leader)) return [];
   const missed = outages
     .flatMap(({ edges }) => edges)
     .filter(({ subject, seen: { observer } }) => subject === leader && observer === other.leader);
   const later = missed.find(({ timeMs }) => timeMs > startMs + AFTER_MS);
-  if (later === undefined || !missed.some(({ timeMs }) => timeMs < start.timeMs)) return [];
+  if (later === undefined || !missed.some(({ timeMs }) => timeMs < startMs - AFTER_MS)) return [];
   const gaveUp = (one: Reign): boolean =>
     observationsOf(input, GAVE_UP, { observer: one.leader, fromMs: one.startMs + 1_000, toMs: later.timeMs })
       .length > 0;
@@ -45,10 +42,10 @@ function besideOther({ input, outages }: ClusterModel, reign: Reign, other: Reig
       startMs,
       endMs: observationsOf(input, GAVE_UP, { observer: leader, fromMs: later.timeMs })[0]?.timeMs,
       title: `${leader.name} made itself leader beside ${other.leader.name}`,
-      summary: `${leader.name} was started at ${clock(start.timeMs)} while it was out of reach, and took the lead at ${clock(startMs)} with nobody following: ask whether it was forced to form a cluster of its own. ${listNames(nodes)} both led from then on.`,
+      summary: `${leader.name} took the lead at ${clock(startMs)} while it was out of reach, with nobody following: ask whether it was forced to form a cluster of its own. ${listNames(nodes)} both led from then on.`,
       proofs: [
         ...[...seen.slice(0, 1), ...other.seen.slice(0, 1)].map((one) => proofOf(one, 5)),
-        ...[start, later.seen].map((one) => proofOf(one, 4)),
+        proofOf(later.seen, 4),
       ],
       support: seen.length + missed.length,
       standsAlone: true,

@@ -7,6 +7,8 @@ const MAX_STEP_MS = 300_000;
 const MOST_MEMBERS = 0.75;
 
 const NEXT_DEPLOY_MS = 30_000;
+/** One service takes no more than so much longer than another to start. */
+const SLOWER_MS = 15_000;
 const PLANNED = 2;
 const DEPLOYED = 3;
 const QUICK_MS = 5_000;
@@ -107,6 +109,7 @@ function isAmidDeploys({ life, downMs, upMs }: Restart, others: readonly Restart
   return (
     life.ending === 'unclean' &&
     planned.length === near.length &&
+    planned.some((other) => upMs - downMs < other.upMs - other.downMs + SLOWER_MS) &&
     new Set(planned.map(({ node }) => node)).size >= (upMs - life.endMs < AT_ONCE_MS ? 1 : PLANNED) &&
     planned.every((other) => other.upMs <= downMs || other.downMs >= upMs)
   );
@@ -198,15 +201,9 @@ function roundsOf(members: readonly (readonly Restart[])[]): Life[][] {
     .map((round) => round.filter((restart) => !standsOut(restart, round)).map(({ life }) => life));
 }
 
-const LONGER_MS = 5_000;
-
-/** Whether all others of a round said goodbye and were back much sooner: this one died while they were being restarted. */
+/** Whether all others of a round said goodbye: the software has one, and this member died while they were being restarted. */
 function standsOut(restart: Restart, round: readonly Restart[]): boolean {
-  const awayMs = ({ downMs, upMs }: Restart): number => upMs - downMs;
-  return round.every(
-    (other) =>
-      other === restart || (other.life.ending === 'orderly' && awayMs(other) + LONGER_MS < awayMs(restart)),
-  );
+  return round.every((other) => other === restart || other.life.endBy?.signal === 'process-stopping');
 }
 
 const BRISKER = 2;

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf, type WrongClock } from '../case.ts';
+import { toldSteps } from '../clocks/told-steps.ts';
 import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
 import { duration } from '../wording.ts';
 
@@ -13,6 +14,7 @@ export function clockSkew(model: ClusterModel): Hypothesis[] {
   const disordered = disorderedNodes(model);
   for (const fact of [
     ...factsOf(model.input, 'time-backwards'),
+    ...toldSteps(model.input),
     ...factsOf(model.input, 'time-forwards'),
     ...factsOf(model.input, 'clock-offset'),
   ]) {

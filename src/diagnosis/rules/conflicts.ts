@@ -94,6 +94,16 @@ const LOCKED: StatedFault = {
   title: (who) => `${who} was locked against writes`,
 };
 
+/** It still receives, so that its source may notice nothing. */
+const UNAPPLIED: StatedFault = {
+  pattern: 'replication-lag',
+  signals: ['replay-stopped'],
+  over: ['replication-resumed'],
+  atLeast: 1,
+  strength: [0.62, 0.75],
+  title: (who) => `${who} stopped applying the changes of its source`,
+};
+
 const STUCK: StatedFault = {
   pattern: 'livelock',
   signals: ['no-progress'],
@@ -110,6 +120,7 @@ export function conflicts(model: ClusterModel): Hypothesis[] {
     statedFaults(model, STUCK),
     statedFaults(model, STRANDED),
     statedFaults(model, LOCKED),
+    statedFaults(model, UNAPPLIED),
     diverged(model),
     circular,
     lockWaits(model, [...circular, ...busy]),

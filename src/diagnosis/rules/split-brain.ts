@@ -58,7 +58,7 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
       return;
     found.push({
       pattern: 'split-brain',
-      culprits: lost.length > 0 ? [deposed] : [deposed, reign.leader],
+      culprits: lost.length > 0 ? [deposed] : [reign.leader],
       nodes: [deposed, reign.leader],
       startMs: reign.startMs,
       endMs: lost.length === 0 ? yielded?.timeMs : resigned ? untilMs : undefined,
