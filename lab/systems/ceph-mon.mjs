@@ -2,6 +2,8 @@
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { reboot, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { churn, stepClock } from '../rare-faults.mjs';
+import { allFrozen, briefPause, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['mon-a', 'mon-b', 'mon-c'];
 const DATA = '/srv/mon';
@@ -51,7 +53,7 @@ export const system = {
       writeFile(
         host,
         '/etc/ceph/ceph.conf',
-        `[global]\nfsid = 7a3f2c9e-1b5d-4f4e-9a77-0c2f4b1d8e60\nmon_initial_members = ${HOSTS.join(',')}\nmon_host = ${hosts}\nms_bind_msgr2 = false\nmon_data_avail_crit = 5\nmon_data_avail_warn = 15\nmon_health_to_clog_tick_interval = 10\n`,
+        `[global]\nfsid = 7a3f2c9e-1b5d-4f4e-9a77-0c2f4b1d8e60\nmon_initial_members = ${HOSTS.join(',')}\nmon_host = ${hosts}\nms_bind_msgr2 = false\nmon_data_avail_crit = 5\nmon_data_avail_warn = 15\nmon_health_to_clog_tick_interval = 10\n${lab.scenario.settings ?? ''}`,
       );
       if (host.name === 'client') continue;
       run(host, [
@@ -112,6 +114,13 @@ export const system = {
     rejected: reject(leader, HOSTS, 'tcp-reset'),
     'cpu-starved': starve(leader, 0.1),
     'machine-rebooted': reboot('mon-c'),
+    'all-frozen': allFrozen(HOSTS),
+    'crash-during-restart': duringRestart(crash('mon-a', { match: 'ceph-mon' }), HOSTS, {
+      settleSeconds: 10,
+    }),
+    'brief-pause': briefPause(leader, 13),
+    'leader-churn': churn(leader, 'stopped', { times: 3, awaySeconds: 20, backSeconds: 10 }),
+    'clock-stepped': stepClock('mon-b', 20, { seconds: 40, settings: 'mon_timecheck_interval = 10\n' }),
   },
 };
 

@@ -17,6 +17,7 @@ import {
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal } from '../network.mjs';
+import { allFrozen, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['roach1', 'roach2', 'roach3'];
 const COCKROACH = '/srv/bin/cockroach';
@@ -140,6 +141,9 @@ export const system = {
       make: certifyAnew,
     }),
     'healthy-late-member': lateMember('roach3', 30, { seconds: 75 }),
+    'crash-during-restart': duringRestart(crash('roach1'), HOSTS, { stop: stopNode, settleSeconds: 14 }),
+    'all-frozen': allFrozen(HOSTS),
+    'repeated-pauses': repeatedPauses('roach2', 8),
   },
 };
 

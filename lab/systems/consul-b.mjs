@@ -5,6 +5,7 @@ import { installFromConda } from '../conda.mjs';
 import { crash, crashLoop, cutOff, fillDisk, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { churn, narrowLink, repeat } from '../rare-faults.mjs';
 import { system as consul } from './consul.mjs';
 
 const HOSTS = ['kv-aspen', 'kv-birch', 'kv-cedar', 'kv-larch', 'kv-rowan'];
@@ -93,6 +94,11 @@ export const system = {
       inject: (lab, [host]) => restartWith(lab, host, { encrypt: OTHER_KEY }),
       heal: (lab, [host]) => restartWith(lab, host),
     },
+    'leader-churn': churn(leader, 'cut off', { times: 5, awaySeconds: 5, backSeconds: 6 }),
+    'follower-behind': narrowLink(followers(1), '500kbit', (lab) => {
+      const put = `${CURL} -X PUT --data-binary @- ${urlOf(lab.host(leader(lab)))}/kv/farm/caches/$((i % 9))`;
+      repeat(lab, lab.host('client'), `head -c 200000 /dev/urandom | ${put}`, { seconds: 33 });
+    }),
   },
 };
 
@@ -103,7 +109,7 @@ const ask = (lab, path) =>
 
 function leader(lab) {
   const address = ask(lab, 'status/leader');
-  return HOSTS.find((name) => address.includes(`${lab.host(name).ip}:`));
+  return HOSTS.find((name) => address?.includes(`${lab.host(name).ip}:`));
 }
 
 /** A `pick` of so many servers that do not lead. */

@@ -21,6 +21,7 @@ import {
 import { absent, lateMember, walledOff } from '../first-start.mjs';
 import { mountFile, pidsOn, run, signal, writeFile } from '../network.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { allKilled, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['couch1', 'couch2', 'couch3'];
 const DOMAIN = 'bees.example';
@@ -182,6 +183,15 @@ export const system = {
     'from-start-absent': absent('couch2'),
     'healthy-late-member': lateMember('couch2', 30, { patience: 50 }),
     'pause-killed-by-probe': killedByProbe(pause('couch3', { match: SERVER })),
+    'crash-during-restart': duringRestart(crash('couch3', { match: SERVER }), HOSTS, {
+      stop,
+      settleSeconds: 10,
+    }),
+    'all-killed': allKilled(HOSTS),
+    'pause-during-restart': duringRestart(pause('couch2', { match: SERVER }), HOSTS, {
+      stop,
+      settleSeconds: 10,
+    }),
   },
 };
 

@@ -1,6 +1,7 @@
 // ejabberd: three Erlang nodes in one XMPP cluster.
 import { crash, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { briefCrash, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['chat1', 'chat2', 'chat3'];
 const COOKIE = '/var/lib/ejabberd/.erlang.cookie';
@@ -67,6 +68,8 @@ export const system = {
       inject: (lab, [host]) => restart(lab, host, 'OTHERCOOKIE'),
       heal: (lab, [host]) => restart(lab, host, 'LABCOOKIE'),
     },
+    'crash-during-restart': duringRestart(crash('chat1'), HOSTS, { settleSeconds: 14 }),
+    'brief-crash': briefCrash('chat2'),
   },
 };
 

@@ -15,6 +15,7 @@ import {
 } from '../faults.mjs';
 import { run } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { churn, narrowLink } from '../rare-faults.mjs';
 
 const HOSTS = ['birch', 'cedar', 'larch', 'maple', 'rowan'].map((name) => `${name}.kv.tram.internal`);
 const CLIENT = 'scheduler';
@@ -42,6 +43,10 @@ for i in $(seq 300); do
   etcdctl get --prefix --keys-only /trams/
   ((i % 5)) || timeout 5 etcdctl lock /points/$((i % 3)) true
   sleep 0.8
+done`;
+const MAPS = `while ((SECONDS < 33)); do
+  head -c 200000 /dev/urandom | base64 | etcdctl put /maps/$((RANDOM % 9))
+  sleep 0.3
 done`;
 
 export const system = {
@@ -115,6 +120,10 @@ export const system = {
       inject: (lab, [host]) => restartWith(lab, host, TLS.expired),
       heal: (lab, [host]) => restartWith(lab, host, TLS.own),
     },
+    'leader-churn': churn(leader, 'cut off', { awaySeconds: 8, backSeconds: 7 }),
+    'follower-behind': narrowLink(follower, '1mbit', (lab) =>
+      startWork(lab, `export ETCDCTL_ENDPOINTS=https://${leader(lab)}:4001; ${MAPS}`),
+    ),
   },
 };
 
@@ -141,8 +150,9 @@ function startWork(lab, script) {
 }
 
 function leader(lab) {
-  const rows = JSON.parse(etcdctl(lab, 'endpoint status -w json'));
-  return new URL(rows.find(({ Status }) => Status.header.member_id === Status.leader).Endpoint).hostname;
+  const rows = JSON.parse(etcdctl(lab, 'endpoint status -w json') ?? '[]');
+  const row = rows.find(({ Status }) => Status.header.member_id === Status.leader);
+  return row && new URL(row.Endpoint).hostname;
 }
 
 function follower(lab) {

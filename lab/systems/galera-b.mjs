@@ -109,6 +109,25 @@ export const system = {
       inject: (lab, [host]) => query(lab, host, 'set wsrep_on = off; delete from clinic.wards where id = 1'),
       heal: (lab, [host]) => restartWith(lab, host, TLS.own),
     },
+    'second-bootstrap': {
+      ...TIMES,
+      after: 1,
+      fault:
+        '{culprits} cut off and then bootstrapped as a primary component of its own; both sides take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'pdb-dc2-b',
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.until('no quorum', () => status(lab, host, 'cluster_status') === 'non-Primary');
+        await lab.sleep(3);
+        query(lab, host, "set global wsrep_provider_options = 'pc.bootstrap=yes'");
+        const insert = "insert into clinic.visits (note) values ('walk-in')";
+        for (const one of [host, lab.host(SERVERS[0])])
+          await lab.until(`a write on ${one.name}`, () => query(lab, one, insert) !== undefined);
+      },
+      heal: () => {},
+    },
   },
 };
 

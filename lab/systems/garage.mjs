@@ -19,6 +19,7 @@ import {
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
+import { allFrozen, allKilled, briefCrash } from '../timings.mjs';
 
 const ZONES = { garage1: 'delft', garage2: 'delft', garage3: 'emmen', garage4: 'goes' };
 const HOSTS = Object.keys(ZONES);
@@ -136,6 +137,9 @@ export const system = {
     'setting-mistyped': failsOnce('garage4', edited('/srv/garage.toml', 'rpc_bind_addr', 'rpc_bind_address')),
     'bound-to-localhost': unreachable('garage3', edited('/srv/garage.toml', '0.0.0.0', '127.0.0.1')),
     'restarted-too-fast': restartedTooFast(['garage3', 'garage4']),
+    'all-killed': allKilled(HOSTS),
+    'all-frozen': allFrozen(HOSTS, { seconds: 30 }),
+    'brief-crash': briefCrash('garage3'),
   },
 };
 

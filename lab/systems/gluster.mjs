@@ -4,6 +4,7 @@ import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from 
 import { reject } from '../grey-faults.mjs';
 import { run } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { allFrozen, briefIsolate, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['gfs1', 'gfs2', 'gfs3'];
 const BRICK = '/srv/brick';
@@ -126,5 +127,11 @@ export const system = {
       edited('/var/lib/glusterd/vols/gv0/info', 'ping-timeout=6', 'ping-timeout=9'),
       { pattern: 'state-divergence', stop: stopBy('SIGTERM', 'glusterd --no-daemon'), seconds: 28 },
     ),
+    'crash-during-restart': duringRestart(crash('gfs1'), HOSTS, {
+      stop: stopBy('SIGTERM', 'glusterd --no-daemon'),
+      settleSeconds: 12,
+    }),
+    'all-frozen': allFrozen(HOSTS),
+    'brief-isolate': briefIsolate('gfs3', 10),
   },
 };

@@ -14,9 +14,11 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
-import { run, writeFile } from '../network.mjs';
+import { run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { fenced, killedByProbe } from '../responses.mjs';
+import { allKilled, briefPause, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['kv1', 'kv2', 'kv3'];
 const PASSWORD = 'lockers';
@@ -106,6 +108,43 @@ export const system = {
     'healthy-late-member': lateMember('kv3', 30, { patience: 45 }),
     'pause-killed-by-probe': killedByProbe(pause('kv1')),
     'isolate-fenced': fenced(cutOff('kv2')),
+    'all-killed': allKilled(HOSTS, { also: [] }),
+    'crash-during-restart': duringRestart(crash('kv1'), HOSTS, { stop: terminate }),
+    'brief-pause': briefPause('kv1', 6),
+    'second-master': {
+      fault:
+        '{culprits} made a master by hand while kv1 lives; both take writes; later it is made a replica again',
+      pattern: 'split-brain',
+      also: ['state-divergence'],
+      pick: 'kv2',
+      culpritsAccepted: ['kv1', 'kv2'],
+      seconds: 25,
+      inject: async (lab, [host]) => {
+        run(host, cli(host.name, 'slaveof no one'));
+        await lab.until('a write', () => lab.ask(host, cli(host.name, 'set parcel:0 taken')) === 'OK');
+        repeat(lab, lab.host('lockers'), cli(host.name, 'set parcel:$i taken').join(' '), { seconds: 24 });
+      },
+      heal: (_lab, [host]) => run(host, cli(host.name, 'slaveof kv1 6666')),
+    },
+    'many-connections': {
+      fault:
+        'a program leaks connections to {culprits}, which allows 40; then kv3 is restarted and has to connect anew',
+      pattern: 'connection-exhaustion',
+      also: ['replication-lag'],
+      pick: 'kv1',
+      culpritsAccepted: ['kv1', 'lockers'],
+      seconds: 25,
+      leadUp: (_lab, [host]) => run(host, cli(host.name, 'config set maxclients 40')),
+      inject: async (lab, [host]) => {
+        repeat(lab, lab.host('lockers'), `exec {leak}<>/dev/tcp/${host.ip}/6666`, {
+          seconds: 60,
+          apartSeconds: 0.05,
+        });
+        await lab.sleep(4);
+        await restartWith(lab, lab.host('kv3'));
+      },
+      heal: (lab) => signal(lab.host('lockers'), 'SIGKILL', 'leak'),
+    },
   },
 };
 

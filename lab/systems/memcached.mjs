@@ -1,6 +1,7 @@
 // memcached: three caches behind two web applications, which fall back to a database when a cache does not answer.
 import { fileURLToPath } from 'node:url';
 import { crash, cutOff, pause, restartEach } from '../faults.mjs';
+import { allFrozen, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const CACHES = ['cache-a', 'cache-b', 'cache-c'];
 const CODE = fileURLToPath(new URL('../services/cached-app.mjs', import.meta.url));
@@ -49,5 +50,8 @@ export const system = {
     },
     'other-cache-pause': pause('cache-c', { seconds: 20 }),
     'isolate-other-cache': cutOff('cache-a', { seconds: 20 }),
+    'all-frozen': allFrozen(CACHES),
+    'repeated-pauses': repeatedPauses('cache-b', 5, { also: [] }),
+    'isolate-during-restart': duringRestart(cutOff('cache-a'), CACHES),
   },
 };

@@ -21,6 +21,7 @@ import { absent, lateMember, majorityAbsent, walledOff, wrongSecret } from '../f
 import { reject } from '../grey-faults.mjs';
 import { writeFile } from '../network.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { allFrozen, allKilled, briefCrash } from '../timings.mjs';
 
 const HOSTS = ['minio1', 'minio2', 'minio3', 'minio4'];
 const ACCOUNT = { user: 'archive', password: 'letters-and-scans' };
@@ -121,6 +122,9 @@ export const system = {
     'from-start-wrong-password': wrongSecret('minio3', edited('/srv/minio.env', 'and-scans', 'of-2027')),
     'healthy-late-member': lateMember('minio3', 30, { patience: 45 }),
     'pause-killed-by-probe': killedByProbe(pause('minio2')),
+    'all-frozen': allFrozen(HOSTS, { seconds: 32 }),
+    'all-killed': allKilled(HOSTS),
+    'brief-crash': briefCrash('minio3'),
   },
 };
 

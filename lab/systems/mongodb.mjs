@@ -1,4 +1,5 @@
 // MongoDB: a replica set of three members that know each other by a key file, a depot that writes, an office that reads.
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import {
@@ -28,6 +29,8 @@ import {
 import { loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
+import { churn, narrowLink } from '../rare-faults.mjs';
+import { allFrozen, allKilled, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['db1', 'db2', 'db3'];
 const SERVER = 'mongod';
@@ -202,6 +205,41 @@ export const system = {
     rejected: reject(primary, HOSTS, 'icmp-host-prohibited'),
     'cpu-starved': starve(primary, 0.2),
     'machine-rebooted': reboot(primary),
+    'successor-crash': successorCrash(primary, { seconds: 18, after: 20 }),
+    'all-frozen': allFrozen(HOSTS),
+    'all-killed': allKilled(HOSTS, { after: 30 }),
+    'primary-churn': churn(primary, 'cut off', { awaySeconds: 15, backSeconds: 7 }),
+    'forced-reconfiguration': {
+      fault:
+        '{culprits} cut off, and 12 s later forced into a replica set of itself alone, while the others go on; both primaries take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'db3',
+      seconds: 20,
+      after: 1,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(12);
+        const { config } = command(lab, host.name, { replSetGetConfig: 1 });
+        const members = config.members.filter((member) => member.host.startsWith(host.name));
+        command(lab, host.name, { replSetReconfig: { ...config, members }, force: true });
+        const scan = { insert: 'scans', documents: [{ parcel: 1, station: 'Breda' }] };
+        for (const name of [host.name, 'db1'])
+          await lab.until(`a write on ${name}`, () => command(lab, name, scan, 'parcels')?.n);
+      },
+      heal: () => {},
+    },
+    'narrow-link': narrowLink(
+      'db3',
+      '500kbit',
+      async (lab) => {
+        for (let i = 0; i < 25; i += 1) {
+          const documents = [{ label: randomBytes(80_000).toString('base64') }];
+          command(lab, 'db1', { insert: 'labels', documents }, 'parcels');
+        }
+      },
+      { seconds: 20, also: ['stale-read'] },
+    ),
   },
 };
 

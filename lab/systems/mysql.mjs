@@ -209,12 +209,59 @@ export const system = {
       edited('/srv/my.cnf', 'enforce_gtid_consistency', 'enforce_gtid_consistancy'),
       { after: 25 },
     ),
+    'forced-members': {
+      fault:
+        '{culprits} cut off from the other members, and 12 s later forced into a group of itself alone, while the others go on; both primaries take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'mysql-03',
+      seconds: 20,
+      after: 1,
+      inject: async (lab, [host]) => {
+        for (const other of HOSTS.slice(0, 2)) cutPair(host.name, other).inject(lab, [host]);
+        await lab.sleep(12);
+        sql(lab, host.name, `SET GLOBAL group_replication_force_members = '${host.name}:33061'`, {
+          seconds: 60,
+        });
+        const insert = "INSERT INTO clinic.appointments (patient, note) VALUES (1, 'by phone')";
+        for (const name of [host.name, 'mysql-01'])
+          await lab.until(`a write on ${name}`, () => sql(lab, name, insert) !== undefined);
+      },
+      heal: () => {},
+    },
+    'rows-differ': {
+      fault:
+        'the doctors deleted on {culprits} alone, outside of the binary log, while bookings change them; it is not mended',
+      pattern: 'state-divergence',
+      pick: 'mysql-02',
+      after: 1,
+      inject: (lab, [host]) => locally(lab, host, 'DELETE FROM clinic.doctors'),
+      heal: () => {},
+    },
+    'schema-ahead': {
+      fault:
+        'a migration changes the type of a column on {culprits} alone: rows of the primary no longer fit; it is not mended',
+      pattern: 'version-skew',
+      also: ['state-divergence'],
+      pick: 'mysql-03',
+      after: 1,
+      inject: (lab, [host]) => locally(lab, host, 'ALTER TABLE clinic.appointments MODIFY patient BIGINT'),
+      heal: () => {},
+    },
   },
 };
 
 const LOGIN = ['--no-defaults', '--socket=/srv/mysql/mysqld.sock', '--user=root', '-N', '-e'];
 
 const sql = (lab, name, text, options) => lab.ask(lab.host(name), [CLIENT, ...LOGIN, text], options);
+
+/** Changes something on a secondary without the group's knowledge. */
+const locally = (lab, host, text) =>
+  sql(
+    lab,
+    host.name,
+    `SET GLOBAL super_read_only = OFF; SET sql_log_bin = 0; ${text}; SET GLOBAL super_read_only = ON`,
+  );
 
 /** The password that a member uses to fetch from others what it missed. */
 function setPassword(lab, name, password) {

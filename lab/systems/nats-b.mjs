@@ -1,10 +1,12 @@
 // NATS as another team runs it: five servers that find each other through two seeds, by name and over TLS, with
 // accounts, default timeouts and debug logs in files; lorries fill a work queue and a key-value bucket.
+import { appendFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
 import { crash, cutOff, fillDisk, limit, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { signal, writeFile } from '../network.mjs';
 import { stopBy, terminate } from '../operations.mjs';
+import { churn } from '../rare-faults.mjs';
 
 const HOSTS = ['ams-msg-01', 'ams-msg-02', 'rtm-msg-01', 'rtm-msg-02', 'utr-msg-01'];
 const SEEDS = ['ams-msg-01', 'rtm-msg-01'];
@@ -95,6 +97,20 @@ export const system = {
       heal: (lab) => {
         for (const role of ['cameras', 'viewer']) signal(lab.host('depot'), 'SIGTERM', role);
       },
+    },
+    'leader-churn': churn(leader, 'stopped', { awaySeconds: 12, backSeconds: 5 }),
+    'many-connections': {
+      ...TIMES,
+      fault: 'a program leaks connections to {culprits}, which allows 40 clients; later it is stopped',
+      pattern: 'connection-exhaustion',
+      pick: 'ams-msg-02',
+      leadUp: (lab, [host]) => {
+        appendFileSync(`${host.dir}/srv/server.conf`, 'max_connections: 40\n');
+        signal(host, 'SIGHUP', 'nats-server');
+        return lab.sleep(5);
+      },
+      inject: (lab, [host]) => startFleet(lab, 'leak', host.name),
+      heal: (lab) => signal(lab.host('depot'), 'SIGTERM', 'leak'),
     },
   },
 };

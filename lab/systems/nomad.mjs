@@ -21,7 +21,9 @@ import {
 import { absent, lateMember, majorityAbsent, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { churn } from '../rare-faults.mjs';
 import { fenced, killedByProbe } from '../responses.mjs';
+import { allFrozen, duringRestart, successorCrash } from '../timings.mjs';
 
 const SERVERS = ['nomad1', 'nomad2', 'nomad3'];
 const JOIN = { retry_join: SERVERS };
@@ -148,6 +150,43 @@ export const system = {
     'healthy-late-member': lateMember('worker2', 30, { patience: 45 }),
     'pause-killed-by-probe': killedByProbe(pause(leader, { match: PROGRAM })),
     'isolate-fenced': fenced(cutOff('nomad3')),
+    'successor-crash': successorCrash(leader),
+    'all-frozen': allFrozen(SERVERS),
+    'crash-during-restart': duringRestart(crash(leader), SERVERS, { stop: stopServer, settleSeconds: 12 }),
+    'leader-churn': churn(leader, 'stopped', { awaySeconds: 8, backSeconds: 7 }),
+    'recovered-alone': {
+      fault:
+        '{culprits} cut off, and 10 s later restarted with a peers.json that names it alone, while the others go on; both sides take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: (lab) => SERVERS.find((name) => name !== leader(lab)),
+      seconds: 22,
+      after: 1,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(10);
+        await stopGently(host);
+        const peer = {
+          id: run(host, ['cat', '/srv/nomad/server/node-id']).trim(),
+          address: `${host.ip}:4647`,
+        };
+        writeFile(host, '/srv/nomad/server/raft/peers.json', JSON.stringify([peer]));
+        lab.startHost(host);
+        for (const one of [host, lab.host(SERVERS.find((name) => name !== host.name))]) {
+          const put = [
+            PROGRAM,
+            'var',
+            'put',
+            `-address=http://${one.ip}:4646`,
+            '-force',
+            'notice',
+            `by=${one.name}`,
+          ];
+          await lab.until(`a write on ${one.name}`, () => lab.ask(one, put) !== undefined);
+        }
+      },
+      heal: () => {},
+    },
   },
 };
 

@@ -6,6 +6,7 @@ import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { briefCrash, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['ldap1', 'ldap2', 'ldap3'];
 /** A /dev of the host's own, so that /dev/log is too. */
@@ -115,6 +116,9 @@ export const system = {
         return restart(lab, host);
       },
     },
+    'crash-during-restart': duringRestart(crash('ldap1'), HOSTS),
+    'brief-crash': briefCrash('ldap2'),
+    'isolate-during-restart': duringRestart(cutOff('ldap3'), HOSTS),
   },
 };
 

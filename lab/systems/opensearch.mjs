@@ -21,6 +21,8 @@ import {
 import { blockPorts, losePackets, reject } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
+import { churn } from '../rare-faults.mjs';
+import { allFrozen, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['os1', 'os2', 'os3'];
 const FOLDER = join(tmpdir(), 'lab-conda-opensearch');
@@ -182,6 +184,9 @@ export const system = {
     rejected: reject(leader, HOSTS, 'icmp-host-prohibited', { first: 'os2' }),
     'packet-loss': losePackets('os3', 60, { also: ['latency-spike'] }),
     'peer-port-blocked': blockPorts(leader, [9300], { seconds: 50 }),
+    'successor-crash': successorCrash(leader, { also: ['quorum-loss'], after: 65 }),
+    'all-frozen': allFrozen(HOSTS),
+    'manager-churn': churn(leader, 'stopped', { times: 3, awaySeconds: 23, backSeconds: 8 }),
   },
 };
 

@@ -6,6 +6,7 @@ import { losePackets, reboot } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { churn } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { allFrozen, repeatedPauses, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['pcmk1', 'pcmk2', 'pcmk3'];
 
@@ -94,6 +95,9 @@ export const system = {
       edited('/etc/corosync/corosync.conf', 'transport: udpu', 'transport: knet'),
       { pattern: 'version-skew', also: ['network-partition'], stop, after: 20 },
     ),
+    'successor-crash': successorCrash(controller, { seconds: 15, after: 25 }),
+    'all-frozen': allFrozen(HOSTS, { after: 22 }),
+    'repeated-pauses': repeatedPauses('pcmk3', 11, { match: 'corosync' }),
   },
 };
 

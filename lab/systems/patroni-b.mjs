@@ -110,6 +110,25 @@ export const system = {
       },
       heal: () => {},
     },
+    'promoted-while-paused': {
+      fault:
+        'Patroni paused, and {culprits} promoted with pg_ctl while the leader lives; both take writes; later Patroni is resumed',
+      pattern: 'split-brain',
+      also: ['state-divergence'],
+      pick: REPORTING,
+      seconds: 28,
+      after: 22,
+      leadUp: (_lab, [host]) =>
+        run(host, ['patronictl', '-c', '/srv/patroni.yml', 'pause', '--wait'], { seconds: 60 }),
+      inject: (lab, [host]) => {
+        const hosts = [lab.host(leader(lab)), host];
+        run(host, [`${BIN}/pg_ctl`, '-D', '/srv/pgsql/15', 'promote'], { user: 'postgres' });
+        const update = 'set synchronous_commit = local; update pgbench_branches set bbalance = 0';
+        for (const one of hosts)
+          run(one, ['psql', '-p', String(PORT), 'billing', '-c', update], { user: 'postgres' });
+      },
+      heal: (_lab, [host]) => run(host, ['patronictl', '-c', '/srv/patroni.yml', 'resume']),
+    },
   },
 };
 

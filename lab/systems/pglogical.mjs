@@ -14,6 +14,7 @@ import {
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 
 const SUBSCRIBERS = ['pg2', 'pg3'];
 const SERVERS = ['pg1', ...SUBSCRIBERS];
@@ -71,6 +72,9 @@ export const system = {
       sql(host, SCHEMA);
       sql(host, `select pglogical.create_node('${host.name}', '${dsn(host.name)}')`);
     }
+    // Newer releases trust only the output plugins that are named; older ones do not know the setting.
+    const trust = 'alter system set output_plugin_libraries = pgoutput, pglogical_output';
+    lab.ask(lab.host('pg1'), [`${BIN}/psql`, '-c', trust, '-c', 'select pg_reload_conf()'], AS);
     sql(lab.host('pg1'), "select pglogical.replication_set_add_table('default', 'loans')");
     for (const host of SUBSCRIBERS.map(lab.host)) {
       sql(host, `select pglogical.create_subscription('to_${host.name}', '${dsn('pg1')}')`);
@@ -133,6 +137,42 @@ export const system = {
       },
       heal: (_lab, [host]) => sql(host, `alter role replicator password '${PASSWORD}'`),
     }),
+    'rows-differ': {
+      fault:
+        'the first loans deleted on {culprits} alone; then they are changed on the provider; it is not mended',
+      pattern: 'state-divergence',
+      pick: 'pg2',
+      seconds: 25,
+      after: 1,
+      inject: (lab, [host]) => {
+        sql(host, 'delete from loans where id <= 12');
+        const update = `psql -U postgres -c "update loans set note = 'returned' where id = $i"`;
+        repeat(lab, lab.host('pg1'), update, { seconds: 24, apartSeconds: 2 });
+      },
+      heal: () => {},
+    },
+    'schema-behind': woken({
+      fault: 'a migration adds a column on all but {culprits}, where it is added later',
+      pattern: 'version-skew',
+      pick: 'pg3',
+      ...BEHIND,
+      inject: (lab) => {
+        for (const name of ['pg2', 'pg1']) sql(lab.host(name), 'alter table loans add due date');
+      },
+      heal: (_lab, [host]) => sql(host, 'alter table loans add due date'),
+    }),
+    'table-locked': {
+      fault: 'a report on {culprits} locks the table against writes for 35 s: nothing is applied',
+      pattern: 'replication-lag',
+      also: ['stale-read'],
+      pick: 'pg2',
+      ...LONG,
+      inject: (lab, [host]) => {
+        const report = 'begin; lock loans in share mode; select pg_sleep(35); commit';
+        lab.start(host, [`${BIN}/psql`, '-c', report], { ...AS, log: null });
+      },
+      heal: () => {},
+    },
   },
 };
 

@@ -5,6 +5,7 @@ import { certify, TLS } from '../certificates.mjs';
 import { crash, cutOff, fillDisk, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { repeat, stepClock } from '../rare-faults.mjs';
 
 const SERVERS = ['sess-kiwi.dub', 'sess-lime.dub', 'sess-pear.ork', 'sess-plum.ork'].map(fullName);
 const SENTINELS = ['watch-owl.dub', 'watch-jay.ork', 'watch-tit.gwy'].map(fullName);
@@ -12,6 +13,7 @@ const [MASTER] = SERVERS;
 const CLIENT = 'shop';
 const GROUP = 'sessions-prod';
 const SHOP = fileURLToPath(new URL('../services/redis_sessions.py', import.meta.url));
+const TLS_OPTIONS = ['--tls', '--cert', TLS.own, '--key', TLS.key, '--cacert', TLS.authority];
 const TIMES = { before: 22, seconds: 28, after: 16 };
 /** The sentinels wait 30 s before they think a server down. */
 const LONG = { ...TIMES, seconds: 42, after: 20 };
@@ -88,6 +90,45 @@ export const system = {
         shape(host, 'del');
       },
     },
+    'clock-stepped': stepClock(SENTINELS[1], 180, { ...TIMES, seconds: 36 }),
+    'resync-loop': {
+      ...LONG,
+      fault:
+        'snapshots of the master take long, and {culprits} needs one during an import: each full resynchronisation overruns its buffer',
+      pattern: 'snapshot-loop',
+      also: ['replication-lag'],
+      pick: SERVERS[2],
+      culpritsAccepted: [MASTER, SERVERS[2]],
+      inject: async (lab, [host]) => {
+        // The blank at the end is an empty value: no snapshots by the clock, which replicas would wait for.
+        ask(lab, MASTER, 'config set save ');
+        ask(lab, MASTER, 'config set rdb-key-save-delay 200000 repl-diskless-sync-delay 1');
+        startShop(lab, 'import');
+        await terminate(lab, host);
+        run(host, ['rm', '-f', '/srv/redis/dump.rdb']);
+        lab.startHost(host);
+      },
+      heal: (lab) => {
+        signal(lab.host(CLIENT), 'SIGTERM', 'import');
+        ask(lab, MASTER, 'config set rdb-key-save-delay 0');
+      },
+    },
+    'slow-subscriber': {
+      ...TIMES,
+      fault:
+        'a subscriber at {culprits} does not read: it is dropped with the 32 MB of messages that wait for it, again and again',
+      pattern: 'message-loss',
+      pick: SERVERS[1],
+      notes: 'The subscriber has no log: the culprit is the server that it is connected to.',
+      inject: (lab, [host]) => {
+        const cli = `redis-cli ${TLS_OPTIONS.join(' ')} -h ${host.name} -p 7000 -a backstage`;
+        repeat(lab, lab.host(CLIENT), `timeout 9 ${cli} subscribe seats | sleep 9`, { seconds: 26 });
+        repeat(lab, lab.host(CLIENT), `head -c 3000000 /dev/zero | tr '\\0' x | ${cli} -x publish seats`, {
+          seconds: 28,
+        });
+      },
+      heal: () => {},
+    },
   },
 };
 
@@ -136,8 +177,7 @@ sentinel auth-pass ${GROUP} backstage
 /** What a server or a sentinel answers; undefined when it cannot be asked. */
 function ask(lab, name, command) {
   const [port, password] = SERVERS.includes(name) ? ['7000', 'backstage'] : ['27000', 'lookout'];
-  const tls = ['--tls', '--cert', TLS.own, '--key', TLS.key, '--cacert', TLS.authority];
-  const argv = ['redis-cli', ...tls, '-h', name, '-p', port, ...command.split(' ')];
+  const argv = ['redis-cli', ...TLS_OPTIONS, '-h', name, '-p', port, ...command.split(' ')];
   return lab.ask(lab.host(CLIENT), argv, { env: { REDISCLI_AUTH: password } });
 }
 

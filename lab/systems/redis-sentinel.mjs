@@ -342,7 +342,7 @@ async function leave(lab, host) {
 }
 
 /** The host that most sentinels take for the master. */
-function master(lab) {
+export function master(lab) {
   const answers = HOSTS.map((name) =>
     redis(lab, lab.host(name), '-p 26379 sentinel get-master-addr-by-name main'),
   );

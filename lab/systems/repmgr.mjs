@@ -4,7 +4,9 @@ import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../fault
 import { reject, starve } from '../grey-faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { briefIsolate, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['pg1', 'pg2', 'pg3'];
 const BIN = '/usr/lib/postgresql/15/bin';
@@ -115,8 +117,37 @@ export const system = {
     rejected: reject('pg3', HOSTS, 'tcp-reset'),
     'cpu-starved': starve('pg1', 0.1, { also: ['latency-spike', 'split-brain'] }),
     'pause-killed-by-probe': killedByProbe(pause('pg3', { match: 'postgres' })),
+    'repeated-pauses': repeatedPauses('pg3', 9, { also: [] }),
+    'brief-isolate': briefIsolate('pg2', 8),
+    'promoted-by-hand': {
+      fault: '{culprits} promoted with pg_ctl while pg1 lives; both take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['state-divergence'],
+      pick: 'pg2',
+      culpritsAccepted: ['pg1', 'pg2'],
+      seconds: 30,
+      after: 1,
+      inject: (lab, [host]) => {
+        run(host, [`${BIN}/pg_ctl`, '-D', DATA, 'promote'], AS);
+        for (const name of ['pg1', host.name]) sql(lab.host(name), 'insert into seen default values');
+        const insert = `psql -h ${host.name} -U repmgr postgres -c 'insert into seen default values'`;
+        repeat(lab, lab.host('client'), insert, { seconds: 30 });
+      },
+      heal: () => {},
+    },
+    'replay-paused': {
+      fault: 'the replay of WAL on {culprits} paused while writes go on, later resumed',
+      pattern: 'replication-lag',
+      pick: 'pg3',
+      rows: 500,
+      seconds: 30,
+      inject: (_lab, [host]) => sql(host, 'select pg_wal_replay_pause()'),
+      heal: (_lab, [host]) => sql(host, 'select pg_wal_replay_resume()'),
+    },
   },
 };
+
+const sql = (host, text) => run(host, ['psql', '-c', text], AS);
 
 const POSTGRES = `listen_addresses = '*'
 log_line_prefix = '%m [%p] '

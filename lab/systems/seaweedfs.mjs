@@ -15,6 +15,8 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { churn } from '../rare-faults.mjs';
+import { allKilled, briefCrash, successorCrash } from '../timings.mjs';
 
 const MASTERS = ['master1', 'master2', 'master3'];
 const VOLUMES = ['volume1', 'volume2', 'volume3'];
@@ -121,6 +123,10 @@ export const system = {
       heal: (lab, [host]) => restartWithKey(lab, host, KEY),
     },
     flapping: flap('volume2', { times: 3, downSeconds: 18, upSeconds: 12 }),
+    'successor-crash': successorCrash(leader, { seconds: 20, after: 22 }),
+    'all-killed': allKilled([...MASTERS, ...VOLUMES, 'filer'], { after: 30 }),
+    'brief-crash': briefCrash('volume2'),
+    'leader-churn': churn(leader, 'stopped', { times: 3, awaySeconds: 26, backSeconds: 6 }),
   },
 };
 

@@ -4,6 +4,7 @@ import { crash, cutOff, cutPair, oneWay, pause, restartEach } from '../faults.mj
 import { lateMember, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, starve } from '../grey-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
+import { duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['oak', 'elm', 'ash', 'fir'];
 const OTHER_KEY = {
@@ -83,6 +84,10 @@ export const system = {
     'from-start-wrong-password': wrongSecret('elm', OTHER_KEY, { wrongKey: 'elm' }),
     'healthy-late-member': lateMember('ash', 30),
     'pause-killed-by-probe': killedByProbe(pause('elm', { match: 'serf agent' })),
+    'repeated-pauses': repeatedPauses('elm', 9, { match: 'serf agent' }),
+    'crash-during-restart': duringRestart(crash('ash', { match: 'serf agent' }), ['elm', 'fir'], {
+      stop: leave,
+    }),
   },
 };
 

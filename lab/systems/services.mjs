@@ -6,6 +6,7 @@ import { absent, lateMember, portsClosed, unresolved, walledOff } from '../first
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { mountFile, run, writeFile } from '../network.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
+import { briefIsolate, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const SERVICES = ['edge', 'booking', 'seats1', 'seats2', 'seats3', 'ledger', 'mailer'];
 const CODE = fileURLToPath(new URL('../services/', import.meta.url));
@@ -155,6 +156,9 @@ export const system = {
       },
     }),
     'healthy-late-member': lateMember('mailer', 25),
+    'crash-during-restart': duringRestart(crash('ledger'), ['mailer', 'seats2']),
+    'repeated-pauses': repeatedPauses('seats3', 5, { also: [] }),
+    'brief-isolate': briefIsolate('ledger', 4),
   },
 };
 

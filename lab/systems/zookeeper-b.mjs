@@ -5,6 +5,7 @@ import { certify, TLS } from '../certificates.mjs';
 import { crash, crashLoop, cutOff, flap, pause, planned, restartEach, slowDisk } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { churn } from '../rare-faults.mjs';
 
 const SERVERS = {
   'coord-n.quay.port.lan': 31,
@@ -108,6 +109,7 @@ export const system = {
       inject: (lab, [host]) => startCranes(lab, 'leak', [host.name]),
       heal: (lab) => signal(lab.host(CLIENT), 'SIGTERM', 'leak'),
     },
+    'leader-churn': churn(inMode('leader'), 'stopped', { awaySeconds: 14, backSeconds: 6 }),
   },
 };
 

@@ -36,6 +36,7 @@ import { refusedLogins } from './rules/refused-logins.ts';
 import { refusingNode } from './rules/refusing-node.ts';
 import { resources } from './rules/resources.ts';
 import { restlessGroup } from './rules/restless-group.ts';
+import { resyncLoop } from './rules/resync-loop.ts';
 import { sharedStandstill } from './rules/shared-standstill.ts';
 import { splitBrain } from './rules/split-brain.ts';
 import { staleReads } from './rules/stale-reads.ts';
@@ -79,6 +80,7 @@ const CASES: Record<string, RuleCases> = {
   'refusing-node': refusingNode,
   resources,
   'restless-group': restlessGroup,
+  'resync-loop': resyncLoop,
   'shared-standstill': sharedStandstill,
   'split-brain': splitBrain,
   'stale-reads': staleReads,

@@ -24,10 +24,11 @@ export function leadersAlone(model: ClusterModel): Hypothesis[] {
 function besideOther({ input, outages }: ClusterModel, reign: Reign, other: Reign): Hypothesis[] {
   const { leader, startMs, seen } = reign;
   if (seen.some(({ observer }) => observer !== leader)) return [];
-  const missed = outages
-    .flatMap(({ edges }) => edges)
-    .filter(({ subject, seen: { observer } }) => subject === leader && observer === other.leader);
-  const later = missed.find(({ timeMs }) => timeMs > startMs + AFTER_MS);
+  const missed = outages.flatMap(({ edges }) => edges).filter(({ subject }) => subject === leader);
+  const since = missed.filter(({ timeMs }) => timeMs > startMs + AFTER_MS);
+  // Where only the two miss each other, either may be the one that is cut off.
+  if (distinct(since.map((edge) => edge.seen.observer)).length < 2) return [];
+  const later = since.find((edge) => edge.seen.observer === other.leader);
   if (later === undefined || !missed.some(({ timeMs }) => timeMs < startMs - AFTER_MS)) return [];
   const gaveUp = (one: Reign): boolean =>
     observationsOf(input, GAVE_UP, { observer: one.leader, fromMs: one.startMs + 1_000, toMs: later.timeMs })

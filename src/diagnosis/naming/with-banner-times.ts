@@ -41,10 +41,11 @@ function atStart(
   // The very first records of a start may differ from those of the last.
   const own = activity.get(banner.observer);
   const isAmidStart = starts.some(
-    (seen) => seen.file === banner.file && Math.abs(banner.timeMs - seen.timeMs) < COUNTED_MS,
+    ({ file, signal, timeMs }) =>
+      file === banner.file && signal !== FIRST_LINES_AGAIN && Math.abs(banner.timeMs - timeMs) < COUNTED_MS,
   );
   if (own === undefined || isAmidStart) return undefined;
-  const between = [banner.timeMs + COUNTED_MS, timeMs - COUNTED_MS] as const;
+  const between = [banner.timeMs + COUNTED_MS, timeMs - 2 * COUNTED_MS] as const;
   return between[0] < between[1] && own.count(...between) === 0 ? { ...banner, timeMs } : undefined;
 }
 

@@ -14,7 +14,8 @@ function ended(
   const lives = new Map(
     Object.entries(members).map(([name, [down, up, ending = 'unclean']]) => {
       const node = speaker(name);
-      return [node, [life(node, 0, down, ending), life(node, up, 400)]] as const;
+      const endBy = ending === 'orderly' ? says(down, node, 'process-stopping') : undefined;
+      return [node, [{ ...life(node, 0, down, ending), endBy }, life(node, up, 400)]] as const;
     }),
   );
   const complaints = [...lives.keys()].flatMap((node) => {
@@ -32,6 +33,12 @@ describe('a rolling restart', () => {
     expect(ended({ shop: [60, 68], 'shop-proxy': [60.5, 67, 'orderly'] })).toBe(1);
     expect(ended({ shop: [60, 68], 'shop-proxy': [65, 67, 'orderly'] })).toBe(0);
     expect(ended({ shop: [60, 68], 'mail-proxy': [60.5, 67, 'orderly'] })).toBe(0);
+  });
+  it('does not take the one member without a goodbye, where all others said theirs', () => {
+    expect(ended({ kv1: [60, 62, 'orderly'], kv2: [70, 95], kv3: [120, 122, 'orderly'] })).toBe(2);
+  });
+  it('does not take along a service that is away far longer than those stopped on purpose', () => {
+    expect(ended({ cart: [60, 62, 'orderly'], mail: [65, 90], web: [95, 97, 'orderly'] })).toBe(0);
   });
   it('may go in any order of names', () => {
     expect(ended({ kv1: [120, 126], kv2: [60, 65], kv3: [90, 95] })).toBe(3);

@@ -18,6 +18,16 @@ describe('a banner without a time', () => {
   it('is of the start that follows it, however many lines of settings lie between', () =>
     expect(timeOfBanner(work(0) + BANNER + ready(90))).toBe(atSecond(90)));
 
+  it('is of a start whose first record says nothing of a start', () =>
+    expect(timeOfBanner(work(0) + BANNER + hashicorp('89.99 [INFO]  raft: index=1') + ready(90))).toBe(
+      atSecond(90),
+    ));
+
+  it('stays with the start that was told just before it', () =>
+    expect(timeOfBanner(ready(5) + BANNER + hashicorp('19.99 [INFO]  raft: index=1') + ready(20))).toBe(
+      atSecond(5),
+    ));
+
   it('is not of a start that comes after other records', () =>
     expect(timeOfBanner(work(0) + BANNER + work(20) + ready(90))).toBeLessThan(atSecond(90)));
 });

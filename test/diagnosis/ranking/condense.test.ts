@@ -98,3 +98,18 @@ describe('consequences', () => {
     expect(titles(doubted, found('latency-spike', a, 101, doubted))).toHaveLength(2);
   });
 });
+
+describe('sure faults of one kind among fellows', () => {
+  const [first, second] = [speaker('kv1'), speaker('kv2')];
+  const crash = (node: Node, atS: number): Ranked => found('node-crash', node, atS);
+
+  it('stand in the order in which they came', () => {
+    expect(titles(crash(second, 130), crash(first, 100))[0]).toBe('node-crash of kv1');
+  });
+  it('keep their order where the earlier is not sure, or lasts into the other', () => {
+    expect(titles(crash(second, 130), { ...crash(first, 100), confidence: 0.6 })[0]).toBe(
+      'node-crash of kv2',
+    );
+    expect(titles(crash(second, 110), crash(first, 100))[0]).toBe('node-crash of kv2');
+  });
+});

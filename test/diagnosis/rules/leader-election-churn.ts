@@ -28,6 +28,21 @@ const consul = (...blocks: string[]): string =>
     ...blocks,
   );
 
+const THREE = [
+  [60, 2],
+  [80, 3],
+  [100, 1],
+] as const;
+/** Three elections, before each of which the one who led is out of reach of the two others. */
+const lostInTurn = Object.fromEntries(
+  [1, 2, 3].map((i) => {
+    const missed = [1, 2, 3].flatMap((lost, n) =>
+      lost === i ? [] : every(1, 57 + 20 * n, 68 + 20 * n, `warn "dial etcd${lost}:2380: no route to host"`),
+    );
+    return [`etcd${i}.log`, member(i, elections(i, THREE), ...missed)];
+  }),
+);
+
 export const leaderElectionChurn: RuleCases = {
   patterns: ['leader-election-churn'],
   fires: [
@@ -61,8 +76,15 @@ export const leaderElectionChurn: RuleCases = {
         ]),
       ),
     },
+    {
+      name: 'three leaders are lost in turn, never together',
+      pattern: 'leader-election-churn',
+      startS: 60,
+      logs: lostInTurn,
+    },
   ],
   quiet: [
+    { name: 'three elections, and nobody is missed', logs: cluster(THREE) },
     { name: 'one election', healthy: true, logs: cluster([[60, 2]]) },
     {
       name: 'elections minutes apart',
