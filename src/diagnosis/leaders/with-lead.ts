@@ -1,6 +1,6 @@
-import type { Observation } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
+import type { Reign } from './leadership.ts';
 
 /** These tell of leaders themselves. */
 const OF_LEADERS = new Set(['split-brain', 'leader-election-churn', 'quorum-loss', 'vote-manipulation']);
@@ -26,12 +26,14 @@ export function withLead({ leadership, isForming }: ClusterModel, fault: Hypothe
     .filter(({ startMs }) => startMs >= fromMs && startMs <= toMs)
     .find(({ leader, startMs }) => !fault.culprits.includes(leader) && !isForming(leader, startMs));
   const told = [
-    ...(before ? [`${before.leader.name} had the lead (${placeIn(before.seen)})`] : []),
-    ...(next ? [`${next.leader.name} took the lead at ${clock(next.startMs)} (${placeIn(next.seen)})`] : []),
+    ...(before ? [`${before.leader.name} had the lead (${placeOfClaim(before)})`] : []),
+    ...(next ? [`${next.leader.name} took the lead at ${clock(next.startMs)} (${placeOfClaim(next)})`] : []),
   ];
   return told.length === 0 ? fault : { ...fault, summary: `${fault.summary} ${told.join('; ')}.` };
 }
 
-function placeIn([first]: readonly Observation[]): string {
-  return `${first?.file}:${first?.line}`;
+/** Where the leader says so itself, else where another does. */
+function placeOfClaim({ leader, seen }: Reign): string {
+  const claim = seen.find(({ observer }) => observer === leader) ?? seen[0];
+  return `${claim?.file}:${claim?.line}`;
 }
