@@ -16,6 +16,8 @@ export interface Loss {
   isPair: boolean;
 }
 
+type Told = Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'>;
+
 /** Who wakes is missed a little longer: what it writes in the rest of a loss does not show that it ran. */
 const SURELY_AWAY = 0.75;
 
@@ -23,10 +25,7 @@ const SURELY_AWAY = 0.75;
  * A loss in words. It is called a cut only where the logs show one: the lost went on writing, or no route led to them. Of
  * one that wrote nothing, or has no log here, it is only known that it did not answer.
  */
-export function tellLoss(
-  input: Case,
-  loss: Loss,
-): Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'> {
+export function tellLoss(input: Case, loss: Loss): Told {
   const { edges, cut, startMs, endMs, isPair } = loss;
   const span = { fromMs: startMs, toMs: endMs ?? edges.at(-1)?.timeMs ?? startMs };
   const awayToMs = startMs + (span.toMs - startMs) * SURELY_AWAY;
@@ -38,6 +37,8 @@ export function tellLoss(
     ? `${who} could not reach each other`
     : `${who} ${cut.length > 1 ? 'were' : 'was'} cut off`;
   const isMissed = edges.some(({ subject }) => cut.includes(subject));
+  const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
+  if (silent.length > 0) return tellUnanswered(who, listNames(silent), what, startMs);
   if (!isMissed || cut.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
   const hasLog = cut.some((node) => input.activity.has(node));
@@ -53,6 +54,25 @@ export function tellLoss(
     firstMove: {
       lasting: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
       over: `find whether ${who} stood still at ${clock(startMs)} (its collector, its CPU limit, the hypervisor) or was cut off (link events, firewall changes): the metrics of its machine tell`,
+    },
+  };
+}
+
+/** Those that a caller waited for, where each has a log with no word of that time and there was a route to each. */
+function silentCallees(input: Case, edges: readonly Edge[], fromMs: number, toMs: number): Node[] {
+  const callees = distinct(edges.map(({ subject }) => subject));
+  const areSilent = callees.every((node) => input.activity.get(node)?.count(fromMs, toMs) === 0);
+  return areSilent && edges.every(({ seen }) => seen.signal !== 'no-route') ? callees : [];
+}
+
+function tellUnanswered(caller: string, callees: string, what: string, startMs: number): Told {
+  return {
+    title: `${caller} was cut off, or ${callees} stood still`,
+    summary: `${what}, which wrote nothing meanwhile: a cut link looks so, and so do servers that stand still together.`,
+    undecided: true,
+    firstMove: {
+      lasting: `call ${callees} from another machine than ${caller}: if they answer, look at its link; if not, at what they share (hypervisor, storage)`,
+      over: `see in the metrics of ${callees} whether they ran at ${clock(startMs)}: if so, look at the link of ${caller}; if not, at what they share (hypervisor, storage)`,
     },
   };
 }

@@ -8,11 +8,14 @@ import { atSecond, every, service } from '../write-log.ts';
 const work = (fromS: number, toS: number): string => every(1, fromS, toS, 'info "entry applied" "index":#');
 
 /** A loss from second 20 to 60; `links` are who lost whom (`n2>n1`), `ofFirst` is what n1 writes. */
-function told(links: string, { cut = ['n1'], ofFirst = work(0, 90), ofSecond = '' } = {}) {
+function told(
+  links: string,
+  { cut = ['n1'], ofFirst = work(0, 90), ofSecond = '', ofOthers = work(0, 90) } = {},
+) {
   const input = caseOf({
     'n1.log': service('n1')(ofFirst),
-    'n2.log': service('n2')(work(0, 90), ofSecond),
-    'n3.log': service('n3')(work(0, 90)),
+    'n2.log': service('n2')(ofOthers, ofSecond),
+    'n3.log': service('n3')(ofOthers),
   });
   const edges = links.split(' ').map((link): Edge => {
     const [observer, subject] = [nodeNamed(input, link.slice(0, 2)), nodeNamed(input, link.slice(3))];
@@ -59,5 +62,19 @@ describe('a cut', () => {
   it('is claimed of a silent one to which no route leads', () => {
     const ofSecond = '25 error "dial tcp n1:7000: connect: no route to host"';
     expect(told('n2>n1', { ofFirst, ofSecond }).title).toBe('n1 was cut off');
+  });
+});
+
+describe('a caller that reaches none of its servers', () => {
+  const ofOthers = `${work(0, 18)}\n${work(62, 90)}`;
+
+  it('is not said to be the one at fault where they all wrote nothing', () => {
+    expect(told('n1>n2 n1>n3', { ofOthers })).toMatchObject({
+      title: 'n1 was cut off, or n2 and n3 stood still',
+      undecided: true,
+    });
+  });
+  it('was cut off where one of them went on writing', () => {
+    expect(told('n1>n2 n1>n3', { ofOthers, ofSecond: work(30, 40) }).title).toBe('n1 was cut off');
   });
 });
