@@ -26,13 +26,28 @@ export function resyncLoop(model: ClusterModel): Hypothesis[] {
     .flatMap((alike) => episodesOf(alike, CALM_MS))
     .flatMap((copies) => {
       const often = [...groupBy(copies, ({ observer }) => observer).values()].filter(
-        (own) => own.length >= COPIES,
+        (own) => own.length >= COPIES && breaksEachTime(model, own),
       );
       return loopOf(
         model,
         copies.filter((seen) => often.some((own) => own.includes(seen))),
       );
     });
+}
+
+const MOSTLY = 0.75;
+
+/** Whether the source lost the replica between one copy and the next, or that tells of a break: some take copies as a matter of course. */
+function breaksEachTime({ input }: ClusterModel, copies: readonly Observation[]): boolean {
+  const broken = copies
+    .slice(1)
+    .filter(({ observer: replica, timeMs }, i) =>
+      observationsOf(input, BROKEN, { fromMs: copies[i]?.timeMs ?? timeMs, toMs: timeMs }).some(
+        ({ observer, signal, subjects }) =>
+          observer === replica ? signal === 'replication-broken' : subjects.includes(replica),
+      ),
+    );
+  return broken.length >= (copies.length - 1) * MOSTLY;
 }
 
 function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis[] {

@@ -27,7 +27,7 @@ export const resyncLoop: RuleCases = {
       pattern: 'replication-lag',
       culprits: ['cache2'],
       startS: 50,
-      logs: cluster('', copies(50, 110)),
+      logs: cluster(drops('cache2'), copies(50, 110)),
     },
     {
       name: 'all replicas of one source do, which drops each in turn',
@@ -38,7 +38,7 @@ export const resyncLoop: RuleCases = {
     },
   ],
   quiet: [
-    { name: 'a replica is copied once or twice', logs: cluster('', copies(50, 60)) },
+    { name: 'copies come often, and nothing breaks between them', logs: cluster('', copies(50, 110)) },
     { name: 'several replicas are copied twice each', logs: cluster('', copies(50, 60), copies(51, 60)) },
     {
       name: 'the copies follow a change of the source',
