@@ -82,7 +82,7 @@ export interface ClusterModel {
   isExcused: (node: Node, timeMs: number) => boolean;
 }
 
-/** One rule: proposes hypotheses of its patterns. Rules never read files, log, or know of each other. */
+/** One rule: proposes hypotheses of its patterns. Rules never read files or log; one may build on what another proposes. */
 export type Rule = (model: ClusterModel) => Hypothesis[];
 
 /** A proof from an observation. */

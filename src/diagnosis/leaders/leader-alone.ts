@@ -1,5 +1,6 @@
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import type { Edge } from '../links/reachability.ts';
 import { clock } from '../wording.ts';
 import type { Reign } from './leadership.ts';
 
@@ -24,17 +25,19 @@ export function leadersAlone(model: ClusterModel): Hypothesis[] {
 function besideOther({ input, outages }: ClusterModel, reign: Reign, other: Reign): Hypothesis[] {
   const { leader, startMs, seen } = reign;
   if (seen.some(({ observer }) => observer !== leader)) return [];
-  const missed = outages.flatMap(({ edges }) => edges).filter(({ subject }) => subject === leader);
+  const edges = outages.flatMap((outage) => outage.edges);
+  const missed = edges.filter(({ subject }) => subject === leader);
   const since = missed.filter(({ timeMs }) => timeMs > startMs + AFTER_MS);
-  // Where only the two miss each other, either may be the one that is cut off.
-  if (distinct(since.map((edge) => edge.seen.observer)).length < 2) return [];
-  const later = since.find((edge) => edge.seen.observer === other.leader);
+  // The two sides of a cut miss each other: it is alone where more miss it than miss the other.
+  const ofOther = edges.filter(({ subject, timeMs }) => subject === other.leader && timeMs > startMs);
+  if (witnessesIn(since) <= Math.max(1, witnessesIn(ofOther))) return [];
+  const later = since.find((edge) => edge.observer === other.leader);
   if (later === undefined || !missed.some(({ timeMs }) => timeMs < startMs - AFTER_MS)) return [];
   const gaveUp = (one: Reign): boolean =>
     observationsOf(input, GAVE_UP, { observer: one.leader, fromMs: one.startMs + 1_000, toMs: later.timeMs })
       .length > 0;
   if (gaveUp(reign) || gaveUp(other)) return [];
-  const nodes = distinct([leader, other.leader]);
+  const nodes = [leader, other.leader];
   return [
     {
       pattern: 'split-brain',
@@ -53,4 +56,8 @@ function besideOther({ input, outages }: ClusterModel, reign: Reign, other: Reig
       strength: 0.9,
     },
   ];
+}
+
+function witnessesIn(edges: readonly Edge[]): number {
+  return distinct(edges.map(({ observer }) => observer)).length;
 }

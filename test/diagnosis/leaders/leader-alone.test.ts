@@ -19,6 +19,16 @@ describe('a member that takes the lead while it is out of reach', () => {
   it('leads beside the other, whatever its term, and is the one at fault', () => {
     expect(found()).toMatchObject({ culprits: ['kv3'], title: 'kv3 made itself leader beside kv1' });
   });
+  it('is not alone where as many miss the other', () => {
+    const split = diagnoseLogs({
+      'kv1.log': service('kv1')(work, '2.5 info "kv1 became leader at term 2"', misses('kv3', 120)),
+      'kv2.log': service('kv2')(work, misses('kv3', 120)),
+      'kv3.log': service('kv3')(work, misses('kv1', 120), '60.5 info "kv3 became leader at term 9"'),
+      'kv4.log': service('kv4')(work, misses('kv1', 120)),
+      'kv5.log': service('kv5')(work, misses('kv1', 120)),
+    });
+    expect(split.map(({ title }) => title).join()).not.toContain('made itself leader');
+  });
   it('does not where it was back by then', () => {
     expect(found({ backS: 59 })).toBeUndefined();
   });
