@@ -45,7 +45,7 @@ export function allAtOnce(
     pattern,
     startMs,
     title: `all ${members.length} members ${fate.what} together`,
-    summary: `From ${clock(startMs)} on ${listNames(members)} ${fate.what}, and none of them saw another go: the cause is something that they share.`,
+    summary: `At ${clock(startMs)} ${listNames(members)} ${fate.what}, and none of them saw another go: the cause is something that they share.`,
     firstMove: { lasting: move, over: move },
     strength: Math.max(lost.strength, ...losses.map(({ strength }) => strength)),
     proofs: losses.flatMap(({ proofs }) => proofs),

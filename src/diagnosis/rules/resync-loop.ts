@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Span } from '../absences/silent-nodes.ts';
 import { type Observation, observationsOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
@@ -66,7 +67,6 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
   const [source, ...others] = nodes.slice(replicas.length);
   const who = listNames(replicas);
   const move = `compare what is written during one copy to ${who} with the log, backlog or buffer that the source keeps for it, and raise that (pattern snapshot-loop)`;
-  const kinds = [...groupBy(breaks, ({ templateId }) => templateId).values()];
   return [
     {
       pattern: 'replication-lag',
@@ -79,7 +79,7 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
       firstMove: { lasting: move, over: move },
       proofs: [
         ...[first, last].map((seen) => proofOf(seen, 5)),
-        ...kinds.flatMap((kind) => kind.slice(0, 1).map((seen) => proofOf(seen, 4))),
+        ...firstOfEach(breaks).map((seen) => proofOf(seen, 4)),
       ],
       absorbs: seemingAbsences(model, nodes, span),
       support: copies.length + breaks.length,
