@@ -1,12 +1,15 @@
-// Analyses incidents in a process of its own, so that the vocabulary can be cut before it is first used.
+// Analyses incidents in processes of their own, one a core, so that the vocabulary can be cut before it is first used.
 //   fork, then send { jobs: [{ incident, variant }], leaveOut: [systems], drop: ['signal\nphrase'] }; it answers with the
 //   findings of each job.
 
 import { fork } from 'node:child_process';
 import { cpSync, linkSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+
+/** Fewer jobs than these take less time than another process takes to start. */
+const JOBS_A_PROCESS = 20;
 
 /**
  * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, isOver, traits }]`.
@@ -14,12 +17,19 @@ import { fileURLToPath } from 'node:url';
  * (`signal\nphrase`), under whatever name they stand.
  */
 export async function analyse(jobs, leaveOut = [], drop = []) {
+  const count = Math.min(availableParallelism(), Math.ceil(jobs.length / JOBS_A_PROCESS));
+  const shares = Array.from({ length: count }, (_, share) => jobs.filter((_, i) => i % count === share));
+  const answers = await Promise.all(shares.map((share) => inChild({ jobs: share, leaveOut, drop })));
+  return jobs.map((_, i) => answers[i % count][Math.floor(i / count)]);
+}
+
+function inChild(request) {
   const child = fork(fileURLToPath(import.meta.url));
   return new Promise((resolve, reject) => {
     child.once('message', resolve);
     child.once('error', reject);
     child.once('exit', (status) => reject(new Error(`the analysis ended with status ${status}`)));
-    child.send({ jobs, leaveOut, drop });
+    child.send(request);
   });
 }
 
