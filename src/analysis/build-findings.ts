@@ -122,8 +122,8 @@ const RARELY_RIGHT = 0.25;
 const MOSTLY_RIGHT = 0.6;
 
 /**
- * What its rule states weakly, what is guessed, or what is seldom right, is never grave; a consequence is one step less grave than the
- * same thing as a cause.
+ * What its rule states weakly, what is guessed, may be benign or is seldom right, is never grave; a consequence is one
+ * step less grave than the same thing as a cause.
  */
 function severityOf(
   { hypothesis, causedBy, confidence }: Ranked,
@@ -135,7 +135,7 @@ function severityOf(
   const gravest = SEVERITIES.indexOf(
     confidence < RARELY_RIGHT
       ? 'low'
-      : confidence < SELDOM_RIGHT || hypothesis.guessed
+      : confidence < SELDOM_RIGHT || hypothesis.guessed || hypothesis.mayBeBenign
         ? 'medium'
         : 'critical',
   );

@@ -1,6 +1,14 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { outsetOf } from '../background/old-complaints.ts';
-import { type Case, factsOf, type Observation, observationsAbout, observationsOf } from '../case.ts';
+import {
+  type Case,
+  factsOf,
+  type Observation,
+  observationsAbout,
+  observationsOf,
+  placeOf,
+  placesOf,
+} from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import type { Absence } from './absences.ts';
 import { awaitedConnection } from './awaited-connection.ts';
@@ -195,14 +203,15 @@ function isOfStart(lives: readonly Life[], { timeMs }: Observation): boolean {
   );
 }
 
-/** What others say of missing a node in its silence. */
+/** What others say of missing a node in its silence; a connection that an operator has ended is no such word. */
 function missedIn(input: Case, node: Node, { fromMs, toMs }: Span): Observation[] {
   // Who is missed only in the very second in which it speaks again, as some clocks tell, was not missed in its silence.
   const endMs = toMs % 1_000 === 0 ? toMs - 1 : toMs;
-  return observationsAbout(input, node).filter(
-    (seen) =>
-      seen.observer !== node && MISSING.has(seen.signal) && seen.timeMs >= fromMs && seen.timeMs <= endMs,
+  const told = observationsAbout(input, node).filter(
+    ({ observer, timeMs }) => observer !== node && timeMs >= fromMs && timeMs <= endMs,
   );
+  const planned = placesOf(told.filter(({ signal }) => signal === 'planned-maintenance'));
+  return told.filter((seen) => MISSING.has(seen.signal) && !planned.has(placeOf(seen)));
 }
 
 /** Whether what both sides say fits a cut link better than a process that stood still. */

@@ -141,6 +141,8 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
     summary: `${node.name} wrote nothing from ${clock(absence.fromMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} missed it from ${clock(missed[0]?.timeMs ?? absence.fromMs)} on.` : ''}`,
     undecided: isUndecided,
+    // It may have had nothing to do.
+    mayBeBenign: missed.length + waking.length === 0,
     proofs: proofsOf(model, absence),
     support: missed.length + waking.length + 2,
     strength: Math.max(0.05, Math.min(isUndecided ? MOST_IF_OPEN : 0.95, strength)),

@@ -28,7 +28,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
     const last = episode.at(-1);
     if (!first || !last) continue;
     if (
-      countOf(episode) < neededIn(model.input, betweenNodes(episode) ? AT_LEAST : AT_LEAST + 1) ||
+      isSlip(model.input, episode) ||
       (episode.every((seen) => isOfStop(model, seen)) && !rejectsCertificate(model.input, first, last)) ||
       (areMoments(episode) && episode.every((seen) => isOfHandover(model, seen))) ||
       cameTooLate(model, first, last) ||
@@ -104,9 +104,17 @@ function othersThan(culprit: Node, episode: readonly Observation[]): string {
   return others.length > 0 && others.length <= 2 ? others.map(({ name }) => name).join(' or ') : 'others';
 }
 
-/** Whether both ends are nodes that speak: then two refusals are no slip of a finger. */
-function betweenNodes(episode: readonly Observation[]): boolean {
-  return episode.some((seen) => seen.subjects.some((node) => node.speakers.length > 0));
+/**
+ * Whether refusals are too few to be more than a slip of a finger. Between nodes that speak two records are enough; a stranger
+ * must try more often, and a server may write several kinds of record for each try.
+ */
+function isSlip(input: Case, episode: readonly Observation[]): boolean {
+  if (episode.some(({ subjects }) => subjects.some((node) => node.speakers.length > 0)))
+    return countOf(episode) < neededIn(input, AT_LEAST);
+  const tries = [...groupBy(episode, ({ observer }) => observer).values()].map((own) =>
+    Math.max(...[...groupBy(own, ({ templateId }) => templateId).values()].map(countOf)),
+  );
+  return tries.reduce((sum, count) => sum + count, 0) < neededIn(input, AT_LEAST + 1);
 }
 
 const MANY_STRANGERS = 5;

@@ -245,6 +245,18 @@ export const refusedLogins: RuleCases = {
   ],
   quiet: [
     {
+      name: 'two tries of a stranger, each told in two records',
+      logs: {
+        'mill.log': app(
+          'mill',
+          ...[50, 60].flatMap((s) => [
+            `${s} error "10.1.0.77:4${s}1: authentication error"`,
+            `${s} info "link to 10.1.0.77:4${s}1 is closed for good reason: Authentication Failure"`,
+          ]),
+        ),
+      },
+    },
+    {
       name: 'a member that has no certificate to show any more while it is stopped as planned',
       logs: {
         'etcd1.log': etcdMember(

@@ -1,0 +1,28 @@
+// What planned work and idleness look like too is told, and is no alarm; the logs are written for the tests.
+import { describe, expect, it } from 'vitest';
+import { diagnoseLogs } from './diagnose-logs.ts';
+import { every, log4j } from './write-log.ts';
+
+const start = (second: number): string =>
+  `${second} INFO Starting server version 2.1\n${second + 0.2} INFO ready to accept connections`;
+const work = (fromS: number, toS: number): string => every(0.5, fromS, toS, 'INFO wove row #');
+const refused = (fromS: number, toS: number): string =>
+  every(0.4, fromS, toS, 'ERROR call to loom1 failed: connection refused');
+
+/** The severity of the death of a member that writes last at second 50 and starts again at `backS`. */
+function severityWith(backS: number, own: string, others: string): string | undefined {
+  return diagnoseLogs({
+    'loom1.log': log4j(start(0), work(1, 50), start(backS), work(backS + 1, 120), own),
+    'loom2.log': log4j(start(0), work(1, 120), others),
+  }).find(({ pattern }) => pattern === 'node-crash')?.severity;
+}
+
+describe('a process that ends without a goodbye', () => {
+  it('is no alarm where it is back at once, as after a restart', () =>
+    expect(severityWith(51, '', refused(50, 51))).toBe('medium'));
+  it('is no alarm where nobody missed it', () => expect(severityWith(75, '', '')).toBe('medium'));
+  it('is an alarm where others missed it for long', () =>
+    expect(severityWith(75, '', refused(50, 75))).toBe('critical'));
+  it('is an alarm where its next start says that it had crashed', () =>
+    expect(severityWith(51, '51.1 WARN recovering after a crash', refused(50, 51))).toBe('critical'));
+});
