@@ -128,6 +128,66 @@
   says: [short write to the journal file]
   silent: [write error on the socket]
 
+- signal: data-corruption
+  words:
+    - [checksum, checksums, crc, page, block, segment, sstable, metafile, data file]
+    - [corrupt*, damaged, invalid, mismatch*, not match, torn]
+  says: [torn page in segment 7]
+  silent: [verified the checksum of segment 7]
+
+- signal: replication-diverged
+  words:
+    - [hash, hashes, checksum, checksums, cksum, cksums, state, data, rows, replica, replicas, consensus]
+    - [differ, differs, diverge*, inconsisten*, must match]
+  says: [the hashes of two replicas differ]
+  silent: [the replicas are consistent]
+
+- signal: slow-disk
+  words:
+    - [sync, fsync*, fdatasync, flush*, write, writing, commit]
+    - [took, duration, elapsed]
+    - [expected, threshold]
+  says: ['sync took 4.1 s, expected under 1 s']
+  silent: [sync took 4 ms]
+
+- signal: pool-exhausted
+  words:
+    - [no connection, no connections, no worker, no workers, no slot, no slots, no thread, no threads]
+    - [available, free, idle]
+  says: [no connection was free in time]
+  silent: [a connection is available]
+
+- signal: connections-exhausted
+  words:
+    - [too many, reject*, refus*]
+    - [connection, connections, clients, sessions, queries]
+    - [maximum, simultaneous]
+  says: ['connection rejected: at the maximum of 15']
+  silent: [the maximum of connections is 15]
+
+- signal: message-dropped
+  words:
+    - [output buffer, send buffer, send queue, outbound queue, outgoing queue]
+    - [limit, limits, overflow*, overrun, full]
+  says: [client closed for its output buffer limit]
+  silent: [the send queue is empty]
+
+- signal: version-mismatch
+  words:
+    - [version]
+    - [format, protocol, schema, wire, api]
+    - [unsupported, not support*, incompatible, mismatch*, too old, too new, cant handle, cannot handle]
+  says: [file format version 11 is too new]
+  silent: [protocol version 3 agreed]
+
+- signal: clock-difference
+  words:
+    - [clock, clocks, time]
+    - [offset, differs, differ]
+    - [too large, too big, too great, exceed*, from ours]
+  says: [the time offset is too big]
+  silent: [the time offset is 2 ms]
+
 - signal: startup-failed
   words:
     - [boot, startup, start up, bootstrap, initialisation, initialization]
@@ -222,3 +282,11 @@
     - [stopped, stopping, exiting, terminating, shutting down, goodbye, bye]
   says: [Stopped]
   silent: [stopwatch reset]
+
+# Only beside a duration as long as the silence before the record: see tell-lost-time.ts.
+- signal: pause-noted
+  words:
+    - [timer, timers, tick, ticks, loop, watchdog, heartbeat, keepalive, scheduled, slept, sleep, woke, wakeup, jumped, delay,
+       late, overdue, inactive, stall*, paused, suspended, frozen, no event, no events]
+  says: [the main loop overran by 21.3 s]
+  silent: [the export was written in 21.3 s]

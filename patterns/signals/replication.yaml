@@ -486,6 +486,7 @@
   about: self
   phrases:
     any:
+      - 'full {resync|sync|resynchronization|synchronization} from {master|primary|leader|source}'
       - '{receiving|installing|downloading|fetching} {a snapshot|snapshot|full snapshot|a full copy} from'
       - 'starting {a full|full} {resync|resynchronization|resynchronisation}'
     redis:

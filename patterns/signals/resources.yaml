@@ -709,6 +709,8 @@
   about: self
   phrases:
     any:
+      - '{connection|client|session} limit <any> {reached|exceeded}'
+      - '{connection|client|session} limit <any> is {reached|exceeded}'
       - 'too many {simultaneous|concurrent|parallel|open|active} {queries|connections|sessions|clients}'
       - 'too many {connections|clients|sessions|sockets}'
       - 'too many open connections'
@@ -864,6 +866,7 @@
     - 'no more {sessions|connections} to {close|clean|expire|drain}'
   cases:
     says:
+      - '10:00:04 refused: the connection limit (60) is reached'
       - '2026-11-22 16:47:12 UTC [9454] app@shop FATAL:  remaining connection slots are reserved for non-replication superuser connections'
       - '{"err":"sorry, too many clients already","code":"53300"}'
       - 'http: Accept error: accept tcp [::]:8080: accept4: too many open files; retrying in 1s'

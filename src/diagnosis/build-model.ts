@@ -36,6 +36,7 @@ import { nameSuccessor } from './naming/name-successor.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
 import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
+import { tellLostTime } from './naming/tell-lost-time.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withBannerTimes } from './naming/with-banner-times.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
@@ -57,6 +58,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   tellVanishedNames,
   tellListedChanges,
   tellLateTimeouts,
+  tellLostTime,
   forgiveNewcomers,
   nameAttempts,
   nameSharedServer,

@@ -85,6 +85,13 @@ export interface Case {
   templateText: (id: number) => string;
 }
 
+/** A case with more observations, all in order of time. */
+export function caseWith(input: Case, more: readonly Observation[]): Case {
+  if (more.length === 0) return input;
+  const observations = [...input.observations, ...more];
+  return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
+}
+
 /** Where a record stands: one record may state several things. */
 export function placeOf({ file, line }: Pick<Observation, 'file' | 'line'>): string {
   return `${file}:${line}`;

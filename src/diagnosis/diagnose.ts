@@ -1,11 +1,11 @@
 import { outsetOf } from './background/old-complaints.ts';
 import { GOES_ON, partEveryday, restsOn, withOldBeside, withOldInFull } from './background/old-trouble.ts';
-import { type Case, placesOf } from './case.ts';
+import { type Case, caseWith, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withLead } from './leaders/with-lead.ts';
-import { caseWith, type Proposal, propose } from './proposal.ts';
+import { type Proposal, propose } from './proposal.ts';
 import { afterRestart } from './ranking/after-restart.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';

@@ -1,5 +1,5 @@
 import { buildModel } from './build-model.ts';
-import type { Case, Observation } from './case.ts';
+import type { Case } from './case.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { untilBack } from './links/until-back.ts';
 import { loopsWithDamage } from './ranking/loops-with-damage.ts';
@@ -27,10 +27,4 @@ export function propose(input: Case): Proposal {
     model,
     hypotheses: hypotheses.map((hypothesis) => ofPlannedStop(model, sinceRelease(model, hypothesis))),
   };
-}
-
-/** A case with more observations, all in order of time. */
-export function caseWith(input: Case, more: readonly Observation[]): Case {
-  const observations = [...input.observations, ...more];
-  return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
 }

@@ -17,6 +17,9 @@ export const CRASH_REPORT = 'crash-report';
 /** A warning or an error in words that the vocabulary lacks. */
 export const PROBLEM = 'problem';
 
+/** A record in such words that tells how long a timer or a loop was held up, or waited. */
+export const TIME_TOLD = 'time-told';
+
 const ENDS = new Set(['process-stopping', 'panic', 'startup-failed']);
 
 /** Whether what a record states is that its process ends. */

@@ -78,6 +78,11 @@ describeRule('hints', {
 
 /** What a hint is of, words that hint at it, and words that come near. */
 const TROUBLES = [
+  ['data-corruption', 'torn page in the ledger', 'turned a page in the ledger'],
+  ['state-divergence', 'the hashes of the ledger differ', 'the hashes of the ledger agree'],
+  ['slow-disk', 'sync of the ledger took far more than expected', 'sync of the ledger took little'],
+  ['connection-exhaustion', 'no worker came free', 'a worker came free'],
+  ['version-skew', 'ledger format version # is too new', 'ledger format version # was read'],
   ['message-duplication', 'job # was run a second time', 'job # was run'],
   ['message-loss', 'some events never arrived', 'some events arrived'],
   ['message-reordering', 'update # seems reordered', 'update # came in order'],

@@ -1,3 +1,4 @@
+import { longestDurationMs } from '../../diagnosis/absences/told-duration.ts';
 import { type Observation, placeOf, placesOf } from '../../diagnosis/case.ts';
 import { VAGUE } from '../../diagnosis/guesses/spells.ts';
 import type { Sighting } from '../../facts/fact.ts';
@@ -8,7 +9,7 @@ import { sightingOf } from '../../facts/sighting.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
-import { PROBLEM } from '../../scan/unworded-sighting.ts';
+import { PROBLEM, TIME_TOLD } from '../../scan/unworded-sighting.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
 import type { Template } from '../../templates/template-miner.ts';
 import type { NodeSightings } from './observe.ts';
@@ -16,10 +17,14 @@ import type { NodeSightings } from './observe.ts';
 const HARMLESS = ['connection-probe', 'not-ready-yet'];
 const MAX_RECORDS = 2_000;
 const MAX_OF_A_KIND = 100;
+/** Shorter times are those of everyday work. */
+const LONG_MS = 5_000;
+/** Its hint says nothing without a duration. */
+const OF_TIMERS = 'pause-noted';
 
 /**
  * The records of each node that no phrase knows, as sightings of what their single words hint at; warnings and errors
- * without a hint as `PROBLEM`. The rarest kinds first, up to a limit.
+ * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`. The rarest kinds first, up to a limit.
  */
 export function unwordedRecords(
   collectors: ReadonlyMap<Node, FactCollector>,
@@ -27,7 +32,8 @@ export function unwordedRecords(
   { hints }: Catalogue,
   templates: readonly Template[],
 ): NodeSightings[] {
-  const hintIn = hintFinder(hints);
+  const hintIn = hintFinder(hints.filter(({ signal }) => signal !== OF_TIMERS));
+  const isOfTimer = hintFinder(hints.filter(({ signal }) => signal === OF_TIMERS));
   const texts = new Map(templates.map(({ id, text }) => [id, text]));
   const known = placesOf(
     worded.filter(
@@ -44,10 +50,14 @@ export function unwordedRecords(
     sightings: rarestOf(kinds).flatMap(([templateId, kind]) =>
       recordsOf(kind, texts.get(templateId) ?? '').flatMap(({ spot, words }) => {
         if (spot.timeMs === undefined || known.has(placeOf(spot)) || excused.has(momentOf(spot))) return [];
-        const signal = hintIn(words) ?? (isProblem(kind.level) ? PROBLEM : undefined);
-        if (signal === undefined) return [];
         const speaker = observer.speakers[0] ?? '';
-        return { signal, speaker, ...spot, placedMs: spot.timeMs, level: kind.level, templateId, ...BARE };
+        const said = { speaker, ...spot, placedMs: spot.timeMs, level: kind.level, templateId, ...BARE };
+        const signal = hintIn(words) ?? (isProblem(kind.level) ? PROBLEM : undefined);
+        const ms = longestDurationMs(words) ?? 0;
+        return [
+          ...(signal === undefined ? [] : [{ signal, ...said }]),
+          ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, ...said, attrs: { ms } }]),
+        ];
       }),
     ),
   }));

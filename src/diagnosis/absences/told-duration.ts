@@ -7,13 +7,15 @@ export function toldMs(seen: Observation): number | undefined {
 }
 
 const DURATION = /(?<![\w.])(\d{1,9}(?:\.\d{1,9})?) ?([a-zµ]{1,12})(?![\w])/g;
+/** `PT25.3S` (ISO 8601). */
+const ISO_SECONDS = /PT([\d.]{1,19})S/g;
 /** Hours and days are settings and ages, not times that a process lost. */
 const LONGEST_UNIT_MS = 60_000;
 
 /** The longest duration with a unit that a text names, in ms; undefined where it names none. */
-function longestDurationMs(text: string): number | undefined {
+export function longestDurationMs(text: string): number | undefined {
   let longest: number | undefined;
-  for (const [, number, unit = ''] of text.matchAll(DURATION)) {
+  for (const [, number, unit = ''] of text.replace(ISO_SECONDS, '$1s').matchAll(DURATION)) {
     const factor = unitMs(unit);
     if (factor === undefined || factor > LONGEST_UNIT_MS) continue;
     const ms = Number(number) * factor;

@@ -1,9 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, type Observation, placeOf, placesOf } from '../case.ts';
+import { type Case, caseWith, type Observation, placeOf, placesOf } from '../case.ts';
 import { loneComplaints } from '../guesses/lone-complaints.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
-import { caseWith, type Proposal, propose } from '../proposal.ts';
+import { type Proposal, propose } from '../proposal.ts';
 import { oldComplaints } from './old-complaints.ts';
 import { passersBy, withoutHangUps } from './passers-by.ts';
 

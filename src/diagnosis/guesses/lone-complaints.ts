@@ -14,7 +14,6 @@ const SILENT: Meaning = ['network-partition', (who, whom) => `${whom} does not a
 /** The first that a record states counts. */
 const MEANINGS: Readonly<Record<string, Meaning>> = {
   'read-only-rejected': ['stale-leader', (who, whom) => `${whom} is read-only, and ${who} writes to it`],
-  'disk-error': ['disk-full', (who) => `the disk of ${who} takes no writes`],
   overload: ['throughput-collapse', (who) => `work of ${who} is turned away as too much`],
   'connection-refused': ['node-crash', (who, whom) => `${whom} refuses the connections of ${who}`],
   'connection-reset': ['node-crash', (who, whom) => `${whom} breaks the connections of ${who}`],
@@ -73,8 +72,7 @@ function complaintOf({ first, records, fromMs, toMs }: Spell, [pattern, title]: 
   const { size } = placesOf(records);
   return {
     pattern,
-    // Only its disk is a node's own.
-    culprits: pattern === 'disk-full' ? [observer] : named,
+    culprits: named,
     nodes: distinct(named, [observer]),
     startMs: fromMs,
     endMs: toMs,

@@ -1,6 +1,6 @@
 import { partEveryday } from '../background/old-trouble.ts';
-import { placeOf, placesOf } from '../case.ts';
-import { caseWith, type Proposal, propose } from '../proposal.ts';
+import { caseWith, placeOf, placesOf } from '../case.ts';
+import { type Proposal, propose } from '../proposal.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
 import { loneComplaints } from './lone-complaints.ts';

@@ -31,11 +31,16 @@ const GROUP =
 /** `queue 'billing'`. */
 const NAMED_GROUP = /(?<![a-z])queue '([^']{1,120})'/i;
 
+/** The group that a claim of leadership is for, where it names one. */
+export function groupOf({ attrs, text }: Observation): string | undefined {
+  return attrs.word ?? (GROUP.exec(text) ?? NAMED_GROUP.exec(text))?.[1];
+}
+
 /** The claims of each software whose members lead different groups: as a phrase tells them, or a label. */
 function ofSeveralGroups(claims: readonly Observation[]): Observation[] {
   const groups = new Map<string, string>();
   for (const seen of claims) {
-    const group = seen.attrs.word ?? (GROUP.exec(seen.text) ?? NAMED_GROUP.exec(seen.text))?.[1];
+    const group = groupOf(seen);
     if (group !== undefined) groups.set(placeOf(seen), group);
   }
   const grouped = claims.filter((seen) => groups.has(placeOf(seen)));

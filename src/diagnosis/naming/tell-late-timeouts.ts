@@ -1,4 +1,4 @@
-import { type Case, type Observation, observationsOf } from '../case.ts';
+import { type Case, caseWith, type Observation, observationsOf } from '../case.ts';
 
 /** A timer may be so late in a process that runs, and other threads may write in the last moment. */
 const SLACK_MS = 1_000;
@@ -19,6 +19,5 @@ export function tellLateTimeouts(input: Case): Case {
   const late = observationsOf(input, ['connection-timeout'])
     .filter(isLate)
     .map((seen): Observation => ({ ...seen, signal: 'pause-noted', subjects: [], named: [] }));
-  if (late.length === 0) return input;
-  return { ...input, observations: [...input.observations, ...late].sort((a, b) => a.timeMs - b.timeMs) };
+  return caseWith(input, late);
 }

@@ -3,10 +3,11 @@ import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 /** One pattern on one culprit at one time is one hypothesis; what a wider one tells the whole of is left out. */
 export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
   const kept: Hypothesis[] = [];
-  const told = hypotheses.flatMap((hypothesis) => hypothesis.absorbs ?? []);
+  const told = hypotheses.flatMap((by) => (by.absorbs ?? []).map((other) => ({ by, other })));
   const isTold = (hypothesis: Hypothesis): boolean =>
     told.some(
-      (other) =>
+      ({ by, other }) =>
+        by !== hypothesis &&
         other.pattern === hypothesis.pattern &&
         Math.abs(other.startMs - hypothesis.startMs) < 1_000 &&
         hypothesis.culprits.every((node) => other.culprits.includes(node)),

@@ -96,7 +96,10 @@ const WAKE_MS = 30_000;
 function isInWakeOf(fault: Hypothesis, effect: Hypothesis, catalogue: Catalogue): boolean {
   if (fault.background || SYMPTOMS.has(fault.pattern) || fault.unspecific) return false;
   // No slowness elsewhere ends a process.
-  const lead = fault.pattern === 'node-crash' && !effect.unspecific ? WEAKER_BY : 0;
+  const isDeath = fault.pattern === 'node-crash' && !effect.unspecific;
+  // What is in flight when a link breaks comes again when it heals.
+  const isResent = AWAY.has(fault.pattern) && effect.pattern === 'message-duplication';
+  const lead = isDeath || isResent ? WEAKER_BY : 0;
   if (fault.strength < SURE || fault.strength + lead <= effect.strength || !hasTime(effect)) return false;
   const afterMs = effect.startMs - fault.startMs;
   if (afterMs < -CLEARLY_MS || afterMs > WAKE_MS) return false;

@@ -116,7 +116,7 @@ const STUCK: StatedFault = {
 export function conflicts(model: ClusterModel): Hypothesis[] {
   const circular = [...deadlocks(model), ...lockCircles(model)];
   const busy = livelocks(model);
-  return heldBackAtSource(model, statedFaults(model, LAG)).concat(
+  return replicationLags(model).concat(
     statedFaults(model, STUCK),
     statedFaults(model, STRANDED),
     statedFaults(model, LOCKED),
@@ -129,6 +129,11 @@ export function conflicts(model: ClusterModel): Hypothesis[] {
     handedBack(model),
     lostUpdates(model),
   );
+}
+
+/** Replicas that are said to be behind, or to have lost their source. */
+export function replicationLags(model: ClusterModel): Hypothesis[] {
+  return heldBackAtSource(model, statedFaults(model, LAG));
 }
 
 const STOPPED_MS = 5_000;

@@ -26,6 +26,7 @@ import { withoutForwarded } from '../links/without-forwarded.ts';
 import { withoutHearsay } from '../links/without-hearsay.ts';
 import { looksDead, withoutRefused } from '../links/without-refused.ts';
 import { withoutWaiters } from '../links/without-waiters.ts';
+import { oncePerModel } from '../once-per-model.ts';
 
 const FLAPS = 3;
 const OVER_AFTER_MS = 20_000;
@@ -43,9 +44,9 @@ const REFUSALS = 2;
  * Nodes that could not reach each other while their processes lived: a partition; one that leaves and comes back
  * again and again is flapping; one that refuses connections and says nothing itself is taken to be dead.
  */
-export function networkPartition(model: ClusterModel): Hypothesis[] {
-  return model.outages.flatMap((outage) => explain(model, outage));
-}
+export const networkPartition = oncePerModel((model) =>
+  model.outages.flatMap((outage) => explain(model, outage)),
+);
 
 function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
   const waits = placesOf(

@@ -1,4 +1,5 @@
 import type { GrowthFact } from '../../facts/fact.ts';
+import { isProblem } from '../../logs/is-problem.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
@@ -12,6 +13,17 @@ const DISK_FULL: StatedFault = {
   atLeast: 1,
   strength: [0.88, 0.96],
   title: (who) => `${who} ran out of disk space`,
+};
+
+/** A device that fails or is read-only looks like a full one to those who write, and is mended at the same place. */
+const DISK_FAILS: StatedFault = {
+  pattern: 'disk-full',
+  signals: ['disk-error'],
+  atLeast: 1,
+  strength: [0.48, 0.58],
+  title: (who) => `the disk of ${who} fails, or is full`,
+  // Sockets fail with the same error, and so do the drives of a peer that is away.
+  unless: ({ level, subjects }) => !isProblem(level) || subjects.length > 0,
 };
 
 const SLOW_DISK: StatedFault = {
@@ -70,7 +82,7 @@ function dependencyFails(model: ClusterModel, seen: Observation): boolean {
 
 /** Disk, memory, connections: what the software says it has run out of. */
 export function resources(model: ClusterModel): Hypothesis[] {
-  return [DISK_FULL, SLOW_DISK, MEMORY, WAITS]
+  return [DISK_FULL, DISK_FAILS, SLOW_DISK, MEMORY, WAITS]
     .flatMap((fault) => statedFaults(model, fault))
     .concat(
       statedFaults(model, CONNECTIONS).map(

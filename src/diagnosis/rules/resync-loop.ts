@@ -4,9 +4,10 @@ import type { Span } from '../absences/silent-nodes.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { during } from '../wording.ts';
+import { replicationLags } from './conflicts.ts';
 import { networkPartition } from './network-partition.ts';
 import { processPause } from './process-pause.ts';
 
@@ -65,6 +66,7 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
     breaks.map(({ observer }) => observer),
   );
   const [source, ...others] = nodes.slice(replicas.length);
+  const lags = lagsOf(model, replicas, span);
   const who = listNames(replicas);
   const move = `compare what is written during one copy to ${who} with the log, backlog or buffer that the source keeps for it, and raise that (pattern snapshot-loop)`;
   return [
@@ -72,7 +74,7 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
       pattern: 'replication-lag',
       culprits: replicas.length > 1 && source && others.length === 0 ? [source] : replicas,
       nodes,
-      startMs: first.timeMs,
+      startMs: Math.min(first.timeMs, ...lags.map(({ startMs }) => startMs)),
       endMs: endOfTrouble(model.input, copies),
       title: `${who} ${replicas.length > 1 ? 'are' : 'is'} copied in full again and again`,
       summary: `${who} began ${copies.length} full copies ${during(span.fromMs, span.toMs)}, without a restart or a new source: after none could a replica follow for long.`,
@@ -81,7 +83,7 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
         ...[first, last].map((seen) => proofOf(seen, 5)),
         ...firstOfEach(breaks).map((seen) => proofOf(seen, 4)),
       ],
-      absorbs: seemingAbsences(model, nodes, span),
+      absorbs: [...seemingAbsences(model, nodes, span), ...lags],
       support: copies.length + breaks.length,
       strength: Math.min(0.92, 0.64 + 0.04 * copies.length),
     },
@@ -98,6 +100,15 @@ function seemingAbsences(model: ClusterModel, nodes: readonly Node[], { fromMs, 
       culprits.every((node) => nodes.includes(node)) &&
       startMs > fromMs - NEAR_MS &&
       startMs < toMs,
+  );
+}
+
+/** That the replicas fell behind is how the loop begins. */
+function lagsOf(model: ClusterModel, replicas: readonly Node[], { fromMs, toMs }: Span): Hypothesis[] {
+  return replicationLags(model).filter(
+    (lag) =>
+      lag.culprits.every((node) => replicas.includes(node)) &&
+      overlap(lag, { startMs: fromMs, endMs: toMs }, 0),
   );
 }
 

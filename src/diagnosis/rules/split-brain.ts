@@ -5,6 +5,7 @@ import { leadersAlone } from '../leaders/leader-alone.ts';
 import type { Reign } from '../leaders/leadership.ts';
 import { rivalLeaders } from '../leaders/rival-leaders.ts';
 import { unseatedLeaders } from '../leaders/unseated-leader.ts';
+import { groupOf } from '../leaders/without-shards.ts';
 import { clock, duration } from '../wording.ts';
 
 const HANDOVER_MS = 5_000;
@@ -27,7 +28,7 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     const before = reigns
       .slice(0, i)
       .findLast((other) => other.leader !== reign.leader && other.leader.family === reign.leader.family);
-    if (!before) return;
+    if (!before || !areOfOneGroup(before, reign)) return;
     const deposed = before.leader;
     if (!isAlive(model, deposed, reign.startMs)) return;
     const resigned = resignationOf(model, before, reign);
@@ -103,6 +104,11 @@ function isFenced({ isForming }: ClusterModel, before: Reign, reign: Reign): boo
   if (before.term === undefined || reign.term === undefined) return false;
   const isWon = reign.seen.some(({ observer }) => observer === reign.leader);
   return before.term !== reign.term || !isWon || isForming(reign.leader, reign.startMs);
+}
+
+/** Whether two claim the same office: the leader of a queue is no rival of the leader of the cluster. */
+function areOfOneGroup(before: Reign, reign: Reign): boolean {
+  return reign.seen.some((seen) => before.seen.some((other) => groupOf(other) === groupOf(seen)));
 }
 
 /** Whether a machine runs several programs that each choose a leader, a log each, and the two lead in different ones. */

@@ -13,7 +13,6 @@ describe('the errors of a client whose server has no log here', () => {
   it.each([
     [READ_ONLY, 'stale-leader', []],
     ['"Error code: 429 - Rate limit reached"', 'throughput-collapse', []],
-    ['"[Errno 30] Read-only file system"', 'disk-full', ['shop']],
     ['"dial tcp 10.0.3.4:5432: i/o timeout"', 'network-partition', ['10.0.3.4']],
   ])('are told as what they most often mean, and as no alarm: %s', (text, pattern, culprits) => {
     expect(causesOf(errors(text))).toMatchObject([{ pattern, culprits, severity: 'medium' }]);

@@ -18,6 +18,21 @@ function patternsWhereLeading(program: 'store' | 'planner'): string[] {
   }).map(({ pattern }) => pattern);
 }
 
+/** The same in one program, where each says what it leads. */
+function patternsWhereLeadingOf(first: string, second: string): string[] {
+  return diagnoseLogs({
+    'host1.log': log4j(work, `5 ${LEADS} ${first}`),
+    'host2.log': log4j(work, `60 ${LEADS} ${second}`, every(3, 50, 90, 'WARN lost contact with host1')),
+  }).map(({ pattern }) => pattern);
+}
+
+describe('two members that both lead', () => {
+  it('are a split brain where they lead the same queue', () =>
+    expect(patternsWhereLeadingOf("(queue 'orders')", "(queue 'orders')")).toContain('split-brain'));
+  it('are none where one leads the cluster and the other a queue', () =>
+    expect(patternsWhereLeadingOf('', "(queue 'orders')")).not.toContain('split-brain'));
+});
+
 describe('two machines that both lead', () => {
   it('are a split brain where they do in one program', () =>
     expect(patternsWhereLeading('store')).toContain('split-brain'));

@@ -26,6 +26,20 @@ describe('causes and consequences', () => {
   it('puts a full disk above the crash that it brings about', () => {
     expect(told(ranked(crash, full))).toEqual(['disk-full', 'node-crash<disk-full']);
   });
+  it('takes messages that come twice as a cut heals for its doing, and not those that came twice before', () => {
+    const cut = guess('network-partition', [b], 50, 80, { strength: 0.75 });
+    const twice = (fromS: number) => guess('message-duplication', [c], fromS, 79, { strength: 0.85 });
+    expect(told(ranked(cut, twice(78)))).toEqual([
+      'network-partition',
+      'message-duplication<network-partition',
+    ]);
+    expect(told(ranked(cut, twice(20)))).toEqual(['message-duplication', 'network-partition']);
+  });
+  it('keeps a hypothesis that absorbs a lesser one of its own pattern, node and time', () => {
+    const part = guess('replication-lag', [b], 50, 60, { strength: 0.5 });
+    const whole = guess('replication-lag', [b], 50, 90, { absorbs: [part] });
+    expect(ranked(part, whole).map(({ hypothesis }) => hypothesis)).toEqual([whole]);
+  });
   it('holds refused logins for no cause of what began clearly before them', () => {
     const refused = guess('tls-auth-failure', [a], 60, 90, { strength: 0.94, nodes: [a, b] });
     const early = guess('quorum-loss', [b], 50, 80);
