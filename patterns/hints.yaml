@@ -130,21 +130,28 @@
 
 - signal: data-corruption
   words:
-    - [checksum, checksums, crc, page, block, segment, sstable, metafile, data file]
-    - [corrupt*, damaged, invalid, mismatch*, not match, torn]
-  says: [torn page in segment 7]
+    - [checksum, checksums, crc]
+    - [invalid, bad, mismatch*, not match]
+  says: [the crc of segment 7 is bad]
   silent: [verified the checksum of segment 7]
+
+- signal: data-corruption
+  words:
+    - [page, block, segment, sstable, data file]
+    - [corrupt*, damaged, torn]
+  says: [torn page in segment 7]
+  silent: [invalid page number]
 
 - signal: replication-diverged
   words:
-    - [hash, hashes, checksum, checksums, cksum, cksums, state, data, rows, replica, replicas, consensus]
+    - [hash, hashes, checksum, checksums, cksum, cksums, replica, replicas, consensus]
     - [differ, differs, diverge*, inconsisten*, must match]
   says: [the hashes of two replicas differ]
-  silent: [the replicas are consistent]
+  silent: [the cart is in an inconsistent state]
 
 - signal: slow-disk
   words:
-    - [sync, fsync*, fdatasync, flush*, write, writing, commit]
+    - [sync, fsync*, fdatasync, flush*]
     - [took, duration, elapsed]
     - [expected, threshold]
   says: ['sync took 4.1 s, expected under 1 s']
@@ -182,11 +189,11 @@
 
 - signal: clock-difference
   words:
-    - [clock, clocks, time]
+    - [clock, clocks, time offset]
     - [offset, differs, differ]
     - [too large, too big, too great, exceed*, from ours]
   says: [the time offset is too big]
-  silent: [the time offset is 2 ms]
+  silent: [the time to commit an offset was exceeded]
 
 - signal: startup-failed
   words:

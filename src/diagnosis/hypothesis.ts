@@ -55,7 +55,7 @@ export interface Hypothesis {
   guessed?: boolean;
   /** Its own words leave open which of several it is: a cut or a standstill, a crash or a restart. */
   undecided?: boolean;
-  /** It is over, and nothing shows that it did harm or that nobody wanted it: worth a question, and no alarm. */
+  /** It is over, and a restart on purpose or an idle process looks the same: worth a question, and no alarm. */
   mayBeBenign?: boolean;
   /** The log that would tell whether somebody wanted it is not at hand. */
   lacksLastWords?: boolean;

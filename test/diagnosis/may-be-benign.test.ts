@@ -20,7 +20,6 @@ function severityWith(backS: number, own: string, others: string): string | unde
 describe('a process that ends without a goodbye', () => {
   it('is no alarm where it is back at once, as after a restart', () =>
     expect(severityWith(51, '', refused(50, 51))).toBe('medium'));
-  it('is no alarm where nobody missed it', () => expect(severityWith(75, '', '')).toBe('medium'));
   it('is an alarm where others missed it for long', () =>
     expect(severityWith(75, '', refused(50, 75))).toBe('critical'));
   it('is an alarm where its next start says that it had crashed', () =>

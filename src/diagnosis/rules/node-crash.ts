@@ -131,8 +131,12 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const criedMs = panic && (isTimeless(panic) ? Math.max(panic.timeMs, absence.fromMs) : panic.timeMs);
   const startMs = criedMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
   const isUnseen = absence.fromMs < (model.input.activity.get(node)?.firstMs ?? 0);
-  const isWordless = !panic && !isFatal && recovery.length === 0 && next !== undefined;
-  const mayBePlanned = isWordless && (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
+  const mayBePlanned =
+    !panic &&
+    !isFatal &&
+    recovery.length === 0 &&
+    next !== undefined &&
+    (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
   const lacksLastWords = isUnseen && recovery.length === 0;
   const witnesses = distinct(missed.map((seen) => seen.observer));
   const said = {
@@ -153,7 +157,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     proofs,
     support: missed.length + proofs.length,
     lacksLastWords,
-    mayBeBenign: mayBePlanned || (isWordless && missed.length + bereft.length === 0),
+    mayBeBenign: mayBePlanned,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
 }
