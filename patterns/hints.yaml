@@ -132,8 +132,9 @@
   words:
     - [checksum, checksums, crc]
     - [invalid, bad, mismatch*, not match]
+    - [file, metafile, page, block, segment, sstable, snapshot, journal, wal]
   says: [the crc of segment 7 is bad]
-  silent: [verified the checksum of segment 7]
+  silent: [verified the checksum of segment 7, a packet with a bad checksum]
 
 - signal: data-corruption
   words:
