@@ -2,8 +2,9 @@ import { TIME_TOLD } from '../../scan/unworded-sighting.ts';
 import { MISSING } from '../absences/long-silences.ts';
 import { type Case, caseWith, factsOf, type Observation, observationsOf } from '../case.ts';
 
-/** Other threads may write in the first and the last moment; a timer was last served so much before the last record. */
+/** Other threads may write in the last moment before the words. */
 const SLACK_MS = 1_500;
+/** Of the time that is told so much must be silence: it counts from the last tick, and records may follow that. */
 const SILENT_SHARE = 0.75;
 /** People set timeouts to multiples of this, and a timer that fires in time is so little late. */
 const ROUND_MS = 5_000;

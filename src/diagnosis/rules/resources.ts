@@ -1,7 +1,7 @@
 import type { GrowthFact } from '../../facts/fact.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
 
 const STARTUP_MS = 10_000;
@@ -15,7 +15,7 @@ const DISK_FULL: StatedFault = {
   title: (who) => `${who} ran out of disk space`,
 };
 
-/** A device that fails or is read-only looks like a full one to those who write, and is mended at the same place. */
+/** A device that fails or is read-only looks like a full one to those who write. */
 const DISK_FAILS: StatedFault = {
   pattern: 'disk-full',
   signals: ['disk-error'],
@@ -82,14 +82,22 @@ function dependencyFails(model: ClusterModel, seen: Observation): boolean {
 
 /** Disk, memory, connections: what the software says it has run out of. */
 export function resources(model: ClusterModel): Hypothesis[] {
-  return [DISK_FULL, DISK_FAILS, SLOW_DISK, MEMORY, WAITS]
+  return [DISK_FULL, SLOW_DISK, MEMORY, WAITS]
     .flatMap((fault) => statedFaults(model, fault))
     .concat(
       statedFaults(model, CONNECTIONS).map(
         (fault) => sinceFirstWait(model, fault) ?? sinceFlood(model, fault),
       ),
     )
-    .concat(memoryLeak(model));
+    .concat(failingDisks(model), memoryLeak(model));
+}
+
+/** The advice for a full disk comes second: freeing space mends no device. */
+function failingDisks(model: ClusterModel): Hypothesis[] {
+  return statedFaults(model, DISK_FAILS).map((fault) => {
+    const move = `read the kernel log of ${listNames(fault.culprits)} for errors of the device, and see whether its file system is read-only or full`;
+    return { ...fault, firstMove: { lasting: move, over: move } };
+  });
 }
 
 /** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */
