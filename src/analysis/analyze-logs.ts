@@ -17,13 +17,15 @@ import { type BuiltCase, writerOf } from './case/build-case.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
 import { emptyLogs } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
+import { lineKinds } from './line-kinds.ts';
 import { missingLogs } from './missing-logs.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
 import { tellOutside } from './reading/read-around.ts';
 import { readOnOneClock } from './reading/read-on-one-clock.ts';
 import { OUTSIDE } from './render/verdict.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
-import { summarize, templateReport } from './summarize.ts';
+import { summarize } from './summarize.ts';
+import { templateReport } from './template-report.ts';
 import { unexplainedBurst } from './unexplained-burst.ts';
 
 /** An analysis, and what later questions about it need. */
@@ -110,7 +112,8 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     would_tell: wouldTell,
   }));
   const summary = summarize(built, pass.reports);
-  const steps = stepsWhereQuiet(all, summary, id);
+  const kinds = lineKinds(pass.scan, built, diagnosis.models);
+  const steps = stepsWhereQuiet(all, summary, kinds, id);
   const analysis: Analysis = {
     analysis_id: id,
     root: found.root,
@@ -122,7 +125,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
       all.length === diagnosis.ranked.length && { unexplained: unexplainedBurst(diagnosis) }),
     ...(ruledOut.length > 0 && { ruled_out: ruledOut }),
     ...(timeline.length > 0 && { timeline }),
-    templates: templateReport(pass.scan, built, against?.fresh ?? [], findings),
+    templates: templateReport(kinds, against?.fresh ?? [], findings),
     ...(against && { baseline: against.comparison }),
     ...(warnings.length > 0 && { warnings }),
     ...(omissions.length > 0 && { omissions }),

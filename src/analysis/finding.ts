@@ -86,6 +86,8 @@ export interface TemplateRow {
   template: string;
   count: number;
   first: { file: string; line: number };
+  /** Time of the first. */
+  start?: string;
   nodes: string[];
 }
 

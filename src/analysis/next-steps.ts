@@ -1,6 +1,7 @@
 import { traceIdInText } from '../traces/readers/trace-ids.ts';
 import type { Analysis, Evidence, Finding, NextStep } from './finding.ts';
 import { iso } from './iso.ts';
+import type { LineKind } from './line-kinds.ts';
 
 /** How far a next step looks before and after a beginning. */
 const LOOK_AROUND_MS = 10_000;
@@ -78,23 +79,37 @@ function aroundFirst(a: NextStep, b: NextStep): number {
   return Number('around' in b.arguments) - Number('around' in a.arguments);
 }
 
-/** Where nothing grave was found: the kinds of warnings and errors that were taken for ordinary, if there are any. */
+/** Where nothing grave was found: the first complaint after a calm, and the kinds of warnings and errors, if there are any. */
 export function stepsWhereQuiet(
   findings: readonly Finding[],
   { nodes }: Analysis['summary'],
+  kinds: readonly LineKind[],
   analysisId: string,
 ): NextStep[] {
   const isGrave = ({ severity }: Finding): boolean => severity !== 'low' && severity !== 'info';
-  if (findings.some(isGrave) || nodes.every(({ errors, warnings }) => errors + warnings === 0)) return [];
+  if (findings.some(isGrave)) return [];
+  const byKind: NextStep = {
+    tool: 'query_logs',
+    arguments: { analysis_id: analysisId, levels: ['warn', 'error', 'fatal'], group_by: 'template' },
+    why: 'the kinds of warnings and errors that were taken for ordinary, if users saw a failure all the same',
+  };
+  const hasProblems = nodes.some(({ errors, warnings }) => errors + warnings > 0);
+  return [...firstComplaintStep(kinds, analysisId), ...(hasProblems ? [byKind] : [])];
+}
+
+function firstComplaintStep(kinds: readonly LineKind[], analysisId: string): NextStep[] {
+  const [first] = kinds
+    .filter(
+      ({ complains, unplanned, firstMs }) => complains && unplanned === 'first' && firstMs !== undefined,
+    )
+    .sort((a, b) => (a.firstMs ?? 0) - (b.firstMs ?? 0));
+  if (first === undefined) return [];
+  const { first: place, start } = first.row;
   return [
     {
       tool: 'query_logs',
-      arguments: {
-        analysis_id: analysisId,
-        levels: ['warn', 'error', 'fatal'],
-        group_by: 'template',
-      },
-      why: 'the kinds of warnings and errors that were taken for ordinary, if users saw a failure all the same',
+      arguments: { analysis_id: analysisId, around: { ...place, before: 10, after: 10 } },
+      why: `the first new complaint outside of starts and planned stops, at ${start}: begin here if users saw a failure all the same`,
     },
   ];
 }

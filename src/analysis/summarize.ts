@@ -1,10 +1,8 @@
 import type { FileReport } from '../logs/event.ts';
 import type { Node } from '../nodes/node-directory.ts';
-import type { LogScan } from '../scan/log-scan.ts';
 import type { SpeakerScan } from '../scan/speaker-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
-import { finalOrigins } from './final-origins.ts';
-import type { Analysis, Finding, NodeSummary, TemplateRow } from './finding.ts';
+import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
 
 /** Counts over all files and nodes. */
@@ -60,65 +58,4 @@ function nodeSummary(node: Node, speakers: readonly SpeakerScan[]): NodeSummary 
   }
   const timed = Number.isFinite(firstMs) && { start: iso(firstMs), end: iso(lastMs) };
   return { node: node.name, files: [...files], lines, errors, warnings, ...timed };
-}
-
-const MAX_ROWS = 12;
-
-/**
- * The kinds of records that are rare, that surged, or that the baseline did not have (`fresh`). Where there are root
- * causes, a rare kind counts only if it first came about their time: start-up banners are rare, too. Warnings and errors come first.
- */
-export function templateReport(
-  scan: LogScan,
-  built: BuiltCase,
-  fresh: readonly TemplateRow[],
-  findings: readonly Finding[] = [],
-): Analysis['templates'] {
-  const templates = scan.miner.templates();
-  const origins = finalOrigins(scan);
-  const rowOf = (id: number, template: string, count: number): TemplateRow | undefined => {
-    const origin = origins.get(id);
-    if (!origin) return undefined;
-    const nodes = [...origin.speakers].flatMap((key) => built.input.directory.ofSpeaker(key)?.name ?? []);
-    return {
-      template,
-      count,
-      first: { file: origin.file, line: origin.line },
-      nodes: [...new Set(nodes)],
-    };
-  };
-  const rows = (list: typeof templates): TemplateRow[] =>
-    list.flatMap((template) => rowOf(template.id, template.text, template.count) ?? []).slice(0, MAX_ROWS);
-  const isTelling = nearCauses(findings);
-  const gravity = (id: number): number => Number(origins.get(id)?.isProblem === true);
-  const rare = templates
-    .filter(({ id, count }) => count <= 2 && isTelling(origins.get(id)?.timeMs))
-    .sort((a, b) => gravity(b.id) - gravity(a.id));
-  const surges = new Map<number, number>();
-  for (const fact of built.input.facts)
-    if (fact.kind === 'burst') surges.set(scan.miner.resolve(fact.templateId), fact.count);
-  const surging = templates
-    .filter((template) => surges.has(template.id))
-    .sort((a, b) => (surges.get(b.id) ?? 0) - (surges.get(a.id) ?? 0));
-  return {
-    total: templates.length,
-    ...(rare.length > 0 && { rare: rows(rare) }),
-    ...(surging.length > 0 && { surging: rows(surging) }),
-    ...(fresh.length > 0 && { new_since_baseline: [...fresh] }),
-  };
-}
-
-const NEAR_MS = 10_000;
-
-/** Whether a time is about that of a root cause; all are where no root cause bears a time. */
-function nearCauses(findings: readonly Finding[]): (timeMs: number | undefined) => boolean {
-  const spans = findings.flatMap(({ role, start, end }) =>
-    role === 'root-cause' && start !== undefined
-      ? [{ fromMs: Date.parse(start), toMs: end ? Date.parse(end) : Number.POSITIVE_INFINITY }]
-      : [],
-  );
-  if (spans.length === 0) return () => true;
-  return (timeMs) =>
-    timeMs !== undefined &&
-    spans.some(({ fromMs, toMs }) => timeMs >= fromMs - NEAR_MS && timeMs <= toMs + NEAR_MS);
 }

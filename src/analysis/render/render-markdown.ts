@@ -22,7 +22,7 @@ export function renderMarkdown(answer: AnalysisAnswer): string {
     parts.push(section('Timeline', rows));
   }
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
-  parts.push(...renderTemplates(answer));
+  parts.push(...renderTemplates(answer, day));
   parts.push(overview(answer, day));
   if (answer.warnings) parts.push(section('Warnings', answer.warnings));
   if (answer.omissions && answer.omissions.length > 0) parts.push(renderOmissions(answer.omissions));
@@ -115,7 +115,7 @@ function renderRuledOut(other: NonNullable<AnalysisAnswer['ruled_out']>[number])
   return `${other.pattern}${where}: ${other.why}. Would tell: ${other.would_tell}`;
 }
 
-function renderTemplates({ templates }: AnalysisAnswer): string[] {
+function renderTemplates({ templates }: AnalysisAnswer, day: string | undefined): string[] {
   const lists: [string, TemplateRow[] | undefined][] = [
     ['Surging kinds of lines', templates.surging],
     ['Rare kinds of lines', templates.rare],
@@ -125,8 +125,8 @@ function renderTemplates({ templates }: AnalysisAnswer): string[] {
   for (const [title, rows] of lists) {
     if (rows === undefined || rows.length === 0) continue;
     const lines = rows.map(
-      ({ count, template, first, nodes }) =>
-        `${count} × ${template} (first ${first.file}:${first.line}; ${nodes.join(', ')})`,
+      ({ count, template, first, start, nodes }) =>
+        `${count} × ${template} (first ${first.file}:${first.line}${start ? ` ${clockOf(start, day)}` : ''}; ${nodes.join(', ')})`,
     );
     parts.push(section(title, lines));
   }

@@ -1,0 +1,86 @@
+import { type Case, factsOf } from '../diagnosis/case.ts';
+import { LASTING_MS } from '../diagnosis/guesses/spells.ts';
+import type { ClusterModel } from '../diagnosis/hypothesis.ts';
+import type { Kind } from '../facts/kind.ts';
+import type { Node } from '../nodes/node-directory.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import type { BuiltCase } from './case/build-case.ts';
+import { finalOrigins } from './final-origins.ts';
+import type { TemplateRow } from './finding.ts';
+import { iso } from './iso.ts';
+
+/** A kind of record (template) of all nodes, with what tells whether it is worth reading. */
+export interface LineKind {
+  row: TemplateRow;
+  firstMs: number | undefined;
+  /** Records of its burst; 0 where it had none. */
+  surge: number;
+  /** Its words tell of trouble, or it is a warning or an error other than those of a start or stop. */
+  complains: boolean;
+  /** Whether it came first (after a calm), or at all, when no node of its system was starting or away as planned. */
+  unplanned: 'first' | 'later' | 'never';
+}
+
+/** Lines without a time at the head of a file are those of a start. */
+const BANNER_LINES = 20;
+
+/** All kinds of records of a scan. */
+export function lineKinds(
+  scan: LogScan,
+  { input, collectors }: BuiltCase,
+  models: readonly ClusterModel[],
+): LineKind[] {
+  const origins = finalOrigins(scan);
+  const complaints = complaintsOf(input);
+  const surges = new Map(
+    factsOf(input, 'burst').map(({ templateId, count }) => [scan.miner.resolve(templateId), count]),
+  );
+  const isPlanned = planTest(models);
+  const calmMs = input.startMs + LASTING_MS;
+  const later = new Set<number>();
+  for (const [node, { kinds }] of collectors)
+    for (const [id, kind] of kinds)
+      if (timesOf(kind).some((timeMs) => !isPlanned(node, timeMs))) later.add(scan.miner.resolve(id));
+  return scan.miner.templates().flatMap(({ id, text, count }) => {
+    const origin = origins.get(id);
+    if (origin === undefined) return [];
+    const { file, line, timeMs, speakers, isProblem } = origin;
+    const nodes = [...new Set([...speakers].flatMap((key) => input.directory.ofSpeaker(key) ?? []))];
+    const timed = timeMs !== undefined && { start: iso(timeMs) };
+    const beganAsPlanned =
+      timeMs === undefined
+        ? line <= BANNER_LINES
+        : timeMs < calmMs || nodes.some((node) => isPlanned(node, timeMs));
+    const unplanned = !beganAsPlanned ? 'first' : later.has(id) ? 'later' : 'never';
+    return {
+      row: { template: text, count, first: { file, line }, ...timed, nodes: nodes.map(({ name }) => name) },
+      firstMs: timeMs,
+      surge: surges.get(id) ?? 0,
+      complains: complaints.has(id) || (isProblem && unplanned !== 'never'),
+      unplanned,
+    };
+  });
+}
+
+/** Kinds whose words tell of trouble: much software gives its lines no level. */
+function complaintsOf({ observations, unworded }: Case): Set<number> {
+  const said = [...observations, ...(unworded?.() ?? [])];
+  return new Set(said.filter(({ tone }) => tone === 'bad').map(({ templateId }) => templateId));
+}
+
+/** Times at which a kind was written, to the precision of its histogram: after each pause, and last. */
+function timesOf({ openings, rate }: Kind): number[] {
+  return [
+    ...openings.flatMap(({ timeMs }) => timeMs ?? []),
+    ...(rate.length > 0 ? [rate.startOf(rate.length - 1)] : []),
+  ];
+}
+
+/** Whether any node of the system of a node was starting or away as planned at a time. */
+function planTest(models: readonly ClusterModel[]): (node: Node, timeMs: number) => boolean {
+  const modelOf = new Map(models.flatMap((model) => model.input.nodes.map(({ name }) => [name, model])));
+  return ({ name }, timeMs) => {
+    const model = modelOf.get(name);
+    return model?.input.nodes.some((node) => model.isExcused(node, timeMs)) ?? false;
+  };
+}

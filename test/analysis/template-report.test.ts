@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import type { Analysis } from '../../src/analysis/finding.ts';
+import { REQUEST } from '../diagnosis/diagnose-logs.ts';
+import { every, service } from '../diagnosis/write-log.ts';
+import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+
+const START = `
+  0 info "starting server"
+  0.1 warn "option legacy_mode is deprecated"
+  0.2 info "plugins loaded"`;
+const WORK = every(1, 1, 120, 'info "request done" "n":#');
+
+async function analyze(...blocks: string[]): Promise<Analysis> {
+  const folder = temporaryFolder({ 'api.log': service('api')(START, WORK, ...blocks) });
+  return (await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: folder })).analysis;
+}
+
+const rareOf = ({ templates }: Analysis): string[] => (templates.rare ?? []).map(({ template }) => template);
+
+describe('the rare kinds of lines, where no failure is found', () => {
+  it('leave out what is written only at a start, its warnings too', async () => {
+    expect(rareOf(await analyze())).toEqual([]);
+  });
+
+  it('put complaints before news, and the earlier complaint first', async () => {
+    const analysis = await analyze(
+      '40.5 info "price list changed hands"',
+      '70.5 warn "ledger looks odd"',
+      '50.5 warn "tariff has no zone"',
+    );
+    expect(rareOf(analysis)).toEqual(['tariff has no zone', 'ledger looks odd', 'price list changed hands']);
+    expect(analysis.templates.rare?.[0]?.start).toBe('2026-11-20T10:00:50.500Z');
+  });
+
+  it('hold a complaint that is repeated, but no news that is', async () => {
+    const analysis = await analyze(
+      every(9, 40.5, 100, 'warn "tariff has no zone"'),
+      every(9, 41.5, 100, 'info "price list changed hands"'),
+    );
+    expect(rareOf(analysis)).toEqual(['tariff has no zone']);
+  });
+
+  it('know a complaint by its words where its level says nothing', async () => {
+    const analysis = await analyze(
+      '40.5 info "price list changed hands"',
+      '60.5 info "cannot build the bridge: broken pipe"',
+    );
+    expect(rareOf(analysis)[0]).toBe('cannot build the bridge: broken pipe');
+  });
+
+  it('put a new complaint before one that has come since the start', async () => {
+    const analysis = await analyze(
+      every(20, 0.5, 120, 'warn "tariff has no zone"'),
+      '70.5 warn "ledger looks odd"',
+    );
+    expect(rareOf(analysis)).toEqual(['ledger looks odd', 'tariff has no zone']);
+  });
+});
+
+describe('the next step, where no failure is found', () => {
+  it('leads to the first new complaint', async () => {
+    const { next_steps, templates } = await analyze('70.5 warn "ledger looks odd"');
+    const line = templates.rare?.[0]?.first.line;
+    expect(next_steps?.[0]?.arguments.around).toMatchObject({ file: 'api.log', line });
+  });
+
+  it('leads to no line where all complaints are those of a start', async () => {
+    const { next_steps } = await analyze();
+    expect(next_steps?.map((step) => 'around' in step.arguments)).toEqual([false]);
+  });
+});
