@@ -172,6 +172,7 @@ accounts:
   - The app reconnects by itself, but what I was written in those two minutes appears only if I close and open it.
 signals:
   - { signal: message-dropped, from: any, weight: 3 }
+  - { signal: backlog-dropped, from: any, weight: 1 }
   - { signal: retries-exhausted, from: client, weight: 2 }
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: writes-discarded, from: any, weight: 1 }

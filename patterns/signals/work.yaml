@@ -384,7 +384,7 @@
       - 'closed ASAP for overcoming of output buffer limits'
       - 'closed for overcoming of output buffer limits'
   unless:
-    - 'flags=S db='
+    - 'flags=S {db|capa}='
     - 'dropped: 0'
     - 'lost: 0'
     - 'missed: 0'
@@ -402,6 +402,29 @@
       - 'RequestThrottler shutdown. Dropped 0 requests'
       - 'drop table test'
       - '10:00:06 relay: dropped 0 messages'
+
+- signal: backlog-dropped
+  summary: Messages that waited for a slow reader are thrown away in bulk; it is told once, not for each.
+  tone: bad
+  about: self
+  phrases:
+    any:
+      - '{messages|events|records|updates} {are being|will be} {dropped|discarded}'
+      - '{disconnecting|dropping|closing|evicting} slow {consumer|subscriber|reader}'
+    nats:
+      - 'Slow Consumer Detected'
+    redis:
+      - 'for overcoming of output buffer limits'
+  unless:
+    - 'flags=S {db|capa}='
+    - '- rid:'
+  cases:
+    says:
+      - '1700000000: Outgoing messages are being dropped for client meter-7.'
+      - '[INF] 10.0.0.16:48766 - cid:38 - Slow Consumer Detected: WriteDeadline of 2s exceeded with 1 chunks of 3118 total bytes.'
+    silent:
+      - 'Client id=17 addr=10.0.0.2:44001 flags=S db=0 scheduled to be closed ASAP for overcoming of output buffer limits.'
+      - '[INF] 10.0.0.2:6222 - rid:7 - Slow Consumer Detected: WriteDeadline of 10s exceeded with 2 chunks of 311 total bytes.'
 
 - signal: lock-wait
   summary: Something waits for a lock that another holds.

@@ -59,6 +59,13 @@ const FAULTS: readonly StatedFault[] = [
     title: (who) => `messages at ${who} are dropped or not confirmed`,
   },
   {
+    pattern: 'message-loss',
+    signals: ['backlog-dropped'],
+    atLeast: 1,
+    strength: [0.6, 0.7],
+    title: (who) => `${who} throws away messages that a reader did not take in time`,
+  },
+  {
     pattern: 'causal-order-violation',
     signals: ['causal-violation'],
     atLeast: 2,

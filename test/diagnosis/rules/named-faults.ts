@@ -1,6 +1,6 @@
 import type { RuleCases } from '../describe-rule.ts';
 import { app, checkpoints, postgresStart } from '../everyday-logs.ts';
-import { every, log4j, postgres, syslog } from '../write-log.ts';
+import { every, log4j, postgres, redis, syslog } from '../write-log.ts';
 
 // The cases are written for this test, in the wording of the systems they name.
 
@@ -32,6 +32,13 @@ const oldNode = (from: number, to: number): string =>
     ),
   );
 
+/** A server that closes one connection with the given flags, since too much waits to be sent on it. */
+const overrun = (flags: string): string =>
+  redis(7)(
+    every(30, 0, 120, 'M * Background saving terminated with success'),
+    `70 M # Client id=10 addr=10.0.0.9:47100 flags=${flags} db=0 sub=1 closed for overcoming of output buffer limits.`,
+  );
+
 export const namedFaults: RuleCases = {
   patterns: [
     'latency-spike',
@@ -45,6 +52,13 @@ export const namedFaults: RuleCases = {
     'version-skew',
   ],
   fires: [
+    {
+      name: 'a subscriber that is cut off for its output buffer, told once',
+      pattern: 'message-loss',
+      culprits: ['cache1'],
+      startS: 70,
+      logs: { 'cache1.log': overrun('P') },
+    },
     {
       name: 'a node that does not understand the messages of another release',
       pattern: 'version-skew',
@@ -93,6 +107,7 @@ export const namedFaults: RuleCases = {
     },
   ],
   quiet: [
+    { name: 'a replica that is cut off for its output buffer', logs: { 'cache1.log': overrun('S capa=r') } },
     { name: 'a node that gets one message of another release', logs: { 'es1.log': oldNode(60, 62) } },
     {
       name: 'a container that was started twice',
