@@ -1064,6 +1064,8 @@
     - 'space of <bytes>'
     - 'creating='
     - 'no quorum defined in config'
+    # What would be done then.
+    - '{on|upon|in case of} loss of quorum'
   cases:
     says:
       - '2026-11-22 org.apache.kafka.common.errors.NotEnoughReplicasException: The size of the current ISR Set(1) is insufficient to satisfy the min.isr requirement of 2'
@@ -1085,6 +1087,7 @@
       - '+odown master mymaster 10.0.0.1 6379 #quorum 3/2'
       - '2026-11-22 19:37:04 0 [Note] WSREP: Action message in non-primary configuration from member 1'
       - 'r0: quorum( no -> yes )'
+      - 'pacemaker-schedulerd[24]: notice: On loss of quorum: Ignore'
       - '10:00:05 node1: quorum size is 2 of 3'
       - 'Available space of 523345920 bytes is less than the required minimum of 524288000 bytes'
       - 'W server/node.go:826 [n1,summaries] health alerts detected: {Alerts:[{StoreID:1 Category:METRICS Description:ranges.underreplicated Value:24}]}'

@@ -194,6 +194,7 @@
     - 'Can''t contact'
     - 'credentials inherited from'
     - 'too many connections'
+    - 'max number of clients'
     # A client that went away before it had to say who it is.
     - 'closed normally without authentication'
     - 'authentication required: no'
@@ -231,6 +232,7 @@
       - '2026-12-17 20:42:06 0 [Warning] Aborted connection 0 to db: ''unconnected'' user: ''unauthenticated'' host: ''connecting host'' (Too many connections)'
       - '2026-12-17 20:42:06 9 [Warning] Aborted connection 9 to db: ''unconnected'' user: ''unauthenticated'' host: ''web1'' (This connection closed normally without authentication)'
       - 'user ''app'' authenticated and granted access to vhost ''/'''
+      - '[replication] Auth failed: -ERR max number of clients reached'
       - '2026-11-22 16:37:36.999 [16829] main/111/applier/repl@10.0.0.2:3301 I> failed to authenticate'
       - '10:00:06 gate: login of unit-4'
       - 'Nov 20 10:00:04 gate1 sshd[2812]: Failed password for invalid user admin from 203.0.113.9 port 40122 ssh2'

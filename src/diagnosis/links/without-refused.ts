@@ -24,13 +24,19 @@ export function withoutRefused(model: ClusterModel, outage: Outage, cover: reado
   return areGone || lost.some((node) => looksDead(model, outage, node)) ? lost : cover;
 }
 
-/** Refused or reset by its machine, and not a word from itself meanwhile. */
+/** Callers may tell of their last refusals when it is back: so long a silence before that is enough. */
+const DEAD_MS = 20_000;
+
+/** Refused or reset by its machine, and not a word from itself meanwhile, or for long. */
 export function looksDead(model: ClusterModel, outage: Outage, node: Node): boolean {
   const about = outage.edges.filter((edge) => edge.subject === node);
   const refused = about.filter((edge) => edge.seen.signal === 'connection-refused').length;
   // A log that is hardly timed has no count of its records.
+  const { startMs } = outage;
+  const isAllRefused = refused === about.length;
+  const endMs = isAllRefused ? Math.min(outage.endMs, startMs + DEAD_MS) : outage.endMs;
   const spoke =
-    recordsOf(model, outage, node) > 0 ||
+    recordsOf(model, { ...outage, endMs }, node) > 0 ||
     outage.edges.some(({ observer, seen }) => observer === node && !seen.untimed);
   return refused >= about.length * 0.3 && refused > 0 && !spoke;
 }
