@@ -33,7 +33,7 @@ import {
   readLogcatBrief,
 } from './reports.ts';
 import { readClusterEvent, readLabelledEvent } from './supercomputers.ts';
-import { readSyslog, readSyslogPriority } from './syslog.ts';
+import { isPriorityAt, readSyslog, readSyslogPriority } from './syslog.ts';
 import {
   COLON,
   digitsEnd,
@@ -192,7 +192,8 @@ function readNamedTime(text: string, context: FormatContext): ReadResult {
   if (half) return readJavaUtilLogging(text, context) ?? readTimed(text, end, false, context);
   const plain =
     codeAt(text, end) === SPACE && (isLetter(next) || isDigit(next) || next === 45 || next === COLON);
-  if (!weekday && plain && levelBetween(text, end + 1, lettersEnd(text, end + 1)) === undefined) {
+  const maySyslog = !weekday || isPriorityAt(text, end + 1);
+  if (maySyslog && plain && levelBetween(text, end + 1, lettersEnd(text, end + 1)) === undefined) {
     const record = readSyslog(text, context);
     if (record) return record;
   }

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import type { EventParts, FormatContext, ReadResult } from './format.ts';
-import { levelOfSeverity } from './levels.ts';
+import { levelOfSeverity, levelOfWord } from './levels.ts';
 import { levelOfMnemonic } from './network-device.ts';
 import {
   CLOSE_BRACKET,
@@ -109,10 +109,11 @@ export function readHostAndTag(
   const isProcess = codeAt(text, hostEnd - 1) === CLOSE_BRACKET && text.indexOf('[', hostStart) < hostEnd;
   const hostLess =
     isProcess ||
+    isPriorityAt(text, hostStart) ||
     codeAt(text, hostEnd - 1) === COLON ||
     !(isLetterOrDigit(first) || first === 58 || first === 35);
   if (!hostLess) parts.node ??= text.slice(hostStart, hostEnd);
-  const tagStart = hostLess ? hostStart : skipSpaces(text, hostEnd);
+  const tagStart = readPriority(text, hostLess ? hostStart : skipSpaces(text, hostEnd), parts);
   const tag = readTag(text, tagStart);
   if (tag === undefined) return unwrap(text.slice(tagStart), 'syslog', parts, context);
   parts.component = text.slice(tagStart, tag.nameEnd);
@@ -121,6 +122,24 @@ export function readHostAndTag(
   parts.pid = tag.pid;
   if (parts.component.startsWith('%')) parts.level ??= levelOfMnemonic(parts.component);
   return unwrap(text.slice(tag.end), 'syslog', parts, context);
+}
+
+const PRIORITY =
+  /(?:kern|user|mail|daemon|auth|authpriv|syslog|lpr|news|uucp|cron|ftp|local[0-7])\.(emerg|alert|crit|err|warn|warning|notice|info|debug) /y;
+
+/** Whether `daemon.warn ` stands there, as BusyBox and OpenWrt write a priority. */
+export function isPriorityAt(text: string, pos: number): boolean {
+  PRIORITY.lastIndex = pos;
+  return PRIORITY.test(text);
+}
+
+/** Reads the level of such a priority into `parts`; the position behind it, or `pos`. */
+function readPriority(text: string, pos: number, parts: EventParts): number {
+  PRIORITY.lastIndex = pos;
+  const severity = PRIORITY.exec(text)?.[1];
+  if (severity === undefined) return pos;
+  parts.level ??= levelOfWord(severity);
+  return PRIORITY.lastIndex;
 }
 
 /** `sshd[123]: `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `; undefined when the message has no tag. */

@@ -32,7 +32,9 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
     context.isTimedByEnvelope = true;
     const event = createEvent(format, text, outer);
     if (isCollected) event.own = { raw: text, rest: undefined, lacksFields: true };
-    event.level ??= levelOfMessage(text) ?? levelInside(text, WORDS_SEARCHED);
+    // All that a program prints is passed on as news, whatever it says itself.
+    if (event.level === undefined || event.level === 'info')
+      event.level = levelOfMessage(text.trimStart()) ?? levelInside(text, WORDS_SEARCHED) ?? event.level;
     return event;
   }
   // A proxy tells syslog of a request with its time.
