@@ -3,9 +3,10 @@ import type { Analysis, Finding, TemplateRow } from './finding.ts';
 import type { LineKind } from './line-kinds.ts';
 
 const MAX_ROWS = 12;
-/** A kind is rare up to so many records; a complaint, which is repeated while its cause lasts, up to more. */
+/** A kind is rare up to so many records; a complaint, which is repeated while its cause lasts, up to more where no cause is sure. */
 const FEW = 2;
 const FEW_COMPLAINTS = 50;
+const SURE = 0.8;
 
 /**
  * The kinds of records that are rare, that surged, or that the baseline did not have
@@ -18,9 +19,13 @@ export function templateReport(
   findings: readonly Finding[],
 ): Analysis['templates'] {
   const isNear = nearCauses(findings);
+  const isSure = findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= SURE);
   const quoted = new Set(findings.flatMap(({ evidence }) => evidence.slice(0, 1).map(placeOf)));
   const rare = kinds
-    .filter(({ row, complains, surge }) => row.count <= (complains && surge === 0 ? FEW_COMPLAINTS : FEW))
+    .filter(
+      ({ row, complains, surge }) =>
+        row.count <= (complains && surge === 0 && !isSure ? FEW_COMPLAINTS : FEW),
+    )
     .filter(({ firstMs, row }) => isNear(firstMs) && !quoted.has(placeOf(row.first)))
     .filter(({ complains, unplanned }) => complains || unplanned === 'first')
     .sort((a, b) => weightOf(b) - weightOf(a) || (a.firstMs ?? 0) - (b.firstMs ?? 0));

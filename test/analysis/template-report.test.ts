@@ -58,6 +58,19 @@ describe('the rare kinds of lines, where no failure is found', () => {
   });
 });
 
+describe('the rare kinds of lines, beside a sure cause', () => {
+  it('are those few that came at its time, and not the one that is quoted for it', async () => {
+    const analysis = await analyze(
+      '30.5 warn "ledger looks odd"',
+      '70.5 error "write failed: no space left on device"',
+      '71.5 warn "tariff has no zone"',
+      every(1, 72.5, 78, 'warn "cache entry looks odd"'),
+    );
+    expect(analysis.findings[0]?.pattern).toBe('disk-full');
+    expect(rareOf(analysis)).toEqual(['tariff has no zone']);
+  });
+});
+
 describe('the next step, where no failure is found', () => {
   it('leads to the first new complaint', async () => {
     const { next_steps, templates } = await analyze('70.5 warn "ledger looks odd"');
