@@ -712,6 +712,7 @@
     hbase:
       - 'RegionServer ephemeral node deleted, processing expiration [<peer>'
   unless:
+    - 'waiting until'
     - '] Node <n> disconnected.'
     - '] Node -<n> disconnected.'
     - 'until only a single peer is DOWN'
@@ -778,6 +779,7 @@
       - 'I storage/node_liveness.go:729 [n4,s4] incremented n6 liveness epoch to 252'
       - 'WARN  2026-11-22 10:00:06,000 [shard 0:main] r/heartbeat - heartbeat_manager.cc:280 - Closing unresponsive connection to {2}'
     silent:
+      - '[info] Ping(SELECT) succeeded, waiting until MySQL doesn''t respond..'
       - 'INFO [Producer clientId=orders] Node -1 disconnected.'
       - 'INFO  [main] StartupClusterConnectivityChecker.java:128 - Blocking coordination until only a single peer is DOWN in the local datacenter, timeout=10s'
       - 'node.kubernetes.io/unreachable:NoExecute op=Exists for 300s'
@@ -1043,7 +1045,7 @@
     envoy:
       - 'delayed connect error: 111'
     mysql:
-      - 'connect to MySQL server on <any> (111)'
+      - 'connect to {MySQL server|server} on <any> (111)'
   unless:
     - 'connection refused: not authori'
     - 'connection refused: bad user'
@@ -1476,7 +1478,7 @@
     isc-dhcp:
       - 'timeout waiting for failover peer'
     mysql:
-      - 'connect to MySQL server on <any> (110)'
+      - 'connect to {MySQL server|server} on <any> (110)'
   unless:
     - 'waiting for reply of binlog'
     - 'timeout has different value'
@@ -1544,8 +1546,9 @@
       - 'Lost carrier'
       - 'NETDEV WATCHDOG'
       - 'Link is Down'
+      - 'Netlink reports <any> down'
     mysql:
-      - 'connect to MySQL server on <any> (113)'
+      - 'connect to {MySQL server|server} on <any> (113)'
   unless:
     - 'veth<any>: Lost carrier'
     - 'docker0: Lost carrier'
@@ -1555,6 +1558,7 @@
     - 'lookup failed for ... falling back'
   cases:
     says:
+      - 'Keepalived_vrrp[63]: Netlink reports eth0 down'
       - 'dial tcp 10.96.0.1:443: connect: no route to host'
       - 'connect EHOSTUNREACH 10.0.0.3:5432'
       - 'Can''t connect to MySQL server on ''db1:3306'' (113), Error_code: MY-002003'
@@ -1565,6 +1569,40 @@
       - 'no route matched for GET /orders'
       - 'route to host cache refreshed'
       - 'memberlist: TCP-first lookup failed for ''lb-01:7946'', falling back to UDP: dial tcp 10.0.0.53:53: connect: network is unreachable'
+
+- signal: link-down
+  summary: A network interface of this machine has lost its link.
+  tone: bad
+  about: self
+  phrases:
+    linux:
+      - 'NIC Link is Down'
+      - 'Netlink reports <any> down'
+      - 'link status definitely down'
+  cases:
+    says:
+      - 'Keepalived_vrrp[63]: Netlink reports eth0 down'
+      - 'kernel: ixgbe 0000:01:00.0 eno1: NIC Link is Down'
+    silent:
+      - 'kernel: ata2: SATA link down (SStatus 0 SControl 300)'
+      - 'Keepalived_vrrp[63]: Netlink reports eth0 up'
+
+- signal: link-up
+  summary: A network interface of this machine has its link again.
+  tone: good
+  about: self
+  phrases:
+    linux:
+      - 'NIC Link is Up'
+      - 'Netlink reports <any> up'
+      - 'link status definitely up'
+  cases:
+    says:
+      - 'Keepalived_vrrp[63]: Netlink reports eth0 up'
+      - 'kernel: ixgbe 0000:01:00.0 eno1: NIC Link is Up 10 Gbps, Flow Control: RX/TX'
+    silent:
+      - 'kernel: ata1: SATA link up 6.0 Gbps (SStatus 133 SControl 300)'
+      - 'Keepalived_vrrp[63]: Netlink reports eth0 down'
 
 - signal: partition-detected
   summary: The system itself names a partition of the network or of the cluster.

@@ -868,6 +868,7 @@
     linux:
       - 'fails to verify checksum'
   unless:
+    - 'decrypt integrity check failed'
     - '{message|packet|frame|datagram} received from ... bad magic'
     - 'which can cause data corruption'
     - 'corrupted_blocks: 0'
@@ -891,6 +892,7 @@
       - 'C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired'
       - '10:00:06 store: checksum does not match in block 41'
     silent:
+      - 'Failed to decrypt PA-DATA -- nfs/a@EXAMPLE.ORG error Decrypt integrity check failed'
       - 'WARN  [main] StartupChecks.java:257 - The JVM is not configured to stop on OutOfMemoryError which can cause data corruption.'
       - '{"msg":"starting initial corruption check","timeout":"7s"}'
       - 'data files verified, all checksums good'

@@ -139,7 +139,6 @@
     postgres:
       - 'could not extend file'
       - 'could not write to file "pg_wal'
-      - 'could not write to log file'
     cassandra:
       - 'FSWriteError'
     cockroach:
@@ -203,12 +202,44 @@
       - 'Error: Storage reached its minimum free drive threshold. (*errors.errorString)'
       - '10:00:06 store: /srv/spill is over 95% full, available space: 0 GB'
     silent:
+      - 'PANIC:  could not write to log file 000000010000000000000004 at offset 16384, length 8192: Input/output error'
       - 'Disk free limit set to 50MB'
       - 'there is plenty of space left on /dev/sda1'
       - '10:00:06 store: memtable almost full, flushing'
       - '10:00:06 store: there is enough disk space for the backup'
       - '10:00:06 store: segment 41 is full, next is 42'
       - 'node_lifecycle_controller.go:952] "Node hasn''t been updated" node="db-2" currentCondition="&NodeCondition{Type:DiskPressure,Status:Unknown,Reason:NodeStatusUnknown,}"'
+
+- signal: device-failed
+  summary: The operating system answers an access to a file with an I/O error, or finds its file system read-only.
+  tone: bad
+  about: self
+  phrases:
+    any:
+      - 'input/output error'
+      - '{read-only|readonly} {file system|filesystem}'
+      - '{EIO|EROFS}'
+      - '{remounting|remounted} {filesystem read-only|read-only}'
+      - '{Buffer|metadata|disk} I/O error'
+      - 'I/O error, dev'
+      - '{disk|drive|device} {is faulty|has failed}'
+      - 'faulty {disk|drive}'
+      - '{operating system error|operating system error number|os error} {5|30}'
+  unless:
+    # Sockets, terminals, lookups and file systems in user space fail with the same number.
+    - '{socket|readv on|getaddrinfo|tty|pty|fuse|ssl|tls}'
+    # A container may not write there.
+    - '{/proc/|/sys/|/etc/}'
+  cases:
+    says:
+      - 'write /var/lib/db/wal/0001.wal: input/output error'
+      - 'kernel: EXT4-fs (sda1): Remounting filesystem read-only'
+      - '[FATAL] InnoDB: pwrite("ib_logfile0") returned -1, operating system error 30'
+    silent:
+      - 'kernel: EXT4-fs (sda1): re-mounted. Opts: discard,errors=remount-ro'
+      - 'InnoDB: Operating system error number 28 in a file operation.'
+      - 'readv on 10.0.0.4:24007 failed (Input/output error)'
+      - 'open /proc/sys/net/core/somaxconn: read-only file system'
 
 - signal: disk-error
   summary: The disk or file system failed or was set read-only.

@@ -185,6 +185,12 @@
     frr:
       - 'ospf_check_md5 checksum mismatch'
       - 'ospf_check_auth: ... mismatch'
+    kerberos:
+      - 'Decrypt integrity check failed'
+      - 'Integrity check on decrypted field failed'
+      - '{Preauthentication|Pre-authentication} failed'
+      - 'Pre-authentication information was invalid'
+      - '{Client|Server} not found in Kerberos database'
   unless:
     - 'authentication session abandoned'
     - '{authenticate|authentication} ... client {disconnected|closed the connection|went away}'
@@ -210,6 +216,7 @@
     - 'Failed password for'
   cases:
     says:
+      - 'KrbException: Integrity check on decrypted field failed (31)'
       - 'corosync[31]:   [KNET  ] rx: Unable to decrypt packet from 10.0.0.4:5405 (size 112)!'
       - '2026-11-20 10:00:04,117 | WARN  | Security Error occurred on connection to: tcp://10.0.0.9:48122, User name [relay] or password is invalid.'
       - 'java.lang.RuntimeException: javax.security.sasl.SaslException: DIGEST-MD5: digest response format violation. Mismatched response.'

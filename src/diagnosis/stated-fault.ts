@@ -196,6 +196,8 @@ function isToldByClient(model: ClusterModel, seen: Observation): boolean {
 const PASSED_ON = new Set([
   'connections-exhausted',
   'data-corruption',
+  'device-failed',
+  'disk-error',
   'memory-pressure',
   'out-of-memory',
   'no-space',

@@ -6,6 +6,7 @@ import { clockSkew } from './rules/clock-skew.ts';
 import { conflicts } from './rules/conflicts.ts';
 import { dnsFailure } from './rules/dns-failure.ts';
 import { doubleClaims } from './rules/double-claims.ts';
+import { failingDisk } from './rules/failing-disk.ts';
 import { failingRelease } from './rules/failing-release.ts';
 import { heldUp } from './rules/held-up.ts';
 import { hotSpot } from './rules/hot-spot.ts';
@@ -14,6 +15,7 @@ import { idleWorker } from './rules/idle-worker.ts';
 import { lateMessages } from './rules/late-messages.ts';
 import { leaderElectionChurn } from './rules/leader-election-churn.ts';
 import { leftBehind } from './rules/left-behind.ts';
+import { linkDown } from './rules/link-down.ts';
 import { loneCaller } from './rules/lone-caller.ts';
 import { loneSilence } from './rules/lone-silence.ts';
 import { lostTogether } from './rules/lost-together.ts';
@@ -54,7 +56,9 @@ const CASES: Record<string, RuleCases> = {
   conflicts,
   'dns-failure': dnsFailure,
   'double-claims': doubleClaims,
+  'failing-disk': failingDisk,
   'failing-release': failingRelease,
+  'link-down': linkDown,
   'held-up': heldUp,
   'hung-and-killed': hungAndKilled,
   'never-came': neverCame,

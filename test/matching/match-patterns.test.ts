@@ -159,9 +159,9 @@ describe('matchPatterns', () => {
   it('fits its answer, and says what it left out', () => {
     const symptoms = 'two masters, writes lost, messages twice, the disk is full and the network was cut';
     const whole = match({ symptoms, limit: 20, maxBytes: 40_000 });
-    const short = match({ symptoms, limit: 20, maxBytes: 4000 });
+    const short = match({ symptoms, limit: 20, maxBytes: 3400 });
     expect(whole.omissions).toBeUndefined();
-    expect(Buffer.byteLength(JSON.stringify(short))).toBeLessThanOrEqual(4000);
+    expect(Buffer.byteLength(JSON.stringify(short))).toBeLessThanOrEqual(3400);
     expect(short.omissions?.[0]?.what).toContain('max_bytes');
     expect(short.matches?.map(({ pattern }) => pattern)).toEqual(
       whole.matches?.map(({ pattern }) => pattern).slice(0, short.matches?.length),

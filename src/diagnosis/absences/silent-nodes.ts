@@ -45,6 +45,8 @@ export function routesLost(input: Case, node: Node, { fromMs, toMs }: Span): Obs
 }
 
 const UNANSWERED = 3;
+/** One that is cut off may write a line while its callers go on trying. */
+const GOES_ON_MS = 15_000;
 
 /**
  * Whether those who first miss a node get no connection to it at all. The machine of a process that stands still takes
@@ -56,7 +58,7 @@ export function isUnconnected(
   { fromMs, toMs }: Span,
   [first]: readonly Observation[],
 ): boolean {
-  const calls = observationsOf(input, ['connect-unanswered'], { fromMs, toMs }).filter(
+  const calls = observationsOf(input, ['connect-unanswered'], { fromMs, toMs: toMs + GOES_ON_MS }).filter(
     ({ observer, subjects }) => observer !== node && subjects.includes(node),
   );
   const [call] = calls;

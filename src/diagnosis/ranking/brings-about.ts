@@ -12,7 +12,7 @@ export const SYMPTOMS = new Set([
 /** Only what befalls a node damages its data, and seldom. */
 export const DAMAGE = 'data-corruption';
 /** They are explained only by what is known to bring them about directly: no election fills a disk. */
-const OF_STORAGE = new Set(['disk-full', DAMAGE]);
+const OF_STORAGE = new Set(['disk-full', 'disk-failure', DAMAGE]);
 
 /** Whether the catalogue says that a pattern brings about another, directly or through one between. */
 export function bringsAbout(catalogue: Catalogue, cause: string, effect: string): boolean {

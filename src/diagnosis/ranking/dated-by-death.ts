@@ -2,10 +2,10 @@ import type { Hypothesis } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 import type { Ranked } from './rank.ts';
 
-/** A fault that only last words without a time tell of (a runtime's, of a full heap), dated by the death that it brought about. */
+/** A fault that last words without a time tell of first (a runtime's, of a full heap), dated by the death that it brought about. */
 export function datedByDeath(root: Ranked, all: readonly Ranked[]): Hypothesis {
   const fault = root.hypothesis;
-  if (fault.proofs.some(({ timeMs }) => timeMs !== undefined)) return fault;
+  if (fault.proofs[0]?.timeMs !== undefined) return fault;
   const [death, ...more] = all
     .filter(({ causedBy, hypothesis }) => causedBy === root && hypothesis.pattern === 'node-crash')
     .map(({ hypothesis }) => hypothesis)

@@ -3,6 +3,7 @@ import { clockSkew } from './clock-skew.ts';
 import { conflicts } from './conflicts.ts';
 import { dnsFailure } from './dns-failure.ts';
 import { doubleClaims } from './double-claims.ts';
+import { failingDisk } from './failing-disk.ts';
 import { failingRelease } from './failing-release.ts';
 import { heldUp } from './held-up.ts';
 import { hotSpot } from './hot-spot.ts';
@@ -11,6 +12,7 @@ import { idleWorker } from './idle-worker.ts';
 import { lateMessages } from './late-messages.ts';
 import { leaderElectionChurn } from './leader-election-churn.ts';
 import { leftBehind } from './left-behind.ts';
+import { linkDown } from './link-down.ts';
 import { loneCaller } from './lone-caller.ts';
 import { loneSilence } from './lone-silence.ts';
 import { lostTogether } from './lost-together.ts';
@@ -51,6 +53,7 @@ export const RULES: readonly Rule[] = [
   conflicts,
   dnsFailure,
   doubleClaims,
+  failingDisk,
   failingRelease,
   heldUp,
   hotSpot,
@@ -59,6 +62,7 @@ export const RULES: readonly Rule[] = [
   lateMessages,
   leaderElectionChurn,
   leftBehind,
+  linkDown,
   loneCaller,
   loneSilence,
   lostTogether,

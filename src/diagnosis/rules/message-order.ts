@@ -107,7 +107,10 @@ function losses(model: ClusterModel): Hypothesis[] {
   }
   for (const fact of factsOf(model.input, 'missing-answer')) {
     if (fact.missing < 3) continue;
-    const strength = Math.min(0.65, 0.4 + 0.01 * fact.missing) - (isOfPlannedStop(model, fact) ? 0.25 : 0);
+    // Of a burst within one second it is more likely the lines that were lost: syslog drops what it cannot take.
+    const isMoment = fact.endMs - fact.startMs < MOMENT_MS;
+    const strength =
+      Math.min(0.65, 0.4 + 0.01 * fact.missing) - (isOfPlannedStop(model, fact) || isMoment ? 0.25 : 0);
     const sender = model.input.nodes.filter(({ name }) => fact.ofSender && name === fact.sent.speaker);
     found.push({
       ...factBase(fact, strength),
@@ -155,3 +158,4 @@ function isOfPlannedStop({ lives }: ClusterModel, { startMs, endMs }: NodeFact):
 }
 
 const STOP_MS = 2_000;
+const MOMENT_MS = 1_000;

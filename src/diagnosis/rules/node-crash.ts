@@ -127,9 +127,9 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     reason === undefined &&
     (missed.length === 0 || young) &&
     leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
-  // A cry without a time of its own may stand long after the record that it seems to belong to.
-  const criedMs = panic && (isTimeless(panic) ? Math.max(panic.timeMs, absence.fromMs) : panic.timeMs);
-  const startMs = criedMs ?? deathMs(model, absence, missed[0] ?? bereft[0]);
+  // A cry without a time may stand long after the record before it: those who lost the node date it.
+  const lostMs = deathMs(model, absence, panic && !panic.untimed ? undefined : (missed[0] ?? bereft[0]));
+  const startMs = panic && !isTimeless(panic) ? panic.timeMs : Math.max(panic?.timeMs ?? 0, lostMs);
   const isUnseen = absence.fromMs < (model.input.activity.get(node)?.firstMs ?? 0);
   const mayBePlanned =
     !panic &&

@@ -160,6 +160,9 @@ function isSaidLost(
   return distinct(said.map(({ observer }) => observer)).length >= Math.min(2, members.length - gone.length);
 }
 
+const UNLESS_NO_VOTES =
+  'too many if they decide by majority. No line tells of votes: where each serves by itself, these are only losses at one time';
+
 function hypothesisOf(
   model: ClusterModel,
   group: readonly Hypothesis[],
@@ -177,6 +180,7 @@ function hypothesisOf(
   const named = words.filter(
     (seen) => seen.signal === 'quorum-lost' || seen.signal === 'leader-stepped-down',
   );
+  const votes = words.length > 0 || observationsOf(model.input, VOTING).length > 0;
   const sides = group.length === 1 ? group[0]?.sides : undefined;
   return {
     pattern: 'quorum-loss',
@@ -187,11 +191,12 @@ function hypothesisOf(
     title: sides
       ? `quorum lost: none of ${sides.length} sides has a majority`
       : `quorum lost: ${listNames(gone)} gone${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
-    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, so that nothing could be decided.${sides ? ` ${listSides(sides)}` : ''}`,
+    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, ${votes ? 'so that nothing could be decided' : UNLESS_NO_VOTES}.${sides ? ` ${listSides(sides)}` : ''}`,
     proofs: [
       ...[...named.slice(0, 3), ...words.slice(0, 4)].map((seen, i) => proofOf(seen, i < 2 ? 4 : 2.5)),
       ...group.flatMap((loss) => mostTelling(loss.proofs)),
     ],
+    undecided: !votes,
     absorbs: group.filter((loss) => loss.culprits.every((node) => gone.includes(node))),
     support: words.length + group.reduce((sum, loss) => sum + loss.support, 0),
     strength: Math.min(

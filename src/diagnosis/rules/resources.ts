@@ -1,7 +1,6 @@
 import type { GrowthFact } from '../../facts/fact.ts';
-import { isProblem } from '../../logs/is-problem.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
-import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
 
 const STARTUP_MS = 10_000;
@@ -13,17 +12,6 @@ const DISK_FULL: StatedFault = {
   atLeast: 1,
   strength: [0.88, 0.96],
   title: (who) => `${who} ran out of disk space`,
-};
-
-/** A device that fails or is read-only looks like a full one to those who write. */
-const DISK_FAILS: StatedFault = {
-  pattern: 'disk-full',
-  signals: ['disk-error'],
-  atLeast: 1,
-  strength: [0.48, 0.58],
-  title: (who) => `the disk of ${who} fails, or is full`,
-  // Sockets fail with the same error, and so do the drives of a peer that is away.
-  unless: ({ level, subjects }) => !isProblem(level) || subjects.length > 0,
 };
 
 const SLOW_DISK: StatedFault = {
@@ -89,15 +77,7 @@ export function resources(model: ClusterModel): Hypothesis[] {
         (fault) => sinceFirstWait(model, fault) ?? sinceFlood(model, fault),
       ),
     )
-    .concat(failingDisks(model), memoryLeak(model));
-}
-
-/** The advice for a full disk comes second: freeing space mends no device. */
-function failingDisks(model: ClusterModel): Hypothesis[] {
-  return statedFaults(model, DISK_FAILS).map((fault) => {
-    const move = `read the kernel log of ${listNames(fault.culprits)} for errors of the device, and see whether its file system is read-only or full`;
-    return { ...fault, firstMove: { lasting: move, over: move } };
-  });
+    .concat(memoryLeak(model));
 }
 
 /** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */

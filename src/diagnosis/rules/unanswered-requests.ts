@@ -19,6 +19,8 @@ const UNCONNECTED = [
 ];
 const CALM_MS = 15_000;
 const AT_LEAST = 8;
+/** A patient caller gives up seldom: fewer records count where they tell of so much waiting in all. */
+const LONG_WAITS_MS = 30_000;
 /** Who times out so now and then all the time has short patience. */
 const FOR_A_TIME = 0.6;
 /** Unless the logs begin with so long a calm. */
@@ -81,7 +83,9 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   const [first] = own;
   const last = own.at(-1);
   const count = countOf(own);
-  if (callee === undefined || !first || !last || count < AT_LEAST) return undefined;
+  const waitedMs = own.reduce((sum, { attrs }) => sum + (attrs.ms ?? 0), 0);
+  const isMuch = count >= AT_LEAST || (count >= AT_LEAST / 2 && waitedMs >= LONG_WAITS_MS);
+  if (callee === undefined || !first || !last || !isMuch) return undefined;
   const isMost = last.timeMs - first.timeMs > (input.endMs - input.startMs) * FOR_A_TIME;
   if (isMost && first.timeMs - input.startMs < KNOWN_CALM_MS) return undefined;
   if (first.timeMs - input.startMs < STARTING_MS) return undefined;

@@ -203,22 +203,8 @@ export const resources: RuleCases = {
         ),
       },
     },
-    {
-      name: 'a device that fails',
-      pattern: 'disk-full',
-      culprits: ['mill'],
-      startS: 50,
-      logs: { 'mill.log': app('mill', every(2, 50, 56, 'error "write /data/7.seg: input/output error"')) },
-    },
   ],
   quiet: [
-    {
-      name: 'the error of a device on the socket to another node',
-      logs: {
-        'mill1.log': app('mill1', every(2, 50, 56, 'warn "readv on mill2 failed (Input/output error)"')),
-        'mill2.log': app('mill2'),
-      },
-    },
     {
       name: 'one record that tells as news how a program copes with little memory',
       logs: { 'mill.log': app('mill', '50 info "spilling in-memory map of 5 MB to disk (1 time so far)"') },

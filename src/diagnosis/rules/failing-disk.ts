@@ -1,0 +1,65 @@
+import { isProblem } from '../../logs/is-problem.ts';
+import { type Observation, observationsOf } from '../case.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { type StatedFault, statedFaults } from '../stated-fault.ts';
+
+/** The operating system's own word for it. */
+const DEVICE_FAILS: StatedFault = {
+  pattern: 'disk-failure',
+  signals: ['device-failed'],
+  atLeast: 1,
+  strength: [0.6, 0.92],
+  weakAsNews: true,
+  title: (who) => `the disk of ${who} fails, or has turned read-only`,
+  unless: (seen, model) => isOfOtherTrouble(seen, model) || isSinceRestart(seen, model),
+};
+
+/** A program that could not write or sync, and does not say why. */
+const WRITES_FAIL: StatedFault = {
+  pattern: 'disk-failure',
+  signals: ['disk-error'],
+  atLeast: 1,
+  strength: [0.48, 0.58],
+  title: (who) => `the disk of ${who} fails, or is full`,
+  unless: (seen, model) =>
+    !isProblem(seen.level) || isOfOtherTrouble(seen, model) || isSinceRestart(seen, model),
+};
+
+const FULL_MS = 60_000;
+const STARTING_MS = 10_000;
+
+/** Sockets fail with the same error, and so do the drives of a peer that is away, and some libraries on a full disk. */
+function isOfOtherTrouble({ observer, subjects, timeMs }: Observation, { input }: ClusterModel): boolean {
+  const near = { observer, fromMs: timeMs - FULL_MS, toMs: timeMs + FULL_MS };
+  return subjects.length > 0 || observationsOf(input, ['no-space'], near).length > 0;
+}
+
+/** A node that has said so since it was started after an orderly stop finds its folder as somebody has mounted it. */
+function isSinceRestart({ observer, signal, timeMs }: Observation, { input, lives }: ClusterModel): boolean {
+  const own = lives.get(observer) ?? [];
+  const last = own.findLastIndex(({ ending, endMs }) => ending === 'orderly' && endMs <= timeMs);
+  const stop = own[last];
+  if (stop === undefined) return false;
+  const start = { observer, fromMs: stop.endMs, toMs: (own[last + 1]?.startMs ?? timeMs) + STARTING_MS };
+  return observationsOf(input, [signal], start).length > 0;
+}
+
+/** A process that cannot write ends so soon, if it does. */
+const DIES_WITHIN_MS = 15_000;
+const SAME_MOMENT_MS = 1_000;
+const FATAL = 0.9;
+
+/**
+ * A device that fails, or a file system that turns read-only, under a running node. One such error may be of a path that
+ * was never meant to be written; not so where the node dies of it.
+ */
+export function failingDisk(model: ClusterModel): Hypothesis[] {
+  const diesOf = ({ culprits, startMs }: Hypothesis): boolean =>
+    model.crashes.some(
+      ({ node, fromMs }) =>
+        culprits.includes(node) && fromMs >= startMs - SAME_MOMENT_MS && fromMs <= startMs + DIES_WITHIN_MS,
+    );
+  return statedFaults(model, DEVICE_FAILS)
+    .map((fault) => (diesOf(fault) ? { ...fault, strength: Math.max(fault.strength, FATAL) } : fault))
+    .concat(statedFaults(model, WRITES_FAIL));
+}
