@@ -867,6 +867,8 @@
       - 'Corruption on data-block'
     linux:
       - 'fails to verify checksum'
+    ovsdb:
+      - 'hash <any> but should have hash'
   unless:
     - 'decrypt integrity check failed'
     - '{message|packet|frame|datagram} received from ... bad magic'
@@ -888,6 +890,7 @@
     - 'corrupted index file'
   cases:
     says:
+      - 'raft|WARN|syntax error: /srv/stock.db: 681 bytes starting at offset 16144 have SHA-1 hash 3930710828 but should have hash 1c820f7193'
       - 'org.apache.lucene.index.CorruptIndexException: checksum failed (hardware problem?)'
       - 'C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired'
       - '10:00:06 store: checksum does not match in block 41'
