@@ -10,6 +10,8 @@ export const TLS = {
   authority: '/srv/tls/ca.pem',
 };
 
+const SIGN = 'x509 -req -in request -CA ca.pem -CAkey ca.key -CAcreateserial -extfile names';
+
 /** Writes the files of `TLS` on every host; each has a folder `/srv` for itself. */
 export function certify(lab) {
   const hosts = lab.hosts();
@@ -23,11 +25,15 @@ export function certify(lab) {
     for (const [name, text] of files) writeFile(host, `/srv/tls/${name}`, text);
     writeFile(host, '/srv/tls/names', `subjectAltName=IP:${host.ip},DNS:${host.name}\n`);
     openssl(host, `req -newkey rsa:2048 -nodes -subj /CN=${host.name} -keyout key.pem -out request`);
-    const sign = 'x509 -req -in request -CA ca.pem -CAkey ca.key -CAcreateserial -extfile names';
-    openssl(host, `${sign} -days 90 -out own.pem`);
-    openssl(host, `${sign} -days -1 -out expired.pem`);
+    openssl(host, `${SIGN} -days 90 -out own.pem`);
+    openssl(host, `${SIGN} -days -1 -out expired.pem`);
     run(host, ['chmod', '-R', 'a+rX', '/srv/tls']);
   }
+}
+
+/** A host's own certificate (see `certify`) is replaced by one that lasts longer. */
+export function renew(host) {
+  openssl(host, `${SIGN} -days 180 -out own.pem`);
 }
 
 function openssl(host, argumentsText) {

@@ -148,6 +148,18 @@ export const inSteps = (what, act, steps, { apartSeconds = 3, ...more } = {}) =>
     { seconds: 0, ...more },
   );
 
+/** A planned `scenario` on hosts (`names`) that have `paths` read-only from the start, as hardened containers do. */
+export const hardened = (names, paths, scenario) => ({
+  ...scenario,
+  fault: `${scenario.fault}; ${paths.join(' and ')} read-only from the start on ${names.join(', ')}, the data writable`,
+  setUp: (lab) => {
+    for (const host of names.map(lab.host))
+      for (const path of paths)
+        if (path === '/') shell(host, 'mount -o remount,bind,ro /');
+        else readOnly(path).make(lab, host);
+  },
+});
+
 /** No fault: a new host comes, and `join` (a function of the lab and that host) makes it a member. */
 export const memberAdded = (name, join, more) =>
   planned(

@@ -117,8 +117,8 @@ export const skewClock = (pick, offset, { stop = (_lab, host) => stopGently(host
   heal: (lab, hosts) => restartWith(lab, hosts, stop, {}),
 });
 
-/** The disk takes one write a second from a host's processes. */
-export const slowDisk = (pick, { match = '', ...truth } = {}) => ({
+/** The disk takes one write a second from a host's processes: the machine's, or the one at the host's `path`. */
+export const slowDisk = (pick, { match = '', path, ...truth } = {}) => ({
   fault: 'disk of {culprits} limited to one write a second',
   pattern: 'slow-disk',
   pick,
@@ -127,8 +127,9 @@ export const slowDisk = (pick, { match = '', ...truth } = {}) => ({
   inject: (_lab, hosts) => {
     for (const host of hosts) {
       const group = `${CGROUPS}/lab-${host.holder.pid}`;
+      const device = deviceOf(path ? `/proc/${host.holder.pid}/root${path}` : host.dir);
       mkdirSync(group);
-      writeFileSync(`${group}/blkio.throttle.write_iops_device`, `${deviceOf(host.dir)} 1`);
+      writeFileSync(`${group}/blkio.throttle.write_iops_device`, `${device} 1`);
       moveProcesses(host, match, group);
     }
   },
@@ -191,10 +192,12 @@ export function memoryOf(host, match = '') {
   return Math.max(...sizes);
 }
 
-/** Limits a resource (as `prlimit` names it) of the processes that run on a host. */
+/** Limits a resource (as `prlimit` names it) of the processes that run on a host, as their own user. */
 export function limit(host, resource, value, match = '') {
-  for (const pid of pidsOn(host, match))
-    execFileSync('prlimit', ['--pid', String(pid), `--${resource}=${value}`]);
+  for (const pid of pidsOn(host, match)) {
+    const { uid, gid } = statSync(`/proc/${pid}`);
+    execFileSync('prlimit', ['--pid', String(pid), `--${resource}=${value}`], { uid, gid });
+  }
 }
 
 /** Mounts a tmpfs of `size` (as mount takes it) at `path` on a host, writable for all. */

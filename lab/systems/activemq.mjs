@@ -1,5 +1,6 @@
 // ActiveMQ: three brokers, each bridged to the two others; a producer and a consumer speak STOMP.
 import { fileURLToPath } from 'node:url';
+import { failingDisk } from '../disks.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { writeFile } from '../network.mjs';
 
@@ -92,6 +93,7 @@ export const system = {
     },
     'isolate-consumer-broker': cutOff('broker3', { seconds: 30 }),
     'producer-broker-pause': pause('broker1', { seconds: 25 }),
+    'disk-io-errors': failingDisk('broker1', '/srv/data'),
   },
 };
 

@@ -1,4 +1,6 @@
 // Ceph monitors alone: three of them, which elect a leader and keep a quorum.
+import { edited, inSteps, misconfigured } from '../changes.mjs';
+import { fullOwnDisk, readOnlyDisk } from '../disks.mjs';
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { reboot, reject, starve } from '../grey-faults.mjs';
 import { run, writeFile } from '../network.mjs';
@@ -121,6 +123,25 @@ export const system = {
     'brief-pause': briefPause(leader, 13),
     'leader-churn': churn(leader, 'stopped', { times: 3, awaySeconds: 20, backSeconds: 10 }),
     'clock-stepped': stepClock('mon-b', 20, { seconds: 40, settings: 'mon_timecheck_interval = 10\n' }),
+    'disk-read-only': readOnlyDisk('mon-b', DATA),
+    'wrong-key': misconfigured(
+      'mon-c',
+      edited(`${DATA}/keyring`, 'key = .*', 'key = AQBzb21lAAAAABAAb2YgYW5vdGhlciBjZXBoIQ=='),
+      { pattern: 'tls-auth-failure', seconds: 25 },
+    ),
+    'disk-full': fullOwnDisk('mon-a', DATA),
+    'healthy-administration': inSteps(
+      'flags set and unset, a user made and removed, a setting changed, the stores scrubbed',
+      (lab, step) => ceph(lab, step.split(' ')),
+      [
+        'osd set noout',
+        'auth get-or-create client.backup',
+        'config set mon mon_max_pg_per_osd 300',
+        'mon scrub',
+        'auth rm client.backup',
+        'osd unset noout',
+      ],
+    ),
   },
 };
 

@@ -1,6 +1,7 @@
 // ClickHouse: three servers with a replicated table, over three ZooKeeper servers, and a site that counts its visits.
 import { fileURLToPath } from 'node:url';
-import { edited, failsAgain, readOnly, unreachable } from '../changes.mjs';
+import { edited, failsAgain, hardened, inSteps, readOnly, unreachable } from '../changes.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -15,7 +16,10 @@ import {
   smallDisk,
   stopGently,
 } from '../faults.mjs';
+import { outOfMemory } from '../limits.mjs';
+import { namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { startZookeeper } from './zookeeper.mjs';
 
 const HOSTS = ['ch1', 'ch2', 'ch3'];
@@ -138,6 +142,36 @@ export const system = {
     ),
     'data-not-permitted': failsAgain('ch2', readOnly('/srv/db')),
     'bound-to-localhost': unreachable('ch3', edited('/srv/etc/config.xml', '0.0.0.0', '127.0.0.1')),
+    'disk-read-only': readOnlyDisk('ch3', '/srv/db'),
+    'unknown-name': namesLost('ch1', { also: ['node-crash'] }),
+    'out-of-memory': outOfMemory(
+      'ch2',
+      40,
+      (lab, host) => {
+        const insert =
+          'INSERT INTO site.visits SELECT now(), toString(range(300)), number FROM numbers(500000)';
+        repeat(lab, lab.host('site'), `curl -m 8 http://${host.ip}:8123/ -d '${insert}'`, {
+          seconds: 20,
+          apartSeconds: 3,
+        });
+      },
+      { match: SERVER },
+    ),
+    'healthy-hardened': hardened(
+      HOSTS,
+      ['/', '/srv/etc'],
+      inSteps(
+        'a table made, filled, renamed and dropped; the configuration reloaded',
+        (lab, step) => sql(lab, 'ch2', step),
+        [
+          'CREATE TABLE site.pages (page String) ENGINE = Log',
+          'INSERT INTO site.pages SELECT DISTINCT page FROM site.visits',
+          'SYSTEM RELOAD CONFIG',
+          'RENAME TABLE site.pages TO site.old_pages',
+          'DROP TABLE site.old_pages',
+        ],
+      ),
+    ),
   },
 };
 

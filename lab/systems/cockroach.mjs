@@ -3,6 +3,7 @@ import { cpSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { failsAgain, readOnly, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { failingDisk, fullOwnDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -17,6 +18,7 @@ import {
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
 import { pidsOn, run, signal } from '../network.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { allFrozen, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['roach1', 'roach2', 'roach3'];
@@ -144,6 +146,39 @@ export const system = {
     'crash-during-restart': duringRestart(crash('roach1'), HOSTS, { stop: stopNode, settleSeconds: 14 }),
     'all-frozen': allFrozen(HOSTS),
     'repeated-pauses': repeatedPauses('roach2', 8),
+    'disk-io-errors': failingDisk('roach3', STORE),
+    'wrong-password': {
+      fault:
+        'a report job on {culprits} logs in to the nodes with a password that is no longer valid; later it is ended',
+      pattern: 'tls-auth-failure',
+      pick: 'tills',
+      seconds: 25,
+      leadUp: (lab) => sql(lab, "CREATE USER reports WITH PASSWORD 'soup'"),
+      inject: (lab, [host]) => {
+        const ask = 'psql "postgresql://reports:salad@$node:26257/canteen?sslmode=require" -c "SELECT 1"';
+        lab.start(host, [
+          'timeout',
+          '25',
+          'sh',
+          '-c',
+          `while :; do for node in ${HOSTS.join(' ')}; do ${ask}; sleep 1; done; done`,
+        ]);
+      },
+      heal: () => {},
+    },
+    'disk-full': fullOwnDisk('roach2', STORE, {
+      meet: (lab) => {
+        sql(lab, 'CREATE TABLE menus (picture STRING)');
+        const insert = 'INSERT INTO menus SELECT repeat(random()::STRING, 5000) FROM generate_series(1, 60)';
+        repeat(
+          lab,
+          lab.host('tills'),
+          `${COCKROACH} sql --certs-dir=${CERTS} --host=roach1 -d canteen -e "${insert}"`,
+          { seconds: 22 },
+        );
+      },
+      seconds: 35,
+    }),
   },
 };
 

@@ -13,6 +13,8 @@ import {
   wiped,
 } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { rotAtRest } from '../damage.mjs';
+import { failingDisk, ownDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -31,6 +33,7 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
 import { churn, narrowLink, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, wrongOneRestarted } from '../responses.mjs';
@@ -222,6 +225,27 @@ export const system = {
       },
       heal: () => {},
     },
+    'disk-io-errors': failingDisk(leader, '/srv/data', {
+      match: AGENT,
+      setUp: (lab) => SERVERS.map((name) => ownDisk(lab.host(name), '/srv/data')),
+    }),
+    'out-of-memory': outOfMemory(
+      'consul2',
+      10,
+      (lab) =>
+        repeat(
+          lab,
+          lab.host('app3'),
+          'head -c 500000 /dev/urandom | /srv/bin/consul kv put ferries/maps/$i -',
+          { seconds: 23, apartSeconds: 0.05 },
+        ),
+      { match: AGENT },
+    ),
+    'damaged-data': rotAtRest('consul3', 'the Raft log', {
+      match: AGENT,
+      also: ['crash-loop'],
+      where: () => ({ files: '$(find /srv/data/raft -name "*.db")', at: 0, bytes: 8192 }),
+    }),
   },
 };
 

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { edited, failsOnce, portTaken, reconfigured } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -19,7 +20,10 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { absent, lateMember, walledOff } from '../first-start.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { mountFile, pidsOn, run, signal, writeFile } from '../network.mjs';
+import { terminate } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
 import { allKilled, duringRestart } from '../timings.mjs';
 
@@ -192,6 +196,29 @@ export const system = {
       stop,
       settleSeconds: 10,
     }),
+    'disk-io-errors': failingDisk('couch2', '/srv/data', { match: SERVER }),
+    'out-of-memory': outOfMemory(
+      'couch3',
+      30,
+      (lab, host) => {
+        const docs = Array.from({ length: 40 }, () => ({ type: 'sound', samples: Array(200_000).fill(7) }));
+        writeFile(lab.host('portal'), '/srv/sounds.json', JSON.stringify({ docs }));
+        const url = `http://${ADMIN}@${host.name}:5984/apiary/_bulk_docs`;
+        repeat(lab, lab.host('portal'), `curl -m 8 --json @/srv/sounds.json ${url}`, {
+          seconds: 15,
+          apartSeconds: 3,
+        });
+      },
+      { match: SERVER },
+    ),
+    'application-password': {
+      fault: 'the application on {culprits} started anew with a wrong password, later with the right one',
+      pattern: 'tls-auth-failure',
+      pick: 'portal',
+      seconds: 25,
+      inject: (lab, [host]) => restartApplication(lab, host, 'propolis'),
+      heal: (lab, [host]) => restartApplication(lab, host),
+    },
   },
 };
 
@@ -225,8 +252,13 @@ async function restartWithCookie(lab, host, cookie) {
   await lab.startHost(host);
 }
 
-function startApplication(lab) {
-  const env = { HIVES_USER: 'hives', HIVES_PASSWORD: 'wax' };
+async function restartApplication(lab, host, password) {
+  await terminate(lab, host);
+  startApplication(lab, password);
+}
+
+function startApplication(lab, password = 'wax') {
+  const env = { HIVES_USER: 'hives', HIVES_PASSWORD: password };
   lab.start(lab.host('portal'), ['ruby', APPLICATION, 'http://proxy:5984'], { env });
 }
 

@@ -1,5 +1,7 @@
 // Dovecot 2.3: a ring of three directors before two mail stores that replicate each other, and a veterinary practice.
 import { fileURLToPath } from 'node:url';
+import { hardened, inSteps } from '../changes.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -85,6 +87,16 @@ export const system = {
       inject: (lab, [host]) => reloadWith(lab, host, 'doveadm_password = hooves'),
       heal: (lab, [host]) => reloadWith(lab, host),
     },
+    'disk-read-only': readOnlyDisk('store1', '/srv/mail'),
+    'healthy-hardened': hardened(
+      [...STORES, ...DIRECTORS],
+      ['/', '/etc/dovecot'],
+      inSteps(
+        'on store1 mailboxes made, indexes rebuilt, the configuration reloaded',
+        (lab, step) => doveadm(lab, 'store1', step),
+        ['mailbox create -A Archive', 'force-resync -u ada INBOX', 'index -A INBOX', 'log reopen', 'reload'],
+      ),
+    ),
   },
 };
 

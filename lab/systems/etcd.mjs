@@ -13,6 +13,7 @@ import {
   wiped,
 } from '../changes.mjs';
 import { rot, rotAtRest, supervise } from '../damage.mjs';
+import { failingDisk, readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -291,6 +292,25 @@ export const system = {
       },
       heal: () => {},
     },
+    'disk-io-errors': failingDisk(leader, '/srv/etcd'),
+    'disk-read-only': readOnlyDisk('etcd-b', '/srv/etcd'),
+    'peer-scheme-differs': misconfigured(
+      'etcd-c',
+      startedWith({
+        'listen-peer-urls': 'http://10.90.1.3:2380',
+        'peer-cert-file': '',
+        'peer-key-file': '',
+        'peer-trusted-ca-file': '',
+        'peer-client-cert-auth': false,
+      }),
+      {
+        pattern: 'tls-auth-failure',
+        also: ['version-skew'],
+        notes: 'One member speaks no TLS to its peers, the others do: a protocol setting, not a version.',
+        tls: true,
+        seconds: 25,
+      },
+    ),
   },
 };
 

@@ -1,6 +1,8 @@
 // MariaDB Galera: three nodes that certify each other's transactions, a shop that writes to one of them.
 
 import { failsAgain, failsOnce, inSteps, memberAdded, portTaken, startedWith, wiped } from '../changes.mjs';
+import { rotAtRest } from '../damage.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -253,6 +255,12 @@ export const system = {
         after: 22,
       },
     ),
+    'disk-io-errors': failingDisk('maria2', '/srv/db', { after: 22 }),
+    'damaged-data': rotAtRest('maria3', 'the first page of the table of orders', {
+      match: 'mariadbd',
+      where: () => ({ files: '/srv/db/shop/orders.ibd', at: 3 * 16384 + 512, bytes: 512 }),
+      times: 6,
+    }),
   },
 };
 

@@ -1,7 +1,10 @@
 // Garage: four nodes in three zones that keep each object three times, and a weather service that stores radar images.
+
 import { fileURLToPath } from 'node:url';
 import { edited, failsOnce, restartedTooFast, unreachable } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { rot } from '../damage.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -140,6 +143,12 @@ export const system = {
     'all-killed': allKilled(HOSTS),
     'all-frozen': allFrozen(HOSTS, { seconds: 30 }),
     'brief-crash': briefCrash('garage3'),
+    'disk-io-errors': failingDisk('garage3', '/srv/disk'),
+    'damaged-data': rot('garage1', 'all stored blocks', {
+      where: () => ({ files: '$(find /srv/disk/data -mindepth 3 -type f)' }),
+      meet: (lab) => garage(lab, 'repair', '--yes', 'scrub', 'start'),
+      leadUp: (lab) => lab.sleep(8),
+    }),
   },
 };
 

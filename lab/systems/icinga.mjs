@@ -1,5 +1,7 @@
 // Icinga 2: two masters that share the work, two satellites that check hosts of their own site.
 import { certify, TLS } from '../certificates.mjs';
+import { misconfigured } from '../changes.mjs';
+import { fullOwnDisk, readOnlyDisk } from '../disks.mjs';
 import { crash, cutOff, cutPair, pause, restartEach, stopGently } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 
@@ -63,6 +65,36 @@ export const system = {
       inject: (lab, [lyon]) => restartWith(lab, lyon, TLS.expired),
       heal: (lab, [lyon]) => restartWith(lab, lyon, TLS.own),
     },
+    'wrong-key': misconfigured(
+      'paris',
+      {
+        what: 'its key and certificate are new, and signed by no authority',
+        make: (_lab, host) => {
+          const own = `/var/lib/icinga2/certs/${host.name}`;
+          run(host, [
+            'icinga2',
+            'pki',
+            'new-cert',
+            '--cn',
+            host.name,
+            '--key',
+            `${own}.key`,
+            '--cert',
+            `${own}.crt`,
+          ]);
+        },
+        undo: (_lab, host) => useCertificate(host, TLS.own),
+      },
+      { pattern: 'tls-auth-failure', seconds: 25 },
+    ),
+    'disk-full': fullOwnDisk('mon2', '/var/lib/icinga2', {
+      notes: 'Its configuration is reloaded as the fault begins, so that it writes to the disk.',
+      meet: (_lab, host) => run(host, ['sh', '-c', 'kill -HUP $(cat /run/icinga2/icinga2.pid)']),
+    }),
+    'disk-read-only': readOnlyDisk('mon1', '/var/lib/icinga2', {
+      notes: 'Its configuration is reloaded as the fault begins, so that it writes to the disk.',
+      meet: (_lab, host) => run(host, ['sh', '-c', 'kill -HUP $(cat /run/icinga2/icinga2.pid)']),
+    }),
   },
 };
 

@@ -1,4 +1,6 @@
 // Knot DNS: a primary that takes dynamic updates of two zones, three secondaries that transfer them with a TSIG key.
+import { hardened, inSteps } from '../changes.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -89,6 +91,16 @@ export const system = {
       culpritsAccepted: ['ns1', PRIMARY],
       notes: 'Secondaries talk to the primary alone: in the logs this is like a secondary that is cut off.',
     }),
+    'disk-read-only': readOnlyDisk('ns2', '/srv/data'),
+    'healthy-hardened': hardened(
+      [PRIMARY, ...SECONDARIES],
+      ['/etc', '/srv/knot.conf'],
+      inSteps(
+        'zones flushed, transferred anew, frozen and thawed on ns1',
+        (lab, step) => lab.ask(lab.host('ns1'), ['knotc', '-c', '/srv/knot.conf', step]),
+        ['zone-flush', 'zone-retransfer', 'zone-freeze', 'zone-thaw', 'reload'],
+      ),
+    ),
   },
 };
 

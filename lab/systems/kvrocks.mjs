@@ -1,7 +1,10 @@
 // Apache Kvrocks: a master and two replicas; parcel lockers that write to the one and read from the others.
+
 import { fileURLToPath } from 'node:url';
-import { edited, failsOnce, reconfigured, unreachable } from '../changes.mjs';
+import { edited, failsOnce, memberAdded, reconfigured, unreachable } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { rot } from '../damage.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -14,9 +17,10 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
-import { repeat } from '../rare-faults.mjs';
+import { narrowLink, repeat } from '../rare-faults.mjs';
 import { fenced, killedByProbe } from '../responses.mjs';
 import { allKilled, briefPause, duringRestart } from '../timings.mjs';
 
@@ -145,6 +149,25 @@ export const system = {
       },
       heal: (lab) => signal(lab.host('lockers'), 'SIGKILL', 'leak'),
     },
+    'disk-io-errors': failingDisk('kv1', '/srv/data'),
+    'damaged-data': rot('kv1', 'the table files', {
+      leadUp: async (lab, [host]) => {
+        run(host, cli(host.name, 'compact'));
+        await lab.sleep(4);
+      },
+      where: () => ({ files: '/srv/data/db/*.sst', at: 20 }),
+      meet: (_lab, host) => run(host, cli(host.name, 'compact')),
+      mended: async (lab, host) => {
+        await terminate(lab, host);
+        await lab.startHost(host);
+      },
+    }),
+    'replica-behind': narrowLink('kv3', '500kbit', startImport, { also: ['stale-read'], seconds: 30 }),
+    'healthy-replica-added': memberAdded('kv4', (lab, host) => {
+      configure(host);
+      lab.start(host, ['kvrocks', '-c', CONFIG]);
+    }),
+    'out-of-memory': outOfMemory('kv1', 5, startImport, { match: 'kvrocks' }),
   },
 };
 

@@ -1,8 +1,17 @@
 // MariaDB: a primary and two replicas that follow it by GTID, an application that writes to one and reads the others.
 
 import { fileURLToPath } from 'node:url';
-import { failsAgain, failsOnce, ownedByRoot, portTaken, reconfigured, startedWith } from '../changes.mjs';
+import {
+  failsAgain,
+  failsOnce,
+  inSteps,
+  ownedByRoot,
+  portTaken,
+  reconfigured,
+  startedWith,
+} from '../changes.mjs';
 import { rot, rotAtRest } from '../damage.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -19,7 +28,7 @@ import {
 import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { reboot, reject } from '../grey-faults.mjs';
 import { mountFile, run, signal } from '../network.mjs';
-import { repeat } from '../rare-faults.mjs';
+import { narrowLink, repeat } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
 import { allKilled, briefCrash, briefIsolate, duringRestart } from '../timings.mjs';
 
@@ -288,6 +297,40 @@ export const system = {
       heal: (lab, [host]) =>
         sql(lab, host.name, 'set sql_log_bin = 0; alter table shop.orders modify customer int; start slave'),
     },
+    'disk-read-only': readOnlyDisk('sql1', '/srv/db'),
+    'replica-behind': narrowLink(
+      'sql2',
+      '200kbit',
+      (lab) =>
+        repeat(
+          lab,
+          lab.host('shop'),
+          `mariadb --no-defaults -h sql1 -u orders -porders shop -e 'insert into orders (customer, note) select 1, repeat(md5(rand()), 25) from seq_1_to_100'`,
+          { seconds: 28 },
+        ),
+      { also: ['stale-read'], seconds: 28 },
+    ),
+    'healthy-backup': inSteps(
+      'a consistent dump on a replica; binary logs rotated and purged, a table optimised',
+      (lab, [name, command]) => lab.ask(lab.host(name), command),
+      [
+        [
+          'sql3',
+          [
+            'mariadb-dump',
+            '--no-defaults',
+            '-S/srv/mariadb.sock',
+            '--single-transaction',
+            '--dump-slave',
+            '-r/srv/shop.sql',
+            'shop',
+          ],
+        ],
+        ...HOSTS.map((name) => [name, [...CLIENT, 'flush logs']]),
+        ['sql1', [...CLIENT, 'purge binary logs before now()']],
+        ['sql1', [...CLIENT, 'optimize table shop.orders']],
+      ],
+    ),
   },
 };
 

@@ -1,7 +1,9 @@
 // MinIO: four servers with a disk each that hold every object together, and an archive of scanned letters.
+
 import { fileURLToPath } from 'node:url';
-import { edited, failsAgain, portTaken, restartedTooFast } from '../changes.mjs';
+import { edited, failsAgain, misconfigured, portTaken, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { failingDisk, slowOwnDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -125,6 +127,17 @@ export const system = {
     'all-frozen': allFrozen(HOSTS, { seconds: 32 }),
     'all-killed': allKilled(HOSTS),
     'brief-crash': briefCrash('minio3'),
+    'disk-io-errors': failingDisk('minio3', '/srv/disk', { seconds: 32 }),
+    'slow-disk': slowOwnDisk('minio2', '/srv/disk', { seconds: 40 }),
+    'settings-differ': misconfigured(
+      'minio4',
+      edited('/srv/minio.env', '^MINIO_VOLUMES', 'MINIO_STORAGE_CLASS_STANDARD=EC:1\\nMINIO_VOLUMES'),
+      {
+        pattern: 'version-skew',
+        seconds: 28,
+        notes: 'A setting that must be the same on all servers, not a version.',
+      },
+    ),
   },
 };
 

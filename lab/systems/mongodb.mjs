@@ -7,13 +7,17 @@ import {
   edited,
   failsAgain,
   failsOnce,
+  hardened,
   inSteps,
+  misconfigured,
   ownedByRoot,
   restartedTooFast,
+  startedWith,
   unreachable,
 } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import { rotAtRest } from '../damage.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -27,6 +31,7 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { namesLost } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { churn, narrowLink } from '../rare-faults.mjs';
@@ -239,6 +244,35 @@ export const system = {
         }
       },
       { seconds: 20, also: ['stale-read'] },
+    ),
+    'disk-io-errors': failingDisk('db1', '/srv/db'),
+    'unknown-name': namesLost('db3'),
+    'application-password': misconfigured('office', startedWith(URI.replace(':parcels@', ':packets@')), {
+      fault:
+        'the application on {culprits} started anew with a wrong password, again every 5 s when it ends; later with the right one',
+      pattern: 'tls-auth-failure',
+      seconds: 25,
+      start: (lab, host) =>
+        lab.start(host, ['sh', '-c', `for i in $(seq 9); do node ${APPLICATION} office; sleep 5; done`], {
+          env: { PACKAGES: PACKAGES_FOLDER, MONGODB_URI: host.settings ?? URI },
+        }),
+    }),
+    'healthy-hardened': hardened(
+      HOSTS,
+      ['/', '/srv/mongod.conf'],
+      inSteps(
+        'a collection validated, the profiler on for a while, the oplog resized, data flushed',
+        (lab, step) =>
+          command(lab, 'db1', step, 'validate' in step || 'profile' in step ? 'parcels' : 'admin'),
+        [
+          { validate: 'parcels' },
+          { profile: 1, slowms: 50 },
+          { replSetResizeOplog: 1, size: 1000 },
+          { fsync: 1 },
+          { profile: 0, slowms: 100 },
+        ],
+        { settings: '  unixDomainSocket: { enabled: false }\n' },
+      ),
     ),
   },
 };

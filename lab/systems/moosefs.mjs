@@ -1,12 +1,16 @@
 // MooseFS: a master, a metalogger, three chunk servers, and a client that writes files; logs through syslog.
+import { edited, inSteps, misconfigured } from '../changes.mjs';
+import { failingDisk } from '../disks.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 
 const CHUNKS = ['chunk1', 'chunk2', 'chunk3'];
 const DAEMONS = { master: 'mfsmaster', backup: 'mfsmetalogger' };
 /** A /dev of the host's own, so that /dev/log is too. */
 const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/random /dev/urandom /dev/fuse /srv/dev/ && mount --bind /srv/dev /dev';
+  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/random /dev/urandom /dev/fuse /dev/loop* /srv/dev/ && mount --bind /srv/dev /dev';
 
 export const system = {
   name: 'moosefs',
@@ -56,6 +60,31 @@ export const system = {
     'master-crash': crash('master', { match: 'mfsmaster' }),
     'master-pause': pause('master', { match: 'mfsmaster', seconds: 28 }),
     'disk-full': fillDisk('chunk2', '/srv/chunks', { disk: '400m' }),
+    'disk-io-errors': failingDisk('chunk1', '/srv/chunks', { match: 'mfschunkserver' }),
+    'unknown-name': namesLost('chunk3', {
+      also: ['node-crash'],
+      stop: stopBy('SIGTERM', 'mfschunkserver'),
+      match: 'mfschunkserver',
+    }),
+    'wrong-password': misconfigured(
+      'chunk2',
+      edited('/srv/mfs.cfg', 'AUTH_CODE = elk', 'AUTH_CODE = reindeer'),
+      {
+        pattern: 'tls-auth-failure',
+        seconds: 25,
+        stop: stopBy('SIGTERM', 'mfschunkserver'),
+        match: 'mfschunkserver',
+        setUp: (lab) => {
+          for (const host of lab.hosts()) writeFile(host, '/srv/mfs.cfg', `${SETTINGS}AUTH_CODE = elk\n`);
+        },
+      },
+    ),
+    'healthy-goal-raised': inSteps(
+      'a snapshot made, all files given a third copy',
+      (lab, step) => lab.ask(lab.host('client'), step.split(' ')),
+      ['mfsmakesnapshot /mnt/d /mnt/monday', 'mfssetgoal -r 3 /mnt/d'],
+      { apartSeconds: 7 },
+    ),
   },
 };
 

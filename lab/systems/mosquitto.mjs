@@ -1,12 +1,16 @@
 // Mosquitto: a central MQTT broker, two of sites that bridge to it, sensors at the sites and a reader at the centre.
 
-import { edited, failsAgain, unreachable } from '../changes.mjs';
-import { crash, cutOff, flap, pause, restartEach } from '../faults.mjs';
+import { edited, failsAgain, inSteps, unreachable } from '../changes.mjs';
+import { rotAtRest } from '../damage.mjs';
+import { ownDisk, readOnlyDisk } from '../disks.mjs';
+import { crash, cutOff, flap, pause, restartEach, smallDisk } from '../faults.mjs';
 import { absent, lateMember, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { reject } from '../grey-faults.mjs';
-import { writeFile } from '../network.mjs';
+import { outOfFiles } from '../limits.mjs';
+import { byNames, namesLost } from '../names.mjs';
+import { signal, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
-import { repeat } from '../rare-faults.mjs';
+import { repeat, stepClock } from '../rare-faults.mjs';
 import { killedByProbe, restartedInVain } from '../responses.mjs';
 import { allFrozen, briefCrash, duringRestart } from '../timings.mjs';
 
@@ -14,6 +18,8 @@ const SITES = ['north', 'south'];
 const BROKER = { stop: stopBy('SIGTERM', 'mosquitto -c'), match: 'mosquitto -c' };
 const ARCHIVER = 'mosquitto_sub -i archiver -c -q 1 -t sensors/#'.split(' ');
 const OLD_PASSWORD = edited('/srv/mosquitto.conf', 'remote_password secret', 'remote_password outdated');
+
+const PERSISTENT = 'persistence true\npersistence_location /srv/data\nautosave_interval 5\n';
 
 export const system = {
   name: 'mosquitto',
@@ -151,6 +157,43 @@ export const system = {
         await lab.startHost(host);
       },
     },
+    'unknown-name': namesLost('north', {
+      ...BROKER,
+      setUp: byNames(['centre', ...SITES], '/srv/mosquitto.conf'),
+    }),
+    'clock-stepped': stepClock('south', 3600),
+    'disk-read-only': readOnlyDisk('centre', '/srv/data', {
+      match: BROKER.match,
+      limits: PERSISTENT,
+      setUp: (lab) => lab.hosts().map((host) => ownDisk(host, '/srv/data')),
+    }),
+    'open-files': outOfFiles('centre', 1883, 'south', {
+      match: BROKER.match,
+      limits: 'user root\n',
+      meet: (lab, host) =>
+        repeat(
+          lab,
+          lab.host('north'),
+          `timeout 2 mosquitto_pub -h ${host.ip} -i meter -t sensors/power -m $i`,
+          { seconds: 23, apartSeconds: 1 },
+        ),
+    }),
+    'healthy-reload': inSteps(
+      'on each broker the settings reloaded by SIGHUP',
+      (lab, name) => {
+        signal(lab.host(name), 'SIGHUP', BROKER.match);
+        return true;
+      },
+      ['centre', ...SITES],
+      { apartSeconds: 5 },
+    ),
+    'damaged-data': rotAtRest('centre', 'the file of sessions and retained messages', {
+      ...BROKER,
+      also: ['crash-loop'],
+      limits: PERSISTENT,
+      setUp: (lab) => lab.hosts().map((host) => smallDisk(host, '/srv/data', '16m')),
+      where: () => ({ files: '/srv/data/mosquitto.db', at: 4, bytes: 40 }),
+    }),
   },
 };
 

@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { edited, failsAgain, failsOnce, ownedByRoot } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -15,8 +16,10 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { installPackages } from '../packages.mjs';
+import { repeat } from '../rare-faults.mjs';
 
 const HOSTS = ['mysql-01', 'mysql-02', 'mysql-03'];
 const AS = { user: 'daemon' };
@@ -248,6 +251,21 @@ export const system = {
       inject: (lab, [host]) => locally(lab, host, 'ALTER TABLE clinic.appointments MODIFY patient BIGINT'),
       heal: () => {},
     },
+    'disk-read-only': readOnlyDisk('mysql-01', '/srv/mysql', { after: 22 }),
+    'out-of-memory': outOfMemory(
+      'mysql-01',
+      20,
+      (lab, host) => {
+        const insert = "INSERT INTO clinic.scans (image) VALUES (REPEAT('x', 50000000))";
+        repeat(lab, host, `${CLIENT} ${LOGIN.join(' ')} "${insert}"`, { seconds: 20, apartSeconds: 2 });
+      },
+      {
+        match: 'defaults-file',
+        after: 22,
+        leadUp: (lab, [host]) =>
+          sql(lab, host.name, 'CREATE TABLE clinic.scans (id SERIAL PRIMARY KEY, image LONGBLOB)'),
+      },
+    ),
   },
 };
 

@@ -1,6 +1,7 @@
 // NATS: three servers with a replicated JetStream stream, a shop that publishes orders and waits for their acks.
 
 import { fileURLToPath } from 'node:url';
+import { certify, TLS } from '../certificates.mjs';
 import {
   edited,
   failsAgain,
@@ -12,6 +13,7 @@ import {
   wiped,
 } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -28,6 +30,8 @@ import {
 } from '../faults.mjs';
 import { lateMember, majorityAbsent, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
+import { byNames, namesLost } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, maintenance, staggeredStart, stopBy } from '../operations.mjs';
 import { churn } from '../rare-faults.mjs';
@@ -236,6 +240,42 @@ export const system = {
         api(lab, 'STREAM.UPDATE.ORDERS', JSON.stringify({ ...STREAM, max_msgs: 50, discard: 'new' })),
       heal: (lab) => api(lab, 'STREAM.UPDATE.ORDERS', JSON.stringify(STREAM)),
     },
+    'disk-io-errors': failingDisk(leader, '/srv/js'),
+    'out-of-memory': outOfMemory(
+      'nats-b',
+      10,
+      (lab) => {
+        api(
+          lab,
+          'STREAM.CREATE.PRICES',
+          JSON.stringify({
+            ...STREAM,
+            name: 'PRICES',
+            subjects: ['prices'],
+            storage: 'memory',
+            max_bytes: 50e6,
+          }),
+        );
+        lab.start(lab.host('client'), ['timeout', '22', ...CLIENT, 'prices', 'nats-a']);
+      },
+      { match: 'nats-server' },
+    ),
+    'unknown-name': namesLost('nats-c', { setUp: byNames(HOSTS, '/srv/nats.conf') }),
+    'routes-with-tls': misconfigured(
+      'nats-b',
+      edited(
+        '/srv/nats.conf',
+        'name: shop',
+        `name: shop, tls { cert_file: "${TLS.own}", key_file: "${TLS.key}", ca_file: "${TLS.authority}" }`,
+      ),
+      {
+        pattern: 'tls-auth-failure',
+        also: ['version-skew'],
+        notes: 'One server speaks TLS on its routes, the others do not: a protocol setting, not a version.',
+        setUp: certify,
+        seconds: 25,
+      },
+    ),
   },
 };
 

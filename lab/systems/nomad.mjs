@@ -4,8 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { certify, TLS } from '../certificates.mjs';
-import { edited, failsAgain, failsOnce, readOnly, reconfigured, restartedTooFast } from '../changes.mjs';
+import {
+  edited,
+  failsAgain,
+  failsOnce,
+  hardened,
+  inSteps,
+  readOnly,
+  reconfigured,
+  restartedTooFast,
+} from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   cutOff,
@@ -20,8 +30,9 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, majorityAbsent, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { run, writeFile } from '../network.mjs';
-import { churn } from '../rare-faults.mjs';
+import { churn, repeat } from '../rare-faults.mjs';
 import { fenced, killedByProbe } from '../responses.mjs';
 import { allFrozen, duringRestart, successorCrash } from '../timings.mjs';
 
@@ -187,6 +198,33 @@ export const system = {
       },
       heal: () => {},
     },
+    'disk-read-only': readOnlyDisk('nomad2', '/srv/nomad', { meet: (lab) => release(lab, '260') }),
+    'healthy-hardened': hardened(
+      SERVERS,
+      ['/', '/srv/nomad.json'],
+      inSteps(
+        'a snapshot saved, a namespace and a variable made, garbage collected',
+        (lab, step) => nomad(lab, ...step.split(' ')),
+        [
+          'operator snapshot save /srv/backup.snap',
+          'namespace apply trams',
+          'var put notice text=detour',
+          'system gc',
+        ],
+      ),
+    ),
+    'out-of-memory': outOfMemory(
+      leader,
+      10,
+      (lab, host) => {
+        const put = `${PROGRAM} var put -address=http://${host.ip}:4646 -force maps/$i-$n tile=$(head -c 40000 /dev/urandom | base64 -w0)`;
+        repeat(lab, lab.host('stops'), `for n in 1 2 3 4; do ${put} & done; wait`, {
+          seconds: 20,
+          apartSeconds: 0,
+        });
+      },
+      { match: PROGRAM },
+    ),
   },
 };
 

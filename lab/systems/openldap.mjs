@@ -1,17 +1,21 @@
 // OpenLDAP: three providers, each replicating from the two others (multi-provider syncrepl); logs through syslog.
 
-import { edited, failsOnce } from '../changes.mjs';
-import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
+import { certify, TLS } from '../certificates.mjs';
+import { edited, failsOnce, misconfigured } from '../changes.mjs';
+import { readOnlyDisk, slowOwnDisk } from '../disks.mjs';
+import { crash, cutOff, fillDisk, pause, planned, restartEach, skewClock, smallDisk } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
+import { outOfFiles } from '../limits.mjs';
+import { namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
-import { stopBy } from '../operations.mjs';
+import { stopBy, terminate } from '../operations.mjs';
 import { killedByProbe } from '../responses.mjs';
 import { briefCrash, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['ldap1', 'ldap2', 'ldap3'];
 /** A /dev of the host's own, so that /dev/log is too. */
 const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/random /dev/urandom /srv/dev/ && mount --bind /srv/dev /dev';
+  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/random /dev/urandom /dev/loop* /srv/dev/ && mount --bind /srv/dev /dev';
 const SUFFIX = 'dc=example,dc=net';
 /** Stops and starts slapd alone; what it prints goes to syslog, as under systemd. */
 const SLAPD = {
@@ -119,6 +123,29 @@ export const system = {
     'crash-during-restart': duringRestart(crash('ldap1'), HOSTS),
     'brief-crash': briefCrash('ldap2'),
     'isolate-during-restart': duringRestart(cutOff('ldap3'), HOSTS),
+    'disk-read-only': readOnlyDisk('ldap2', '/srv/db', { match: SLAPD.match, start: SLAPD.start }),
+    'unknown-name': namesLost('ldap3', SLAPD),
+    'open-files': outOfFiles('ldap1', 389, 'client', { match: SLAPD.match }),
+    'expired-certificate': misconfigured('ldap2', edited('/srv/slapd.conf', TLS.own, TLS.expired), {
+      ...SLAPD,
+      pattern: 'tls-auth-failure',
+      also: ['replication-lag'],
+      seconds: 25,
+      setUp: replicateOverTls,
+    }),
+    'slow-disk': slowOwnDisk('ldap1', '/srv/db', { match: SLAPD.match }),
+    'healthy-import': planned('100 entries imported, then each provider dumped by slapcat', async (lab) => {
+      const entry = (_, i) => `dn: ou=desk${i},${SUFFIX}\nobjectClass: organizationalUnit\nou: desk${i}\n`;
+      const add = ['ldapadd', '-x', '-H', 'ldap://ldap1', '-D', `cn=admin,${SUFFIX}`, '-w', 'secret'];
+      run(lab.host('client'), add, { input: Array.from({ length: 100 }, entry).join('\n') });
+      await lab.sleep(5);
+      for (const name of HOSTS)
+        run(lab.host(name), ['slapcat', '-f', '/srv/slapd.conf', '-l', '/srv/backup.ldif']);
+    }),
+    'clock-skew': skewClock('ldap2', -300, {
+      setUp: (lab) => smallDisk(lab.host('ldap2'), '/dev/shm', '16m'),
+      stop: terminate,
+    }),
   },
 };
 
@@ -155,4 +182,11 @@ multiprovider on
 
 function addSchema(host) {
   run(host, ['sed', '-i', '1a include /etc/ldap/schema/cosine.schema', '/srv/slapd.conf']);
+}
+
+function replicateOverTls(lab) {
+  certify(lab);
+  const files = `1a TLSCertificateFile ${TLS.own}\\nTLSCertificateKeyFile ${TLS.key}`;
+  const demand = `/^syncrepl/s|$| starttls=critical tls_reqcert=demand tls_cacert=${TLS.authority}|`;
+  for (const name of HOSTS) run(lab.host(name), ['sed', '-i', '-e', files, '-e', demand, '/srv/slapd.conf']);
 }

@@ -1,6 +1,13 @@
 // OVSDB, the database of Open vSwitch: three servers in a Raft cluster, and a client that inserts rows.
+
+import { inSteps } from '../changes.mjs';
+import { rotAtRest } from '../damage.mjs';
+import { failingDisk, slowOwnDisk } from '../disks.mjs';
 import { crash, cutOff, cutPair, fillDisk, oneWay, pause, restartEach, smallDisk } from '../faults.mjs';
+import { outOfFiles } from '../limits.mjs';
 import { run, writeFile } from '../network.mjs';
+import { terminate } from '../operations.mjs';
+import { repeat } from '../rare-faults.mjs';
 
 const HOSTS = ['db-a', 'db-b', 'db-c'];
 const DB = '/srv/data/stock.db';
@@ -60,6 +67,44 @@ export const system = {
       seconds: 28,
     }),
     'disk-full': fillDisk(follower, '/srv/data', { disk: '4m' }),
+    'disk-io-errors': failingDisk('db-b', '/srv/data'),
+    'slow-disk': slowOwnDisk(leader, '/srv/data'),
+    'open-files': outOfFiles('db-a', 6641, 'client', { match: 'ovsdb-server' }),
+    'damaged-log': rotAtRest('db-c', 'the database file', { where: () => ({ files: DB }) }),
+    'healthy-compaction': inSteps(
+      'on each server the database compacted and backed up, the log reopened',
+      (lab, name) => {
+        const control = 'ovs-appctl -t /run/ctl';
+        const backUp = 'ovsdb-client --no-leader-only backup tcp:127.0.0.1:6641 Stock > /srv/backup.db';
+        return lab.ask(lab.host(name), [
+          'sh',
+          '-c',
+          `${control} ovsdb-server/compact && ${control} vlog/reopen && ${backUp}`,
+        ]);
+      },
+      HOSTS,
+      { apartSeconds: 6 },
+    ),
+    'second-cluster': {
+      fault:
+        '{culprits} restarted as a new cluster made of its own data, while the others go on; both take writes; it is not mended',
+      pattern: 'split-brain',
+      also: ['state-divergence'],
+      pick: 'db-c',
+      seconds: 30,
+      after: 1,
+      leadUp: async (lab, [host]) => {
+        await terminate(lab, host);
+        run(host, ['ovsdb-tool', 'cluster-to-standalone', '/srv/alone.db', DB]);
+        run(host, ['rm', DB]);
+        run(host, ['ovsdb-tool', 'create-cluster', DB, '/srv/alone.db', `tcp:${host.ip}:6644`]);
+      },
+      inject: (lab, [host]) => {
+        lab.startHost(host);
+        repeat(lab, host, `ovsdb-client transact tcp:${host.ip}:6641 '${INSERT}'`, { seconds: 30 });
+      },
+      heal: () => {},
+    },
   },
 };
 

@@ -1,9 +1,11 @@
 // Patroni: three PostgreSQL servers that Patroni keeps, over one ZooKeeper server.
 
 import { edited, failsOnce, inSteps, portTaken } from '../changes.mjs';
+import { failingDisk } from '../disks.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, stopBy } from '../operations.mjs';
 import { churn, repeat } from '../rare-faults.mjs';
@@ -265,6 +267,20 @@ export const system = {
       },
       heal: (_lab, [host]) => run(host, ['patronictl', '-c', '/srv/patroni.yml', 'resume']),
     },
+    'disk-io-errors': failingDisk(leader, '/srv/pg', { also: ['node-crash'], reaps: true, after: 20 }),
+    'out-of-memory': outOfMemory(
+      leader,
+      25,
+      (lab) => {
+        const insert = "insert into scans select repeat('x', 80000000)";
+        repeat(lab, lab.host('client'), `psql "${DSN}" -c "${insert}"`, { seconds: 24, apartSeconds: 2 });
+      },
+      {
+        match: `${BIN}/postgres`,
+        reaps: true,
+        leadUp: (lab) => run(lab.host('client'), ['psql', DSN, '-qc', 'create table scans (image text)']),
+      },
+    ),
   },
 };
 

@@ -1,5 +1,8 @@
 // Postfix: two relays that pass all mail to a hub, and an application that sends through both.
+import { hardened, inSteps } from '../changes.mjs';
+import { failingDisk } from '../disks.mjs';
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk, stopGently } from '../faults.mjs';
+import { namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
 
 const RELAYS = ['relay1', 'relay2'];
@@ -55,6 +58,18 @@ export const system = {
       seconds: 30,
     }),
     'hub-disk-full': fillDisk('hub', '/var/spool/postfix', { disk: '24m' }),
+    'disk-io-errors': failingDisk('relay1', '/var/spool/postfix', { match: 'postfix' }),
+    'unknown-name': namesLost('relay2', { stop: stopMail }),
+    'healthy-hardened': hardened(
+      SERVERS,
+      ['/', '/etc/postfix'],
+      inSteps(
+        'the hub checked and reloaded, its queue flushed',
+        (lab, step) => lab.ask(lab.host('hub'), ['postfix', step]),
+        ['check', 'reload', 'flush'],
+        { apartSeconds: 6 },
+      ),
+    ),
   },
 };
 

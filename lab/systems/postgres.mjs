@@ -2,7 +2,7 @@
 
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { certify, TLS } from '../certificates.mjs';
+import { certify, renew, TLS } from '../certificates.mjs';
 import {
   clientRedeployed,
   edited,
@@ -15,6 +15,7 @@ import {
   unreachable,
 } from '../changes.mjs';
 import { rot, rotAtRest } from '../damage.mjs';
+import { failingDisk, ownDisk, readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -24,6 +25,7 @@ import {
   pause,
   planned,
   restartEach,
+  skewClock,
   slowDisk,
   smallDisk,
 } from '../faults.mjs';
@@ -31,7 +33,7 @@ import { absent, lateMember, portsClosed, unresolved, walledOff, wrongSecret } f
 import { largeWrites, loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
 import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
-import { repeat } from '../rare-faults.mjs';
+import { narrowLink, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 import { allKilled, briefCrash, briefPause, duringRestart, repeatedPauses } from '../timings.mjs';
 
@@ -79,6 +81,7 @@ export const system = {
       const host = lab.host(name);
       smallDisk(host, '/srv/pg', lab.scenario.disk ?? '600m');
       if (lab.scenario.onDisk) run(host, ['umount', '/srv/pg']);
+      if (lab.scenario.ownDisk) ownDisk(host, '/srv/pg');
       run(host, ['chown', 'postgres', '/srv/pg']);
       if (lab.scenario.tls) run(host, ['install', '-o', 'postgres', '-m', '600', TLS.key, '/srv/pg/key.pem']);
       lab.node(name, host);
@@ -376,6 +379,24 @@ export const system = {
         also: ['crash-loop', 'node-crash'],
         notes: 'A setting that may not be lower than that of the primary, not a version.',
       },
+    ),
+    'disk-io-errors': failingDisk('db1', '/srv/pg', { setUp: undefined, ownDisk: true }),
+    'standby-disk-read-only': readOnlyDisk('db3', '/srv/pg', { setUp: undefined, ownDisk: true }),
+    'clock-skew': skewClock('db2', -420, { stop }),
+    'healthy-certificates-renewed': inSteps(
+      'the certificate of each server renewed and reloaded',
+      (lab, name) => {
+        renew(lab.host(name));
+        return sql(lab, name, 'select pg_reload_conf()');
+      },
+      HOSTS,
+      { apartSeconds: 5, tls: true },
+    ),
+    'replica-behind': narrowLink(
+      'db2',
+      '500kbit',
+      (lab) => repeatSql(lab, 'insert into orders select from generate_series(1, 5000)', 26),
+      { seconds: 28 },
     ),
   },
 };

@@ -1,7 +1,16 @@
 // RabbitMQ: three nodes in a cluster.
 
 import { fileURLToPath } from 'node:url';
-import { clientRedeployed, edited, failsAgain, failsOnce, inSteps, portTaken } from '../changes.mjs';
+import {
+  clientRedeployed,
+  edited,
+  failsAgain,
+  failsOnce,
+  hardened,
+  inSteps,
+  portTaken,
+} from '../changes.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -270,6 +279,21 @@ export const system = {
       backSeconds: 8,
       also: ['process-pause', 'network-partition'],
     }),
+    'disk-io-errors': failingDisk('mq3', '/srv/mnesia', { match: 'beam', after: 22 }),
+    'healthy-hardened': hardened(
+      HOSTS,
+      ['/', '/srv/rabbitmq.conf'],
+      inSteps(
+        'definitions exported, a limit set and cleared, queues listed',
+        (lab, step) => control(lab, step),
+        [
+          'export_definitions /srv/definitions.json',
+          'set_vhost_limits {"max-queues":200}',
+          'list_queues',
+          'clear_vhost_limits',
+        ],
+      ),
+    ),
   },
 };
 

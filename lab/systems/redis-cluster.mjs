@@ -1,8 +1,18 @@
 // Redis Cluster: three masters with a replica each, on six hosts.
 
-import { failsAgain, memberAdded, readOnly, startedWith, unreachable } from '../changes.mjs';
+import {
+  failsAgain,
+  inSteps,
+  memberAdded,
+  misconfigured,
+  readOnly,
+  startedWith,
+  unreachable,
+} from '../changes.mjs';
+import { rotAtRest } from '../damage.mjs';
 import { crash, cutOff, oneWay, pause, restartEach, slowDisk } from '../faults.mjs';
 import { loseLargePackets, losePackets } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { run } from '../network.mjs';
 import { churn, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
@@ -139,6 +149,37 @@ export const system = {
       heal: (lab, [host]) => redis(lab, host, 'config set rdb-key-save-delay 0'),
     },
     'slow-disk': slowDisk('shard-b1'),
+    'damaged-data': rotAtRest('shard-b2', 'the append-only file', {
+      also: ['crash-loop'],
+      where: () => ({ files: '/srv/appendonlydir/*.incr.aof', bytes: 48 }),
+    }),
+    'wrong-password': misconfigured('shard-a2', startedWith({ masteruser: 'copy', masterauth: 'outdated' }), {
+      pattern: 'tls-auth-failure',
+      also: ['replication-lag'],
+      seconds: 25,
+    }),
+    'out-of-memory': outOfMemory(
+      'shard-a1',
+      20,
+      (lab, host) =>
+        repeat(
+          lab,
+          lab.host('client'),
+          `head -c 900000 /dev/zero | redis-cli -h ${host.ip} -x set {${FIRST_KEY}}$i`,
+          { seconds: 20, apartSeconds: 0.1 },
+        ),
+      { match: 'redis-server' },
+    ),
+    'healthy-backup': inSteps(
+      'on each server a snapshot and a rewrite of the append-only file',
+      async (lab, name) => {
+        redis(lab, lab.host(name), 'bgsave');
+        await lab.sleep(1);
+        return redis(lab, lab.host(name), 'bgrewriteaof');
+      },
+      HOSTS,
+      { apartSeconds: 2 },
+    ),
   },
 };
 

@@ -1,7 +1,9 @@
 // Redis with Sentinel: a master and two replicas, a sentinel beside each.
 
 import { edited, failsAgain, failsOnce, inSteps, memberAdded, portTaken } from '../changes.mjs';
+import { installFromConda } from '../conda.mjs';
 import { rotAtRest } from '../damage.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -301,6 +303,39 @@ export const system = {
         lab.start(lab.host('client'), leak(host, 6379, 60), { log: null });
       },
       heal: (lab) => signal(lab.host('client'), 'SIGKILL', 'leak'),
+    },
+    'disk-read-only': readOnlyDisk('cache1', '/srv/data', { ...SERVER_ALONE, settings: APPENDING }),
+    'older-replica': {
+      fault:
+        '{culprits}, of Redis 7, is restarted empty beside a master of Redis 8, whose snapshot it cannot read; it is not mended',
+      pattern: 'version-skew',
+      also: ['snapshot-loop', 'replication-lag'],
+      pick: 'cache3',
+      seconds: 30,
+      after: 1,
+      setUp: (lab) => lab.usePrograms([`${installFromConda('redis-server')}/bin`]),
+      leadUp: async (lab, [host]) => {
+        await SERVER_ALONE.stop(lab, host);
+        run(host, ['rm', '-f', '/srv/data/dump.rdb']);
+      },
+      inject: (lab, [host]) => lab.start(host, ['/usr/bin/redis-server', '/srv/redis.conf']),
+      heal: () => {},
+    },
+    'promoted-by-hand': {
+      fault:
+        '{culprits} cut off and made a master by hand while cache1 goes on; both take writes; later the link is back',
+      pattern: 'split-brain',
+      also: ['network-partition', 'state-divergence'],
+      pick: 'cache2',
+      culpritsAccepted: ['cache1', 'cache2', 'sentinel-cache2'],
+      after: 20,
+      inject: async (lab, [host]) => {
+        cutOff().inject(lab, [host]);
+        await lab.sleep(6);
+        redis(lab, host, 'replicaof no one');
+        repeat(lab, host, 'redis-cli set k$i other', { seconds: 22 });
+      },
+      heal: cutOff().heal,
     },
   },
 };

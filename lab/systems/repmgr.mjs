@@ -1,7 +1,9 @@
 // PostgreSQL with repmgr: a primary and two standbys; repmgrd on each promotes a standby when the primary is gone.
+
 import { failsOnce, ownedByRoot } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { reject, starve } from '../grey-faults.mjs';
+import { forgetNames, recallNames } from '../names.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
 import { repeat } from '../rare-faults.mjs';
@@ -143,6 +145,21 @@ export const system = {
       seconds: 30,
       inject: (_lab, [host]) => sql(host, 'select pg_wal_replay_pause()'),
       heal: (_lab, [host]) => sql(host, 'select pg_wal_replay_resume()'),
+    },
+    'unknown-name': {
+      fault:
+        '{culprits} no longer resolves the names of the others, and its connections to them are ended; later it does again',
+      pattern: 'dns-failure',
+      pick: 'pg3',
+      seconds: 25,
+      inject: (lab, [host]) => {
+        forgetNames(host);
+        sql(
+          lab.host('pg1'),
+          `select pg_terminate_backend(pid) from pg_stat_activity where client_addr = '${host.ip}'`,
+        );
+      },
+      heal: (_lab, [host]) => recallNames(host),
     },
   },
 };

@@ -1,6 +1,7 @@
 // SeaweedFS: three masters, three volume servers, a filer, and a radio station that archives its recordings.
 import { fileURLToPath } from 'node:url';
 import { installFromConda } from '../conda.mjs';
+import { failingDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -14,8 +15,10 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { outOfMemory } from '../limits.mjs';
+import { namesLost } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
-import { churn } from '../rare-faults.mjs';
+import { churn, repeat } from '../rare-faults.mjs';
 import { allKilled, briefCrash, successorCrash } from '../timings.mjs';
 
 const MASTERS = ['master1', 'master2', 'master3'];
@@ -127,6 +130,20 @@ export const system = {
     'all-killed': allKilled([...MASTERS, ...VOLUMES, 'filer'], { after: 30 }),
     'brief-crash': briefCrash('volume2'),
     'leader-churn': churn(leader, 'stopped', { times: 3, awaySeconds: 26, backSeconds: 6 }),
+    'disk-io-errors': failingDisk('volume2', '/srv/data'),
+    'out-of-memory': outOfMemory(
+      'filer',
+      15,
+      (lab) => {
+        const upload = 'head -c 40M /dev/urandom | curl -m 8 -T - http://filer:8888/concerts/$n.wav';
+        repeat(lab, lab.host('radio'), `for n in 1 2 3 4 5 6; do (${upload}) & done; wait`, {
+          seconds: 10,
+          apartSeconds: 3,
+        });
+      },
+      { match: 'weed' },
+    ),
+    'unknown-name': namesLost('volume3', { stop }),
   },
 };
 

@@ -1,5 +1,8 @@
 // Slurm: a controller with a backup, and three compute nodes running short jobs; logins through munge.
+import { inSteps } from '../changes.mjs';
+import { fullOwnDisk } from '../disks.mjs';
 import { crash, cutOff, pause, restartEach } from '../faults.mjs';
+import { namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
 
 const CONTROLLERS = ['ctl1', 'ctl2'];
@@ -55,6 +58,18 @@ export const system = {
     },
     'isolate-controller': cutOff('ctl1', { seconds: 30 }),
     'node-pause': pause('node1', { match: 'slurm', seconds: 30, after: 20 }),
+    'unknown-name': namesLost('node2'),
+    'disk-full': fullOwnDisk('node1', '/srv'),
+    'healthy-drain': inSteps(
+      'node2 drained and resumed, the configuration read anew',
+      (lab, step) => lab.ask(lab.host('ctl1'), ['scontrol', ...step.split(' ')], CONF),
+      [
+        'update nodename=node2 state=drain reason=firmware',
+        'update nodename=node2 state=resume',
+        'reconfigure',
+      ],
+      { apartSeconds: 8 },
+    ),
   },
 };
 

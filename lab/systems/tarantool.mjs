@@ -1,7 +1,8 @@
 // Tarantool: a master that a shop writes to, and two replicas that take its changes from each other as well.
 
-import { edited, failsAgain, failsOnce, portTaken, reconfigured, unreachable } from '../changes.mjs';
+import { edited, failsAgain, failsOnce, inSteps, portTaken, reconfigured, unreachable } from '../changes.mjs';
 import { rot } from '../damage.mjs';
+import { failingDisk, ownDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -18,7 +19,9 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
+import { byNames, namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
+import { narrowLink } from '../rare-faults.mjs';
 import { killedByProbe, restartedInVain } from '../responses.mjs';
 import { briefCrash, briefIsolate, duringRestart, repeatedPauses } from '../timings.mjs';
 
@@ -142,6 +145,28 @@ export const system = {
       heal: () => {},
     },
     'slow-disk': slowDisk('tar1', { settings: "wal_mode = 'fsync', " }),
+    'disk-io-errors': failingDisk('tar1', '/srv/wal', {
+      settings: "wal_dir = '/srv/wal', ",
+      setUp: (lab) => lab.hosts().map((host) => ownDisk(host, '/srv/wal')),
+    }),
+    'unknown-name': namesLost('tar3', { setUp: byNames(HOSTS, '/srv/member.lua') }),
+    'healthy-snapshot': inSteps(
+      'a bulk load, then two snapshots on each member, and old logs removed',
+      (lab, [name, code]) => {
+        evaluate(lab.host(name), code);
+        return true;
+      },
+      [
+        ['tar1', "box.atomic(function() for i = 1, 20000 do box.space.orders:insert{i, 'old'} end end)"],
+        ...[...HOSTS, ...HOSTS].map((name) => [name, 'box.snapshot()']),
+      ],
+    ),
+    'replica-behind': narrowLink(
+      'tar3',
+      '500kbit',
+      (lab) => run(lab.host('tar1'), ['sh', '-c', 'touch /srv/bulky; sleep 4; rm /srv/bulky']),
+      { seconds: 26 },
+    ),
   },
 };
 

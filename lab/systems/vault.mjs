@@ -1,9 +1,11 @@
 // HashiCorp Vault: three servers with integrated storage (Raft) and TLS, a provider of mailboxes that keeps keys there.
 
 import { fileURLToPath } from 'node:url';
-import { certify, TLS } from '../certificates.mjs';
-import { failsOnce, portTaken, restartedTooFast } from '../changes.mjs';
+import { certify, renew, TLS } from '../certificates.mjs';
+import { failsOnce, inSteps, portTaken, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
+import { rotAtRest } from '../damage.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -21,8 +23,9 @@ import {
 } from '../faults.mjs';
 import { lateMember, portsClosed, unresolved, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
-import { churn } from '../rare-faults.mjs';
+import { churn, narrowLink, repeat } from '../rare-faults.mjs';
 import { allFrozen, briefCrash, duringRestart, successorCrash } from '../timings.mjs';
 
 const HOSTS = ['vault1', 'vault2', 'vault3'];
@@ -190,6 +193,37 @@ export const system = {
       },
       heal: () => {},
     },
+    'disk-read-only': readOnlyDisk('vault1', '/srv/data', { match: SERVER }),
+    'healthy-certificates-renewed': inSteps(
+      'the certificate of each server renewed and reloaded by SIGHUP, its audit log rotated',
+      (lab, name) => {
+        const host = lab.host(name);
+        renew(host);
+        lab.ask(host, ['mv', '/srv/audit/audit.log', '/srv/audit/audit.log.1']);
+        signal(host, 'SIGHUP', SERVER);
+        return true;
+      },
+      HOSTS,
+      { apartSeconds: 6 },
+    ),
+    'out-of-memory': outOfMemory(
+      'vault1',
+      5,
+      (lab) => {
+        const put = `head -c 300000 /dev/urandom | base64 -w0 | VAULT_TOKEN=${lab.token} ${program} kv put -address=https://vault1:8200 -ca-cert=${TLS.authority} -mount=secret archive/$i key=-`;
+        repeat(lab, lab.host('mail'), put, { seconds: 23, apartSeconds: 0 });
+      },
+      { match: SERVER },
+    ),
+    'damaged-data': rotAtRest('vault3', 'the database file', {
+      match: SERVER,
+      also: ['crash-loop'],
+      where: () => ({ files: '/srv/data/vault.db', at: 0, bytes: 8192 }),
+    }),
+    'follower-behind': narrowLink('vault3', '300kbit', (lab) => {
+      const put = `head -c 150000 /dev/urandom | base64 -w0 | VAULT_TOKEN=${lab.token} ${program} kv put -address=https://vault1:8200 -ca-cert=${TLS.authority} -mount=secret archive/$i key=-`;
+      repeat(lab, lab.host('mail'), put, { seconds: 30 });
+    }),
   },
 };
 

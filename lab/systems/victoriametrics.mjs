@@ -1,5 +1,6 @@
 // VictoriaMetrics: two vmagent that write all they scrape to each of three stores, a vmalert that asks through vmauth.
 import { failsAgain, readOnly } from '../changes.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -13,7 +14,10 @@ import {
   stopGently,
 } from '../faults.mjs';
 import { reboot } from '../grey-faults.mjs';
+import { outOfMemory } from '../limits.mjs';
+import { namesLost } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { repeat } from '../rare-faults.mjs';
 
 const STORES = ['tsdb1', 'tsdb2', 'tsdb3'];
 const AGENTS = ['agent-east', 'agent-west'];
@@ -107,6 +111,21 @@ export const system = {
     }),
     'data-not-permitted': failsAgain('tsdb1', readOnly('/srv/data/vm'), { after: 25 }),
     'machine-rebooted': reboot('tsdb1'),
+    'disk-read-only': readOnlyDisk('tsdb2', '/srv/data'),
+    'unknown-name': namesLost('agent-west'),
+    'out-of-memory': outOfMemory(
+      'tsdb3',
+      20,
+      (lab, host) => {
+        const series = `seq 400000 | sed 's/.*/soil_moisture{probe="&"} 1/'`;
+        const url = `http://metrics:${PASSWORD}@${host.name}:8428/api/v1/import/prometheus`;
+        repeat(lab, lab.host('gate'), `${series} | curl -m 8 --noproxy '*' --data-binary @- ${url}`, {
+          seconds: 15,
+          apartSeconds: 1,
+        });
+      },
+      { match: 'victoria-metrics' },
+    ),
   },
 };
 

@@ -2,6 +2,7 @@
 
 import { edited, failsAgain, misconfigured, readOnly, restartedTooFast, unreachable } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
+import { readOnlyDisk } from '../disks.mjs';
 import {
   crash,
   crashLoop,
@@ -20,9 +21,10 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, majorityAbsent, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { byNames, namesLost } from '../names.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, maintenance, staggeredStart, terminate } from '../operations.mjs';
-import { narrowLink } from '../rare-faults.mjs';
+import { narrowLink, repeat, stepClock } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 import { allKilled, briefPause, duringRestart, repeatedPauses, successorCrash } from '../timings.mjs';
 
@@ -271,6 +273,25 @@ export const system = {
         seconds: 55,
       },
     ),
+    'unknown-name': namesLost('zk1', { setUp: byNames(HOSTS, '/srv/zoo.cfg') }),
+    'healthy-bulk-load': planned(
+      '1500 nodes created, with a snapshot after every few hundred',
+      (lab) =>
+        lab.start(
+          lab.host('client'),
+          shell(lab, 'for i in $(seq 1500); do echo create /item$i x; done; echo quit'),
+          { log: null },
+        ),
+      { settings: 'snapCount=500\nautopurge.purgeInterval=1\n', seconds: 18 },
+    ),
+    'clock-stepped': stepClock('zk3', 900, {
+      leadUp: (lab) =>
+        repeat(lab, lab.host('client'), `echo srvr > /dev/tcp/${lab.host('zk3').ip}/2181`, {
+          seconds: 45,
+          apartSeconds: 3,
+        }),
+    }),
+    'leader-disk-read-only': readOnlyDisk(leader, '/srv/data', { settings: 'snapCount=20\n' }),
   },
 };
 

@@ -177,6 +177,7 @@
     ray:
       - 'is over {95|96|97|98|99}% full, available space'
   unless:
+    - 'operating system error number {5|30}'
     - 'disk resource limit alarm cleared'
     - 'NodeHasNoDiskPressure'
     - 'no disk pressure'
@@ -202,6 +203,7 @@
       - 'Error: Storage reached its minimum free drive threshold. (*errors.errorString)'
       - '10:00:06 store: /srv/spill is over 95% full, available space: 0 GB'
     silent:
+      - '[InnoDB] Write to file ./ib_redo5 failed at offset 3215360, 1024 bytes should have been written, only 0 were written. Operating system error number 30. Check also that the disk is not full or a disk quota exceeded.'
       - 'PANIC:  could not write to log file 000000010000000000000004 at offset 16384, length 8192: Input/output error'
       - 'Disk free limit set to 50MB'
       - 'there is plenty of space left on /dev/sda1'

@@ -4,6 +4,7 @@
   about: peer
   phrases:
     any:
+      - '{access denied|refused|rejected} ... check {password|the password|your password}'
       - 'authentication {failed|failure|error|required|denied|refused|rejected|unsuccessful}'
       - 'failed to authenticate'
       - 'could not authenticate'
@@ -216,6 +217,7 @@
     - 'Failed password for'
   cases:
     says:
+      - 'CSTOMA_REGISTER (ver 6:BEGIN) - access denied - check password'
       - 'KrbException: Integrity check on decrypted field failed (31)'
       - 'corosync[31]:   [KNET  ] rx: Unable to decrypt packet from 10.0.0.4:5405 (size 112)!'
       - '2026-11-20 10:00:04,117 | WARN  | Security Error occurred on connection to: tcp://10.0.0.9:48122, User name [relay] or password is invalid.'

@@ -258,7 +258,7 @@ function hypothesisOf(
     support: count,
     strength:
       (strong - (strong - weak) / Math.sqrt(Math.max(1, count - fault.atLeast + 1))) *
-      (count <= FEW && episode.every(fault.weakAsNews ? isNotice : isDebugging) ? AS_NEWS : 1),
+      (count <= FEW && episode.every(fault.weakAsNews ? isNews : isDebugging) ? AS_NEWS : 1),
   };
 }
 
@@ -269,6 +269,9 @@ const AS_NEWS = 0.55;
 export function isNotice({ level }: Observation): boolean {
   return level === 'info' || level === 'debug' || level === 'trace';
 }
+
+/** A line that a runtime prints in between is not of the level of the record before it. */
+const isNews = (seen: Observation): boolean => isNotice(seen) && seen.head === undefined;
 
 /** What is written for developers alone names many a trouble that is handled, or only looked for. */
 function isDebugging({ level }: Observation): boolean {

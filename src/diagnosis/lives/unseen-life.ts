@@ -24,8 +24,20 @@ export function lostBeforeStart(input: Case, node: Node, startMs: number): numbe
   const refused = placesOf(observationsOf(input, ['connection-refused'], span));
   return observationsOf(input, HAD_IT, span).find(
     (seen) =>
-      seen.observer !== node && seen.subjects[0] === node && !seen.untimed && !refused.has(placeOf(seen)),
+      seen.observer !== node &&
+      seen.subjects[0] === node &&
+      !seen.untimed &&
+      !refused.has(placeOf(seen)) &&
+      !isJustStarted(input, seen),
   )?.timeMs;
+}
+
+const JUST_MS = 2_000;
+
+/** Nor had one that is only just starting itself. */
+function isJustStarted(input: Case, { observer, timeMs }: Observation): boolean {
+  const just = { observer, fromMs: timeMs - JUST_MS, toMs: timeMs };
+  return observationsOf(input, ['process-started'], just).length > 0;
 }
 
 const AWAY_MS = 8_000;

@@ -10,8 +10,9 @@ const DEVICE_FAILS: StatedFault = {
   atLeast: 1,
   strength: [0.6, 0.92],
   weakAsNews: true,
+  always: true,
   title: (who) => `the disk of ${who} fails, or has turned read-only`,
-  unless: (seen, model) => isOfOtherTrouble(seen, model) || isSinceRestart(seen, model),
+  unless: (seen, model) => isOfOtherTrouble(seen, model) || isSinceStart(seen, model),
 };
 
 /** A program that could not write or sync, and does not say why. */
@@ -22,7 +23,7 @@ const WRITES_FAIL: StatedFault = {
   strength: [0.48, 0.58],
   title: (who) => `the disk of ${who} fails, or is full`,
   unless: (seen, model) =>
-    !isProblem(seen.level) || isOfOtherTrouble(seen, model) || isSinceRestart(seen, model),
+    !isProblem(seen.level) || isOfOtherTrouble(seen, model) || isSinceStart(seen, model),
 };
 
 const FULL_MS = 60_000;
@@ -34,13 +35,17 @@ function isOfOtherTrouble({ observer, subjects, timeMs }: Observation, { input }
   return subjects.length > 0 || observationsOf(input, ['no-space'], near).length > 0;
 }
 
-/** A node that has said so since it was started after an orderly stop finds its folder as somebody has mounted it. */
-function isSinceRestart({ observer, signal, timeMs }: Observation, { input, lives }: ClusterModel): boolean {
+/** A node that has said so since its first start, or one after an orderly stop, finds its folder as somebody has mounted it. */
+function isSinceStart({ observer, signal, timeMs }: Observation, { input, lives }: ClusterModel): boolean {
   const own = lives.get(observer) ?? [];
   const last = own.findLastIndex(({ ending, endMs }) => ending === 'orderly' && endMs <= timeMs);
-  const stop = own[last];
-  if (stop === undefined) return false;
-  const start = { observer, fromMs: stop.endMs, toMs: (own[last + 1]?.startMs ?? timeMs) + STARTING_MS };
+  const [stop, next] = [own[last], own[last + 1]];
+  if (stop === undefined && next?.startBy === undefined) return false;
+  const start = {
+    observer,
+    fromMs: stop?.endMs ?? input.startMs,
+    toMs: (next?.startMs ?? timeMs) + STARTING_MS,
+  };
   return observationsOf(input, [signal], start).length > 0;
 }
 

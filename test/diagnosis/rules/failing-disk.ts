@@ -36,6 +36,18 @@ export const failingDisk: RuleCases = {
   ],
   quiet: [
     {
+      name: 'a path that has been read-only since the first start',
+      healthy: true,
+      logs: {
+        'mill.log': service('mill')(
+          `0 ${START}`,
+          work(1, 120),
+          '0.5 error "open /app/cache: read-only file system"',
+          '70 error "open /app/cache: read-only file system"',
+        ),
+      },
+    },
+    {
       name: 'the error of a device on the socket to another node',
       logs: {
         'mill1.log': app('mill1', every(2, 50, 56, 'warn "readv on mill2 failed (Input/output error)"')),
