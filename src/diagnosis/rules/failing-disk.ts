@@ -40,7 +40,7 @@ function isSinceStart({ observer, signal, timeMs }: Observation, { input, lives 
   const own = lives.get(observer) ?? [];
   const last = own.findLastIndex(({ ending, endMs }) => ending === 'orderly' && endMs <= timeMs);
   const [stop, next] = [own[last], own[last + 1]];
-  if (stop === undefined && next?.startBy === undefined) return false;
+  if (stop === undefined && next?.startBy?.untimed !== false) return false;
   const start = {
     observer,
     fromMs: stop?.endMs ?? input.startMs,

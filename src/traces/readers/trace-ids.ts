@@ -58,8 +58,8 @@ const IN_TEXT =
 const CONTEXTS: readonly RegExp[] = [
   // W3C trace context.
   /\b[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-[0-9a-f]{2}\b/i,
-  // B3 in one header; Spring writes the same without its flags.
-  /\b([0-9a-f]{16}(?:[0-9a-f]{16})?)-([0-9a-f]{16})(?:-[01d](?:-([0-9a-f]{16}))?)?\b/i,
+  // B3 in one header; Spring writes the same without its flags. Not the name of a file, such as a segment of etcd's log.
+  /\b([0-9a-f]{16}(?:[0-9a-f]{16})?)-([0-9a-f]{16})(?:-[01d](?:-([0-9a-f]{16}))?)?\b(?!\.[a-z])/i,
   // Jaeger's own.
   /\b([0-9a-f]{15,32}):([0-9a-f]{1,16}):([0-9a-f]{1,16}):[0-9a-f]{1,2}\b/i,
   // X-Ray; its parent is the caller's span, which the record is not part of.
