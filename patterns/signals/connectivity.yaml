@@ -1550,6 +1550,7 @@
     mysql:
       - 'connect to {MySQL server|server} on <any> (113)'
   unless:
+    - 'Netlink reports veth<any> down'
     - 'veth<any>: Lost carrier'
     - 'docker0: Lost carrier'
     - 'ADDRCONF(NETDEV_UP)'
@@ -1563,6 +1564,7 @@
       - 'connect EHOSTUNREACH 10.0.0.3:5432'
       - 'Can''t connect to MySQL server on ''db1:3306'' (113), Error_code: MY-002003'
     silent:
+      - 'Keepalived_vrrp[63]: Netlink reports veth12ab down'
       - 'systemd-networkd[600]: veth12ab: Lost carrier'
       - 'kernel: IPv6: ADDRCONF(NETDEV_UP): veth12ab: link is not ready'
       - 'kernel: ata2: SATA link down (SStatus 0 SControl 300)'
@@ -1579,11 +1581,14 @@
       - 'NIC Link is Down'
       - 'Netlink reports <any> down'
       - 'link status definitely down'
+  unless:
+    - 'Netlink reports veth<any> down'
   cases:
     says:
       - 'Keepalived_vrrp[63]: Netlink reports eth0 down'
       - 'kernel: ixgbe 0000:01:00.0 eno1: NIC Link is Down'
     silent:
+      - 'Keepalived_vrrp[63]: Netlink reports veth12ab down'
       - 'kernel: ata2: SATA link down (SStatus 0 SControl 300)'
       - 'Keepalived_vrrp[63]: Netlink reports eth0 up'
 

@@ -334,6 +334,7 @@
       - 'hostbyte=DID_TRANSPORT_DISRUPTED'
       - 'hostbyte=DID_NO_CONNECT'
   unless:
+    - 'fuse'
     - 'Opts: ...errors=remount-ro'
     - 'I/O error trying to sync with {MASTER|PRIMARY}'
     - 'I/O error reading from MASTER'
@@ -343,6 +344,7 @@
       - 'kernel: EXT4-fs (sda1): Remounting filesystem read-only'
       - 'open /var/lib/db/wal: read-only file system'
     silent:
+      - '[fuse-bridge.c:1304:fuse_truncate_cbk] 0-glusterfs-fuse: 2902: TRUNCATE() /f29 => -1 (Input/output error)'
       - 'kernel: EXT4-fs (sda1): re-mounted. Opts: discard,errors=remount-ro'
       - 'java.io.EOFException'
       - 'disk errors: 0'

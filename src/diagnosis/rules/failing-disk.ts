@@ -1,6 +1,6 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { type Observation, observationsOf } from '../case.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 
 /** The operating system's own word for it. */
@@ -12,27 +12,28 @@ const DEVICE_FAILS: StatedFault = {
   weakAsNews: true,
   always: true,
   title: (who) => `the disk of ${who} fails, or has turned read-only`,
-  unless: (seen, model) => isOfOtherTrouble(seen, model) || isSinceStart(seen, model),
+  // Sockets fail with the same error, and so do the drives of a peer that is away, and some libraries on a full disk.
+  unless: (seen, model) =>
+    seen.subjects.length > 0 || saysMeanwhile(model, seen, 'no-space') || isSinceStart(seen, model),
 };
 
-/** A program that could not write or sync, and does not say why. */
+/** A program that could not write or sync, and does not say why: disks are full more often than they fail. */
 const WRITES_FAIL: StatedFault = {
-  pattern: 'disk-failure',
+  pattern: 'disk-full',
   signals: ['disk-error'],
   atLeast: 1,
   strength: [0.48, 0.58],
-  title: (who) => `the disk of ${who} fails, or is full`,
+  title: (who) => `the disk of ${who} is full, or fails`,
   unless: (seen, model) =>
-    !isProblem(seen.level) || isOfOtherTrouble(seen, model) || isSinceStart(seen, model),
+    !isProblem(seen.level) || seen.subjects.length > 0 || saysMeanwhile(model, seen, 'device-failed'),
 };
 
-const FULL_MS = 60_000;
+const MEANWHILE_MS = 60_000;
 const STARTING_MS = 10_000;
 
-/** Sockets fail with the same error, and so do the drives of a peer that is away, and some libraries on a full disk. */
-function isOfOtherTrouble({ observer, subjects, timeMs }: Observation, { input }: ClusterModel): boolean {
-  const near = { observer, fromMs: timeMs - FULL_MS, toMs: timeMs + FULL_MS };
-  return subjects.length > 0 || observationsOf(input, ['no-space'], near).length > 0;
+function saysMeanwhile({ input }: ClusterModel, { observer, timeMs }: Observation, signal: string): boolean {
+  const near = { observer, fromMs: timeMs - MEANWHILE_MS, toMs: timeMs + MEANWHILE_MS };
+  return observationsOf(input, [signal], near).length > 0;
 }
 
 /** A node that has said so since its first start, or one after an orderly stop, finds its folder as somebody has mounted it. */
@@ -66,5 +67,11 @@ export function failingDisk(model: ClusterModel): Hypothesis[] {
     );
   return statedFaults(model, DEVICE_FAILS)
     .map((fault) => (diesOf(fault) ? { ...fault, strength: Math.max(fault.strength, FATAL) } : fault))
-    .concat(statedFaults(model, WRITES_FAIL));
+    .concat(statedFaults(model, WRITES_FAIL).map(withLookAtBoth));
+}
+
+/** The advice for a full disk comes second: freeing space mends no device. */
+function withLookAtBoth(fault: Hypothesis): Hypothesis {
+  const move = `see whether the file system of ${listNames(fault.culprits)} is full or read-only, and read its kernel log for errors of the device`;
+  return { ...fault, firstMove: { lasting: move, over: move } };
 }

@@ -107,7 +107,7 @@ function losses(model: ClusterModel): Hypothesis[] {
   }
   for (const fact of factsOf(model.input, 'missing-answer')) {
     if (fact.missing < 3) continue;
-    // Of a burst within one second it is more likely the lines that were lost: syslog drops what it cannot take.
+    // What is missing of one burst alone may have taken another way, as between replicas that all relay, or its lines were dropped.
     const isMoment = fact.endMs - fact.startMs < MOMENT_MS;
     const strength =
       Math.min(0.65, 0.4 + 0.01 * fact.missing) - (isOfPlannedStop(model, fact) || isMoment ? 0.25 : 0);

@@ -12,6 +12,13 @@ export const failingDisk: RuleCases = {
   patterns: ['disk-failure'],
   fires: [
     {
+      name: 'syncs that fail without a reason',
+      pattern: 'disk-full',
+      culprits: ['mill'],
+      startS: 50,
+      logs: { 'mill.log': app('mill', every(2, 50, 56, 'error "failed to fsync 7.seg"')) },
+    },
+    {
       name: 'a device that fails',
       pattern: 'disk-failure',
       culprits: ['mill'],
