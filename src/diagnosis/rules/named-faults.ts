@@ -59,13 +59,6 @@ const FAULTS: readonly StatedFault[] = [
     title: (who) => `messages at ${who} are dropped or not confirmed`,
   },
   {
-    pattern: 'message-loss',
-    signals: ['backlog-dropped'],
-    atLeast: 1,
-    strength: [0.6, 0.7],
-    title: (who) => `${who} throws away messages that a reader did not take in time`,
-  },
-  {
     pattern: 'causal-order-violation',
     signals: ['causal-violation'],
     atLeast: 2,
@@ -126,6 +119,15 @@ const FAULTS: readonly StatedFault[] = [
   },
 ];
 
+/** It is told as it begins, and not as it ends. */
+const BACKLOG_DROPPED: StatedFault = {
+  pattern: 'message-loss',
+  signals: ['backlog-dropped'],
+  atLeast: 1,
+  strength: [0.6, 0.7],
+  title: (who) => `${who} throws away messages that a reader did not take in time`,
+};
+
 const SLOW_MS = 250;
 /** Locks are waited for all the time; not for so long. */
 const LONG_WAIT_MS = 5_000;
@@ -141,5 +143,11 @@ function diesUnder(who: string, episode: readonly Observation[]): string {
 
 /** Hypotheses for faults that the lines name outright. */
 export function namedFaults(model: ClusterModel): Hypothesis[] {
-  return FAULTS.flatMap((fault) => statedFaults(model, fault));
+  return [
+    ...FAULTS.flatMap((fault) => statedFaults(model, fault)),
+    ...statedFaults(model, BACKLOG_DROPPED).map((one) => ({
+      ...one,
+      endUnconfirmed: one.endMs !== undefined,
+    })),
+  ];
 }
