@@ -199,12 +199,12 @@ export const system = {
     'other-cluster': misconfigured(
       follower,
       wiped('/srv/etcd', startedWith({ 'initial-cluster-token': 'staging' })),
-      { pattern: 'network-partition', also: ['state-divergence'] },
+      { pattern: 'cluster-id-mismatch', also: ['network-partition', 'state-divergence'] },
     ),
     'other-cluster-of-its-own': misconfigured(
       'etcd-c',
       wiped('/srv/etcd', startedWith({ 'initial-cluster': 'etcd-c=http://10.90.1.3:2380' })),
-      { pattern: 'split-brain', also: ['state-divergence', 'network-partition'] },
+      { pattern: 'split-brain', also: ['cluster-id-mismatch', 'state-divergence', 'network-partition'] },
     ),
     'restarted-too-fast': restartedTooFast(['etcd-a', 'etcd-b']),
     'healthy-learner-added': memberAdded('etcd-d', joinAsLearner),

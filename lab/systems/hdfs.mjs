@@ -99,6 +99,7 @@ export const system = {
     'crash-loop': crashLoop('dn4', {
       fault:
         'kill -9 on {culprits}, started 5 times in vain with the id of another cluster, later with its own',
+      also: ['node-crash', 'cluster-id-mismatch'],
       before: 22,
       everySeconds: 7,
       spoil: (_lab, host) => run(host, ['sed', '-i', 's/=CID-/=CID-0/', VERSION_FILE]),

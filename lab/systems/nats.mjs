@@ -166,7 +166,7 @@ export const system = {
     'other-cluster': misconfigured(
       'nats-c',
       wiped('/srv/js', edited('/srv/nats.conf', 'name: shop', 'name: staging')),
-      { pattern: 'network-partition', also: ['membership-flapping'] },
+      { pattern: 'cluster-id-mismatch', also: ['network-partition', 'membership-flapping'] },
     ),
     'restarted-too-fast': restartedTooFast(['nats-b', 'nats-c'], { stop: lameDuck }),
     'healthy-streams-changed': inSteps(

@@ -1006,6 +1006,7 @@
       - 'couldn''t find local name'
       - 'the member has been permanently removed from the cluster'
     redis:
+      - 'Could not create server TCP listening socket ... Address already in use'
       - 'FATAL CONFIG FILE ERROR'
       - 'Could not create server TCP listening socket'
       - 'Unrecoverable error, aborting now'
@@ -1090,6 +1091,7 @@
     - 'connect EADDRNOTAVAIL'
   cases:
     says:
+      - '65:S 26 Dec 2026 19:02:49.299 # Warning: Could not create server TCP listening socket 10.0.0.3:6379: bind: Address already in use'
       - 'Error: Unable to restore persistent database. Unrecognised file format.'
       - '29742:S 22 Nov 2026 16:40:16.067 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
       - 'listen tcp 0.0.0.0:8080: bind: address already in use'

@@ -502,6 +502,56 @@
       - 'node2 is already connected'
       - 'closing old log file'
 
+- signal: cluster-mismatch
+  summary: Two nodes, or a node and its stored data, do not agree on the id or the name of their cluster.
+  tone: bad
+  about: either
+  phrases:
+    any:
+      - '{cluster|replica set|replicaset} {id|uuid|name} {mismatch|conflict|mismatched|does not match|doesn''t match}'
+      - '{clusterid|clustername|cluster_id|cluster_name|cluster_uuid|cluster-id} mismatch'
+      - '{mismatch|mismatched|mismatching|inconsistent|incompatible|wrong} cluster {id|ids|uuid|name|identifier}'
+      - 'cluster {id|uuid|name} <any> {does not|doesn''t} match'
+      - '{belongs to|is from|is part of|is a member of} {a different|another} cluster'
+      - 'join the wrong cluster'
+    etcd:
+      - 'request sent was ignored (cluster ID mismatch'
+    postgres:
+      - 'database system identifier differs between the primary and standby'
+      - 'WAL file is from different database system'
+    patroni:
+      - 'system ID mismatch'
+    kafka:
+      - 'InconsistentClusterIdException'
+      - 'INCONSISTENT_CLUSTER_ID'
+      - 'Invalid cluster.id in'
+    elasticsearch:
+      - 'with a different cluster uuid'
+      - 'does not match local cluster name'
+    hadoop:
+      - 'Incompatible {clusterIDs|namespaceIDs}'
+    mongodb:
+      - 'replica set IDs do not match'
+      - 'replica set names do not match'
+    cassandra:
+      - 'Saved cluster name ... != configured name'
+    tarantool:
+      - 'ER_REPLICASET_UUID_MISMATCH'
+    rabbitmq:
+      - 'inconsistent_cluster'
+    nats:
+      - 'cluster name from remote server conflicts'
+  cases:
+    says:
+      - '{"level":"warn","msg":"request cluster ID mismatch","local-member-id":"d3bf1e71df728a88"}'
+      - 'FATAL:  database system identifier differs between the primary and standby'
+      - '[ERR] 10.0.0.1:35616 - rid:8 - Rejecting connection, cluster name "shop" does not match "staging"'
+      - 'WARN 20:04:24,885 ClusterName mismatch from /10.0.0.58 Test !=Orders'
+    silent:
+      - 'INFO Cluster ID = q4JLVg5sStyni9r0M1Ck2A (kafka.server.KafkaServer)'
+      - '[INF] Cluster name is shop'
+      - 'mirroring topic orders to a different cluster'
+      - 'cluster version mismatch'
 - signal: members-listed
   summary: A member tells who belongs to the cluster, view or quorum at this time.
   tone: neutral

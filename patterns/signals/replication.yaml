@@ -623,7 +623,6 @@
       - 'is not in this server''s history'
       - 'is not a child of this server''s history'
       - 'This server''s history forked from timeline'
-      - 'database system identifier differs between the primary and standby'
       - 'invalid contrecord'
       - 'could not find common ancestor'
     mysql:

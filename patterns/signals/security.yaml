@@ -108,9 +108,6 @@
       - 'etcdserver: invalid auth token'
       - 'invalid auth token'
       - 'etcdserver: authentication failed, invalid user ID or password'
-      - 'request cluster ID mismatch'
-      - 'request sent was ignored (cluster ID mismatch'
-      - 'cluster ID mismatch'
     postgres:
       - 'password authentication failed for user'
       - 'Peer authentication failed for user'

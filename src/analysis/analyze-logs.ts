@@ -15,6 +15,7 @@ import { buildFindings } from './build-findings.ts';
 import { buildTimeline } from './build-timeline.ts';
 import { type BuiltCase, writerOf } from './case/build-case.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
+import { quoteLastErrors } from './closer-look/quote-last-errors.ts';
 import { emptyLogs } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { lineKinds } from './line-kinds.ts';
@@ -78,6 +79,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
   if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
   diagnosis.ranked = condense(diagnosis.ranked);
+  await quoteLastErrors(diagnosis, around ?? pass, request, context);
   const id = `an-${randomBytes(4).toString('hex')}`;
   const asked = askedOf(request, judged, warnings);
   const all = buildFindings(diagnosis.ranked, catalogue, asked, id, {

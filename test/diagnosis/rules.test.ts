@@ -8,6 +8,7 @@ import { dnsFailure } from './rules/dns-failure.ts';
 import { doubleClaims } from './rules/double-claims.ts';
 import { failingDisk } from './rules/failing-disk.ts';
 import { failingRelease } from './rules/failing-release.ts';
+import { foreignMember } from './rules/foreign-member.ts';
 import { heldUp } from './rules/held-up.ts';
 import { hotSpot } from './rules/hot-spot.ts';
 import { hungAndKilled } from './rules/hung-and-killed.ts';
@@ -58,6 +59,7 @@ const CASES: Record<string, RuleCases> = {
   'double-claims': doubleClaims,
   'failing-disk': failingDisk,
   'failing-release': failingRelease,
+  'foreign-member': foreignMember,
   'link-down': linkDown,
   'held-up': heldUp,
   'hung-and-killed': hungAndKilled,

@@ -55,6 +55,7 @@ function namesWhom(stronger: Hypothesis, weaker: Hypothesis): boolean {
 
 /** What keeps a node from its peers as a cut link would. */
 const SHUTS_OUT = new Set([
+  'cluster-id-mismatch',
   'connection-exhaustion',
   'tls-auth-failure',
   'membership-flapping',

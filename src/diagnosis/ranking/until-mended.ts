@@ -10,6 +10,7 @@ const EXHAUSTED = new Set(['connection-exhaustion', 'disk-failure', 'disk-full',
 const STATES = new Set([
   ...EXHAUSTED,
   'asymmetric-partition',
+  'cluster-id-mismatch',
   'data-corruption',
   'dns-failure',
   'network-partition',

@@ -5,6 +5,7 @@ import { dnsFailure } from './dns-failure.ts';
 import { doubleClaims } from './double-claims.ts';
 import { failingDisk } from './failing-disk.ts';
 import { failingRelease } from './failing-release.ts';
+import { foreignMember } from './foreign-member.ts';
 import { heldUp } from './held-up.ts';
 import { hotSpot } from './hot-spot.ts';
 import { hungAndKilled } from './hung-and-killed.ts';
@@ -55,6 +56,7 @@ export const RULES: readonly Rule[] = [
   doubleClaims,
   failingDisk,
   failingRelease,
+  foreignMember,
   heldUp,
   hotSpot,
   hungAndKilled,

@@ -227,9 +227,9 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     ...tellLoop(culprits, starts.length, series.length, span),
     proofs: [
       ...reasons.slice(0, 1).map((seen) => proofOf(seen, 7)),
-      ...ends.slice(0, 4).map((seen) => proofOf(seen, 5)),
+      ...distinct(ends.slice(0, 1), ends.slice(-1)).map((seen) => proofOf(seen, 5)),
       ...ends.slice(0, 1).flatMap(recordBefore),
-      ...starts.slice(0, 4).flatMap((life) => (life.startBy ? [proofOf(life.startBy, 3)] : [])),
+      ...starts.slice(0, 2).flatMap((life) => (life.startBy ? [proofOf(life.startBy, 3)] : [])),
       ...missed.slice(0, 2).map((seen) => proofOf(seen, 2)),
     ],
     support: series.length + starts.length + missed.length,

@@ -20,6 +20,18 @@ import {
 
 const MAX_CHARS = 120;
 
+/** Tarantool's `main/103/init.lua E> `. `C>` is what it wants seen at any level, such as its version; `!>` an error of the system. */
+const MARKS = new Map<string, Level>([
+  ['F', 'fatal'],
+  ['!', 'error'],
+  ['E', 'error'],
+  ['W', 'warn'],
+  ['C', 'info'],
+  ['I', 'info'],
+  ['V', 'debug'],
+  ['D', 'debug'],
+]);
+
 /**
  * Finds a level among the first words of a text whose layout set none apart: `unbound[1:0] error: ...`, `queue.cpp: [ERROR] ...`,
  * `kid1| WARNING: ...`, `PHP Fatal error:  ...`. A small-letter word counts only behind a separator, so that sentences have none.
@@ -37,6 +49,8 @@ export function levelInside(text: string, words: number): Level | undefined {
       if (!isSpace(before)) word++;
       continue;
     }
+    if (before === SPACE && word > 0 && codeAt(text, at + 1) === GREATER && isMark(text, at))
+      return MARKS.get(text.charAt(at));
     if (!isLetter(c) || isLetter(before)) continue;
     const end = lettersEnd(text, at);
     const level = levelBetween(text, at, end);
@@ -46,6 +60,10 @@ export function levelInside(text: string, words: number): Level | undefined {
     previous = text.charCodeAt(at);
   }
   return undefined;
+}
+
+function isMark(text: string, at: number): boolean {
+  return MARKS.has(text.charAt(at)) && codeAt(text, at + 2) === SPACE;
 }
 
 function isSetApart(text: string, start: number, end: number, word: number): boolean {

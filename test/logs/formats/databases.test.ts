@@ -17,6 +17,20 @@ const SAMPLES: Sample[] = [
     message: '(from 127.0.0.1:1234) SELECT 1',
   },
   {
+    name: 'tarantool',
+    text: '2026-01-15 10:30:45.123 [18] main/103/init.lua xlog.c:1969 E> XlogError: Unexpected end of file',
+    time: '2026-01-15T10:30:45.123Z',
+    level: 'error',
+    message: 'main/103/init.lua xlog.c:1969 E> XlogError: Unexpected end of file',
+  },
+  {
+    name: 'tarantool banner',
+    text: '2026-01-15 10:30:45.123 [18] main/103/init.lua C> Tarantool 2.6.0',
+    time: '2026-01-15T10:30:45.123Z',
+    level: 'info',
+    message: 'main/103/init.lua C> Tarantool 2.6.0',
+  },
+  {
     name: 'scylla',
     text: 'INFO  2023-05-01 10:00:00,123 [shard 0] gossip - Node 10.0.0.2 is now UP',
     time: '2023-05-01T10:00:00.123Z',

@@ -1,0 +1,49 @@
+import type { Sighting } from '../../facts/fact.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
+import type { Life } from './lives.ts';
+
+/** The last moment of a process that ended by itself. */
+export interface OwnEnd {
+  node: Node;
+  /** A record of that moment. */
+  last: Sighting;
+  fromMs: number;
+  toMs: number;
+}
+
+const NEAR_MS = 5_000;
+/** What a process said longer before its end did not end it. */
+const LAST_WORDS_MS = 3_000;
+/** Times to the second put the end too early. */
+const SAME_MS = 1_000;
+
+/**
+ * When the culprit of a crash or a crash loop said what ended it; undefined where it may have been killed. Of a loop the
+ * second death counts: the first is often what set it off.
+ */
+export function ownEnd(model: ClusterModel, fault: Hypothesis): OwnEnd | undefined {
+  const lives = model.crashes.flatMap(({ node, life, fromMs, toMs }) =>
+    life && fault.culprits.includes(node) && overlap(fault, { startMs: fromMs, endMs: toMs }, NEAR_MS)
+      ? life
+      : [],
+  );
+  if (fault.pattern === 'crash-loop') return lastMoment(model, lives[1] ?? lives[0]);
+  const cried = lives.find(({ ending }) => ending === 'panic' || ending === 'failed-start');
+  return fault.pattern === 'node-crash' ? lastMoment(model, cried) : undefined;
+}
+
+function lastMoment({ lives }: ClusterModel, life: Life | undefined): OwnEnd | undefined {
+  if (life === undefined) return undefined;
+  const { node, startBy, endBy, lastLine, startMs, endMs } = life;
+  const last = endBy ?? lastLine ?? startBy;
+  const cryMs = endBy?.timeMs ?? endMs;
+  // Where only its cry tells of a start, what stands well before that is of the life before.
+  const bornMs = startBy && startBy.line === endBy?.line ? cryMs - SAME_MS : startMs;
+  // What is only printed has the time of the record before it, which may be the last of an orderly stop.
+  const stopped = lives.get(node)?.findLast((other) => other.ending === 'orderly' && other.startMs < startMs);
+  const fromMs = Math.max(bornMs, cryMs - LAST_WORDS_MS, (stopped?.endMs ?? 0) + 1);
+  // What is refused after a cry is its consequence.
+  const isRecord = endBy !== undefined && !endBy.untimed && endBy.head === undefined;
+  return last && { node, last, fromMs, toMs: isRecord ? cryMs : endMs + SAME_MS };
+}
