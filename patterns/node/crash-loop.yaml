@@ -156,7 +156,7 @@ mitigations:
 advice:
   lasting: stop the restarts of <node> and keep its data directory as it is
   over:
-    - 'read the last error before each exit of <node> from <time> on, and find what ended the loop: a restart alone mends nothing'
+    - 'find what set off the loop of <node> at <time>, and what ended it: a restart alone mends nothing'
     - check that its data is whole and that it has caught up
 verify:
   - the process runs longer than ten times the old loop, under load, without a restart

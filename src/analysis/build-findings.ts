@@ -111,6 +111,7 @@ function evidenceOf(proofs: readonly Proof[], writerOf: NonNullable<LogContext['
     ...(proof.timeMs !== undefined && { time: iso(proof.timeMs) }),
     node: writerOf(proof.file) ?? proof.node.name,
     text: proof.text,
+    ...(proof.note !== undefined && { note: proof.note }),
     ...(proof.head !== undefined && { record: quoteEvidence(proof.head, MAX_RECORD_CHARS) }),
   }));
 }

@@ -25,6 +25,8 @@ export interface Evidence {
   text: string;
   /** The first line of the record that the line belongs to, where it is not itself the first. */
   record?: string;
+  /** Why the line is quoted, where its words do not tell: `last before its silence`. */
+  note?: string;
 }
 
 /** The next call worth making. */

@@ -15,6 +15,8 @@ export interface Proof extends Sighting {
   weight: number;
   /** First line of the record, where the proof is a later one of it. */
   head?: string | undefined;
+  /** Why it is quoted, where its words do not tell. */
+  note?: string;
 }
 
 /** A pattern of the catalogue put on nodes and an interval. */

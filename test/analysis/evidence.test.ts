@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { chooseProofs } from '../../src/analysis/choose-proofs.ts';
 import { withoutHeader } from '../../src/analysis/render/without-header.ts';
+import { diagnoseLogs } from '../diagnosis/diagnose-logs.ts';
 import { speaker } from '../diagnosis/observe.ts';
+import { every, service } from '../diagnosis/write-log.ts';
 
 describe('the lines that are shown first', () => {
   const node = speaker('ash');
@@ -53,4 +55,24 @@ describe('a quoted record of JSON', () => {
       expect(withoutHeader(line)).toBe(line);
     },
   );
+});
+
+describe('a line that proves by where it stands', () => {
+  const steady = (fromS: number, toS: number): string => every(0.5, fromS, toS, 'info "request done" "n":#');
+  const [pause] = diagnoseLogs({
+    'ash.log': service('ash')(steady(0, 60), steady(90, 150)),
+    'birch.log': service('birch')(steady(0, 150), every(3, 62, 90, 'error "request to ash timed out"')),
+  });
+
+  it('says why it is quoted', () => {
+    const notes = pause?.evidence.filter(({ node }) => node === 'ash').map(({ line, note }) => [line, note]);
+    expect(notes).toEqual([
+      [120, 'last before its silence'],
+      [121, 'first after its silence'],
+    ]);
+  });
+
+  it('stands beside lines that speak for themselves', () => {
+    expect(pause?.evidence.find(({ node }) => node === 'birch')).not.toHaveProperty('note');
+  });
 });

@@ -42,7 +42,9 @@ describe('a process that ends at every start', () => {
     async (name) => {
       const finding = await firstFinding(name, loop);
       expect(finding?.pattern).toBe('crash-loop');
-      expect(finding?.evidence[0]?.text).toContain(REASON);
+      const [first] = finding?.evidence ?? [];
+      expect(first).toMatchObject({ text: expect.stringContaining(REASON), note: 'error before its end' });
+      expect(finding?.recommendations?.[0]).toContain(`${name}:${first?.line}`);
     },
   );
 

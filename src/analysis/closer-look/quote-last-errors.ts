@@ -1,5 +1,5 @@
 import type { Diagnosis } from '../../diagnosis/diagnose.ts';
-import type { Proof } from '../../diagnosis/hypothesis.ts';
+import type { Hypothesis, Proof } from '../../diagnosis/hypothesis.ts';
 import { type OwnEnd, ownEnd } from '../../diagnosis/lives/own-end.ts';
 import { errorLine } from '../../logs/error-line.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -40,8 +40,22 @@ export async function quoteLastErrors(
   for (const { one, end, directory } of ended.slice(0, MOST_READ)) {
     if (isLate(context)) return;
     const errors = firstErrors(end, await recordsOf(end, directory, pass, request, context));
-    one.hypothesis = { ...one.hypothesis, proofs: [...errors, ...one.hypothesis.proofs] };
+    one.hypothesis = withErrors(one.hypothesis, errors);
   }
+}
+
+function withErrors(fault: Hypothesis, [first, ...more]: readonly Proof[]): Hypothesis {
+  if (first === undefined) return fault;
+  const named = `what its error names (${first.file}:${first.line})`;
+  const firstMove = {
+    lasting: `mend ${named}, or undo the last change`,
+    over: `see that ${named} is mended for good`,
+  };
+  return {
+    ...fault,
+    proofs: [{ ...first, note: 'error before its end' }, ...more, ...fault.proofs],
+    ...(fault.pattern === 'crash-loop' && { firstMove }),
+  };
 }
 
 /** What the node wrote in its last moment; a line without a time is of the record before it. */

@@ -112,7 +112,7 @@ function findingHtml(finding: Finding): string {
   const rows = finding.evidence.map((line) => [
     `${line.file}:${line.line}`,
     line.time ?? '',
-    line.node,
+    line.note === undefined ? line.node : `${line.node} (${line.note})`,
     line.record === undefined ? line.text : `${line.text} (of the record: ${line.record})`,
   ]);
   return [

@@ -101,9 +101,10 @@ function renderVerify([mended, left]: readonly string[]): string[] {
 }
 
 function renderEvidence(evidence: Evidence, day: string | undefined): string {
-  const { file, line, time, node, text, record } = evidence;
+  const { file, line, time, node, text, record, note } = evidence;
+  const who = note === undefined ? node : `${node} (${note})`;
   const within = record === undefined ? '' : ` (of the record: ${record})`;
-  return `- \`${file}:${line}\` ${time === undefined ? '' : `${clockOf(time, day)} `}${node}: ${text}${within}`;
+  return `- \`${file}:${line}\` ${time === undefined ? '' : `${clockOf(time, day)} `}${who}: ${text}${within}`;
 }
 
 function renderStep(step: NextStep): string {

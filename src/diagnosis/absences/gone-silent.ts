@@ -9,6 +9,7 @@ import {
 } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { proofsOfSilence } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
 import { CLOSED, WAITED } from './absences.ts';
 
@@ -35,7 +36,7 @@ export function goneSilent(
     title: `${node.name} is silent and does not answer`,
     summary: `${node.name} wrote last at ${clock(input.activity.get(node)?.lastMs ?? startMs)}; ${listNames(witnesses)} missed it from ${clock(startMs)} on. ${why}`,
     proofs: [
-      ...(silence ? [{ ...silence.before, node, weight: 5 }] : []),
+      ...proofsOfSilence({ before: silence?.before }, node, 5),
       ...firstOfEach(missed).map((seen) => proofOf(seen, 4)),
     ],
     support: placesOf(missed).size,

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
+import { proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
 import type { Reign } from './leadership.ts';
 
@@ -127,7 +128,7 @@ function hypothesisOf(
     summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)} while ${old.name} was down. ${old.name} serves again since ${clock(again.readyMs)} and does not say, as its fellows do, that it follows another: both act as the leader.`,
     proofs: [
       proofOf(promoted, 5),
-      ...(again.startBy ? [proofOf(again.startBy, 4)] : []),
+      ...proofOfStart(again, 4),
       ...ready.slice(-1).map((seen) => proofOf(seen, 5)),
     ],
     support: reign.seen.length + ready.length,

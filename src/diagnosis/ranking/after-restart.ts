@@ -1,4 +1,5 @@
-import { AWAY, type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
+import { AWAY, type ClusterModel, type Hypothesis } from '../hypothesis.ts';
+import { proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
 
 /** What comes with a start is seen with the first requests. */
@@ -18,6 +19,6 @@ export function afterRestart({ lives }: ClusterModel, fault: Hypothesis): Hypoth
   return {
     ...fault,
     summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it (a release, a setting, a secret).`,
-    proofs: [...fault.proofs, proofOf(start.startBy, 3)],
+    proofs: [...fault.proofs, ...proofOfStart(start, 3)],
   };
 }

@@ -85,6 +85,6 @@ function stalls(model: ClusterModel, { startMs }: Hypothesis): Sign[] {
     .map((silence) => ({
       timeMs: silence.dueMs,
       what: 'fell silent',
-      proof: { ...silence.before, node: silence.node, weight: 4 },
+      proof: { ...silence.before, node: silence.node, weight: 4, note: 'last before its silence' },
     }));
 }

@@ -3,6 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { factsOf } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { proofsOfSilence } from '../plain-proofs.ts';
 import { clock, duration } from '../wording.ts';
 
 type Silence = SilenceFact & { node: Node };
@@ -77,7 +78,7 @@ function stoodStill({ node, startMs, endMs, gapMs, before, after }: Silence, str
     endMs,
     title: `${node.name} was silent for ${duration(gapMs)}`,
     summary: `${node.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before, while the others had no such gap. It stood still, or nothing reached it.`,
-    proofs: [before, after].flatMap((seen) => (seen === undefined ? [] : [{ ...seen, node, weight: 4 }])),
+    proofs: proofsOfSilence({ before, after }, node, 4),
     support: 2,
     strength,
   };

@@ -17,6 +17,7 @@ import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } fro
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
 import { whyNoStart } from '../lives/why-no-start.ts';
+import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
 
 const LOOP_STARTS = 3;
@@ -76,7 +77,7 @@ function crashOrLoop(model: ClusterModel, absence: Absence): Hypothesis {
     startMs: first.timeMs,
     title: `${node.name} seems to end at every start`,
     summary: `From ${clock(first.timeMs)} on nothing listened at ${node.name}, yet at least ${starts} times it wrote a few lines and fell silent again. The last of them may tell why.`,
-    proofs: [{ ...life.lastLine, node, weight: 6 }, proofOf(first, 5), ...once.proofs],
+    proofs: [...proofOfEnd(life, 6), proofOf(first, 5), ...once.proofs],
   };
 }
 
@@ -97,8 +98,8 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   const proofs: Proof[] = [
     ...(reason ? [proofOf(reason, 7)] : []),
     ...(panic ? [proofOf(panic, 6), ...recordBefore(panic)] : []),
-    ...(next?.startBy ? [proofOf(next.startBy, 3)] : []),
-    ...(life?.lastLine ? [{ ...life.lastLine, node, weight: isFatal ? 6 : 3 }] : []),
+    ...proofOfStart(next, 3),
+    ...proofOfEnd(life, isFatal ? 6 : 3),
     ...recovery.slice(0, 2).map((seen) => proofOf(seen, 4)),
     ...missed.slice(0, 6).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
@@ -164,7 +165,9 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
 
 /** What tells when last words without a time were said. */
 function recordBefore({ untimed, previous, observer }: Observation): Proof[] {
-  return untimed && previous?.timeMs !== undefined ? [{ ...previous, node: observer, weight: 3 }] : [];
+  return untimed && previous?.timeMs !== undefined
+    ? [{ ...previous, node: observer, weight: 3, note: 'last with a time before its end' }]
+    : [];
 }
 
 /** Whether the last record of a life is of the level with which programs give up. */
@@ -229,7 +232,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
       ...reasons.slice(0, 1).map((seen) => proofOf(seen, 7)),
       ...distinct(ends.slice(0, 1), ends.slice(-1)).map((seen) => proofOf(seen, 5)),
       ...ends.slice(0, 1).flatMap(recordBefore),
-      ...starts.slice(0, 2).flatMap((life) => (life.startBy ? [proofOf(life.startBy, 3)] : [])),
+      ...starts.slice(0, 2).flatMap((life) => proofOfStart(life, 3)),
       ...missed.slice(0, 2).map((seen) => proofOf(seen, 2)),
     ],
     support: series.length + starts.length + missed.length,

@@ -15,6 +15,7 @@ import {
   type Proof,
   proofOf,
 } from '../hypothesis.ts';
+import { proofsOfSilence } from '../plain-proofs.ts';
 import { clock, duration } from '../wording.ts';
 
 /** What a process finds when it wakes and the others have given it up. */
@@ -185,8 +186,7 @@ function missing(model: ClusterModel, absence: Absence) {
 function proofsOf(model: ClusterModel, absence: Absence) {
   const { node, silence, waking } = absence;
   return [
-    ...(silence ? [{ ...silence.before, node, weight: 5 }] : []),
-    ...(silence?.after ? [{ ...silence.after, node, weight: 5 }] : []),
+    ...proofsOfSilence(silence ?? {}, node, 5),
     ...lastWords(waking, node),
     ...waking.slice(0, 3).map((seen) => proofOf(seen, 4)),
     ...missing(model, absence)
@@ -197,6 +197,5 @@ function proofsOf(model: ClusterModel, absence: Absence) {
 
 /** The record before the waking ones: the last before the silence. */
 function lastWords(waking: readonly Observation[], node: Node): Proof[] {
-  const previous = waking.find((seen) => seen.previous)?.previous;
-  return previous ? [{ ...previous, node, weight: 5 }] : [];
+  return proofsOfSilence({ before: waking.find((seen) => seen.previous)?.previous }, node, 5);
 }

@@ -5,6 +5,7 @@ import { sharedServerOf } from '../absences/shared-server.ts';
 import type { Span } from '../absences/silent-nodes.ts';
 import { factsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { proofsOfSilence } from '../plain-proofs.ts';
 import { clock, duration } from '../wording.ts';
 
 type Silence = SilenceFact & { node: Node };
@@ -105,9 +106,7 @@ function standstill(
         ? 'No log tells what they waited for: a server they share, the network, or the machine they run on.'
         : `${server.name}, the one server they share, has no word of that time.`
     }`,
-    proofs: group.flatMap(({ before, after, node }) =>
-      [before, after].flatMap((seen) => (seen === undefined ? [] : [{ ...seen, node, weight: 4 }])),
-    ),
+    proofs: group.flatMap((silence) => proofsOfSilence(silence, silence.node, 4)),
     support: group.length * 2,
     structural: true,
     strength: server === undefined ? 0.62 : 0.7,

@@ -1,0 +1,28 @@
+import type { Sighting } from '../facts/fact.ts';
+import type { Node } from '../nodes/node-directory.ts';
+import { type Proof, proofOf } from './hypothesis.ts';
+import type { Life } from './lives/lives.ts';
+
+// Lines that prove something by where they stand, whatever they say: each tells the reader why it is quoted.
+
+/** The records on either side of a silence, as far as they are known. */
+export function proofsOfSilence(
+  { before, after }: { before?: Sighting | undefined; after?: Sighting | undefined },
+  node: Node,
+  weight: number,
+): Proof[] {
+  return [
+    ...(before ? [{ ...before, node, weight, note: 'last before its silence' }] : []),
+    ...(after ? [{ ...after, node, weight, note: 'first after its silence' }] : []),
+  ];
+}
+
+/** The record with which a life begins, where there is one. */
+export function proofOfStart(life: Life | undefined, weight: number): Proof[] {
+  return life?.startBy ? [{ ...proofOf(life.startBy, weight), note: 'at its start' }] : [];
+}
+
+/** The last record of a life, where it is known. */
+export function proofOfEnd(life: Life | undefined, weight: number): Proof[] {
+  return life?.lastLine ? [{ ...life.lastLine, node: life.node, weight, note: 'last before its end' }] : [];
+}
