@@ -60,19 +60,24 @@ describe('a quoted record of JSON', () => {
 describe('a line that proves by where it stands', () => {
   const steady = (fromS: number, toS: number): string => every(0.5, fromS, toS, 'info "request done" "n":#');
   const [pause] = diagnoseLogs({
-    'ash.log': service('ash')(steady(0, 60), steady(90, 150)),
-    'birch.log': service('birch')(steady(0, 150), every(3, 62, 90, 'error "request to ash timed out"')),
+    'node1.log': service('node1')(steady(0, 60), steady(90, 150)),
+    'node2.log': service('node2')(steady(0, 150), every(3, 62, 90, 'warn "peer node1 is unreachable"')),
   });
 
   it('says why it is quoted', () => {
-    const notes = pause?.evidence.filter(({ node }) => node === 'ash').map(({ line, note }) => [line, note]);
+    const notes = pause?.evidence
+      .filter(({ node }) => node === 'node1')
+      .map(({ line, note }) => [line, note]);
     expect(notes).toEqual([
       [120, 'last before its silence'],
       [121, 'first after its silence'],
     ]);
   });
 
-  it('stands beside lines that speak for themselves', () => {
-    expect(pause?.evidence.find(({ node }) => node === 'birch')).not.toHaveProperty('note');
+  it('is not one that speaks for itself', () => {
+    const [full] = diagnoseLogs({
+      'node1.log': service('node1')(steady(0, 150), every(3, 62, 90, 'error "No space left on device"')),
+    });
+    expect(full?.evidence[0]).not.toHaveProperty('note');
   });
 });

@@ -92,6 +92,7 @@ const LOCKED: StatedFault = {
   atLeast: 1,
   strength: [0.6, 0.7],
   title: (who) => `${who} was locked against writes`,
+  toldOnce: true,
 };
 
 /** It still receives, so that its source may notice nothing. */
@@ -102,6 +103,7 @@ const UNAPPLIED: StatedFault = {
   atLeast: 1,
   strength: [0.62, 0.75],
   title: (who) => `${who} stopped applying the changes of its source`,
+  toldOnce: true,
 };
 
 const STUCK: StatedFault = {

@@ -117,16 +117,15 @@ const FAULTS: readonly StatedFault[] = [
     title: (who) => `work at ${who} stood still before a lock`,
     unless: (seen) => (seen.attrs.ms ?? 0) < LONG_WAIT_MS,
   },
+  {
+    pattern: 'message-loss',
+    signals: ['backlog-dropped'],
+    atLeast: 1,
+    strength: [0.6, 0.7],
+    title: (who) => `${who} throws away messages that a reader did not take in time`,
+    toldOnce: true,
+  },
 ];
-
-/** It is told as it begins, and not as it ends. */
-const BACKLOG_DROPPED: StatedFault = {
-  pattern: 'message-loss',
-  signals: ['backlog-dropped'],
-  atLeast: 1,
-  strength: [0.6, 0.7],
-  title: (who) => `${who} throws away messages that a reader did not take in time`,
-};
 
 const SLOW_MS = 250;
 /** Locks are waited for all the time; not for so long. */
@@ -143,11 +142,5 @@ function diesUnder(who: string, episode: readonly Observation[]): string {
 
 /** Hypotheses for faults that the lines name outright. */
 export function namedFaults(model: ClusterModel): Hypothesis[] {
-  return [
-    ...FAULTS.flatMap((fault) => statedFaults(model, fault)),
-    ...statedFaults(model, BACKLOG_DROPPED).map((one) => ({
-      ...one,
-      endUnconfirmed: one.endMs !== undefined,
-    })),
-  ];
+  return FAULTS.flatMap((fault) => statedFaults(model, fault));
 }

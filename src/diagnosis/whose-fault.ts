@@ -1,0 +1,156 @@
+import type { Node } from '../nodes/node-directory.ts';
+import { type Observation, observationsAbout, observationsOf } from './case.ts';
+import { dependenciesOf } from './dependencies.ts';
+import { type ClusterModel, distinct } from './hypothesis.ts';
+import { quotesStatus } from './server-error.ts';
+
+// Who states a fault need not have it: callers and clients pass on what they were told.
+
+const ECHO_BEFORE_MS = 10_000;
+const ECHO_AFTER_MS = 2_000;
+
+/** A caller that quotes its callee's trouble: it names another node that states the same itself at that time. */
+export function isEcho(model: ClusterModel, seen: Observation): boolean {
+  if (seen.subjects.length === 0) return isPassedOn(model, seen);
+  const near = { fromMs: seen.timeMs - ECHO_BEFORE_MS, toMs: seen.timeMs + ECHO_AFTER_MS };
+  return seen.subjects.some((subject) => {
+    const same = observationsOf(model.input, [seen.signal], { ...near, observer: subject });
+    if (same.length === 0 || isServerOf(seen.observer, subject)) return false;
+    return (
+      !same.some(({ subjects }) => subjects.includes(seen.observer)) || !saidItFirst(model, seen, subject)
+    );
+  });
+}
+
+/** Of two that name each other in the same trouble, the one that said it first quotes nobody. */
+function saidItFirst({ input }: ClusterModel, { signal, observer }: Observation, other: Node): boolean {
+  const [own] = observationsOf(input, [signal], { observer });
+  const [theirs] = observationsOf(input, [signal], { observer: other });
+  return own !== undefined && theirs !== undefined && own.timeMs < theirs.timeMs;
+}
+
+const PASSED_ON_MS = 30_000;
+
+/** A client that passes on what its server told it, without the server's name: the server states it itself at that time. */
+function isPassedOn(model: ClusterModel, seen: Observation): boolean {
+  if (!PASSED_ON.has(seen.signal)) return false;
+  const isClient = isMereClient(model, seen.observer);
+  const { dependsOn } = dependenciesOf(model.input);
+  const near = { fromMs: seen.timeMs - PASSED_ON_MS, toMs: seen.timeMs + PASSED_ON_MS };
+  return observationsOf(model.input, [seen.signal], near).some(
+    ({ observer }) =>
+      observer !== seen.observer &&
+      observer.family !== seen.observer.family &&
+      !isServerOf(seen.observer, observer) &&
+      (quotesStatus(seen) ||
+        dependsOn(seen.observer, observer) ||
+        isServerOf(observer, seen.observer) ||
+        (isClient && !isMereClient(model, observer))),
+  );
+}
+
+/** Whether one is known to serve others (a database, a broker) and the other is not: it names its client, and is no echo of it. */
+function isServerOf(one: Node, other: Node): boolean {
+  return one.kind !== undefined && other.kind === undefined;
+}
+
+/** Whether nothing says that a node serves anybody: no kind, no port, no other node that speaks of it. */
+function isMereClient({ input }: ClusterModel, node: Node): boolean {
+  if (node.kind !== undefined || node.ports.size > 0) return false;
+  return !observationsAbout(input, node).some((other) => other.observer !== node);
+}
+
+/** The node a stated fact is about, as the catalogue places it. */
+export function whoseFault(model: ClusterModel, seen: Observation): Node {
+  const about = model.input.catalogue.signals.get(seen.signal)?.about ?? 'self';
+  if (about === 'self' && !isToldByClient(model, seen))
+    return (
+      toldOfOther(model, seen) ??
+      namedByAll(model, seen) ??
+      namedBefore(model, seen) ??
+      toldOfServer(model, seen) ??
+      seen.observer
+    );
+  return seen.subjects[0] ?? seen.observer;
+}
+
+/** What a node suffers from for a while, and may say itself only later: its disk is full, and another knew it first. */
+const LASTING = new Set(['no-space']);
+const LASTING_MS = 60_000;
+
+/** The node that a line names, where it says the same of itself about that time. */
+function toldOfOther(
+  { input }: ClusterModel,
+  { signal, timeMs, observer, subjects }: Observation,
+): Node | undefined {
+  if (!LASTING.has(signal)) return undefined;
+  const near = { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS };
+  return subjects.find(
+    (subject) =>
+      (subject.family === observer.family || dependenciesOf(input).dependsOn(observer, subject)) &&
+      observationsOf(input, [signal], { ...near, observer: subject }).length > 0,
+  );
+}
+
+const SAME_MATTER_MS = 5_000;
+
+/** The one node that several name in the same words at one time: they quote its answer. */
+function namedByAll({ input }: ClusterModel, { signal, timeMs, templateId }: Observation): Node | undefined {
+  if (!PASSED_ON.has(signal)) return undefined;
+  const near = { fromMs: timeMs - SAME_MATTER_MS, toMs: timeMs + SAME_MATTER_MS };
+  const alike = observationsOf(input, [signal], near).filter((seen) => seen.templateId === templateId);
+  const [named, ...others] = distinct(alike.map(({ subjects }) => subjects[0]));
+  return others.length === 0 && distinct(alike.map(({ observer }) => observer)).length > 1
+    ? named
+    : undefined;
+}
+
+/** The server that a client named with the same words shortly before or after, where it names nobody: it sums up. */
+function namedBefore(
+  model: ClusterModel,
+  { signal, observer, subjects, timeMs }: Observation,
+): Node | undefined {
+  if (!PASSED_ON.has(signal) || subjects.length > 0 || !isMereClient(model, observer)) return undefined;
+  const near = { observer, fromMs: timeMs - SAME_MATTER_MS, toMs: timeMs + SAME_MATTER_MS };
+  const [named, ...others] = distinct(
+    observationsOf(model.input, [signal], near).flatMap((seen) => seen.subjects),
+  );
+  return others.length === 0 ? named : undefined;
+}
+
+/** Whoever dies of it means itself. */
+const OWN = ['panic', 'oom-killed'];
+
+/**
+ * The server that is meant where clients of different software say the same at one time, and name nobody: what no two of
+ * them have in common but the one server that the logs know.
+ */
+function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Observation): Node | undefined {
+  if (!PASSED_ON.has(signal) || subjects.length > 0) return undefined;
+  const near = { fromMs: timeMs - PASSED_ON_MS, toMs: timeMs + PASSED_ON_MS };
+  const tellers = distinct(observationsOf(input, [signal], near).map(({ observer }) => observer));
+  const families = new Set(tellers.map(({ family }) => family));
+  if (families.size < 2 || tellers.some(({ kind }) => kind !== undefined)) return undefined;
+  if (observationsOf(input, OWN, near).some(({ observer }) => tellers.includes(observer))) return undefined;
+  const [server, ...others] = input.nodes.filter(({ kind }) => kind !== undefined);
+  return others.length === 0 ? server : undefined;
+}
+
+/** Answers that a client only passes on: nobody ever speaks of it, others speak of the node it names. */
+function isToldByClient(model: ClusterModel, seen: Observation): boolean {
+  const [subject] = seen.subjects;
+  return subject !== undefined && PASSED_ON.has(seen.signal) && isMereClient(model, seen.observer);
+}
+
+/** What a server tells its clients of itself. */
+const PASSED_ON = new Set([
+  'connections-exhausted',
+  'data-corruption',
+  'device-failed',
+  'disk-error',
+  'memory-pressure',
+  'out-of-memory',
+  'no-space',
+  'read-only-rejected',
+  'overload',
+]);
