@@ -116,9 +116,10 @@ describe.each(systems)('the script of $script', ({ script, system }) => {
     expect(system.name).toBe(script);
   });
 
-  it('begins with a planned restart, itself or in a smaller cluster, and has faults besides', () => {
-    const smaller = systems.find((other) => `${other.script}-wide` === script)?.system ?? system;
-    const [first] = Object.values(smaller.scenarios);
+  it('begins with a planned restart, itself or in the script that it varies, and has faults besides', () => {
+    const plain =
+      systems.find((other) => other.script === script.replace(/-(wide|runbook)$/, ''))?.system ?? system;
+    const [first] = Object.values(plain.scenarios);
     const others = Object.values(system.scenarios).map((scenario) => scenario.pattern);
     expect(first?.pattern).toBe('none');
     expect(others.filter((pattern) => pattern !== 'none').length).toBeGreaterThan(0);

@@ -1,4 +1,5 @@
 // A wind farm on Kafka: `send` publishes what the turbines measure, `archive` reads it as a member of a group.
+import java.io.File;
 import java.io.FileReader;
 import java.time.Duration;
 import java.util.Collections;
@@ -21,6 +22,8 @@ public class Turbines {
   private static final Logger LOG = LoggerFactory.getLogger(Turbines.class);
   private static final String TOPIC = "readings";
   private static final AtomicLong DONE = new AtomicLong();
+  /** While this file is there, storing a batch takes 9 s. */
+  private static final File SLOW = new File("/srv/slow");
   private static volatile boolean running = true;
 
   public static void main(String[] args) throws Exception {
@@ -68,6 +71,7 @@ public class Turbines {
       while (running) {
         try {
           int count = consumer.poll(Duration.ofSeconds(1)).count();
+          if (count > 0 && SLOW.exists()) Thread.sleep(9000);
           DONE.addAndGet(count);
           if (count > 0) consumer.commitSync();
         } catch (KafkaException error) {

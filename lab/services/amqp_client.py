@@ -6,6 +6,10 @@ python3 amqp_client.py ROLE HOST [BYTES], ROLE one of
   careless      takes messages without acknowledging, and loses its connection every 5 s with what it had fetched
   refuser       as a consumer, but fails at every 50th message and puts it back into the queue, for ever
   bulk          large messages as fast as the broker takes them
+  invoicer      as a consumer, but works on a message for 35 s before it acknowledges, and answers heartbeats
+  renderer      the same, and answers no heartbeats meanwhile
+  notifier      opens a channel for each notice and closes none
+  billing       declares the queue with other arguments than it has
   leaker        opens connections and keeps them
 Ends by itself after twenty minutes. Another password than the default comes in the variable PASSWORD.
 """
@@ -70,6 +74,10 @@ def consume(channel):
         if method.redelivered or number <= last:
             log(40, 'message delivered again', messageId=properties.message_id)
         last = max(last, number)
+        if role == 'invoicer':
+            channel.connection.sleep(35)
+        if role == 'renderer':
+            time.sleep(35)
         if role != 'careless':
             channel.basic_ack(method.delivery_tag)
         log(30, 'order processed', messageId=properties.message_id, redelivered=method.redelivered)
@@ -88,6 +96,11 @@ while time.monotonic() < end:
         log(30, 'connected')
         channel = connection.channel()
         channel.confirm_delivery()
+        while role == 'notifier':
+            connection.channel().basic_publish('amq.fanout', '', b'sent')
+            connection.sleep(0.05)
+        if role == 'billing':
+            channel.queue_declare(QUEUE, durable=True, arguments={'x-message-ttl': 60000})
         if role in ('publisher', 'bulk'):
             publish(channel, 0.25 if role == 'publisher' else 0)
         else:

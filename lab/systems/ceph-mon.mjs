@@ -3,6 +3,7 @@ import { edited, inSteps, misconfigured } from '../changes.mjs';
 import { fullOwnDisk, readOnlyDisk } from '../disks.mjs';
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { reboot, reject, starve } from '../grey-faults.mjs';
+import { otherCluster, refilled } from '../identity.mjs';
 import { run, writeFile } from '../network.mjs';
 import { churn, stepClock } from '../rare-faults.mjs';
 import { allFrozen, briefPause, duringRestart } from '../timings.mjs';
@@ -141,6 +142,19 @@ export const system = {
         'auth rm client.backup',
         'osd unset noout',
       ],
+    ),
+    'other-cluster': otherCluster(
+      'mon-c',
+      refilled(DATA, 'is made anew with the fsid of another cluster', (_lab, host) => {
+        const fsid = '--fsid c41d90b6-52e7-4a08-b3f1-6d8e27a5f914';
+        run(host, `monmaptool --clobber ${fsid} /srv/monmap`.split(' '));
+        run(
+          host,
+          `ceph-mon --mkfs -i ${host.name} ${fsid} --monmap /srv/monmap --keyring /srv/keyring --mon-data ${DATA}`.split(
+            ' ',
+          ),
+        );
+      }),
     ),
   },
 };

@@ -14,6 +14,7 @@ import {
   skewClock,
   slowDisk,
 } from '../faults.mjs';
+import { otherCluster, refilled } from '../identity.mjs';
 import { run, writeFile } from '../network.mjs';
 
 /** The first holds osd.0, and so on. */
@@ -110,6 +111,28 @@ export const system = {
     flapping: flap('store-d', { times: 3, downSeconds: 30, upSeconds: 16 }),
     'slow-disk': slowDisk('store-b', { also: ['latency-spike'], seconds: 50 }),
     'clock-skew': skewClock('store-a', 14400, { rotated: true, seconds: 40, after: 20 }),
+    'other-cluster': otherCluster(
+      'store-b',
+      refilled('/srv/osd', 'is formatted for another cluster', (_lab, host) =>
+        run(
+          host,
+          [
+            'ceph-osd',
+            '--mkfs',
+            '-i',
+            idOf(host),
+            '--fsid',
+            randomUUID(),
+            '--osd-uuid',
+            randomUUID(),
+            '--no-mon-config',
+            '--log-file=',
+          ],
+          { seconds: 60 },
+        ),
+      ),
+      { rotated: true },
+    ),
   },
 };
 

@@ -17,6 +17,7 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
+import { foundedApart, otherCluster } from '../identity.mjs';
 import { pidsOn, run, signal } from '../network.mjs';
 import { repeat } from '../rare-faults.mjs';
 import { allFrozen, duringRestart, repeatedPauses } from '../timings.mjs';
@@ -179,6 +180,7 @@ export const system = {
       },
       seconds: 35,
     }),
+    'other-cluster': otherCluster('roach3', foundedApart(STORE, foundAlone), { stop: stopNode }),
   },
 };
 
@@ -211,4 +213,12 @@ async function restartWithCertificates(lab, host, folder) {
   await stopNode(lab, host);
   host.certs = folder;
   await lab.startHost(host);
+}
+
+/** Without `--join`, a node founds a cluster. */
+async function foundAlone(lab, host) {
+  const options = [`--store=${STORE}`, `--certs-dir=${CERTS}`];
+  lab.start(host, [COCKROACH, 'start', ...options, `--advertise-addr=${host.name}`], { env: NO_REPORTS });
+  await lab.sleep(6);
+  await stopNode(lab, host);
 }

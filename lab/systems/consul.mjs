@@ -33,8 +33,10 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
+import { idOf, replaced, sameId } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 import { churn, narrowLink, repeat } from '../rare-faults.mjs';
 import { allRestarted, fenced, wrongOneRestarted } from '../responses.mjs';
 import { allKilled, briefPause, duringRestart, successorCrash } from '../timings.mjs';
@@ -245,6 +247,18 @@ export const system = {
       match: AGENT,
       also: ['crash-loop'],
       where: () => ({ files: '$(find /srv/data/raft -name "*.db")', at: 0, bytes: 8192 }),
+    }),
+    'same-id': sameId('app3', 'app2', idOf('app2', '/srv/data/node-id'), {
+      also: ['network-partition'],
+      match: AGENT,
+      stop: stopBy('SIGTERM', AGENT),
+    }),
+    'healthy-member-replaced': replaced('consul3', '/srv/data', {
+      leave: (lab, host) => {
+        consul(lab, host, 'leave');
+        return stopGently(host);
+      },
+      seconds: 20,
     }),
   },
 };

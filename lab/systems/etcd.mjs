@@ -39,6 +39,7 @@ import {
   reject,
   starve,
 } from '../grey-faults.mjs';
+import { clonedFrom, lost, restored, sameId, secondCluster } from '../identity.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { fullRestart, leftStopped, rebuild, staggeredStart } from '../operations.mjs';
 import { churn, repeat } from '../rare-faults.mjs';
@@ -311,6 +312,18 @@ export const system = {
         seconds: 25,
       },
     ),
+    'same-id': sameId('etcd-c', 'etcd-b', clonedFrom('etcd-b', '/srv/etcd'), {
+      also: ['membership-flapping'],
+    }),
+    'empty-data': failsAgain(follower, lost('/srv/etcd')),
+    'old-data': restored(follower, '/srv/etcd', { ends: true }),
+    'healthy-second-cluster': secondCluster(['etcd-x', 'etcd-y', 'etcd-z'], (lab, hosts) => {
+      const peers = hosts.map(({ name, ip }) => `${name}=http://${ip}:2380`).join(',');
+      for (const host of hosts) {
+        host.settings = { 'initial-cluster': peers, 'initial-cluster-token': 'staging' };
+        lab.startHost(host);
+      }
+    }),
   },
 };
 
@@ -322,7 +335,7 @@ const bulk = (lab, count) => [
 ];
 const inData = (host, script) => run(host, ['sh', '-c', `cd /srv/etcd/member && ${script}`]);
 
-const endpoints = (lab) => lab.members.map((name) => `http://${lab.host(name).ip}:2379`).join(',');
+export const endpoints = (lab) => lab.members.map((name) => `http://${lab.host(name).ip}:2379`).join(',');
 
 async function restartWith(lab, host, settings) {
   await stopGently(host);
@@ -363,7 +376,7 @@ export function leader(lab) {
   return lab.members[rows.findIndex((row) => row.Status.header.member_id === row.Status.leader)];
 }
 
-function follower(lab) {
+export function follower(lab) {
   const first = leader(lab);
   return lab.members.find((name) => name !== first);
 }

@@ -264,7 +264,7 @@ export const system = {
   },
 };
 
-function stateOf(lab, host) {
+export function stateOf(lab, host) {
   if (pidsOn(host, 'mariadbd').length === 0) return undefined;
   const query = "show status like 'wsrep_local_state_comment'";
   return lab.ask(host, ['mariadb', ...CLIENT, '-N', '-e', query])?.split('\t')[1];

@@ -2,12 +2,23 @@
 import { edited, misconfigured } from '../changes.mjs';
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { reject } from '../grey-faults.mjs';
+import { otherCluster } from '../identity.mjs';
 import { run } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
 import { allFrozen, briefIsolate, duringRestart } from '../timings.mjs';
 
 const HOSTS = ['gfs1', 'gfs2', 'gfs3'];
 const BRICK = '/srv/brick';
+/** Each call turns the id that the brick carries around: the second restores it. */
+const turnVolumeId = (_lab, host) => {
+  const place = `'${BRICK}/data', 'trusted.glusterfs.volume-id'`;
+  run(host, ['/usr/bin/python3', '-c', `import os; os.setxattr(${place}, os.getxattr(${place})[::-1])`]);
+};
+const OTHER_VOLUME = {
+  what: 'its brick carries the id of another volume',
+  make: turnVolumeId,
+  undo: turnVolumeId,
+};
 
 export const system = {
   name: 'gluster',
@@ -133,5 +144,6 @@ export const system = {
     }),
     'all-frozen': allFrozen(HOSTS),
     'brief-isolate': briefIsolate('gfs3', 10),
+    'other-cluster': otherCluster('gfs3', OTHER_VOLUME),
   },
 };

@@ -15,6 +15,7 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { clonedFrom, otherCluster, refilled, sameId, unmended } from '../identity.mjs';
 import { run, writeFile } from '../network.mjs';
 
 const DATANODES = ['dn1', 'dn2', 'dn3', 'dn4'];
@@ -116,6 +117,19 @@ export const system = {
       heal: () => {},
       ...LONG,
       before: 30,
+    }),
+    'other-cluster': unmended(
+      otherCluster(
+        'namenode',
+        refilled('/srv/data/dfs/name', 'is formatted anew', (_lab, host) =>
+          run(host, [...NAMENODE, '-format', '-force'], { seconds: 60 }),
+        ),
+        { ...LONG, also: ['node-crash'], culpritsAccepted: ['namenode', ...DATANODES] },
+      ),
+    ),
+    'same-id': sameId('dn4', 'dn1', clonedFrom('dn1', '/srv/data/dfs/data'), {
+      ...LONG,
+      also: ['membership-flapping'],
     }),
   },
 };

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { edited, failsAgain, inSteps, unreachable, wiped } from '../changes.mjs';
+import { edited, failsAgain, inSteps, misconfigured, unreachable, wiped } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -24,6 +24,7 @@ import {
 } from '../faults.mjs';
 import { lateMember, portsClosed, unresolved, wrongSecret } from '../first-start.mjs';
 import { reject, starve } from '../grey-faults.mjs';
+import { lost, unmended } from '../identity.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { churn, narrowLink, stepClock } from '../rare-faults.mjs';
 import { allFrozen, briefPause, duringRestart, successorCrash } from '../timings.mjs';
@@ -202,6 +203,9 @@ const scenarios = {
     also: ['message-loss'],
     after: 15,
   }),
+  'zookeeper-empty': unmended(
+    misconfigured('zk', lost('/srv/data'), { pattern: 'state-divergence', also: ['lost-update'] }),
+  ),
 };
 
 export const system = {
@@ -280,7 +284,7 @@ async function stopWhenInSync(lab, host) {
   await stopBroker(lab, host);
 }
 
-async function stopBroker(lab, host) {
+export async function stopBroker(lab, host) {
   await stopGently(host);
   await lab.until(`the end of ${host.name}`, () => pidsOn(host).length === 0, 60);
 }
@@ -295,7 +299,7 @@ function startClient(lab, host) {
   const servers = BROKERS.map((name) => `${name}:9092`).join(',');
   const logins = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config=${login('farm', 'wind')};\n`;
   const settings = `bootstrap.servers=${servers}\nclient.id=${host.name}\n${lab.scenario.passwords ? logins : ''}`;
-  writeFile(host, '/srv/client.properties', settings);
+  writeFile(host, '/srv/client.properties', settings + (lab.scenario.clientSettings ?? ''));
   lab.start(
     host,
     java(lab, 'Turbines', host.name === 'windfarm' ? 'send' : 'archive', '/srv/client.properties'),
@@ -331,7 +335,7 @@ export const java = (lab, ...argv) => [
   ...argv,
 ];
 
-function tool(lab, name, options = '') {
+export function tool(lab, name, options = '') {
   const argv = `kafka.admin.${name} --zookeeper zk:2181 ${options}`.trim().split(' ');
   return run(lab.host('admin'), java(lab, ...argv), { seconds: 60 });
 }
@@ -350,7 +354,7 @@ function controller(lab) {
 }
 
 /** A broker that is not the controller. */
-function ordinary(lab) {
+export function ordinary(lab) {
   const first = controller(lab);
   return BROKERS.findLast((name) => name !== first);
 }

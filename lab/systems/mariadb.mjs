@@ -27,6 +27,7 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { reboot, reject } from '../grey-faults.mjs';
+import { restored, sameId, unmended } from '../identity.mjs';
 import { mountFile, run, signal } from '../network.mjs';
 import { narrowLink, repeat } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
@@ -331,6 +332,15 @@ export const system = {
         ['sql1', [...CLIENT, 'optimize table shop.orders']],
       ],
     ),
+    'same-id': sameId('sql3', 'sql2', startedWith(['--server-id=2']), {
+      also: ['replication-lag', 'membership-flapping', 'stale-read'],
+    }),
+    'old-data': unmended(
+      restored('sql1', '/srv/db', {
+        pattern: 'state-divergence',
+        also: ['lost-update', 'replication-lag', 'stale-read'],
+      }),
+    ),
   },
 };
 
@@ -340,7 +350,7 @@ export function install(host) {
   run(host, ['mariadb-install-db', '--no-defaults', ...options], { seconds: 90, ...AS });
 }
 
-const sql = (lab, name, text) => lab.ask(lab.host(name), [...CLIENT, text]);
+export const sql = (lab, name, text) => lab.ask(lab.host(name), [...CLIENT, text]);
 
 function follow(lab, name, primary) {
   const from = `master_host='${primary}', master_user='copy', master_password='copy', master_connect_retry=5`;

@@ -21,7 +21,9 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, majorityAbsent, walledOff, wrongSecret } from '../first-start.mjs';
 import { reject } from '../grey-faults.mjs';
-import { writeFile } from '../network.mjs';
+import { foundedApart, otherCluster } from '../identity.mjs';
+import { run, writeFile } from '../network.mjs';
+import { rebuild } from '../operations.mjs';
 import { killedByProbe } from '../responses.mjs';
 import { allFrozen, allKilled, briefCrash } from '../timings.mjs';
 
@@ -138,6 +140,8 @@ export const system = {
         notes: 'A setting that must be the same on all servers, not a version.',
       },
     ),
+    'other-cluster': otherCluster('minio3', foundedApart('/srv/disk', foundAlone)),
+    'healthy-member-rebuilt': rebuild('minio3', '/srv/disk', { seconds: 25 }),
   },
 };
 
@@ -178,4 +182,12 @@ async function restartWith(lab, host, password) {
   await stopGently(host);
   configure(host, password);
   await lab.startHost(host);
+}
+
+/** The disk becomes the third of four of another deployment. */
+async function foundAlone(lab, host) {
+  lab.start(host, [program, 'server', '/srv/other/{1...4}'], { env: { MINIO_CI_CD: 'on' } });
+  await lab.sleep(5);
+  await stopGently(host);
+  run(host, ['cp', '-a', '/srv/other/3/.', '/srv/disk']);
 }

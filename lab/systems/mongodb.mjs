@@ -31,8 +31,10 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { foundedApart, otherCluster } from '../identity.mjs';
 import { namesLost } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
+import { rebuild } from '../operations.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { churn, narrowLink } from '../rare-faults.mjs';
 import { allFrozen, allKilled, successorCrash } from '../timings.mjs';
@@ -274,19 +276,26 @@ export const system = {
         { settings: '  unixDomainSocket: { enabled: false }\n' },
       ),
     ),
+    'other-cluster': otherCluster('db3', foundedApart('/srv/db', foundAlone), {
+      stop: stopMember,
+      also: ['split-brain'],
+      notes:
+        'The driver has seen the other primary, and takes the right one for stale even after the mending.',
+    }),
+    'healthy-member-rebuilt': rebuild('db3', '/srv/db', { stop: stopMember, seconds: 20 }),
   },
 };
 
 const at = () => ({ $date: new Date().toISOString() });
 
 /** Runs a command on a member itself; undefined when that fails. Before there are users, `user` is ''. */
-function command(lab, name, text, db = 'admin') {
+export function command(lab, name, text, db = 'admin') {
   const uri = `mongodb://${db === '' ? '' : 'app:parcels@'}127.0.0.1/?directConnection=true`;
   const answer = lab.ask(lab.host(name), ['node', '-e', ASK, uri, db || 'admin', JSON.stringify(text)]);
   return answer && JSON.parse(answer);
 }
 
-const stateOf = (lab, name) => {
+export const stateOf = (lab, name) => {
   const status = command(lab, name, { replSetGetStatus: 1 });
   return status?.members.find((member) => member.self)?.stateStr ?? '';
 };
@@ -296,7 +305,7 @@ function primary(lab) {
 }
 
 /** A member takes 15 s to let its clients go. */
-async function stopMember(lab, host) {
+export async function stopMember(lab, host) {
   signal(host, 'SIGTERM');
   await lab.until(`${host.name} has stopped`, () => pidsOn(host).length === 0);
 }
@@ -337,4 +346,16 @@ replication:
 function startApplication(lab, role, name = role) {
   const env = { PACKAGES: PACKAGES_FOLDER, MONGODB_URI: URI };
   return lab.start(lab.host(name), ['node', APPLICATION, role], { env });
+}
+
+/** A replica set of the same name, of this member alone. */
+async function foundAlone(lab, host) {
+  const set = { ...REPLICA_SET, members: [{ _id: 0, host: `${host.name}:27017` }] };
+  await lab.startHost(host);
+  await lab.until('a replica set', () => command(lab, host.name, { replSetInitiate: set }, ''));
+  await lab.until('a user', () =>
+    command(lab, host.name, { createUser: 'app', pwd: 'parcels', roles: ['root'] }, ''),
+  );
+  command(lab, host.name, { shutdown: 1, force: true, timeoutSecs: 0 });
+  await stopMember(lab, host);
 }

@@ -16,6 +16,7 @@ import {
   restartEach,
   smallDisk,
 } from '../faults.mjs';
+import { idOf, otherCluster, sameId } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { installPackages } from '../packages.mjs';
@@ -266,6 +267,15 @@ export const system = {
           sql(lab, host.name, 'CREATE TABLE clinic.scans (id SERIAL PRIMARY KEY, image LONGBLOB)'),
       },
     ),
+    'other-cluster': otherCluster(
+      'mysql-03',
+      edited('/srv/my.cnf', 'group_name = 5c1f6a52', 'group_name = 9e04b7d3'),
+      { seconds: 45, after: 25 },
+    ),
+    'same-id': sameId('mysql-03', 'mysql-02', idOf('mysql-02', '/srv/mysql/data/auto.cnf'), {
+      also: ['network-partition'],
+      after: 25,
+    }),
   },
 };
 

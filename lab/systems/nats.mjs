@@ -30,6 +30,7 @@ import {
 } from '../faults.mjs';
 import { lateMember, majorityAbsent, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { sameId } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { byNames, namesLost } from '../names.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
@@ -275,6 +276,12 @@ export const system = {
         setUp: certify,
         seconds: 25,
       },
+    ),
+    'same-id': sameId(
+      'nats-c',
+      'nats-b',
+      edited('/srv/nats.conf', 'server_name: nats-c', 'server_name: nats-b'),
+      { also: ['membership-flapping'] },
     ),
   },
 };

@@ -30,6 +30,7 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, majorityAbsent, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
+import { sameId } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { run, writeFile } from '../network.mjs';
 import { churn, repeat } from '../rare-faults.mjs';
@@ -225,6 +226,10 @@ export const system = {
       },
       { match: PROGRAM },
     ),
+    'same-id': sameId('nomad3', 'nomad2', edited('/srv/nomad.json', '"name": "nomad3"', '"name": "nomad2"'), {
+      stop: stopServer,
+      also: ['network-partition'],
+    }),
   },
 };
 

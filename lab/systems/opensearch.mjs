@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { failsOnce, ownedByRoot, restartedTooFast } from '../changes.mjs';
+import { edited, failsOnce, ownedByRoot, restartedTooFast } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -19,7 +19,9 @@ import {
   stopGently,
 } from '../faults.mjs';
 import { blockPorts, losePackets, reject } from '../grey-faults.mjs';
+import { clonedFrom, otherCluster, sameId } from '../identity.mjs';
 import { run, signal, writeFile } from '../network.mjs';
+import { rebuild } from '../operations.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { churn } from '../rare-faults.mjs';
 import { allFrozen, successorCrash } from '../timings.mjs';
@@ -187,11 +189,22 @@ export const system = {
     'successor-crash': successorCrash(leader, { also: ['quorum-loss'], after: 65 }),
     'all-frozen': allFrozen(HOSTS),
     'manager-churn': churn(leader, 'stopped', { times: 3, awaySeconds: 23, backSeconds: 8 }),
+    'other-cluster': otherCluster(
+      'os3',
+      edited('/srv/etc/opensearch.yml', 'name: library', 'name: archive'),
+      { seconds: 50, after: 30 },
+    ),
+    'same-id': sameId('os3', 'os2', clonedFrom('os2', '/srv/data/db'), {
+      also: ['network-partition'],
+      seconds: 80,
+      after: 30,
+    }),
+    'healthy-member-rebuilt': rebuild('os3', '/srv/data/db', { seconds: 35 }),
   },
 };
 
 /** Asks the first node that answers; undefined when none does. */
-function ask(lab, path, method = 'GET', body) {
+export function ask(lab, path, method = 'GET', body) {
   const json = ['-H', 'content-type: application/json', '-d', JSON.stringify(body)];
   for (const name of HOSTS) {
     const url = `http://${name}:9200/${path}`;

@@ -4,6 +4,7 @@ import { inSteps } from '../changes.mjs';
 import { rotAtRest } from '../damage.mjs';
 import { failingDisk, slowOwnDisk } from '../disks.mjs';
 import { crash, cutOff, cutPair, fillDisk, oneWay, pause, restartEach, smallDisk } from '../faults.mjs';
+import { otherCluster, refilled, replaced } from '../identity.mjs';
 import { outOfFiles } from '../limits.mjs';
 import { run, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
@@ -105,16 +106,32 @@ export const system = {
       },
       heal: () => {},
     },
+    'other-cluster': otherCluster(
+      'db-b',
+      refilled('/srv/data', 'is made anew by create-cluster in place of join-cluster', (_lab, host) =>
+        foundCluster(host),
+      ),
+      { also: ['split-brain'] },
+    ),
+    'healthy-member-replaced': replaced('db-c', '/srv/data', {
+      leave: async (lab, host) => {
+        run(host, ['ovs-appctl', '-t', '/run/ctl', 'cluster/leave', 'Stock']);
+        await lab.sleep(4);
+        await terminate(lab, host);
+      },
+      join: (lab, host) => {
+        createDatabase(lab, host);
+        return lab.startHost(host);
+      },
+    }),
   },
 };
 
 function createDatabase(lab, host) {
   const address = (name) => `tcp:${lab.host(name).ip}:6644`;
   const [first] = lab.members;
-  if (host.name === first) {
-    const schema = writeFile(host, '/srv/schema.json', JSON.stringify(SCHEMA));
-    run(host, ['ovsdb-tool', 'create-cluster', DB, schema, address(first)]);
-  } else run(host, ['ovsdb-tool', 'join-cluster', DB, 'Stock', address(host.name), address(first)]);
+  if (host.name === first) foundCluster(host);
+  else run(host, ['ovsdb-tool', 'join-cluster', DB, 'Stock', address(host.name), address(first)]);
 }
 
 function status(lab, name) {
@@ -128,4 +145,9 @@ export function leader(lab) {
 
 function follower(lab) {
   return lab.members.findLast((name) => status(lab, name).includes('Role: follower')) ?? lab.members[2];
+}
+
+function foundCluster(host) {
+  const schema = writeFile(host, '/srv/schema.json', JSON.stringify(SCHEMA));
+  run(host, ['ovsdb-tool', 'create-cluster', DB, schema, `tcp:${host.ip}:6644`]);
 }

@@ -5,6 +5,7 @@ import { failingDisk } from '../disks.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { otherCluster, refilled } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { fullRestart, leftStopped, plannedOn, stopBy } from '../operations.mjs';
@@ -17,10 +18,11 @@ const HOSTS = ['db-a', 'db-b', 'db-c'];
 const BIN = '/usr/lib/postgresql/15/bin';
 const FIRST_START = { reaps: true, patience: 20 };
 
-const DSN = 'host=db-a,db-b,db-c target_session_attrs=read-write user=postgres password=pg dbname=postgres';
+export const DSN =
+  'host=db-a,db-b,db-c target_session_attrs=read-write user=postgres password=pg dbname=postgres';
 const role = (lab, name) =>
   lab.ask(lab.host('client'), ['curl', '-s', '-m', '2', `http://${lab.host(name).ip}:8008/patroni`]);
-const leader = (lab) => HOSTS.find((name) => /"role": "(master|primary)"/.test(role(lab, name) ?? ''));
+export const leader = (lab) => HOSTS.find((name) => /"role": "(master|primary)"/.test(role(lab, name) ?? ''));
 const replica = (lab) => {
   const first = leader(lab);
   return HOSTS.find((name) => name !== first);
@@ -280,6 +282,13 @@ export const system = {
         reaps: true,
         leadUp: (lab) => run(lab.host('client'), ['psql', DSN, '-qc', 'create table scans (image text)']),
       },
+    ),
+    'other-cluster': otherCluster(
+      replica,
+      refilled('/srv/pg/data', 'is made anew by initdb', (_lab, host) =>
+        run(host, [`${BIN}/initdb`, '-N', '-D', '/srv/pg/data'], { user: 'postgres' }),
+      ),
+      { ends: true, stop: stopPatroni, match: '/usr/bin/patroni', reaps: true },
     ),
   },
 };

@@ -31,6 +31,7 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, portsClosed, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { largeWrites, loseLargePackets, losePackets, reboot, reject } from '../grey-faults.mjs';
+import { KEPT, otherCluster, refilled, restored, unmended } from '../identity.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
 import { fullRestart, plannedOn, rebuild } from '../operations.mjs';
 import { narrowLink, repeat } from '../rare-faults.mjs';
@@ -398,6 +399,24 @@ export const system = {
       (lab) => repeatSql(lab, 'insert into orders select from generate_series(1, 5000)', 26),
       { seconds: 28 },
     ),
+    'other-cluster': otherCluster('db3', initialisedAnew(BIN, DATA), {
+      stop,
+      also: ['replication-lag', 'tls-auth-failure'],
+    }),
+    'old-data': unmended(
+      restored('db1', DATA, {
+        stop,
+        start: (lab, host) => {
+          // The snapshot is of a running server; a machine that boots would have other process ids.
+          run(host, ['rm', `${DATA}/postmaster.pid`]);
+          return lab.startHost(host);
+        },
+        pattern: 'state-divergence',
+        notes: 'The standbys, which are ahead, connect without an error and then stand still.',
+        also: ['lost-update', 'replication-lag', 'stale-read'],
+        meanwhile: (lab) => sql(lab, 'db1', 'insert into orders select from generate_series(1, 20000)'),
+      }),
+    ),
   },
 };
 
@@ -452,10 +471,10 @@ function configure(host, lab) {
     run(host, ['sh', '-c', `cat > ${DATA}/${name}`], { ...AS, input: text });
 }
 
-const sql = (lab, name, text) =>
+export const sql = (lab, name, text) =>
   lab.ask(lab.host(name), [`${BIN}/psql`, '-h', '/srv/pg', '-Atqc', text, 'postgres'], AS);
 
-function setAnew(lab, host, setting) {
+export function setAnew(lab, host, setting) {
   sql(lab, host.name, `alter system set ${setting}`);
   sql(lab, host.name, 'select pg_reload_conf()');
 }
@@ -476,7 +495,7 @@ function startClient(lab, role, names, seconds = 1200) {
 }
 
 /** The fast shutdown, as service managers ask for it. */
-async function stopFast(host) {
+export async function stopFast(host) {
   signal(host, 'SIGINT', `${BIN}/postgres`);
   for (let i = 0; i < 60 && pidsOn(host).length > 0; i += 1) await new Promise((r) => setTimeout(r, 200));
 }
@@ -521,4 +540,15 @@ function asRole(lab, [user, password, text]) {
 
 function repeatSql(lab, text, seconds) {
   repeat(lab, lab.host('client'), `${PSQL} '${text}'`, { seconds, apartSeconds: 1 });
+}
+
+/** A change: `initdb` ran in place of a base backup, and the standby's settings were put back. */
+export function initialisedAnew(programs, data) {
+  return refilled(data, 'is made anew by initdb, with the settings of a standby', (_lab, host) => {
+    run(host, [`${programs}/initdb`, '-N', '-D', data], AS);
+    run(host, ['sh', '-c', `cp ${KEPT}/*.conf ${data}`], AS);
+    // One start notes these settings; else the standby would end because they are lower than those of `initdb`.
+    run(host, [`${programs}/postgres`, '--single', '-D', data], { ...AS, input: '' });
+    run(host, ['touch', `${data}/standby.signal`], AS);
+  });
 }

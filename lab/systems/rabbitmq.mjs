@@ -28,6 +28,7 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, unresolved, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, losePackets, reboot, reject } from '../grey-faults.mjs';
+import { replaced } from '../identity.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { decommission, fullRestart, plannedOn, stopBy } from '../operations.mjs';
 import { churn } from '../rare-faults.mjs';
@@ -294,18 +295,35 @@ export const system = {
         ],
       ),
     ),
+    'old-data': failsAgain(
+      'mq3',
+      {
+        what: 'the others have forgotten it, and its data still say that it is a member',
+        make: (lab, host) =>
+          operate(lab.host('mq1'), 'rabbitmqctl', 'forget_cluster_node', `rabbit@${host.name}`),
+        undo: (_lab, host) => run(host, ['find', '/srv/mnesia', '-mindepth', '1', '-delete']),
+      },
+      {
+        stop: stopBy('SIGTERM', 'beam'),
+        match: 'beam',
+        also: ['node-crash', 'state-divergence'],
+        times: 9,
+        after: 25,
+      },
+    ),
+    'healthy-member-replaced': replaced('mq3', '/srv/mnesia', { leave, seconds: 20 }),
   },
 };
 
 /** Asks the first node; undefined when it does not answer. */
-const control = (lab, command) => {
+export const control = (lab, command) => {
   const [verb, ...rest] = command.split(' ');
   const words = verb === 'eval' ? [verb, rest.join(' ')] : [verb, ...rest];
   return lab.ask(lab.host('mq1'), ['rabbitmqctl', ...words], AS);
 };
 
 /** A client of the broker on a host; `seconds` ends it, as SIGTERM does. */
-function startClient(lab, role, host, { seconds = 1200, bytes = 40, env = {} } = {}) {
+export function startClient(lab, role, host, { seconds = 1200, bytes = 40, env = {} } = {}) {
   const argv = [
     'timeout',
     String(seconds),
@@ -336,7 +354,7 @@ function operate(host, tool, ...words) {
   run(host, [tool, ...words], { seconds: 60, ...AS });
 }
 
-function shutDown(_lab, host) {
+export function shutDown(_lab, host) {
   operate(host, 'rabbitmqctl', 'shutdown');
 }
 

@@ -12,6 +12,7 @@ import {
 import { rotAtRest } from '../damage.mjs';
 import { crash, cutOff, oneWay, pause, restartEach, slowDisk } from '../faults.mjs';
 import { loseLargePackets, losePackets } from '../grey-faults.mjs';
+import { idOf, sameId } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { run } from '../network.mjs';
 import { churn, repeat } from '../rare-faults.mjs';
@@ -180,6 +181,9 @@ export const system = {
       HOSTS,
       { apartSeconds: 2 },
     ),
+    'same-id': sameId('shard-c2', 'shard-a1', idOf('shard-a1', '/srv/nodes.conf'), {
+      also: ['split-brain', 'membership-flapping'],
+    }),
   },
 };
 
@@ -195,7 +199,8 @@ async function addShard(lab, host) {
   cli(`--cluster reshard ${first} --cluster-from all --cluster-to ${id} --cluster-slots 300 --cluster-yes`);
 }
 
-const redis = (lab, host, command) => lab.ask(host, ['redis-cli', '-h', host.ip, ...command.split(' ')]);
+export const redis = (lab, host, command) =>
+  lab.ask(host, ['redis-cli', '-h', host.ip, ...command.split(' ')]);
 
 /** The master of slot 0, as another master knows it. */
 function masterOfFirstShard(lab) {

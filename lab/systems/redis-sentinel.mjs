@@ -340,7 +340,7 @@ export const system = {
   },
 };
 
-const redis = (lab, host, command, password) =>
+export const redis = (lab, host, command, password) =>
   lab.ask(host, [
     'redis-cli',
     '-h',

@@ -3,12 +3,14 @@
 import { failsOnce, ownedByRoot } from '../changes.mjs';
 import { crash, cutOff, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { reject, starve } from '../grey-faults.mjs';
+import { otherCluster } from '../identity.mjs';
 import { forgetNames, recallNames } from '../names.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
 import { repeat } from '../rare-faults.mjs';
 import { killedByProbe } from '../responses.mjs';
 import { briefIsolate, repeatedPauses } from '../timings.mjs';
+import { initialisedAnew } from './postgres.mjs';
 
 const HOSTS = ['pg1', 'pg2', 'pg3'];
 const BIN = '/usr/lib/postgresql/15/bin';
@@ -161,6 +163,11 @@ export const system = {
       },
       heal: (_lab, [host]) => recallNames(host),
     },
+    'other-cluster': otherCluster('pg2', initialisedAnew(BIN, DATA), {
+      stop,
+      start,
+      also: ['replication-lag'],
+    }),
   },
 };
 

@@ -19,13 +19,21 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, portsClosed, walledOff } from '../first-start.mjs';
 import { losePackets, reject, starve } from '../grey-faults.mjs';
+import { clonedFrom, otherCluster, refilled, sameId } from '../identity.mjs';
 import { byNames, namesLost } from '../names.mjs';
 import { run, writeFile } from '../network.mjs';
+import { rebuild } from '../operations.mjs';
 import { narrowLink } from '../rare-faults.mjs';
 import { killedByProbe, restartedInVain } from '../responses.mjs';
 import { briefCrash, briefIsolate, duringRestart, repeatedPauses } from '../timings.mjs';
 
 const HOSTS = ['tar1', 'tar2', 'tar3'];
+const DATA = '/srv/data';
+/** The data apart from the program, so that they can be exchanged. */
+const OWN_FOLDER = {
+  settings: `memtx_dir = '${DATA}', wal_dir = '${DATA}', `,
+  setUp: (lab) => lab.hosts().map((host) => run(host, ['mkdir', DATA])),
+};
 
 /** The system, without scenarios, with a member on each of `hosts`; the first is the master. */
 export const tarantoolOn = (hosts) => ({
@@ -167,6 +175,19 @@ export const system = {
       (lab) => run(lab.host('tar1'), ['sh', '-c', 'touch /srv/bulky; sleep 4; rm /srv/bulky']),
       { seconds: 26 },
     ),
+    'other-cluster': otherCluster(
+      'tar3',
+      refilled(DATA, 'holds the data of another replica set', (_lab, host) =>
+        run(host, [
+          'tarantool',
+          '-e',
+          `box.cfg{work_dir = '${DATA}'} box.schema.user.grant('guest', 'super') os.exit()`,
+        ]),
+      ),
+      OWN_FOLDER,
+    ),
+    'same-id': sameId('tar3', 'tar2', clonedFrom('tar2', DATA), { ...OWN_FOLDER, ends: true }),
+    'healthy-member-rebuilt': rebuild('tar3', DATA, OWN_FOLDER),
   },
 };
 

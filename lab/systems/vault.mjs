@@ -23,6 +23,7 @@ import {
 } from '../faults.mjs';
 import { lateMember, portsClosed, unresolved, walledOff } from '../first-start.mjs';
 import { blockPorts, losePackets, reject, starve } from '../grey-faults.mjs';
+import { foundedApart, otherCluster } from '../identity.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { pidsOn, run, signal, writeFile } from '../network.mjs';
 import { churn, narrowLink, repeat } from '../rare-faults.mjs';
@@ -32,6 +33,8 @@ const HOSTS = ['vault1', 'vault2', 'vault3'];
 const APPLICATION = fileURLToPath(new URL('../services/mailboxes.py', import.meta.url));
 const SERVER = 'vault server';
 const POLICY = 'path "secret/data/mailboxes/*" { capabilities = ["create", "update", "read"] }';
+
+const OWN_CLUSTER = foundedApart('/srv/data', foundAlone);
 
 let program;
 
@@ -224,6 +227,17 @@ export const system = {
       const put = `head -c 150000 /dev/urandom | base64 -w0 | VAULT_TOKEN=${lab.token} ${program} kv put -address=https://vault1:8200 -ca-cert=${TLS.authority} -mount=secret archive/$i key=-`;
       repeat(lab, lab.host('mail'), put, { seconds: 30 });
     }),
+    'other-cluster': otherCluster(
+      (lab) => standbys(lab)[0],
+      {
+        ...OWN_CLUSTER,
+        undo: (lab, host) => {
+          host.unsealKey = undefined;
+          OWN_CLUSTER.undo(lab, host);
+        },
+      },
+      { also: ['tls-auth-failure', 'split-brain'] },
+    ),
   },
 };
 
@@ -258,7 +272,11 @@ async function unseal(lab, host) {
   for (let i = 0; i < 20; i += 1) {
     await lab.sleep(0.5);
     if (i > 3 && pidsOn(host, SERVER).length === 0) return;
-    if (vault(lab, host.name, `operator unseal -tls-skip-verify ${lab.unsealKey}`) !== undefined) return;
+    if (
+      vault(lab, host.name, `operator unseal -tls-skip-verify ${host.unsealKey ?? lab.unsealKey}`) !==
+      undefined
+    )
+      return;
   }
 }
 
@@ -318,4 +336,12 @@ async function restartWith(lab, host, files) {
   await stopGently(host);
   configure(host, files);
   await lab.startHost(host);
+}
+
+/** `operator init` in place of a join: the server has a cluster and a key of its own. */
+async function foundAlone(lab, host) {
+  lab.start(host, [program, 'server', '-config=/srv/vault.hcl']);
+  const answer = await lab.until('a server alone', () => vault(lab, host.name, INIT));
+  [host.unsealKey] = JSON.parse(answer).unseal_keys_b64;
+  await stopGently(host);
 }

@@ -21,9 +21,17 @@ import {
 } from '../faults.mjs';
 import { absent, lateMember, majorityAbsent, portsClosed, walledOff, wrongSecret } from '../first-start.mjs';
 import { blockPorts, loseLargePackets, losePackets, reboot, reject, starve } from '../grey-faults.mjs';
+import { idOf, otherCluster, refilled, sameId } from '../identity.mjs';
 import { byNames, namesLost } from '../names.mjs';
 import { run, signal, writeFile } from '../network.mjs';
-import { decommission, fullRestart, maintenance, staggeredStart, terminate } from '../operations.mjs';
+import {
+  decommission,
+  fullRestart,
+  maintenance,
+  rebuild,
+  staggeredStart,
+  terminate,
+} from '../operations.mjs';
 import { narrowLink, repeat, stepClock } from '../rare-faults.mjs';
 import { allRestarted, fenced, killedByProbe, restartedInVain, wrongOneRestarted } from '../responses.mjs';
 import { allKilled, briefPause, duringRestart, repeatedPauses, successorCrash } from '../timings.mjs';
@@ -292,6 +300,29 @@ export const system = {
         }),
     }),
     'leader-disk-read-only': readOnlyDisk(leader, '/srv/data', { settings: 'snapCount=20\n' }),
+    'other-cluster': otherCluster(
+      'zk1',
+      refilled(
+        '/srv/data/version-2',
+        'holds only the epoch, written by hand, of an ensemble that has seen more elections',
+        (_lab, host) => {
+          for (const name of ['acceptedEpoch', 'currentEpoch'])
+            writeFile(host, `/srv/data/version-2/${name}`, '14');
+          run(host, ['rm', '-r', '/srv/log/version-2']);
+        },
+      ),
+      { also: ['membership-flapping'], seconds: 25 },
+    ),
+    'same-id': sameId('zk1', 'zk2', idOf('zk2', '/srv/data/myid'), {
+      also: ['network-partition'],
+      settings: 'quorumListenOnAllIPs=true\n',
+    }),
+    'healthy-member-rebuilt': rebuild(follower, '/srv/data/version-2', {
+      start: (lab, host) => {
+        run(host, ['rm', '-r', '/srv/log/version-2']);
+        return lab.startHost(host);
+      },
+    }),
   },
 };
 
@@ -338,7 +369,7 @@ export function leader(lab) {
   );
 }
 
-function follower(lab) {
+export function follower(lab) {
   const first = leader(lab);
   return lab.members.find((name) => name !== first);
 }

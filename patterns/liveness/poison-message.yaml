@@ -111,6 +111,7 @@ accounts:
   - One of our consumers stopped. After a restart it reads up to the same damaged record and stops there again, so we threw the whole partition away.
 signals:
   - { signal: unreadable-data, from: any, weight: 2 }
+  - { signal: too-large, from: any, weight: 2, times: 3 }
   - { signal: redelivery, from: any, weight: 2, times: 3 }
   - { signal: no-progress, from: culprit, weight: 1 }
   - { signal: process-exited, from: culprit, weight: 1, times: 3 }
@@ -121,7 +122,7 @@ expects:
 contradicts:
   - different messages fail, and each succeeds on a later attempt
   - the failure names something outside of the message, such as a database that is down
-causes: [crash-loop, livelock, throughput-collapse, message-duplication, message-delay]
+causes: [crash-loop, livelock, throughput-collapse, message-duplication, message-delay, message-loss, replication-lag, leader-election-churn, membership-flapping, network-partition]
 confusable:
   - { pattern: livelock, tell: 'In a livelock the parties disturb each other and no single message is to blame; here the same id fails again and again.' }
   - { pattern: crash-loop, tell: 'If the process fails before it takes any message, the message is not the cause.' }

@@ -52,7 +52,7 @@ expects:
 contradicts:
   - the node has taken part in the cluster since its last start
   - the refusals speak of a password, a cookie or a certificate
-causes: [crash-loop, node-crash, network-partition, asymmetric-partition, replication-lag, quorum-loss, split-brain, membership-flapping, state-divergence]
+causes: [crash-loop, node-crash, network-partition, asymmetric-partition, replication-lag, quorum-loss, split-brain, membership-flapping, state-divergence, tls-auth-failure, version-skew, stale-read]
 confusable:
   - { pattern: tls-auth-failure, tell: 'A refused login speaks of a secret or a certificate, and a new one mends it.' }
   - { pattern: split-brain, tell: 'Both sides of a split brain have the same cluster id, and a common history.' }

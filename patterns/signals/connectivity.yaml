@@ -1432,6 +1432,7 @@
       - 'Timeout receiving bulk data from {MASTER|PRIMARY}'
       - 'Master did not respond to command during SYNC handshake'
     zookeeper:
+      - 'outstanding heartbeat ping not received'
       - 'client session timed out, have not heard from server in <ms>'
       - 'Unable to reconnect to ZooKeeper service, session <any> has expired'
       - 'SessionExpiredException'

@@ -979,6 +979,7 @@
       - 'is insufficient to satisfy the min.isr requirement'
       - 'Did not receive fetch request from the majority'
     rabbitmq:
+      - 'Error while waiting for Mnesia tables'
       - 'Cluster minority/secondary status detected'
       - 'pause_minority'
       - 'We can see only <n> of <n>'
@@ -1056,6 +1057,8 @@
       - 'Quorum collection for a synchronous transaction is timed out'
     patroni:
       - 'not promoting because failed to update leader lock in DCS'
+    postgres:
+      - 'canceling wait for synchronous replication'
   unless:
     - 'elect leader for partition'
     - 'quorum lost: 0'

@@ -1429,6 +1429,8 @@
       - 'Can''t handle RDB format version <n>'
     corosync:
       - 'Message received from <peer> has bad magic number'
+    rabbitmq:
+      - 'inequivalent arg'
   unless:
     - 'tls'
     - 'ssl'

@@ -482,7 +482,6 @@
       - 'duplicate session'
       - 'duplicate clientid'
       - 'duplicate connection from'
-      - 'duplicate node name'
       - 'client id is already in use'
       - 'client id already in use'
     zookeeper:
@@ -529,6 +528,7 @@
       - 'with a different cluster uuid'
       - 'does not match local cluster name'
     hadoop:
+      - 'Registration IDs mismatched'
       - 'Incompatible {clusterIDs|namespaceIDs}'
     mongodb:
       - 'replica set IDs do not match'
@@ -536,11 +536,26 @@
     cassandra:
       - 'Saved cluster name ... != configured name'
     tarantool:
+      - 'is not registered with replica set'
       - 'ER_REPLICASET_UUID_MISMATCH'
     rabbitmq:
       - 'inconsistent_cluster'
     nats:
       - 'cluster name from remote server conflicts'
+    ceph:
+      - 'ignoring fsid <any> !='
+      - 'wrong fsid'
+    mysql:
+      - 'because it is aimed at another group'
+    ovsdb:
+      - 'wrong cluster <any> (expected'
+    gluster:
+      - 'brick is deemed not to be a part of the volume'
+    minio:
+      - 'drive ID mismatch'
+      - '{unexpected|incorrect} deployment ID'
+    zookeeper:
+      - 'Leaders epoch, <n> is less than accepted epoch'
   cases:
     says:
       - '{"level":"warn","msg":"request cluster ID mismatch","local-member-id":"d3bf1e71df728a88"}'
@@ -647,3 +662,45 @@
     silent:
       - 'INFO rebalanced 3 shards'
       - '[GroupCoordinator 1]: Stabilized group orders generation 15 with 3 members'
+- signal: id-in-use
+  summary: A node finds that another one that runs has its id or its name.
+  tone: bad
+  about: either
+  phrases:
+    any:
+      - '{duplicate|conflicting} {node|server|broker} {id|name|uuid}'
+      - '{node|server|broker} {id|name|uuid} {conflict|conflicts|is already in use|already in use}'
+      - 'another node with the same {id|name}'
+    consul:
+      - 'aliases existing node'
+      - 'Conflicting address for'
+      - 'Name conflict for'
+    mysql:
+      - 'same server_uuid/server_id as this {slave|replica} has connected'
+      - 'There is already a member with server_uuid'
+      - 'have equal {MySQL|MariaDB} server {ids|UUIDs}'
+    elasticsearch:
+      - 'with the same id but is a different node instance'
+    zookeeper:
+      - 'connection request from a server with our own ID'
+    kafka:
+      - 'DUPLICATE_BROKER_REGISTRATION'
+      - 'DuplicateBrokerRegistrationException'
+    hadoop:
+      - 'is attempting to report storage ID'
+    nats:
+      - 'Remote server has a duplicate name'
+    etcd:
+      - 'ignored streaming request; ID mismatch'
+      - 'streaming request ignored (ID mismatch'
+    tarantool:
+      - 'duplicate connection to the same replica'
+  cases:
+    says:
+      - 'Failed to join 10.0.0.1: Member ''app2'' has conflicting node ID ''e7980190-7663-456c-6fe5-d08e552da606'' with this agent''s ID'
+      - 'A slave with the same server_uuid/server_id as this slave has connected to the master'
+      - '[ERR] 10.0.0.3:50592 - rid:14 - Remote server has a duplicate name: "nats-b"'
+    silent:
+      - 'Aborted connection 11 to db (A slave with the same server_uuid/server_id is already connected)'
+      - 'Node ID of this node: d9147f91f2111f0d'
+      - 'duplicate key value violates unique constraint'

@@ -229,3 +229,19 @@
     silent:
       - 'INFO Established session 0x10001830d9b0002 with negotiated timeout 6000 for client /10.0.0.2:50366'
       - 'INFO Expiring session 0x10001830d9b0002, timeout of 6000ms exceeded'
+- signal: blocked-by-command
+  summary: A server that does one thing at a time is kept from all else by one long command or script.
+  tone: bad
+  about: self
+  phrases:
+    redis:
+      - 'Slow script detected'
+      - 'Lua slow script detected'
+      - 'BUSY {Redis|Valkey} is busy running a script'
+  cases:
+    says:
+      - '# Slow script detected: still in execution after 5018 milliseconds.'
+      - 'BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.'
+    silent:
+      - 'BUSYGROUP Consumer Group name already exists'
+      - 'running a script of the migration'

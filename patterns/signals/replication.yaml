@@ -243,6 +243,7 @@
       - 'could not receive data from WAL stream ... has already been removed'
       - 'could not receive data from WAL stream ... can no longer get changes from replication slot'
     mysql:
+      - 'required binlog files have been purged'
       - 'purged binary logs containing GTIDs'
       - 'Could not find first log file name in binary log index'
     mongodb:
@@ -626,6 +627,7 @@
       - 'invalid contrecord'
       - 'could not find common ancestor'
     mysql:
+      - 'which is not in the master''s binlog'
       - 'would create an out-of-order sequence number with existing GTID'
       - '{Slave|Replica} SQL: Error ''Duplicate entry'
       - 'HA_ERR_FOUND_DUPP_KEY'

@@ -127,6 +127,7 @@
     kafka:
       - 'because the log directory has failed'
     elasticsearch:
+      - 'flood stage disk watermark <any> exceeded on [<any>][<peer>]'
       - 'flood stage disk watermark ... exceeded'
       - '{exceeded|exceeds|above|over|reached} ... flood stage disk watermark'
       - 'flood-stage watermark'
@@ -845,6 +846,7 @@
       - 'Error registering fd event for the new client'
       - 'Accepting client connection: accept'
     rabbitmq:
+      - 'number of channels opened ... has reached the'
       - 'file descriptor limit alarm set'
       - 'New connections will not be accepted until this alarm clears'
       - 'connection limit (<n>) is reached'
@@ -1464,3 +1466,36 @@
     silent:
       - 'Server environment:java.vm.name=Java HotSpot(TM) 64-Bit Server VM'
       - 'hot reload finished'
+- signal: archive-failed
+  summary: A database cannot archive its log, and so cannot remove it.
+  tone: bad
+  about: self
+  phrases:
+    postgres:
+      - 'archive command failed with exit code'
+      - 'archiving write-ahead log file ... failed too many times'
+  cases:
+    says:
+      - 'LOG:  archive command failed with exit code 1'
+      - 'WARNING:  archiving write-ahead log file "00000001000000000000000A" failed too many times, will try again later'
+    silent:
+      - 'LOG:  restored log file "00000001000000000000000A" from archive'
+      - 'archive_command = test ! -f /archive/%f'
+- signal: server-answer
+  summary: What the record tells is the answer of a server that refuses writes, whoever wrote it down.
+  tone: neutral
+  about: self
+  phrases:
+    redis:
+      - 'OOM command not allowed'
+      - 'MISCONF'
+      - 'BUSY {Redis|Valkey} is busy running a script'
+    etcd:
+      - 'mvcc: database space exceeded'
+  cases:
+    says:
+      - 'OOM command not allowed when used memory > ''maxmemory''.'
+      - 'etcdserver: mvcc: database space exceeded'
+    silent:
+      - 'java.lang.OutOfMemoryError: Java heap space'
+      - 'No space left on device'

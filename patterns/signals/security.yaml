@@ -115,6 +115,7 @@
       - 'pg_hba.conf rejects'
       - 'role "<any>" is not permitted to log in'
     mysql:
+      - 'is blocked because of many connection errors'
       - 'Access denied for user'
       - 'ER_ACCESS_DENIED_ERROR'
     redis:
@@ -133,6 +134,8 @@
       - 'Connection attempt from node <peer> rejected'
       - 'login refused'
     nats:
+      - '{Publish|Subscription} Violation - User'
+      - 'Permissions Violation for {Publish|Subscription}'
       - 'Authorization Violation'
       - 'authentication timeout'
       - 'User Authentication Expired'

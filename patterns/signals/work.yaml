@@ -1277,3 +1277,79 @@
     silent:
       - 'Watchdog thread started, collective operation timeout 600000 ms'
       - 'all ranks passed the barrier'
+- signal: too-large
+  summary: A message, request or transaction is refused because it is larger than a limit.
+  tone: bad
+  about: either
+  phrases:
+    any:
+      - '{message|record|request|payload|packet|entity|transaction|batch|document|event} {too large|too big|is too large|is too big|was too large}'
+      - '{message|record|request|payload|packet|transaction|document} size {limit exceeded|exceeds|exceeded}'
+      - '{max|maximum} {message|record|request|payload|packet|transaction} size exceeded'
+      - '{larger|bigger} than {max|maximum|the max|the maximum|configured max|the configured max}'
+      - 'exceeds {the maximum|maximum|the max|max} {message|record|request|payload|packet|transaction|document} size'
+    kafka:
+      - 'RecordTooLargeException'
+      - 'RecordBatchTooLargeException'
+      - 'MESSAGE_TOO_LARGE'
+    zookeeper:
+      - 'Len error ... advertised length of <n>'
+      - 'Unreasonable length = <n>'
+      - 'Packet len <n> is out of range'
+    nats:
+      - 'maximum payload {exceeded|violation}'
+    mysql:
+      - 'packet bigger than ''max_allowed_packet'''
+      - 'packet bigger than ''slave_max_allowed_packet'''
+      - 'packet bigger than ''replica_max_allowed_packet'''
+      - 'exceeds group_replication_transaction_size_limit'
+    galera:
+      - 'transaction size limit (<n>) exceeded'
+      - 'Maximum writeset size exceeded'
+    mongodb:
+      - 'BSONObjectTooLarge'
+  cases:
+    says:
+      - 'org.apache.kafka.common.errors.RecordTooLargeException: The request included a message that the server will not accept'
+      - 'rpc error: code = ResourceExhausted desc = grpc: received message larger than max (5242880 vs. 4194304)'
+      - 'etcdserver: request is too large'
+      - '[ERR] 10.0.0.4:39270 - cid:17 - maximum payload exceeded: 925 vs 900'
+    silent:
+      - 'max.message.bytes = 1048588'
+      - 'clock offset too large'
+      - 'Invalid receive (size = 1195725856 larger than 104857600)'
+      - '[parent] Data too large, data for [<http_request>] would be [1024mb]'
+- signal: handled-too-slowly
+  summary: A consumer took longer for its messages than it may, so that they were taken from it.
+  tone: bad
+  about: either
+  phrases:
+    kafka:
+      - 'poll timeout has expired'
+    rabbitmq:
+      - 'timed out waiting for delivery acknowledgement'
+    librdkafka:
+      - 'Application maximum poll interval ... exceeded'
+  cases:
+    says:
+      - 'WARN consumer poll timeout has expired. This means the time between subsequent calls to poll() was longer than the configured max.poll.interval.ms'
+      - '[warning] Consumer 1 on channel 1 has timed out waiting for delivery acknowledgement. Timeout used: 8000 ms.'
+    silent:
+      - 'max.poll.interval.ms = 300000'
+      - 'consumer_timeout = 1800000'
+- signal: messages-gone
+  summary: Messages that had been acknowledged to their writers are gone for good.
+  tone: bad
+  about: self
+  phrases:
+    kafka:
+      - 'Truncating <any> to offset <n> below high watermark'
+      - 'Fetch offset <n> is out of range for partition'
+      - 'is out of range for partition <any> resetting offset'
+  cases:
+    says:
+      - 'WARN Truncating readings-3 to offset 21 below high watermark 23'
+      - 'INFO Fetch offset 1 is out of range for partition readings-4, resetting offset'
+    silent:
+      - 'INFO Truncating to 23 has no effect as the largest offset in the log is 22'
+      - 'INFO Resetting offset for partition readings-5 to offset 0.'

@@ -22,6 +22,8 @@ export interface StatedFault {
   strength: readonly [number, number];
   /** `X ran out of disk space`. */
   title: (who: string, episode: readonly Observation[]) => string;
+  /** What to do before the advice of its pattern, while it lasts and afterwards. */
+  move?: (who: string) => string;
   /** Where the fault is, given who said it; the speaker unless said otherwise. */
   place?: (seen: Observation) => Node;
   /** Records that do not count (a false guess of the software, a start). */
@@ -32,6 +34,8 @@ export interface StatedFault {
   weakAsNews?: boolean;
   /** It is told as it begins, and not while it lasts: calm does not show that it is over. */
   toldOnce?: boolean;
+  /** A fault in its own right, whatever set it off. */
+  standsAlone?: boolean;
   /** Calm that ends an episode. */
   calmMs?: number;
 }
@@ -89,6 +93,7 @@ function hypothesisOf(
   const [weak, strong] = fault.strength;
   const endMs = over?.timeMs ?? endOfTrouble(model.input, episode);
   const speakers = distinct(episode.map((seen) => seen.observer));
+  const move = fault.move?.(node.name);
   const longestMs = longestOf(episode).attrs.ms ?? 0;
   const longest = longestMs > 0 ? ` They tell of times up to ${duration(longestMs)}.` : '';
   return {
@@ -107,8 +112,10 @@ function hypothesisOf(
       count === 1
         ? `One record of ${listNames(speakers)} says so, at ${clock(first.timeMs)}.`
         : `${count} records of ${listNames(speakers)} ${during(first.timeMs, last.timeMs)} say so.${longest}`,
+    ...(move !== undefined && { firstMove: { lasting: move, over: move } }),
     proofs: pickTelling(episode).map((seen, i) => proofOf(seen, 5 - i * 0.3)),
     support: count,
+    ...(fault.standsAlone && { standsAlone: true }),
     strength:
       (strong - (strong - weak) / Math.sqrt(Math.max(1, count - fault.atLeast + 1))) *
       (count <= FEW && episode.every(fault.weakAsNews ? isNews : isDebugging) ? AS_NEWS : 1),

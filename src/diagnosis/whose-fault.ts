@@ -1,4 +1,5 @@
 import type { Node } from '../nodes/node-directory.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import { type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { type ClusterModel, distinct } from './hypothesis.ts';
@@ -69,6 +70,7 @@ export function whoseFault(model: ClusterModel, seen: Observation): Node {
       namedByAll(model, seen) ??
       namedBefore(model, seen) ??
       toldOfServer(model, seen) ??
+      answeredByLeader(model, seen) ??
       seen.observer
     );
   return seen.subjects[0] ?? seen.observer;
@@ -81,9 +83,11 @@ const LASTING_MS = 60_000;
 /** The node that a line names, where it says the same of itself about that time. */
 function toldOfOther(
   { input }: ClusterModel,
-  { signal, timeMs, observer, subjects }: Observation,
+  { signal, timeMs, observer, subjects, attrs }: Observation,
 ): Node | undefined {
   if (!LASTING.has(signal)) return undefined;
+  // A leader that watches the disks of all says whose it means.
+  if (attrs.peer !== undefined) return subjects[0];
   const near = { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS };
   return subjects.find(
     (subject) =>
@@ -136,6 +140,27 @@ function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Obs
   return others.length === 0 ? server : undefined;
 }
 
+/** The primary of the time, where a client that names nobody was refused a write in the words of a server. */
+function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefined {
+  const { observer, subjects, timeMs } = seen;
+  const answers = observationsOf(model.input, ['server-answer'], { observer, fromMs: timeMs, toMs: timeMs });
+  if (answers.length === 0 || subjects.length > 0 || !isMereClient(model, observer)) return undefined;
+  return (
+    model.leadership.reigns.findLast(({ startMs }) => startMs <= timeMs)?.leader ??
+    followedByMost(model, timeMs)
+  );
+}
+
+/** The node that more others have replicated from or to than any other, and at least two. */
+function followedByMost({ input }: ClusterModel, toMs: number): Node | undefined {
+  const resumed = observationsOf(input, ['replication-resumed'], { toMs });
+  const [first, second] = [...groupBy(resumed, ({ subjects }) => subjects[0])]
+    .map(([node, told]) => ({ node, followers: distinct(told.map(({ observer }) => observer)).length }))
+    .filter(({ node }) => node !== undefined)
+    .sort((a, b) => b.followers - a.followers);
+  return first && first.followers > (second?.followers ?? 1) ? first.node : undefined;
+}
+
 /** Answers that a client only passes on: nobody ever speaks of it, others speak of the node it names. */
 function isToldByClient(model: ClusterModel, seen: Observation): boolean {
   const [subject] = seen.subjects;
@@ -144,6 +169,7 @@ function isToldByClient(model: ClusterModel, seen: Observation): boolean {
 
 /** What a server tells its clients of itself. */
 const PASSED_ON = new Set([
+  'blocked-by-command',
   'connections-exhausted',
   'data-corruption',
   'device-failed',

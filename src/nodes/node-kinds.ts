@@ -6,7 +6,10 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
     spokenOf: /(?<![a-z\d])(?:database|db|sql|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
     products: /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle|mssql/i,
   },
-  coordinator: { spokenOf: /(?<![a-z\d])zookeeper(?![a-z\d])/i, products: /ZooKeeperServer|QuorumPeer/ },
+  coordinator: {
+    spokenOf: /(?<![a-z\d])(?:zookeeper|DCS)(?![a-z\d])/i,
+    products: /ZooKeeperServer|QuorumPeer/,
+  },
   broker: {
     spokenOf: /(?<![a-z\d])(?:broker|amqp|kafka|rabbitmq|nats|mqtt)(?![a-z\d])/i,
     products: /rabbitmq|kafka|nats|activemq|pulsar|mosquitto|artemis/i,

@@ -7,6 +7,9 @@ const REST_LINES = 20;
 const BESIDE_THE_POINT =
   /^(?:@?time(?:stamp)?|ts|t|date|host(?:name)?|node|service|name|app|application|caller|level|severity|lvl|log[._]?level|logger(?:_?name)?|thread(?:_?name)?|component|module|source|file|path|url|uri|route|method|trace_?id|span_?id|parent_?(?:span_?)?id|request_?id|correlation_?id|session_?id|version|@version|user|stack(?:_?trace)?)$/i;
 
+/** Keys of an error that stands among the attributes of a record: `attr.error.errmsg`, `err.cause.message`. */
+const ERRORS = new Set(['error', 'err', 'cause', 'exception', 'status', 'reason']);
+
 /** Whether a member counts, by its key; keys are few, so each is judged once. */
 const counts = new Map<string, boolean>();
 const MAX_KEYS = 10_000;
@@ -52,14 +55,21 @@ function hasMembers(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Shape of the strings one level down: the message and the code of an error. */
-function shapeOfInner(members: Record<string, unknown>, kept: KeptTokens): number {
+/** Shape of the strings one level down, such as the message and the code of an error, and of an error among them. */
+function shapeOfInner(members: Record<string, unknown>, kept: KeptTokens, isInError = false): number {
   let shape = 0;
   for (const key in members) {
     const value = members[key];
     if (typeof value === 'string' && isTelling(key)) shape = mix(shape, shapeOf(value, kept), key.length);
+    else if (!isInError && hasMembers(value) && ERRORS.has(key))
+      shape = mix(shape, shapeOfInner(value, kept, true), key.length);
   }
   return shape;
+}
+
+/** Whether the text at a path of keys is part of the shape of its record. */
+export function isTellingPath(path: readonly string[]): boolean {
+  return (path.length <= 2 || (path.length === 3 && ERRORS.has(path[1] ?? ''))) && path.every(isTelling);
 }
 
 /** Whether the vocabulary has a zero beside that key: `"deadlocks":0` says the opposite of `"deadlocks":3`. */
@@ -78,7 +88,7 @@ export function isTellingZero(key: string, kept: KeptTokens): boolean {
 }
 
 /** Whether the text under a key says what happened. */
-export function isTelling(key: string): boolean {
+function isTelling(key: string): boolean {
   let telling = counts.get(key);
   if (telling === undefined) {
     telling = !BESIDE_THE_POINT.test(key);

@@ -8,7 +8,6 @@ import { dnsFailure } from './rules/dns-failure.ts';
 import { doubleClaims } from './rules/double-claims.ts';
 import { failingDisk } from './rules/failing-disk.ts';
 import { failingRelease } from './rules/failing-release.ts';
-import { foreignMember } from './rules/foreign-member.ts';
 import { heldUp } from './rules/held-up.ts';
 import { hotSpot } from './rules/hot-spot.ts';
 import { hungAndKilled } from './rules/hung-and-killed.ts';
@@ -21,12 +20,14 @@ import { loneCaller } from './rules/lone-caller.ts';
 import { loneSilence } from './rules/lone-silence.ts';
 import { lostTogether } from './rules/lost-together.ts';
 import { messageOrder } from './rules/message-order.ts';
+import { mistakenIdentity } from './rules/mistaken-identity.ts';
 import { namedFaults } from './rules/named-faults.ts';
 import { networkPartition } from './rules/network-partition.ts';
 import { neverCame } from './rules/never-came.ts';
 import { neverJoined } from './rules/never-joined.ts';
 import { neverLed } from './rules/never-led.ts';
 import { nodeCrash } from './rules/node-crash.ts';
+import { noneToSpare } from './rules/none-to-spare.ts';
 import { offlineMember } from './rules/offline-member.ts';
 import { oneLossTooMany } from './rules/one-loss-too-many.ts';
 import { orphanedTasks } from './rules/orphaned-tasks.ts';
@@ -59,7 +60,6 @@ const CASES: Record<string, RuleCases> = {
   'double-claims': doubleClaims,
   'failing-disk': failingDisk,
   'failing-release': failingRelease,
-  'foreign-member': foreignMember,
   'link-down': linkDown,
   'held-up': heldUp,
   'hung-and-killed': hungAndKilled,
@@ -74,6 +74,8 @@ const CASES: Record<string, RuleCases> = {
   'lone-silence': loneSilence,
   'lost-together': lostTogether,
   'message-order': messageOrder,
+  'mistaken-identity': mistakenIdentity,
+  'none-to-spare': noneToSpare,
   'named-faults': namedFaults,
   'network-partition': networkPartition,
   'node-crash': nodeCrash,

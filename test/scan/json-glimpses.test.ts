@@ -37,6 +37,10 @@ const ENOUGH: Record<string, (i: number) => unknown> = {
     ...plain(i),
     err: { text: i < 12_000 ? 'none' : 'no space left on device' },
   }),
+  'an error among attributes that tells late': (i) => ({
+    ...plain(i),
+    attr: { error: { errmsg: i < 12_000 ? 'connection refused' : 'no route to host' } },
+  }),
   'a count that stops being 0': (i) => ({ ...plain(i), deadlocks: i < 12_000 ? 0 : 3 }),
   'nested durations that rise and ids that come twice': (i) => ({
     ...plain(i),

@@ -42,6 +42,11 @@ describe('the shape of a record', () => {
       json({ err: { message: 'connection timeout' } }),
     ],
     [
+      'what an error among its attributes says',
+      json({ attr: { error: { errmsg: 'connection refused' } } }),
+      json({ attr: { error: { errmsg: 'connection timeout' } } }),
+    ],
+    [
       'a member that says what happened',
       json({ error: 'connection refused' }),
       json({ error: 'no such host' }),

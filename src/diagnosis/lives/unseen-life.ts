@@ -5,6 +5,7 @@ import {
   factsOf,
   type NodeActivity,
   type Observation,
+  observationsAbout,
   observationsOf,
   placeOf,
   placesOf,
@@ -14,12 +15,29 @@ import { quietBefore } from './quiet-before.ts';
 
 /** What only a node that ran can be lost by: a connection that stood, the lead that it had. */
 const HAD_IT = ['connection-reset', 'leader-lost', 'replication-broken'];
-const AT_MOST_MS = 300_000;
+const SHORTLY_MS = 300_000;
+const AT_MOST_MS = 6 * 3_600_000;
 const CLEARLY_MS = 1_000;
 
-/** When others lost a node that had run, shortly before it started; undefined where nobody says so. */
+/** Its peers may have it again before its banner is written. */
+const BOOTING_MS = 20_000;
+
+/**
+ * When others lost a node that had run, before it started: shortly before, or longer ago with no word of its return
+ * since. Undefined where nobody says so.
+ */
 export function lostBeforeStart(input: Case, node: Node, startMs: number): number | undefined {
-  const span = { fromMs: startMs - AT_MOST_MS, toMs: startMs - CLEARLY_MS };
+  const recentMs = startMs - SHORTLY_MS;
+  const lostMs = firstLoss(input, node, { fromMs: recentMs, toMs: startMs - CLEARLY_MS });
+  if (lostMs !== undefined) return lostMs;
+  const back = observationsAbout(input, node).findLast(
+    ({ tone, timeMs }) => tone === 'good' && timeMs < startMs - BOOTING_MS,
+  );
+  const sinceMs = Math.max(back?.timeMs ?? input.startMs, startMs - AT_MOST_MS);
+  return firstLoss(input, node, { fromMs: sinceMs, toMs: recentMs });
+}
+
+function firstLoss(input: Case, node: Node, span: { fromMs: number; toMs: number }): number | undefined {
   // Who was refused had no connection to lose.
   const refused = placesOf(observationsOf(input, ['connection-refused'], span));
   return observationsOf(input, HAD_IT, span).find(

@@ -57,6 +57,7 @@ function namesWhom(stronger: Hypothesis, weaker: Hypothesis): boolean {
 const SHUTS_OUT = new Set([
   'cluster-id-mismatch',
   'connection-exhaustion',
+  'duplicate-node-id',
   'tls-auth-failure',
   'membership-flapping',
   'asymmetric-partition',

@@ -13,6 +13,7 @@ const STATES = new Set([
   'cluster-id-mismatch',
   'data-corruption',
   'dns-failure',
+  'duplicate-node-id',
   'network-partition',
   'quorum-loss',
   'state-divergence',

@@ -75,15 +75,29 @@ function isAnyRestarted({ lives, isExcused, isForming }: ClusterModel, timeMs: n
   );
 }
 
+const NEXT_TRY_MS = 10_000;
+
 /** Only a new copy helps, whatever cut it off. */
 const STRANDED: StatedFault = {
   pattern: 'replication-lag',
   signals: ['log-removed'],
-  atLeast: 2,
-  strength: [0.7, 0.9],
+  atLeast: 1,
+  always: true,
+  toldOnce: true,
+  strength: [0.62, 0.9],
   place: ({ observer }) => observer,
+  unless: catchesUpAnyway,
   title: (who) => `${who} can no longer catch up: its source has removed the changes it lacks`,
 };
+
+/** At its next try it had what it lacked, from an archive or another source, and it did not say so again. */
+function catchesUpAnyway({ observer, timeMs }: Observation, { input }: ClusterModel): boolean {
+  const soon = { observer, fromMs: timeMs - NEXT_TRY_MS, toMs: timeMs + NEXT_TRY_MS };
+  return (
+    observationsOf(input, ['log-removed'], soon).length === 1 &&
+    observationsOf(input, ['replication-resumed'], { ...soon, fromMs: timeMs }).length > 0
+  );
+}
 
 /** A replica that is locked for a backup follows nobody. */
 const LOCKED: StatedFault = {

@@ -5,7 +5,6 @@ import { dnsFailure } from './dns-failure.ts';
 import { doubleClaims } from './double-claims.ts';
 import { failingDisk } from './failing-disk.ts';
 import { failingRelease } from './failing-release.ts';
-import { foreignMember } from './foreign-member.ts';
 import { heldUp } from './held-up.ts';
 import { hotSpot } from './hot-spot.ts';
 import { hungAndKilled } from './hung-and-killed.ts';
@@ -18,12 +17,14 @@ import { loneCaller } from './lone-caller.ts';
 import { loneSilence } from './lone-silence.ts';
 import { lostTogether } from './lost-together.ts';
 import { messageOrder } from './message-order.ts';
+import { mistakenIdentity } from './mistaken-identity.ts';
 import { namedFaults } from './named-faults.ts';
 import { networkPartition } from './network-partition.ts';
 import { neverCame } from './never-came.ts';
 import { neverJoined } from './never-joined.ts';
 import { neverLed } from './never-led.ts';
 import { nodeCrash } from './node-crash.ts';
+import { noneToSpare } from './none-to-spare.ts';
 import { offlineMember } from './offline-member.ts';
 import { oneLossTooMany } from './one-loss-too-many.ts';
 import { orphanedTasks } from './orphaned-tasks.ts';
@@ -56,7 +57,6 @@ export const RULES: readonly Rule[] = [
   doubleClaims,
   failingDisk,
   failingRelease,
-  foreignMember,
   heldUp,
   hotSpot,
   hungAndKilled,
@@ -69,12 +69,14 @@ export const RULES: readonly Rule[] = [
   loneSilence,
   lostTogether,
   messageOrder,
+  mistakenIdentity,
   namedFaults,
   networkPartition,
   neverCame,
   neverJoined,
   neverLed,
   nodeCrash,
+  noneToSpare,
   offlineMember,
   oneLossTooMany,
   orphanedTasks,

@@ -59,6 +59,48 @@ const FAULTS: readonly StatedFault[] = [
     title: (who) => `messages at ${who} are dropped or not confirmed`,
   },
   {
+    pattern: 'message-loss',
+    signals: ['messages-gone'],
+    atLeast: 1,
+    always: true,
+    standsAlone: true,
+    strength: [0.65, 0.9],
+    title: (who) => `${who} finds acknowledged messages gone`,
+    move: () =>
+      'note the offsets that its lines name, and find why they are gone: a retention shorter than the absence of a reader, or a leader that was not in sync',
+  },
+  {
+    pattern: 'poison-message',
+    signals: ['too-large'],
+    atLeast: 3,
+    strength: [0.72, 0.92],
+    title: (who) => `messages at ${who} are larger than a limit allows`,
+    move: () =>
+      'compare the size in the quoted lines with the limit; make the messages smaller, or raise it at the sender, on every server and at the readers alike',
+    unless: ({ attrs }) => (attrs.n ?? 0) >= NO_LENGTH,
+  },
+  {
+    pattern: 'livelock',
+    signals: ['handled-too-slowly'],
+    atLeast: 2,
+    standsAlone: true,
+    strength: [0.8, 0.92],
+    title: (who) => `messages at ${who} take longer than is allowed, and are handed out again`,
+    move: () =>
+      'have the consumer take fewer messages at a time or give it more time (max.poll.interval.ms, consumer_timeout), and find what makes it slow',
+    calmMs: LONGEST_BACK_OFF_MS,
+  },
+  {
+    pattern: 'process-pause',
+    signals: ['blocked-by-command'],
+    atLeast: 1,
+    toldOnce: true,
+    strength: [0.85, 0.92],
+    title: (who) => `one long script kept ${who} from all else`,
+    move: (who) =>
+      `find the script that ${who} ran, and who sent it; end it if it has not written yet, and do its work in parts`,
+  },
+  {
     pattern: 'causal-order-violation',
     signals: ['causal-violation'],
     atLeast: 2,
@@ -127,6 +169,8 @@ const FAULTS: readonly StatedFault[] = [
   },
 ];
 
+/** Four letters of another protocol, read as a length, make more than this: a scanner sends such. */
+const NO_LENGTH = 2 ** 28;
 const SLOW_MS = 250;
 /** Locks are waited for all the time; not for so long. */
 const LONG_WAIT_MS = 5_000;

@@ -115,10 +115,24 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
       )
         continue;
       const lost = hypothesisOf(model, group, goneHere, members);
-      found.push(allAtOnce(model, lost, group, members) ?? lost);
+      const together = allAtOnce(model, lost, group, members);
+      if (together || decidesAnything(model, group, members)) found.push(together ?? lost);
     }
   }
   return found;
+}
+
+/** Workers that stand still together are no quorum: nothing says that they are servers, or have a leader. */
+function decidesAnything(
+  { input }: ClusterModel,
+  group: readonly Hypothesis[],
+  members: readonly Node[],
+): boolean {
+  return (
+    group.some(({ pattern }) => pattern !== 'process-pause') ||
+    members.some(({ kind }) => kind !== undefined) ||
+    observationsOf(input, [...VOTING, ...UNREST]).some(({ observer }) => members.includes(observer))
+  );
 }
 
 /** Whether most of a kind are left and none of them looks for a leader: then more have a vote than said so. */

@@ -1,7 +1,8 @@
 import type { GrowthFact } from '../../facts/fact.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
+import { clock } from '../wording.ts';
 
 const STARTUP_MS = 10_000;
 
@@ -12,6 +13,16 @@ const DISK_FULL: StatedFault = {
   atLeast: 1,
   strength: [0.88, 0.96],
   title: (who) => `${who} ran out of disk space`,
+};
+
+const UNARCHIVED: StatedFault = {
+  pattern: 'disk-full',
+  signals: ['archive-failed'],
+  atLeast: 6,
+  strength: [0.45, 0.7],
+  title: (who) => `${who} cannot archive its log, which piles up on its disk`,
+  move: (who) => `mend the archive command of ${who}; never delete files of its log by hand`,
+  calmMs: 120_000,
 };
 
 const SLOW_DISK: StatedFault = {
@@ -70,14 +81,36 @@ function dependencyFails(model: ClusterModel, seen: Observation): boolean {
 
 /** Disk, memory, connections: what the software says it has run out of. */
 export function resources(model: ClusterModel): Hypothesis[] {
-  return [DISK_FULL, SLOW_DISK, MEMORY, WAITS]
+  return [SLOW_DISK, MEMORY, WAITS]
     .flatMap((fault) => statedFaults(model, fault))
+    .concat(fullDisks(model))
     .concat(
       statedFaults(model, CONNECTIONS).map(
         (fault) => sinceFirstWait(model, fault) ?? sinceFlood(model, fault),
       ),
     )
     .concat(memoryLeak(model));
+}
+
+/** A disk that the log filled because it could not be archived has been filling since then. */
+function fullDisks(model: ClusterModel): Hypothesis[] {
+  const piles = statedFaults(model, UNARCHIVED);
+  const withPile = (full: Hypothesis): Hypothesis => {
+    const pile = piles.find(
+      (one) =>
+        one.culprits[0] === full.culprits[0] && one.startMs < full.startMs && overlap(one, full, FLOOD_MS),
+    );
+    if (pile === undefined) return full;
+    return {
+      ...full,
+      startMs: pile.startMs,
+      title: `${full.title}: it could not archive its log`,
+      summary: `${full.summary} Its archiving had failed since ${clock(pile.startMs)}, and what is not archived is not removed.`,
+      firstMove: pile.firstMove,
+      proofs: [...pile.proofs.slice(0, 1), ...full.proofs],
+    };
+  };
+  return [...statedFaults(model, DISK_FULL).map(withPile), ...piles];
 }
 
 /** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */

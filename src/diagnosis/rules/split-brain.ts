@@ -57,6 +57,7 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     if (lost.length === 0 && !contested) return;
     if (isFenced(model, before, reign) || (harm.length === 0 && areOfTwoPrograms(model, before, reign)))
       return;
+    const isUnfit = tookNoWrites(model, deposed, reign.startMs);
     found.push({
       pattern: 'split-brain',
       culprits: lost.length > 0 ? [deposed] : [reign.leader],
@@ -72,14 +73,23 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
         ...harm.slice(0, 3).map((seen) => proofOf(seen, 4)),
       ],
       support: reign.seen.length + harm.length + lost.length + 1,
-      standsAlone: true,
-      strength: harm.length > 0 ? 0.97 : 0.8,
+      standsAlone: !isUnfit,
+      strength: isUnfit ? 0.6 : harm.length > 0 ? 0.97 : 0.8,
     });
   });
   const alone = leadersAlone(model);
   const others = found.filter(({ startMs }) => !alone.some((one) => one.startMs === startMs));
   const all = [...alone, ...others, ...unseatedLeaders(model)];
   return all.length > 0 ? all : rivalLeaders(model);
+}
+
+const UNFIT = ['blocked-by-command', 'device-failed', 'disk-error', 'no-space'];
+const UNFIT_MS = 15_000;
+
+/** Whether a leader was replaced because it could take no writes: it is a second leader in name alone. */
+function tookNoWrites({ input }: ClusterModel, observer: Node, timeMs: number): boolean {
+  const span = { observer, fromMs: timeMs - UNFIT_MS, toMs: timeMs + HANDOVER_MS };
+  return observationsOf(input, UNFIT, span).length > 0;
 }
 
 /** Where a leader lays down its office, or names its successor as the leader. */

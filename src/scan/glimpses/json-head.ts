@@ -13,7 +13,7 @@ import type { Found } from '../../logs/formats/json-members.ts';
 import type { GlimpsedEvent, LineHead } from '../../logs/glimpsed-event.ts';
 import { ClockFace } from '../../logs/times/clock-face.ts';
 import { type KeptTokens, shapeOf, shapeOfBytes } from '../../templates/shape.ts';
-import { isTelling, isTellingZero, mix } from '../record-shape.ts';
+import { isTellingPath, isTellingZero, mix } from '../record-shape.ts';
 
 /** A line of a layout, read both ways. */
 interface Example {
@@ -48,7 +48,7 @@ export class JsonHead implements LineHead {
       const isText = typeof values.at(place) === 'string';
       const role = isText && path.length === 1 ? roleOfKey(key)?.role : undefined;
       if (labels.includes(place) || role === 'level' || role === 'node') this.#labels.push(place);
-      const tells = isText ? path.length <= 2 && path.every(isTelling) : isTellingZero(key, kept);
+      const tells = isText ? isTellingPath(path) : isTellingZero(key, kept);
       if (tells && place !== this.#message)
         this.#telling.push({ place, isText, salt: shapeOf(path.join()) | 0 });
     }

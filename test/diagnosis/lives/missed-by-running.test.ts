@@ -71,3 +71,18 @@ describe('a log that begins with a start, long after the others', () => {
     ],
   ])('is of a newcomer where %s', (_, said) => expect(diagnoseLogs(cluster(said, 130))).toEqual([]));
 });
+
+describe('a log that begins with a start, long after a connection to it broke', () => {
+  const BROKE = '100 [ERROR] raft: failed to pipeline: read tcp 10.0.0.3:8300: connection reset by peer';
+
+  it('is of a node that has been gone since', () =>
+    expect(first(cluster(BROKE, 1_000))).toMatchObject({
+      culprits: ['kv-3'],
+      start: new Date(atSecond(100)).toISOString(),
+    }));
+
+  it('is not where it was seen again in between', () =>
+    expect(
+      diagnoseLogs(cluster(`${BROKE}\n110 [INFO]  serf: EventMemberJoin: kv-3 10.0.0.3`, 1_000)),
+    ).toEqual([]));
+});

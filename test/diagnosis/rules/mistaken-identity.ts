@@ -10,8 +10,10 @@ const RESTART = `
   60.2 info "starting an etcd server" "name":"etcd3"`;
 const DIFFERS = 'FATAL:  database system identifier differs between the primary and standby';
 
-export const foreignMember: RuleCases = {
-  patterns: ['cluster-id-mismatch'],
+const SAME_ID = 'warn "ignored streaming request; ID mismatch"';
+
+export const mistakenIdentity: RuleCases = {
+  patterns: ['cluster-id-mismatch', 'duplicate-node-id'],
   fires: [
     {
       name: 'the member that was started anew, where all say the same of each other',
@@ -34,8 +36,27 @@ export const foreignMember: RuleCases = {
         'db2.log': postgres(20)(postgresStart, checkpoints, every(5, 60, 120, DIFFERS)),
       },
     },
+    {
+      name: 'the member that came back as the clone of another',
+      pattern: 'duplicate-node-id',
+      culprits: ['etcd3'],
+      startS: 61,
+      logs: {
+        'etcd1.log': etcdMember(1),
+        'etcd2.log': etcdMember(2),
+        'etcd3.log': etcdMember(3, RESTART, every(1, 61, 120, SAME_ID)),
+      },
+    },
   ],
   quiet: [
+    {
+      name: 'a member that is replaced, and whose former self is met for a moment',
+      logs: {
+        'etcd1.log': etcdMember(1, every(1, 61, 63, SAME_ID)),
+        'etcd2.log': etcdMember(2),
+        'etcd3.log': etcdMember(3, RESTART),
+      },
+    },
     {
       name: 'a member that tells its cluster id as it starts',
       healthy: true,

@@ -1,0 +1,35 @@
+// What the scripts `systems/NAME-runbook.mjs` share: incidents that are particular to a product, most made by its users.
+import { runErrands } from './errands.mjs';
+import { signal } from './network.mjs';
+
+/** A system with other scenarios than its own. */
+export const runbookOf = (system, scenarios) => ({ ...system, name: `${system.name}-runbook`, scenarios });
+
+/** A scenario that is not mended, unless `parts` say how. */
+export const incident = (pick, pattern, fault, parts) => ({
+  fault,
+  pattern,
+  pick,
+  before: 14,
+  seconds: 26,
+  after: parts.heal ? 12 : 1,
+  heal: () => {},
+  ...parts,
+});
+
+/** Starts jobs (see `runErrands`) on a host, which becomes a node of the truth if it is none. */
+export function startJobs(lab, name, jobs, options) {
+  lab.node(name, lab.host(name));
+  runErrands(lab, lab.host(name), jobs, options);
+}
+
+/** These jobs have no further round. */
+export function endJobs(lab, name, ...jobs) {
+  for (const job of jobs) signal(lab.host(name), 'SIGKILL', `errands ${job} `);
+}
+
+/** A `leadUp` that starts jobs and lets them run for a while, so that their log shows how they go when all is well. */
+export const withJobs = (name, jobsOf, options) => async (lab) => {
+  startJobs(lab, name, await jobsOf(lab), options);
+  await lab.sleep(8);
+};

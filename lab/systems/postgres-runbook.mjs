@@ -1,0 +1,135 @@
+// PostgreSQL: the incidents of its own runbook.
+import { inSteps } from '../changes.mjs';
+import { run } from '../network.mjs';
+import { endJobs, incident, runbookOf, startJobs, withJobs } from '../runbook.mjs';
+import { system as postgres, setAnew, sql, stopFast } from './postgres.mjs';
+
+const psql = (text, host = 'db1') =>
+  `/srv/bin/psql 'host=${host} user=app password=app dbname=postgres' -c "${text}"`;
+
+/** Something makes the primary keep its log, of which an import closes a segment each round, until the disk is full. */
+const logPilesUp = (why, { inject, mend, ...more }) =>
+  incident(
+    'db1',
+    'disk-full',
+    `${why}: the write-ahead log fills its disk; later mended, the disk enlarged`,
+    {
+      also: ['node-crash'],
+      disk: '300m',
+      seconds: 36,
+      leadUp: withJobs(
+        'client',
+        () => ({
+          import: psql('insert into orders select from generate_series(1, 500); select pg_switch_wal()'),
+        }),
+        { everySeconds: 1.5 },
+      ),
+      inject,
+      heal: async (lab, [host]) => {
+        endJobs(lab, 'client', 'import');
+        run(host, ['mount', '-o', 'remount,size=600m', '/srv/pg']);
+        await lab.startHost(host);
+        await lab.until('the primary', () => sql(lab, host.name, 'select 1'));
+        mend(lab, host);
+      },
+      ...more,
+    },
+  );
+
+export const system = runbookOf(postgres, {
+  'archive-fails': logPilesUp('{culprits} may no longer write to its archive', {
+    settings:
+      "archive_mode = on\narchive_command = 'mkdir -p /srv/archive && gzip -1 < %p > /srv/archive/%f'\n",
+    inject: (_lab, [host]) => run(host, ['chmod', '555', '/srv/archive']),
+    mend: (_lab, host) => run(host, ['chmod', '755', '/srv/archive']),
+  }),
+  'abandoned-slot': logPilesUp('nobody reads a replication slot of {culprits}', {
+    inject: (lab) => sql(lab, 'db1', "select pg_create_physical_replication_slot('warehouse', true)"),
+    mend: (lab) => sql(lab, 'db1', "select pg_drop_replication_slot('warehouse')"),
+  }),
+  'recovery-conflicts': incident(
+    'db2',
+    'replication-lag',
+    'long reports on {culprits} need rows that the primary vacuums away: replay waits 9 s, then cancels them, again and again',
+    {
+      also: ['stale-read', 'concurrent-update-conflict'],
+      culpritsAccepted: ['db2', 'client'],
+      settings: 'hot_standby_feedback = off\nmax_standby_streaming_delay = 9s\n',
+      seconds: 36,
+      leadUp: withJobs('client', () => ({
+        stock: `${psql('update counters set value = value + 1')} -c 'vacuum counters'`,
+      })),
+      inject: (lab) =>
+        startJobs(
+          lab,
+          'client',
+          { report: psql('select pg_sleep(20) from counters', 'db2') },
+          { patience: 30 },
+        ),
+      heal: (lab) => endJobs(lab, 'client', 'report', 'stock'),
+    },
+  ),
+  'synchronous-standby-stopped': incident(
+    'db3',
+    'quorum-loss',
+    '{culprits} stopped in order, although each commit waits for both standbys: all writes hang until it is started again',
+    {
+      also: ['throughput-collapse', 'latency-spike'],
+      culpritsAccepted: ['db3', 'db1'],
+      leadUp: withJobs('client', (lab) => {
+        setAnew(lab, lab.host('db1'), "synchronous_standby_names = 'FIRST 2 (db2, db3)'");
+        // At the end of its patience psql cancels the statement, as drivers do.
+        return { payment: `timeout -s INT 4 ${psql('insert into orders default values')}` };
+      }),
+      inject: (_lab, [host]) => stopFast(host),
+      heal: (lab, [host]) => lab.startHost(host),
+    },
+  ),
+  'timeline-fork': incident(
+    'db3',
+    'state-divergence',
+    'db1 stopped and db2 promoted, which had not received the last 5 s; {culprits} had, and cannot follow it; it is not mended',
+    {
+      also: ['split-brain-recovery', 'replication-lag', 'lost-update'],
+      culpritsAccepted: ['db1', 'db2', 'db3'],
+      inject: async (lab, [host]) => {
+        setAnew(lab, lab.host('db2'), "primary_conninfo = ''");
+        await lab.sleep(5);
+        await stopFast(lab.host('db1'));
+        sql(lab, 'db2', 'select pg_promote()');
+        setAnew(lab, host, "primary_conninfo = 'host=db2 user=copy password=copy application_name=db3'");
+      },
+    },
+  ),
+  'migration-behind-idle-transaction': incident(
+    'client',
+    'latency-spike',
+    'a session of {culprits} idles in a transaction for 26 s; an ALTER TABLE waits for it, and all writers behind that',
+    {
+      also: ['throughput-collapse'],
+      culpritsAccepted: ['client', 'db1'],
+      seconds: 24,
+      after: 12,
+      leadUp: withJobs('client', () => ({ lookup: psql('select max(id) from orders') }), { patience: 4 }),
+      inject: async (lab, [host]) => {
+        const idle = `${psql('begin; select count(*) from orders')} -c '\\! sleep 26'`;
+        lab.start(host, ['bash', '-c', idle], { log: null });
+        await lab.sleep(2);
+        lab.start(host, ['bash', '-c', psql('alter table orders add note text')], { log: null });
+      },
+    },
+  ),
+  'healthy-bulk-load': inSteps(
+    'a bulk load with checkpoints in quick succession, sorts in temporary files, CLUSTER and a freezing vacuum',
+    (lab, step) => sql(lab, 'db1', step),
+    [
+      'create table items as select i, md5(i::text) from generate_series(1, 600000) i',
+      'create index by_sum on items (md5)',
+      'select count(*) from (select distinct md5 from items order by 1) sorted',
+      'cluster items using by_sum',
+      'vacuum (freeze, analyze) items',
+      'drop table items',
+    ],
+    { settings: 'log_temp_files = 0\nlog_autovacuum_min_duration = 0\nwal_keep_size = 200MB\n', after: 8 },
+  ),
+});

@@ -1,0 +1,95 @@
+id: duplicate-node-id
+title: Two nodes under one id
+status: stable
+severity: high
+summary: Two running nodes have the same id or name, mostly since one is a clone of the other; the second is turned away, or they push each other out in turn.
+aliases: [conflicting node ID, same server_uuid, duplicate broker id, cloned machine]
+symptoms:
+  - conflicting node ID
+  - duplicate node id
+  - duplicate broker id
+  - duplicate server name
+  - same server_uuid
+  - same server_id
+  - node name conflict
+  - same myid
+accounts:
+  - We cloned the virtual machine with its data folder, and the clone is refused because of a conflicting node ID.
+  - Both replicas were restored from one snapshot with its auto.cnf, and have the same server_uuid.
+  - The template writes the same server_id on each replica, and the source serves only the one that came last.
+  - Two brokers were given the same broker.id, and the second cannot register.
+  - The myid file was copied along with the rest, and the server gets a connection request with its own ID.
+  - The image was made after the agent had run once, so every instance of the group has the same node-id file.
+  - Containers on one host derive their node ID from the host, and only the first can join.
+  - The new data node has the storage ID of the one it was copied from, and the name node lists only one of the two.
+  - I copied the data path to seed a second node, and the master says that it has a node with the same id already.
+  - Two servers have the same server_name, and their routes are closed with a duplicate name.
+  - Both machines are called localhost, and the gossip reports a name conflict between two addresses.
+  - A node was restored from a snapshot while the original was still running.
+  - nodes.conf was copied to the new shard, and the address of one node id flips between two machines.
+  - The list of members shows one entry whose address changes every few seconds between two hosts.
+  - Two routers have the same router id, and each flushes the announcements of the other.
+  - The clones share /etc/machine-id, from which the daemon makes its identity.
+  - The stateful set gives every pod ordinal zero as its id, because the script that cuts it from the host name is broken.
+  - The blue and the green deployment run with the same instance id at once.
+  - After deleting the id file of the clone and restarting it, it got a fresh UUID and joined.
+  - The replica stops with the error that source and replica have equal server ids.
+  - The controller answers the registration with duplicate broker registration for as long as the twin runs.
+  - Three agents run, and the catalogue shows two, since two of them share an identity.
+  - The inventory has the same node number for two hosts after a merge of two branches.
+  - The old machine was switched on again after its successor had taken over its name and its id.
+signals:
+  - { signal: id-in-use, from: culprit, weight: 3 }
+expects:
+  - records that name one id or name with two addresses
+  - they begin with the start of one of the two, and go on while both run
+contradicts:
+  - it ends by itself within a session timeout, as when a node that restarted meets its former self
+  - the ids that differ are those of the cluster
+causes: [crash-loop, node-crash, network-partition, asymmetric-partition, replication-lag, membership-flapping, split-brain, version-skew, concurrent-update-conflict, stale-read]
+confusable:
+  - { pattern: cluster-id-mismatch, tell: 'There two ids differ that should be equal; here two are equal that should differ.' }
+  - { pattern: membership-flapping, tell: 'A member that flaps has one address, and stays away when the other machine is stopped.' }
+collect:
+  - the id and the name of each node, from its data folder and its settings
+  - how the newer of the two was made (a clone, a restored snapshot, a template)
+mitigations:
+  - stop the newer of the two
+  - give it an id of its own, or empty its data folder where the id is kept there, and add it as a new member
+  - mend the image or the template, so that the id is made at the first start
+advice:
+  lasting: stop <node>, give it an id of its own and add it as a new member; the quoted lines name its twin
+  over:
+    - ask how <node> came by the id of another node at <time> (a clone, a restored snapshot, a template)
+    - compare its data and that of its twin with the others, since each may have missed what the other got
+verify:
+  - the list of members has as many entries as machines run, each with one address
+  - the twin has all its data, and the next machine made from the same image gets an id of its own
+provoke: |
+  # Three servers of NATS with JetStream. Stop one, and start it under the name of another:
+  sed -i 's/server_name: nats-c/server_name: nats-b/' nats.conf && nats-server -c nats.conf
+  # To see: the two close their route with "Duplicate Server Name" every second.
+metrics: [members in the cluster's list against machines that run, changes of address of one member]
+alerts:
+  - the cluster lists fewer members than machines run. Both processes are up, so no probe tells.
+incidents:
+  - { title: 'A node restored from a snapshot joins while the original lives', url: "https://github.com/hashicorp/consul/issues/13037", system: Consul }
+  - { title: 'Two hosts make the same node id', url: "https://github.com/hashicorp/consul/issues/9467", system: Consul }
+  - { title: 'A second node is refused as another instance with the same id', url: "https://github.com/elastic/elasticsearch/issues/21405", system: Elasticsearch }
+references:
+  - { title: 'machine-id(5)', url: "https://man7.org/linux/man-pages/man5/machine-id.5.html" }
+false_positives:
+  - a pod that is back under its name with a new address, until the others have forgotten the old one
+cases:
+  fires:
+    - symptoms: The cloned machine cannot join because of a conflicting node ID.
+    - logs: |-
+        10:00:00 [ERR] 10.0.0.3:50592 - rid:14 - Remote server has a duplicate name: "nats-b"
+        10:00:15 [ERR] 10.0.0.3:50610 - rid:15 - Remote server has a duplicate name: "nats-b"
+  quiet:
+    - symptoms: Each order is delivered twice to the consumer.
+    - logs: |-
+        10:00:00 INFO Node ID of this node: d9147f91f2111f0d
+  confusable:
+    - symptoms: The member that we rebuilt is ignored by the others with a cluster ID mismatch.
+      expect: cluster-id-mismatch
