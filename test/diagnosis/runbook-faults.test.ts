@@ -77,6 +77,21 @@ describe('a standby whose source has removed what it lacks', () => {
 
   it('is stranded, though it says so only once', () => expect(titles()).toContain('can no longer catch up'));
 
+  it('is a fault though it finds that out as it comes back from a planned stop', () => {
+    const restarted = postgres(10)(
+      postgresStart,
+      every(5, 2, 28, 'LOG:  restartpoint complete: wrote # buffers'),
+      `30 LOG:  received fast shutdown request
+       30.2 LOG:  database system is shut down
+       49.5 LOG:  starting PostgreSQL 15.4 on x86_64-pc-linux-gnu
+       49.8 LOG:  database system is ready to accept read-only connections`,
+      REMOVED,
+      every(5, 52, 120, 'LOG:  restartpoint complete: wrote # buffers'),
+    );
+    const found = diagnoseLogs({ 'db1.log': database(), 'db2.log': restarted });
+    expect(found.find(({ title }) => title.includes('can no longer catch up'))?.role).toBe('root-cause');
+  });
+
   it('is not where it streams again at its next try', () =>
     expect(titles('50.5 LOG:  started streaming WAL from primary at 0/5000000 on timeline 1')).not.toContain(
       'can no longer catch up',

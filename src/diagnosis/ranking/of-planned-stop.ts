@@ -9,7 +9,7 @@ const BEFORE_MS = 2_000;
 /** A hypothesis as nothing to act upon, where it is a moment's trouble of a node that is restarted, or hands over the lead, as planned. */
 export function ofPlannedStop({ isExcused, handovers }: ClusterModel, hypothesis: Hypothesis): Hypothesis {
   const { pattern, culprits, startMs, endMs = Number.POSITIVE_INFINITY, summary } = hypothesis;
-  if (!PASSING.has(pattern) || endMs - startMs > BRIEF_MS) return hypothesis;
+  if (hypothesis.standsAlone || !PASSING.has(pattern) || endMs - startMs > BRIEF_MS) return hypothesis;
   const away = culprits.find((node) => isExcused(node, startMs) || isExcused(node, startMs + BEFORE_MS));
   const isHandedOver = handovers.some(({ fromMs, toMs }) => startMs >= fromMs - BEFORE_MS && endMs <= toMs);
   if (away === undefined && !isHandedOver) return hypothesis;

@@ -84,10 +84,13 @@ const STRANDED: StatedFault = {
   atLeast: 1,
   always: true,
   toldOnce: true,
+  standsAlone: true,
   strength: [0.62, 0.9],
   place: ({ observer }) => observer,
   unless: catchesUpAnyway,
   title: (who) => `${who} can no longer catch up: its source has removed the changes it lacks`,
+  move: (who) =>
+    `give ${who} a new copy of the data unless it has had one since, and have its source keep its log longer`,
 };
 
 /** At its next try it had what it lacked, from an archive or another source, and it did not say so again. */
