@@ -20,10 +20,11 @@ import { emptyLogs } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { lineKinds } from './line-kinds.ts';
 import { missingLogs } from './missing-logs.ts';
+import { newComplaint } from './new-complaint.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
 import { tellOutside } from './reading/read-around.ts';
 import { readOnOneClock } from './reading/read-on-one-clock.ts';
-import { OUTSIDE } from './render/verdict.ts';
+import { isInVerdict, OUTSIDE } from './render/verdict.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize } from './summarize.ts';
 import { templateReport } from './template-report.ts';
@@ -115,16 +116,19 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   }));
   const summary = summarize(built, pass.reports);
   const kinds = lineKinds(pass.scan, built, diagnosis.models);
-  const steps = stepsWhereQuiet(all, summary, kinds, id);
+  const isQuiet = !all.some(isInVerdict);
+  const unexplained =
+    isQuiet && !baseline && all.length === diagnosis.ranked.length
+      ? (newComplaint(pass.scan, built, diagnosis) ?? unexplainedBurst(diagnosis))
+      : undefined;
+  const steps = isQuiet ? stepsWhereQuiet(unexplained, summary, kinds, id) : [];
   const analysis: Analysis = {
     analysis_id: id,
     root: found.root,
     summary,
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
-    ...(steps.length > 0 &&
-      !baseline &&
-      all.length === diagnosis.ranked.length && { unexplained: unexplainedBurst(diagnosis) }),
+    ...(unexplained && { unexplained }),
     ...(ruledOut.length > 0 && { ruled_out: ruledOut }),
     ...(timeline.length > 0 && { timeline }),
     templates: templateReport(kinds, against?.fresh ?? [], findings),

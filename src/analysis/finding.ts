@@ -148,6 +148,17 @@ export interface Omission {
   see?: { tool: string; arguments: Record<string, unknown> };
 }
 
+/** Warnings or errors of one kind that a node repeats and that no finding accounts for, and where the first stands. */
+export interface Unexplained {
+  node: string;
+  start: string;
+  count: number;
+  file: string;
+  line: number;
+  /** Their template; not yet cleaned or masked. */
+  words?: string;
+}
+
 /** The answer of `analyze_logs`. */
 export interface Analysis {
   analysis_id: string;
@@ -165,8 +176,8 @@ export interface Analysis {
     nodes: NodeSummary[];
   };
   findings: Finding[];
-  /** The first burst of warnings or errors; the verdict tells of it where no finding accounts for it. */
-  unexplained?: { node: string; start: string; count: number; file: string; line: number } | undefined;
+  /** Where nothing grave was found: the verdict tells of it. */
+  unexplained?: Unexplained | undefined;
   /** Where nothing grave was found: the call to make if users saw a failure all the same. */
   next_steps?: NextStep[];
   ruled_out?: RuledOut[];

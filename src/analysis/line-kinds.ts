@@ -2,12 +2,12 @@ import { type Case, factsOf } from '../diagnosis/case.ts';
 import { LASTING_MS } from '../diagnosis/guesses/spells.ts';
 import type { ClusterModel } from '../diagnosis/hypothesis.ts';
 import type { Kind } from '../facts/kind.ts';
-import type { Node } from '../nodes/node-directory.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
 import { finalOrigins } from './final-origins.ts';
 import type { TemplateRow } from './finding.ts';
 import { iso } from './iso.ts';
+import { planTest } from './plan-test.ts';
 
 /** A kind of record (template) of all nodes, with what tells whether it is worth reading. */
 export interface LineKind {
@@ -74,13 +74,4 @@ function timesOf({ openings, rate }: Kind): number[] {
     ...openings.flatMap(({ timeMs }) => timeMs ?? []),
     ...(rate.length > 0 ? [rate.startOf(rate.length - 1)] : []),
   ];
-}
-
-/** Whether any node of the system of a node was starting or away as planned at a time. */
-function planTest(models: readonly ClusterModel[]): (node: Node, timeMs: number) => boolean {
-  const modelOf = new Map(models.flatMap((model) => model.input.nodes.map(({ name }) => [name, model])));
-  return ({ name }, timeMs) => {
-    const model = modelOf.get(name);
-    return model?.input.nodes.some((node) => model.isExcused(node, timeMs)) ?? false;
-  };
 }

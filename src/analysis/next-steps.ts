@@ -1,5 +1,5 @@
 import { traceIdInText } from '../traces/readers/trace-ids.ts';
-import type { Analysis, Evidence, Finding, NextStep } from './finding.ts';
+import type { Analysis, Evidence, Finding, NextStep, Unexplained } from './finding.ts';
 import { iso } from './iso.ts';
 import type { LineKind } from './line-kinds.ts';
 
@@ -25,14 +25,7 @@ export function nextSteps(
 ): NextStep[] {
   const first = evidence[0];
   if (!first) return [];
-  const around: NextStep = {
-    tool: 'query_logs',
-    arguments: {
-      analysis_id: analysisId,
-      around: { file: first.file, line: first.line, before: 10, after: 10 },
-    },
-    why: `the lines around the most telling one, of ${first.node}`,
-  };
+  const around = linesAround(first, analysisId, `the lines around the most telling one, of ${first.node}`);
   if (startMs === undefined) return [around, ...traceStep(evidence, paths)];
   const [fromMs, toMs] = [startMs - LOOK_AROUND_MS, startMs + LOOK_AROUND_MS];
   const grave = hasProblems(fromMs, toMs);
@@ -81,20 +74,21 @@ function aroundFirst(a: NextStep, b: NextStep): number {
 
 /** Where nothing grave was found: the first complaint after a calm, and the kinds of warnings and errors, if there are any. */
 export function stepsWhereQuiet(
-  findings: readonly Finding[],
+  unexplained: Unexplained | undefined,
   { nodes }: Analysis['summary'],
   kinds: readonly LineKind[],
   analysisId: string,
 ): NextStep[] {
-  const isGrave = ({ severity }: Finding): boolean => severity !== 'low' && severity !== 'info';
-  if (findings.some(isGrave)) return [];
   const byKind: NextStep = {
     tool: 'query_logs',
     arguments: { analysis_id: analysisId, levels: ['warn', 'error', 'fatal'], group_by: 'template' },
     why: 'the kinds of warnings and errors that were taken for ordinary, if users saw a failure all the same',
   };
   const hasProblems = nodes.some(({ errors, warnings }) => errors + warnings > 0);
-  return [...firstComplaintStep(kinds, analysisId), ...(hasProblems ? [byKind] : [])];
+  const first = unexplained
+    ? [linesAround(unexplained, analysisId, `where ${unexplained.node} began to repeat its complaint`)]
+    : firstComplaintStep(kinds, analysisId);
+  return [...first, ...(hasProblems ? [byKind] : [])];
 }
 
 function firstComplaintStep(kinds: readonly LineKind[], analysisId: string): NextStep[] {
@@ -105,11 +99,15 @@ function firstComplaintStep(kinds: readonly LineKind[], analysisId: string): Nex
     .sort((a, b) => (a.firstMs ?? 0) - (b.firstMs ?? 0));
   if (first === undefined) return [];
   const { first: place, start } = first.row;
-  return [
-    {
-      tool: 'query_logs',
-      arguments: { analysis_id: analysisId, around: { ...place, before: 10, after: 10 } },
-      why: `the first new complaint outside of starts and planned stops, at ${start}: begin here if users saw a failure all the same`,
-    },
-  ];
+  const why = `the first new complaint outside of starts and planned stops, at ${start}: begin here if users saw a failure all the same`;
+  return [linesAround(place, analysisId, why)];
+}
+
+function linesAround(
+  { file, line }: Pick<Evidence, 'file' | 'line'>,
+  analysisId: string,
+  why: string,
+): NextStep {
+  const around = { file, line, before: 10, after: 10 };
+  return { tool: 'query_logs', arguments: { analysis_id: analysisId, around }, why };
 }

@@ -1,7 +1,7 @@
 import { type Case, factsOf } from '../diagnosis/case.ts';
 import type { Diagnosis } from '../diagnosis/diagnose.ts';
 import { isProblem } from '../logs/is-problem.ts';
-import type { Analysis } from './finding.ts';
+import type { Unexplained } from './finding.ts';
 import { iso } from './iso.ts';
 
 const MANY = 20;
@@ -11,7 +11,7 @@ const LASTING_MS = 10_000;
  * Where trouble began that no rule knows: the first kind of warning or error that came in number and for a while, provided
  * that errors did, and that no node was away as planned.
  */
-export function unexplainedBurst({ models, asked }: Diagnosis): Analysis['unexplained'] {
+export function unexplainedBurst({ models, asked }: Diagnosis): Unexplained | undefined {
   const bursts = models.flatMap(({ input, isExcused }) =>
     [...factsOf(input, 'burst'), ...serverErrorsOf(input)].filter(
       ({ level, count, startMs, endMs }) =>

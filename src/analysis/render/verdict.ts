@@ -1,5 +1,6 @@
+import { cutText, quoteLine } from '../../safety/quote-line.ts';
 import { ORDERLY_STOP } from '../build-timeline.ts';
-import type { Analysis, Finding } from '../finding.ts';
+import type { Analysis, Finding, Unexplained } from '../finding.ts';
 import { timeSpan } from './time-span.ts';
 
 /** What an omission calls the findings that `check` or `nodes` left out. */
@@ -8,6 +9,7 @@ export const OUTSIDE = 'findings outside the areas or nodes asked for';
 /** Most other causes that a verdict names. */
 const MOST_OTHERS = 5;
 const MOST_CONSEQUENCES = 2;
+const MOST_WORDS_CHARS = 100;
 
 /** So many errors of a node, and such a share of its lines, are worth a word where nothing was found. */
 const MANY_ERRORS = 20;
@@ -21,10 +23,10 @@ const NEARLY_ALL = 0.9;
  */
 export function verdictOf(analysis: Analysis, most = 800): string {
   const { findings } = analysis;
-  const grave = findings.filter((finding) => finding.severity !== 'low' && finding.severity !== 'info');
+  const grave = findings.filter(isInVerdict);
   const roots = grave.filter((finding) => finding.role === 'root-cause');
   const [first, ...others] = roots.length > 0 ? roots : grave;
-  if (first === undefined) return unknownTrouble(analysis) ?? nothingFound(analysis);
+  if (first === undefined) return nothingSure(analysis);
   const what = `${sure(first)}: ${first.title} (${first.pattern}${culprits(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
@@ -36,42 +38,59 @@ export function verdictOf(analysis: Analysis, most = 800): string {
   return what.length + act.length <= most ? what + act : what;
 }
 
+/** Whether a finding is grave enough for the verdict to call it a cause. */
+export function isInVerdict({ severity }: Finding): boolean {
+  return severity !== 'low' && severity !== 'info';
+}
+
 /** The gravest of what a cause brought about. */
 function ledTo(cause: Finding, grave: readonly Finding[]): string {
   const titles = grave.flatMap(({ caused_by, title }) => (caused_by?.includes(cause.id) ? title : []));
   return titles.length === 0 ? '' : ` What followed: ${titles.slice(0, MOST_CONSEQUENCES).join('; ')}.`;
 }
 
-function unknownTrouble({ unexplained: burst }: Analysis): string | undefined {
-  if (burst === undefined) return undefined;
-  return `Errors came in number, and no known failure fits them well. They began on ${burst.node} at ${burst.start}, with ${burst.count} lines like ${burst.file}:${burst.line}: read that first.`;
+/** Where no finding is grave: what was read, what speaks against health all the same, and what was taken for planned. */
+function nothingSure(analysis: Analysis): string {
+  const { summary, findings, unexplained } = analysis;
+  const lead = findings.find(({ severity }) => severity === 'low');
+  const read = whatWasRead(analysis);
+  const unsure = lead
+    ? ` Unsure: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
+    : '';
+  if (unexplained) return `${repeated(unexplained)} No known failure fits it well.${unsure}`;
+  const rest = plannedStops(analysis) || loudNodes(summary);
+  if (lead) return `No sure failure${read}.${unsure}${rest}`;
+  const minor =
+    findings.length === 0 ? '' : `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}`;
+  return `No failure${read}${minor}.${rest}`;
 }
 
-function nothingFound({ summary, findings, timeline, omissions }: Analysis): string {
-  const lead = findings.find(({ severity }) => severity === 'low');
-  const minor =
-    findings.length > 0
-      ? `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}${lead ? ` (unsure: ${lead.title})` : ''}`
-      : '';
+function repeated({ node, start, count, file, line, words }: Unexplained): string {
+  const like = words === undefined ? '' : `, "${cutText(quoteLine(words, 800), MOST_WORDS_CHARS)}"`;
+  return `Read ${file}:${line} first: at ${start} ${node} began to repeat a complaint (${count} lines${like}).`;
+}
+
+function whatWasRead({ summary, omissions }: Analysis): string {
   const count = summary.nodes.length;
   const nodes = count === 0 ? '' : ` of ${count} node${count === 1 ? '' : 's'}`;
   const span = summary.start ? ` between ${summary.start} and ${summary.end ?? 'the end'}` : '';
   const outside = omissions?.find(({ what }) => what === OUTSIDE)?.count;
   const elsewhere =
     outside === undefined ? '' : ` of the areas or nodes asked for (${outside} findings outside of them)`;
+  return `${elsewhere} found in ${summary.events} records${nodes}${span}`;
+}
+
+function plannedStops({ timeline = [] }: Analysis): string {
   const stopped = new Set(
-    (timeline ?? []).flatMap(({ event, node }) => (event.startsWith(ORDERLY_STOP) ? [node] : [])),
+    timeline.flatMap(({ event, node }) => (event.startsWith(ORDERLY_STOP) ? [node] : [])),
   );
+  if (stopped.size === 0) return '';
   const names = [...stopped].slice(0, 4).join(', ');
-  const planned =
-    stopped.size === 0
-      ? ''
-      : ` Taken for planned: orderly stops of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
-  return `No failure${elsewhere} found in ${summary.events} records${nodes}${span}${minor}.${planned || unexplained(summary)}`;
+  return ` Taken for planned: orderly stops of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
 }
 
 /** Errors in numbers that no finding accounts for: who logged them, so that the reader does not take silence for health. */
-function unexplained({ nodes }: Analysis['summary']): string {
+function loudNodes({ nodes }: Analysis['summary']): string {
   const loud = nodes
     .filter(({ errors, lines }) => errors >= MANY_ERRORS && errors >= lines * MANY_SHARE)
     .sort((a, b) => b.errors - a.errors)

@@ -139,9 +139,7 @@ describe('renderMarkdown', () => {
 
   it('raises no alarm over minor findings', () => {
     const findings = [sampleFinding('F1', 1, { severity: 'low' })];
-    expect(answerOf(1, { findings }).verdict).toMatch(
-      /^No failure found.*1 minor observation \(unsure: node-3 was cut off/,
-    );
+    expect(answerOf(1, { findings }).verdict).toMatch(/^No sure failure found.* Unsure: node-3 was cut off/);
   });
 });
 
