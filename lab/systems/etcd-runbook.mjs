@@ -1,9 +1,12 @@
 // etcd: the incidents of its own runbook.
+
 import { failsAgain, startedWith, wiped } from '../changes.mjs';
+import { supervise } from '../damage.mjs';
 import { planned, stopGently } from '../faults.mjs';
-import { run } from '../network.mjs';
+import { run, signal } from '../network.mjs';
+import { plannedOn } from '../operations.mjs';
 import { endJobs, incident, runbookOf, startJobs, withJobs } from '../runbook.mjs';
-import { endpoints, system as etcd, etcdctl, follower, leader } from './etcd.mjs';
+import { endpoints, system as etcd, etcdctl, follower, leader, leave } from './etcd.mjs';
 
 const cli = (lab) => `etcdctl --endpoints=${endpoints(lab)}`;
 const revision = (lab) => JSON.parse(etcdctl(lab, ['get', 'k1', '-w', 'json'])).header.revision;
@@ -13,6 +16,13 @@ function fill(lab, count) {
   const put = `head -c 750000 /dev/urandom | base64 -w0 | ${cli(lab)} put /reports/$i`;
   run(lab.host('client'), ['bash', '-c', `for i in $(seq ${count}); do ${put}; done`], { seconds: 60 });
 }
+
+const setPassword = (lab, password) =>
+  run(lab.host('client'), [
+    'sh',
+    '-c',
+    `echo ${password} | ${cli(lab)} --user root:root user passwd shop --interactive=false`,
+  ]);
 
 export const system = runbookOf(etcd, {
   'expensive-ranges': incident(
@@ -85,5 +95,56 @@ export const system = runbookOf(etcd, {
       etcdctl(lab, ['defrag', '--command-timeout=15s']);
     },
     { after: 2 },
+  ),
+  'password-rotated': incident(
+    'client',
+    'tls-auth-failure',
+    'the password of the application on {culprits} is changed in etcd and not in the application; later changed back',
+    {
+      culpritsAccepted: ['client', 'etcd-a', 'etcd-b', 'etcd-c'],
+      before: 6,
+      leadUp: withJobs('client', (lab) => {
+        signal(lab.host('client'), 'SIGKILL');
+        for (const step of [
+          'user add root:root',
+          'user add shop:first',
+          'user grant-role root root',
+          'user grant-role shop root',
+          'auth enable',
+        ])
+          etcdctl(lab, step.split(' '));
+        return { register: `${cli(lab)} --user shop:first put k1 $i` };
+      }),
+      inject: (lab) => setPassword(lab, 'second'),
+      heal: (lab) => setPassword(lab, 'first'),
+    },
+  ),
+  'removed-member-restarted': incident(
+    follower,
+    'crash-loop',
+    '{culprits} is removed from the cluster by mistake; its supervisor starts it again and again with its old data; it is not mended',
+    {
+      also: ['node-crash', 'cluster-id-mismatch'],
+      seconds: 1,
+      inject: async (lab, [host]) => {
+        await leave(lab, host);
+        await supervise(lab, host, { match: 'etcd', times: 6, everySeconds: 5 });
+      },
+    },
+  ),
+  'healthy-snapshot-catch-up': plannedOn(
+    follower,
+    '{culprits} stopped in order during 6500 writes, so that it catches up by a snapshot of the leader',
+    async (lab, host) => {
+      const url = `http://${lab.host(leader(lab)).ip}:2379/v3/kv/put?n=[1-6500]`;
+      await stopGently(host);
+      run(
+        lab.host('client'),
+        ['curl', '-sZ', '--noproxy', '*', '--parallel-max', '20', '-d', '{"key":"am9i","value":"MQ=="}', url],
+        { seconds: 60 },
+      );
+      await lab.startHost(host);
+    },
+    { settings: { 'snapshot-count': 1000 }, before: 14, after: 6 },
   ),
 });

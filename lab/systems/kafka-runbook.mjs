@@ -11,6 +11,14 @@ const QUICK_RETENTION = 'log.retention.check.interval.ms=3000\nlog.segment.delet
 const configure = (lab, settings) =>
   tool(lab, 'ConfigCommand', `--alter --entity-type topics --entity-name readings --add-config ${settings}`);
 
+/** A client is stopped in order and started with these settings. */
+async function redeploy(lab, name, settings) {
+  await stopGently(lab.host(name));
+  lab.scenario.clientSettings = settings;
+  await lab.startHost(lab.host(name));
+  return name;
+}
+
 export const system = runbookOf(kafka, {
   'poll-interval-exceeded': incident(
     ARCHIVERS,
@@ -94,5 +102,58 @@ export const system = runbookOf(kafka, {
     configure,
     ['segment.ms=4000', 'retention.ms=15000'],
     { settings: QUICK_RETENTION, seconds: 20, after: 5 },
+  ),
+  'instance-id-shared': incident(
+    'archiver2',
+    'duplicate-node-id',
+    '{culprits} is deployed with the group.instance.id of archiver1: each fences the other, and is started again by its supervisor',
+    {
+      also: ['membership-flapping', 'crash-loop'],
+      culpritsAccepted: ARCHIVERS,
+      before: 2,
+      seconds: 4,
+      leadUp: async (lab) => {
+        await Promise.all(ARCHIVERS.map((name) => redeploy(lab, name, `group.instance.id=${name}\n`)));
+        await lab.sleep(14);
+      },
+      inject: async (lab) => {
+        for (const name of ['archiver2', 'archiver1', 'archiver2', 'archiver1']) {
+          await redeploy(lab, name, 'group.instance.id=archiver1\n');
+          await lab.sleep(6);
+        }
+      },
+    },
+  ),
+  'tls-to-plain-port': incident(
+    'archiver1',
+    'tls-auth-failure',
+    '{culprits} is deployed with security.protocol=SSL, and the listeners of the brokers speak plain text; it is not mended',
+    {
+      also: ['version-skew'],
+      notes: 'A protocol setting, not a certificate.',
+      before: 8,
+      seconds: 20,
+      inject: (lab, [host]) => redeploy(lab, host.name, 'security.protocol=SSL\nreconnect.backoff.ms=1000\n'),
+    },
+  ),
+  'partition-folders-deleted': incident(
+    'kafka2',
+    'disk-failure',
+    'a cleaner of temporary files deletes the folders of the readings under {culprits}: at the next segment its only log directory fails, and it ends; later started again',
+    {
+      also: ['node-crash', 'data-corruption'],
+      notes: 'The files are gone; the device itself is sound.',
+      before: 6,
+      after: 18,
+      leadUp: (lab) => configure(lab, 'segment.ms=8000'),
+      inject: (_lab, [host]) => run(host, ['sh', '-c', 'rm -r /srv/data/kafka/readings-*']),
+      heal: (lab, [host]) => lab.startHost(host),
+    },
+  ),
+  'healthy-static-consumers-rolled': inSteps(
+    'the archivers are given a group.instance.id each, and then restarted in turn once more',
+    (lab, name) => redeploy(lab, name, `group.instance.id=${name}\n`),
+    [...ARCHIVERS, ...ARCHIVERS],
+    { apartSeconds: 6, before: 8, after: 6 },
   ),
 });

@@ -1,8 +1,8 @@
 // MariaDB: the incidents of its own runbook.
 import { inSteps, misconfigured, startedWith } from '../changes.mjs';
-import { signal } from '../network.mjs';
+import { run, signal } from '../network.mjs';
 import { repeat } from '../rare-faults.mjs';
-import { incident, runbookOf } from '../runbook.mjs';
+import { incident, runbookOf, withJobs } from '../runbook.mjs';
 import { system as mariadb, sql } from './mariadb.mjs';
 
 const BEHIND = ['replication-lag', 'stale-read'];
@@ -118,5 +118,55 @@ export const system = runbookOf(mariadb, {
       'flush logs',
     ],
     { after: 8 },
+  ),
+  'errant-transaction': incident(
+    'sql2',
+    'state-divergence',
+    'an administrator makes a user on the replica {culprits} with the binary log on: in strict GTID mode its replication ends at the next transaction; it is not mended',
+    {
+      also: BEHIND,
+      inject: (lab, [host]) => sql(lab, host.name, "create user monitor identified by 'monitor'"),
+    },
+  ),
+  'table-without-key': incident(
+    ['sql2', 'sql3'],
+    'replication-lag',
+    'all rows of a table without a key are updated, last first: {culprits} scan it once for each row',
+    {
+      also: ['stale-read'],
+      culpritsAccepted: ['sql1', 'sql2', 'sql3', 'shop'],
+      options: ['--binlog-format=ROW'],
+      before: 4,
+      leadUp: (lab) => {
+        sql(lab, 'sql1', 'create table shop.visits select seq n, 0 seen from shop.seq_1_to_30000');
+        return lab.sleep(10);
+      },
+      inject: (lab) => session(lab, 'update visits set seen = 1 order by n desc'),
+    },
+  ),
+  'table-marked-crashed': incident(
+    'sql1',
+    'data-corruption',
+    'the index file of a MyISAM table on {culprits} is cut short: each use of it fails; later REPAIR TABLE',
+    {
+      before: 6,
+      leadUp: withJobs('shop', (lab) => {
+        sql(
+          lab,
+          'sql1',
+          'create table shop.sessions (id int primary key, code text) engine = MyISAM select seq id, md5(seq) code from shop.seq_1_to_5000',
+        );
+        return {
+          session:
+            'mariadb --no-defaults -hsql1 -uorders -porders shop -e "select code from sessions where id = 4000"',
+        };
+      }),
+      inject: (lab, [host]) => {
+        sql(lab, host.name, 'flush local tables shop.sessions');
+        run(host, ['truncate', '-s', '4096', '/srv/db/shop/sessions.MYI']);
+        sql(lab, host.name, 'flush local tables shop.sessions');
+      },
+      heal: (lab, [host]) => sql(lab, host.name, 'repair local table shop.sessions'),
+    },
   ),
 });

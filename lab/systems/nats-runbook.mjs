@@ -1,6 +1,8 @@
 // NATS: the incidents of its own runbook.
-import { edited } from '../changes.mjs';
+import { fileURLToPath } from 'node:url';
+import { edited, inSteps } from '../changes.mjs';
 import { signal } from '../network.mjs';
+import { repeat } from '../rare-faults.mjs';
 import { incident, runbookOf } from '../runbook.mjs';
 import { system as nats } from './nats.mjs';
 
@@ -24,6 +26,10 @@ function reloaded(pattern, fault, change, more) {
   });
 }
 
+const CLIENT = fileURLToPath(new URL('../services/nats_client.py', import.meta.url));
+const ACCOUNT =
+  'no_auth_user: shop\naccounts { SHOP { jetstream { max_file: 500MB }, users: [{ user: shop, password: shop }] } }\n';
+
 export const system = runbookOf(nats, {
   'publishing-denied': reloaded(
     'tls-auth-failure',
@@ -36,5 +42,43 @@ export const system = runbookOf(nats, {
     'a reload of the servers sets max_payload below the size of the orders of {culprits}, which is dropped with each; later raised',
     edited('/srv/nats.conf', 'max_payload: 1MB', 'max_payload: 900'),
     { settings: 'max_payload: 1MB\n', also: ['poison-message'] },
+  ),
+  'account-storage-spent': reloaded(
+    'disk-full',
+    'a reload of the servers lowers the JetStream storage of the account of {culprits} below what its orders take: they are refused; later raised',
+    edited('/srv/nats.conf', 'max_file: 500MB', 'max_file: 100KB'),
+    { settings: ACCOUNT, also: ['message-loss'], notes: 'A quota, not the device.' },
+  ),
+  'subscriptions-leak': incident(
+    'client',
+    'connection-exhaustion',
+    'a program on {culprits} subscribes to a new inbox for each request and never unsubscribes; nats-b allows 100 on a connection',
+    {
+      culpritsAccepted: ['client', 'nats-b'],
+      settings: 'max_subscriptions: 100\n',
+      notes: 'Subscriptions are what runs out.',
+      inject: (lab, [host]) => {
+        const requests = `printf 'CONNECT {"verbose":false,"name":"quotes"}\\r\\n'; for n in $(seq 200); do printf 'SUB _INBOX.%s %s\\r\\nPONG\\r\\n' $n $n; sleep 0.04; done`;
+        repeat(lab, host, `(exec 3<>/dev/tcp/nats-b/4222; cat <&3 & (${requests}) >&3; kill $!)`, {
+          seconds: 24,
+        });
+      },
+    },
+  ),
+  'healthy-stream-scaled': inSteps(
+    'the stream is scaled down to one replica and up to three again, under load',
+    (lab, replicas) => {
+      const stream = { name: 'ORDERS', subjects: ['orders.*'], num_replicas: replicas, storage: 'file' };
+      return lab.ask(lab.host('client'), [
+        '/usr/bin/python3',
+        CLIENT,
+        'request',
+        'nats-a',
+        '$JS.API.STREAM.UPDATE.ORDERS',
+        JSON.stringify(stream),
+      ]);
+    },
+    [1, 3],
+    { apartSeconds: 10, before: 12, after: 6 },
   ),
 });

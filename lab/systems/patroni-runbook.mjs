@@ -1,5 +1,5 @@
 // Patroni: the incidents of its own runbook.
-import { edited } from '../changes.mjs';
+import { edited, inSteps } from '../changes.mjs';
 import { cutOff, pause } from '../faults.mjs';
 import { run, signal } from '../network.mjs';
 import { repeat } from '../rare-faults.mjs';
@@ -8,6 +8,16 @@ import { DSN, leader, system as patroni } from './patroni.mjs';
 
 const HOSTS = ['db-a', 'db-b', 'db-c'];
 const sql = (lab, text) => run(lab.host('client'), ['psql', DSN, '-qc', text]);
+
+const WRITE_IF_PRIMARY = `psql -U postgres -Atc 'select pg_is_in_recovery()' | grep -q f && psql -U postgres -c 'insert into seen default values'`;
+
+const control = (lab, host, words) =>
+  lab.ask(host, ['patronictl', '-c', '/srv/patroni.yml', ...words.split(' '), '--force']);
+
+function replica(lab) {
+  const first = leader(lab);
+  return HOSTS.find((name) => name !== first);
+}
 
 export const system = runbookOf(patroni, {
   'store-stalls': pause('zk', {
@@ -60,5 +70,46 @@ export const system = runbookOf(patroni, {
       inject: (_lab, [host]) => signal(host, 'SIGKILL'),
       heal: (lab, [host]) => lab.startHost(host),
     },
+  ),
+  'agent-killed': incident(
+    leader,
+    'split-brain',
+    'kill -9 on Patroni alone on the leader {culprits}, without a watchdog: its PostgreSQL takes writes on while another is promoted; later Patroni is started again',
+    {
+      also: ['node-crash', 'stale-leader', 'state-divergence', 'zombie-process'],
+      reaps: true,
+      seconds: 36,
+      after: 20,
+      inject: (lab, [host]) => {
+        signal(host, 'SIGKILL', '/usr/bin/patroni');
+        for (const name of HOSTS)
+          repeat(lab, lab.host(name), WRITE_IF_PRIMARY, { seconds: 36, apartSeconds: 1 });
+      },
+      heal: (lab, [host]) => lab.startHost(host),
+    },
+  ),
+  'parameter-prevents-start': incident(
+    replica,
+    'crash-loop',
+    'shared_preload_libraries names an extension that is not installed, and {culprits} is restarted first: Patroni starts its PostgreSQL again and again in vain; later taken back',
+    {
+      also: ['node-crash'],
+      reaps: true,
+      before: 8,
+      after: 16,
+      leadUp: (lab, [host]) => {
+        control(lab, host, 'edit-config shop -p shared_preload_libraries=timescaledb');
+        return lab.sleep(6);
+      },
+      inject: (lab, [host]) => control(lab, host, `restart shop ${host.name}`),
+      heal: (lab, [host]) =>
+        control(lab, host, 'edit-config shop -p shared_preload_libraries=pg_stat_statements'),
+    },
+  ),
+  'healthy-pending-restart': inSteps(
+    'max_connections raised, then the replicas and the leader restarted by patronictl',
+    (lab, step) => control(lab, lab.host('db-a'), step),
+    ['edit-config shop -p max_connections=50', 'restart shop --role replica', 'restart shop --role master'],
+    { apartSeconds: 8, reaps: true, before: 12, after: 8 },
   ),
 });

@@ -1,5 +1,5 @@
 // PostgreSQL: the incidents of its own runbook.
-import { inSteps } from '../changes.mjs';
+import { edited, inSteps } from '../changes.mjs';
 import { run } from '../network.mjs';
 import { endJobs, incident, runbookOf, startJobs, withJobs } from '../runbook.mjs';
 import { system as postgres, setAnew, sql, stopFast } from './postgres.mjs';
@@ -35,6 +35,26 @@ const logPilesUp = (why, { inject, mend, ...more }) =>
       ...more,
     },
   );
+
+const NO_REPLICATION = edited('/srv/pg/data/pg_hba.conf', '^host replication', '#');
+
+const inReports = (lab, text) =>
+  run(lab.host('db1'), ['/srv/bin/psql', '-h', '/srv/pg', '-qc', text, 'reports'], { user: 'postgres' });
+
+/** A second database on the primary subscribes to the orders. */
+function subscribe(lab) {
+  for (const text of [
+    'create database reports',
+    'create publication orders for table orders',
+    "select pg_create_logical_replication_slot('reports', 'pgoutput')",
+  ])
+    sql(lab, 'db1', text);
+  inReports(lab, 'create table orders (id int primary key, at timestamptz)');
+  return inReports(
+    lab,
+    "create subscription reports connection 'host=db1 user=app password=app dbname=postgres' publication orders with (create_slot = false)",
+  );
+}
 
 export const system = runbookOf(postgres, {
   'archive-fails': logPilesUp('{culprits} may no longer write to its archive', {
@@ -131,5 +151,88 @@ export const system = runbookOf(postgres, {
       'drop table items',
     ],
     { settings: 'log_temp_files = 0\nlog_autovacuum_min_duration = 0\nwal_keep_size = 200MB\n', after: 8 },
+  ),
+  'access-rule-lost': incident(
+    'db1',
+    'tls-auth-failure',
+    'a new pg_hba.conf on {culprits} lacks the rule for replication, and the standbys connect anew; later put back',
+    {
+      also: ['replication-lag'],
+      culpritsAccepted: ['db1', 'db2', 'db3'],
+      inject: (lab, [host]) => {
+        NO_REPLICATION.make(lab, host);
+        sql(lab, host.name, 'select pg_reload_conf()');
+        sql(lab, host.name, 'select pg_sleep(0.5), pg_terminate_backend(pid) from pg_stat_replication');
+      },
+      heal: (lab, [host]) => {
+        NO_REPLICATION.undo(lab, host);
+        sql(lab, host.name, 'select pg_reload_conf()');
+      },
+    },
+  ),
+  'subscription-conflict': incident(
+    'db1',
+    'state-divergence',
+    'a row is written by hand into the copy that a logical subscription on {culprits} keeps: its worker ends at the same key again and again; later the row is deleted',
+    {
+      also: ['poison-message', 'replication-lag', 'concurrent-update-conflict'],
+      settings: 'wal_level = logical\n',
+      before: 6,
+      leadUp: (lab) => {
+        subscribe(lab);
+        return lab.sleep(10);
+      },
+      inject: (lab) => inReports(lab, "insert into orders select max(id) + 10, 'epoch' from orders"),
+      heal: (lab) => inReports(lab, "delete from orders where at = 'epoch'"),
+    },
+  ),
+  'prepared-transaction-forgotten': incident(
+    'client',
+    'orphaned-task',
+    'a coordinator on {culprits} prepares a transaction and ends; its row lock stays, and updates time out on it; later rolled back by hand',
+    {
+      also: ['latency-spike', 'throughput-collapse'],
+      culpritsAccepted: ['client', 'db1'],
+      settings: 'max_prepared_transactions = 5\n',
+      before: 8,
+      leadUp: withJobs('client', () => ({
+        stock: psql("set lock_timeout = '3s'; update counters set value = value + 1"),
+      })),
+      inject: (_lab, [host]) =>
+        run(host, ['sh', '-c', psql("begin; update counters set value = 0; prepare transaction 'stock-17'")]),
+      heal: (lab) => sql(lab, 'db1', "rollback prepared 'stock-17'"),
+    },
+  ),
+  'temporary-files-fill-disk': incident(
+    'db1',
+    'disk-full',
+    'a report with a runaway join sorts in temporary files until the disk of {culprits} is full, again and again',
+    {
+      culpritsAccepted: ['db1', 'client'],
+      disk: '200m',
+      inject: (lab) =>
+        startJobs(
+          lab,
+          'client',
+          {
+            report: psql(
+              'select repeat(md5(a.id::text), 30), b from orders a, generate_series(1, 20000) b order by 1, 2 offset 100000000',
+            ),
+          },
+          { everySeconds: 3, patience: 20 },
+        ),
+      heal: (lab) => endJobs(lab, 'client', 'report'),
+    },
+  ),
+  'healthy-logical-subscription': inSteps(
+    'a logical subscription made and filled, disabled, enabled and dropped with its slot',
+    (lab, step) => (step === 'subscribe' ? subscribe(lab) : inReports(lab, step)),
+    [
+      'subscribe',
+      'alter subscription reports disable',
+      'alter subscription reports enable',
+      'drop subscription reports',
+    ],
+    { settings: 'wal_level = logical\n', apartSeconds: 6, before: 14, after: 4 },
   ),
 });

@@ -1,4 +1,7 @@
 // RabbitMQ: the incidents of its own runbook.
+import { fileURLToPath } from 'node:url';
+import { inSteps } from '../changes.mjs';
+import { signal } from '../network.mjs';
 import { incident, runbookOf } from '../runbook.mjs';
 import { control, system as rabbitmq, shutDown, startClient } from './rabbitmq.mjs';
 
@@ -11,6 +14,17 @@ const program = (role, pattern, fault, { seconds = 28, ...more } = {}) =>
     inject: (lab) => startClient(lab, role, 'mq3', { seconds }),
     ...more,
   });
+
+const MISTAKES = fileURLToPath(new URL('../services/amqp_mistakes.py', import.meta.url));
+
+const startMistake = (lab, role, seconds) =>
+  lab.start(lab.host('client'), ['timeout', String(seconds), '/usr/bin/python3', MISTAKES, role, 'mq3'], {
+    log: `${role}.log`,
+  });
+
+/** The same, with a role of `amqp_mistakes.py`. */
+const mistake = (role, pattern, fault, more) =>
+  program(role, pattern, fault, { after: 4, inject: (lab) => startMistake(lab, role, 28), ...more });
 
 export const system = runbookOf(rabbitmq, {
   'acknowledgement-timeout': program(
@@ -57,6 +71,56 @@ export const system = runbookOf(rabbitmq, {
       leadUp: (lab) => ['mq1', 'mq2', 'mq3'].map((name) => shutDown(lab, lab.host(name))),
       inject: (lab) => Promise.all(['mq1', 'mq2'].map((name) => lab.startHost(lab.host(name)))),
       heal: (lab, [host]) => lab.startHost(host),
+    },
+  ),
+  'message-too-large': mistake(
+    'scanner',
+    'poison-message',
+    'a program on {culprits} publishes 2 MB, more than max_message_size: its channel is closed, and it tries the same again and again',
+    { settings: 'max_message_size = 1048576\n' },
+  ),
+  'acknowledged-twice': mistake(
+    'packer',
+    'message-duplication',
+    'the consumer on {culprits} acknowledges a delivery twice: its channel is closed, and it gets the orders that it had packed again',
+    { also: ['livelock'], consumer: null },
+  ),
+  'queue-home-stopped': incident(
+    'mq2',
+    'node-crash',
+    'kill -9 on {culprits}, the home of a classic queue without mirrors: its users at mq3 cannot declare it; later started again',
+    {
+      before: 6,
+      after: 22,
+      leadUp: async (lab) => {
+        control(
+          lab,
+          '-n rabbit@mq2 eval rabbit_amqqueue:declare({resource,<<"/">>,queue,<<"mails">>},true,false,[],none,<<"lab">>).',
+        );
+        startMistake(lab, 'mailer', 200);
+        await lab.sleep(10);
+      },
+      inject: (_lab, [host]) => signal(host, 'SIGKILL'),
+      heal: (lab, [host]) => lab.startHost(host),
+    },
+  ),
+  'healthy-mirrors-moved': inSteps(
+    'a classic queue in use is mirrored by a policy, moved to another node and no longer mirrored; a quorum queue shrunk and grown',
+    (lab, step) => control(lab, step),
+    [
+      'set_policy mirror ^mails {"ha-mode":"all","ha-sync-mode":"automatic"}',
+      'set_policy mirror ^mails {"ha-mode":"nodes","ha-params":["rabbit@mq1","rabbit@mq2"],"ha-sync-mode":"automatic"}',
+      'clear_policy mirror',
+      'eval rabbit_quorum_queue:shrink_all(rabbit@mq3).',
+      'eval rabbit_quorum_queue:grow(rabbit@mq3,<<".*">>,<<".*">>,all).',
+    ],
+    {
+      before: 4,
+      after: 6,
+      leadUp: (lab) => {
+        startMistake(lab, 'mailer', 200);
+        return lab.sleep(8);
+      },
     },
   ),
 });

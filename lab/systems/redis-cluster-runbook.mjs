@@ -1,6 +1,8 @@
 // Redis Cluster: the incidents of its own runbook.
-import { inSteps } from '../changes.mjs';
+
+import { failsAgain, inSteps } from '../changes.mjs';
 import { crash } from '../faults.mjs';
+import { run } from '../network.mjs';
 import { runbookOf, withJobs } from '../runbook.mjs';
 import { system as cluster, redis } from './redis-cluster.mjs';
 
@@ -32,5 +34,26 @@ export const system = runbookOf(cluster, {
     },
     [0.9, 1, 'failover'],
     { apartSeconds: 6, after: 8 },
+  ),
+  'node-table-cut-short': failsAgain(
+    'shard-b2',
+    {
+      what: 'its nodes.conf ends in the middle of a line',
+      make: (_lab, host) =>
+        run(host, ['sh', '-c', 'cd /srv && cp nodes.conf good && truncate -s 60 nodes.conf']),
+      undo: (_lab, host) => run(host, ['mv', '/srv/good', '/srv/nodes.conf']),
+    },
+    { also: ['data-corruption', 'node-crash'], before: 12, times: 5, after: 10 },
+  ),
+  'healthy-replicas-swapped': inSteps(
+    'two replicas swap their masters by CLUSTER REPLICATE, each with a full synchronisation',
+    (lab, name) => {
+      lab.masters ??= ['shard-a2', 'shard-b2'].map(
+        (one) => redis(lab, lab.host(one), 'cluster nodes').match(/myself,slave (\w+)/)[1],
+      );
+      return redis(lab, lab.host(name), `cluster replicate ${lab.masters.pop()}`);
+    },
+    ['shard-a2', 'shard-b2'],
+    { apartSeconds: 8, before: 14, after: 8 },
   ),
 });

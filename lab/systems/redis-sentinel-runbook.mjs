@@ -1,5 +1,7 @@
 // Redis with Sentinel: the incidents of its own runbook.
-import { signal } from '../network.mjs';
+
+import { run, signal } from '../network.mjs';
+import { stopBy } from '../operations.mjs';
 import { endJobs, incident, runbookOf, startJobs, withJobs } from '../runbook.mjs';
 import { master, redis, system as sentinel } from './redis-sentinel.mjs';
 
@@ -13,6 +15,9 @@ const upload = (lab) =>
 const LONG_SCRIPT = `redis.call('set', 'ranking', 'begun')
 local last = redis.call('time')[1] + 26
 while tonumber(redis.call('time')[1]) < last do end`;
+
+const HOSTS = ['cache1', 'cache2', 'cache3'];
+const SENTINELS = HOSTS.map((name) => `sentinel-${name}`);
 
 export const system = runbookOf(sentinel, {
   'long-script': incident(
@@ -74,6 +79,55 @@ export const system = runbookOf(sentinel, {
         await lab.sleep(0.5);
         lab.start(host, ['redis-server', '/srv/redis.conf']);
       },
+    },
+  ),
+  'sentinels-lack-password': incident(
+    HOSTS,
+    'tls-auth-failure',
+    'the servers are given a password, which their replicas know and the sentinels on {culprits} do not; later taken back',
+    {
+      culprits: SENTINELS,
+      culpritsAccepted: [...SENTINELS, ...HOSTS],
+      inject: (lab) => {
+        for (const host of HOSTS.map(lab.host)) {
+          redis(lab, host, 'config set masterauth secret requirepass secret');
+          redis(lab, host, 'client kill type normal', 'secret');
+        }
+      },
+      heal: (lab) =>
+        HOSTS.map((name) => redis(lab, lab.host(name), 'config set requirepass "" masterauth ""', 'secret')),
+    },
+  ),
+  'too-few-replicas': incident(
+    ['cache2', 'cache3'],
+    'quorum-loss',
+    'the replicas {culprits} are stopped in order at once, while min-replicas-to-write is 1: the master refuses writes until they are back',
+    {
+      culpritsAccepted: HOSTS,
+      before: 8,
+      leadUp: withJobs('client', (lab) => {
+        redis(lab, lab.host('cache1'), 'config set min-replicas-to-write 1');
+        return { session: `${cli(lab)} set session:$i open` };
+      }),
+      inject: (_lab, hosts) => hosts.map((host) => signal(host, 'SIGTERM', 'redis-server')),
+      heal: (lab, hosts) => hosts.map((host) => lab.start(host, ['redis-server', '/srv/redis.conf'])),
+    },
+  ),
+  'sentinel-cloned': incident(
+    'cache3',
+    'duplicate-node-id',
+    'the sentinel on {culprits} is restarted with the id of that on cache2, from a copied sentinel.conf; it is not mended',
+    {
+      also: ['membership-flapping'],
+      culprits: ['sentinel-cache3'],
+      culpritsAccepted: ['cache2', 'cache3', 'sentinel-cache2', 'sentinel-cache3'],
+      leadUp: async (lab, [host]) => {
+        await stopBy('SIGTERM', 'redis-sentinel')(lab, host);
+        const id = redis(lab, lab.host('cache2'), '-p 26379 sentinel myid');
+        run(host, ['sed', '-i', `/known-sentinel/d; s/myid .*/myid ${id}/`, '/srv/sentinel.conf']);
+      },
+      inject: (lab, [host]) =>
+        lab.start(host, ['redis-sentinel', '/srv/sentinel.conf'], { log: `sentinel-${host.name}.log` }),
     },
   ),
 });

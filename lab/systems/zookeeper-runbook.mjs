@@ -1,6 +1,8 @@
 // ZooKeeper: the incidents of its own runbook.
+
 import { failsAgain } from '../changes.mjs';
-import { run } from '../network.mjs';
+import { stopGently } from '../faults.mjs';
+import { run, signal } from '../network.mjs';
 import { incident, runbookOf } from '../runbook.mjs';
 import { follower, system as zookeeper } from './zookeeper.mjs';
 
@@ -21,6 +23,8 @@ const byClient = (pattern, fault, script, more) =>
     inject: (lab) => withSession(lab, script),
     ...more,
   });
+
+const HOSTS = ['zk1', 'zk2', 'zk3'];
 
 export const system = {
   ...runbookOf(zookeeper, {
@@ -50,6 +54,66 @@ zk.stop()`,
         undo: (_lab, host) => run(host, ['sh', '-c', 'mv /srv/good/* /srv/data/version-2']),
       },
       { also: ['node-crash', 'data-corruption'], times: 6 },
+    ),
+    'epoch-file-empty': failsAgain(
+      follower,
+      {
+        what: 'its file currentEpoch is empty, as after a write to a full disk',
+        make: (_lab, host) =>
+          run(host, [
+            'sh',
+            '-c',
+            'cd /srv/data/version-2 && mv currentEpoch /srv/good && touch currentEpoch',
+          ]),
+        undo: (_lab, host) => run(host, ['mv', '/srv/good', '/srv/data/version-2/currentEpoch']),
+      },
+      { also: ['node-crash', 'data-corruption'], times: 5, before: 12, after: 10 },
+    ),
+    'clients-ahead-of-ensemble': incident(
+      HOSTS,
+      'progress-regression',
+      '{culprits} are restarted together on empty volumes: the running client has seen later transactions than they have, and is refused; it is not mended',
+      {
+        also: ['state-divergence', 'lost-update'],
+        culpritsAccepted: [...HOSTS, 'client'],
+        inject: async (lab, hosts) => {
+          await Promise.all(hosts.map(stopGently));
+          for (const host of hosts) run(host, ['rm', '-r', '/srv/data/version-2', '/srv/log/version-2']);
+          await Promise.all(hosts.map(lab.startHost));
+        },
+      },
+    ),
+    'lock-holder-expires': incident(
+      'client',
+      'process-pause',
+      'the holder of a lock on {culprits} stands still for 16 s, twice, longer than its session lasts; the lock is gone each time',
+      {
+        before: 6,
+        seconds: 0,
+        leadUp: (lab) => {
+          withSession(
+            lab,
+            `zk.create('/scheduler', ephemeral=True)
+for _ in range(200):
+    time.sleep(2)
+    try:
+        if zk.exists('/scheduler'): logging.info('holding the lock')
+        else:
+            logging.error('the lock is gone, taking it anew')
+            zk.create('/scheduler', ephemeral=True)
+    except Exception as error: logging.error('could not check the lock: %r', error)`,
+          );
+          return lab.sleep(10);
+        },
+        inject: async (lab, [host]) => {
+          for (let i = 0; i < 2; i += 1) {
+            signal(host, 'SIGSTOP', 'kazoo');
+            await lab.sleep(16);
+            signal(host, 'SIGCONT', 'kazoo');
+            await lab.sleep(6);
+          }
+        },
+      },
     ),
   }),
   packages: [...zookeeper.packages, 'python3-kazoo'],

@@ -1431,11 +1431,14 @@
       - 'Message received from <peer> has bad magic number'
     rabbitmq:
       - 'inequivalent arg'
+    celery:
+      - 'Received unregistered task of type'
   unless:
     - 'tls'
     - 'ssl'
   cases:
     says:
+      - 'Received unregistered task of type ''albums.frame''.'
       - 'warning [TOTEM ] Message received from 10.0.0.3 has bad magic number (probably sent by unencrypted Kronosnet).. Ignoring'
       - 'java.lang.IllegalStateException: Received message from unsupported version: [2.0.0] minimal compatible version is: [5.6.0]'
       - 'C | membership: cluster cannot be downgraded (current version: 3.0.17 is lower than determined cluster version: 3.2).'

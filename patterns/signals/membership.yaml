@@ -177,6 +177,7 @@
     cassandra:
       - 'state jump to shutdown'
   unless:
+    - 'removing member (replica) on node'
     - 'tries left'
     - 'retries left'
     - 'attempts left'
@@ -192,6 +193,7 @@
       - '{"event":"NodeLeave","name":"unit-4"}'
       - 'INFO [GossipStage:1] StorageService.java:2289 - Node /10.0.0.3 state jump to shutdown'
     silent:
+      - 'queue ''orders'' in vhost ''/'': removing member (replica) on node rabbit@mq3'
       - 'SELECT a FROM b LEFT JOIN c'
       - 'Waiting for tables for 30000 ms, 9 retries left'
       - '10:00:06 gate: 3 attempts left'
@@ -414,6 +416,7 @@
     eureka:
       - 'Evicting <n> items (expired='
   unless:
+    - 'removing member (replica) on node'
     - 'Cancelling deletion of Pod'
     - 'on LeaveGroup'
     # One asks another to say which ones it has put aside.
@@ -426,6 +429,7 @@
       - '10:00:06 coord: unregister disconnected unit 10.0.0.7:8080'
       - '10:00:06 coord: banning node 2 for 300 seconds'
     silent:
+      - 'queue ''orders'' in vhost ''/'': removing member (replica) on node rabbit@mq3'
       - 'Normal TaintManagerEviction pod/web-1 Cancelling deletion of Pod default/web-1'
       - 'remote node "unit-3:9999 Linux unit-3" is asking to inform about quarantined backend nodes'
       - 'removed 12 old files'
@@ -531,6 +535,8 @@
       - 'Registration IDs mismatched'
       - 'Incompatible {clusterIDs|namespaceIDs}'
     mongodb:
+      - 'InconsistentReplicaSetNames'
+      - 'set name differs from command line set name'
       - 'replica set IDs do not match'
       - 'replica set names do not match'
     cassandra:
@@ -558,6 +564,7 @@
       - 'Leaders epoch, <n> is less than accepted epoch'
   cases:
     says:
+      - 'Local replica set configuration document set name differs from command line set name; waiting for reconfig or remote heartbeat'
       - '{"level":"warn","msg":"request cluster ID mismatch","local-member-id":"d3bf1e71df728a88"}'
       - 'FATAL:  database system identifier differs between the primary and standby'
       - '[ERR] 10.0.0.1:35616 - rid:8 - Rejecting connection, cluster name "shop" does not match "staging"'

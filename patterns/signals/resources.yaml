@@ -228,6 +228,8 @@
       - '{disk|drive|device} {is faulty|has failed}'
       - 'faulty {disk|drive}'
       - '{operating system error|operating system error number|os error} {5|30}'
+    gluster:
+      - 'health-check failed, going down'
   unless:
     # Sockets, terminals, lookups and file systems in user space fail with the same number.
     - '{socket|readv on|getaddrinfo|tty|pty|fuse|ssl|tls}'
@@ -235,6 +237,7 @@
     - '{/proc/|/sys/|/etc/}'
   cases:
     says:
+      - '0-gv0-posix: health-check failed, going down'
       - 'write /var/lib/db/wal/0001.wal: input/output error'
       - 'kernel: EXT4-fs (sda1): Remounting filesystem read-only'
       - '[FATAL] InnoDB: pwrite("ib_logfile0") returned -1, operating system error 30'
@@ -884,6 +887,8 @@
     httpd:
       - 'server reached MaxRequestWorkers'
       - 'server reached MaxClients'
+    nats:
+      - 'maximum subscriptions exceeded'
   unless:
     - '{bind|listen}(... cannot assign requested address'
     - 'listen tcp ... cannot assign requested address'
@@ -903,6 +908,7 @@
     - 'no more {sessions|connections} to {close|clean|expire|drain}'
   cases:
     says:
+      - '10.0.0.4:37876 - cid:16 - maximum subscriptions exceeded'
       - '10:00:04 refused: the connection limit (60) is reached'
       - '2026-11-22 16:47:12 UTC [9454] app@shop FATAL:  remaining connection slots are reserved for non-replication superuser connections'
       - '{"err":"sorry, too many clients already","code":"53300"}'

@@ -192,7 +192,10 @@
       - '{Preauthentication|Pre-authentication} failed'
       - 'Pre-authentication information was invalid'
       - '{Client|Server} not found in Kerberos database'
+    nomad:
+      - 'node secret ID does not match'
   unless:
+    - 'Vault is sealed'
     - 'authentication session abandoned'
     - '{authenticate|authentication} ... client {disconnected|closed the connection|went away}'
     # Nobody was asked.
@@ -217,6 +220,7 @@
     - 'Failed password for'
   cases:
     says:
+      - 'client: error registering: error="rpc error: node secret ID does not match. Not registering node."'
       - 'CSTOMA_REGISTER (ver 6:BEGIN) - access denied - check password'
       - 'KrbException: Integrity check on decrypted field failed (31)'
       - 'corosync[31]:   [KNET  ] rx: Unable to decrypt packet from 10.0.0.4:5405 (size 112)!'
@@ -233,6 +237,7 @@
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
       - 'Retrying POST request to http://db2:5984/reports in 0.0 seconds due to error 401'
     silent:
+      - 'check_login failed after 0.1 s: VaultDown: Vault is sealed'
       - '{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{"error":"AuthenticationAbandoned: Authentication session abandoned, client has likely disconnected"}}'
       - 'FATAL Unable to validate credentials inherited from the shell environment: Invalid credentials'
       - 'Nov 20 10:00:04 dir1 slapd[402]: conn=1007 op=0 RESULT tag=97 err=0 qtime=0.000011 etime=0.000094 text='

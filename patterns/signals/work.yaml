@@ -275,7 +275,7 @@
       - 'duplicate key value violates unique constraint'
       - 'violates unique constraint'
       - 'UNIQUE constraint failed'
-      - 'Duplicate entry'
+      - 'Duplicate entry ... for key'
       - 'double delivery'
       - 'double processing'
       - 'double execution'
@@ -295,6 +295,7 @@
       - '{"level":"warn","eventId":"o-12","msg":"duplicate event ignored, already processed"}'
       - '10:00:06 shop: order 41 applied twice'
     silent:
+      - '0-gluster: duplicate entry for volfile-server [{errno=17}, {error=File exists}]'
       - '{"consumed":47,"redelivered":0,"duplicates":0,"msg":"consumer stats"}'
       - 'duplicated the configuration file for the backup'
       - 'Client collector already connected, closing old connection.'
@@ -1308,8 +1309,11 @@
       - 'Maximum writeset size exceeded'
     mongodb:
       - 'BSONObjectTooLarge'
+    mosquitto:
+      - 'disconnected due to oversize packet'
   cases:
     says:
+      - 'Client north.to-centre disconnected due to oversize packet.'
       - 'org.apache.kafka.common.errors.RecordTooLargeException: The request included a message that the server will not accept'
       - 'rpc error: code = ResourceExhausted desc = grpc: received message larger than max (5242880 vs. 4194304)'
       - 'etcdserver: request is too large'

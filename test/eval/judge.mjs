@@ -61,9 +61,15 @@ export function outcomeOf(findings, incident) {
     healthy: false,
     hit1: findings[0]?.pattern === fault.pattern,
     hit1Lenient: fault.accepted.includes(findings[0]?.pattern),
+    isTold: fault.accepted.includes(findings[0]?.pattern) && isInVerdict(findings[0]),
     hit3: three.some((finding) => finding.pattern === fault.pattern),
     culprit: hit !== undefined && (fault.culprits.length === 0 || hasCulprits(hit, fault, incident)),
   };
+}
+
+/** A finding of medium severity is no alarm by the contract, but the verdict calls it a root cause. */
+export function isInVerdict(finding) {
+  return isGrave(finding) || finding.severity === 'medium';
 }
 
 export function isGrave(finding) {

@@ -1,7 +1,7 @@
 // Lists the labelled incidents whose answer is not wholly right, one a line, and counts those that are.
 // Run after a build: node test/eval/misses.mjs [FOLDER...]
 import { analyse } from './analyse.mjs';
-import { faultOf, hasCulprits, isGrave, outcomeOf } from './judge.mjs';
+import { faultOf, hasCulprits, isGrave, isInVerdict, outcomeOf } from './judge.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 
 const ONSET_S = 10;
@@ -20,6 +20,7 @@ lines.push(
   `faults: ${count(({ healthy }) => !healthy)}`,
   `first finding names the fault: ${count(({ hit1 }) => hit1)}`,
   `or what its label accepts: ${count(({ hit1Lenient }) => hit1Lenient)}`,
+  `and the verdict names it: ${count(({ isTold }) => isTold)}`,
   `culprit right: ${count(({ culprit }) => culprit)}`,
   `healthy runs: ${count(({ healthy }) => healthy)}`,
   `with an alarm: ${count(({ falseAlarms }) => falseAlarms > 0)}`,
@@ -27,11 +28,11 @@ lines.push(
 process.stdout.write(`${lines.join('\n')}\n`);
 
 function flawsOf(findings, incident) {
-  const { healthy, hit1, hit1Lenient, culprit } = outcomeOf(findings, incident);
-  // A finding of medium severity is no alarm by the contract, but the verdict calls it a root cause.
-  const told = findings.filter((finding) => isGrave(finding) || finding.severity === 'medium');
+  const { healthy, hit1, hit1Lenient, isTold, culprit } = outcomeOf(findings, incident);
+  const told = findings.filter(isInVerdict);
   if (healthy) return told.map((finding) => `${isGrave(finding) ? 'ALARM' : 'NOISE'} ${tell(finding)}`);
   const lesser = hit1Lenient ? lesserFlawsOf(findings[0], told, incident.faults[0]) : [];
+  if (hit1Lenient && !isTold) lesser.push(`UNTOLD ${findings[0].role}, ${findings[0].severity}`);
   if (hit1 && culprit) return lesser;
   const flaw = hit1Lenient ? (culprit ? 'accepted' : 'CULPRIT') : 'WRONG';
   return [`${flaw} ${tell(findings[0])}; was ${tell(incident.faults[0])}`, ...lesser];
