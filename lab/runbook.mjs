@@ -1,6 +1,6 @@
 // What the scripts `systems/NAME-runbook.mjs` share: incidents that are particular to a product, most made by its users.
 import { runErrands } from './errands.mjs';
-import { signal } from './network.mjs';
+import { run, signal } from './network.mjs';
 
 /** A system with other scenarios than its own. */
 export const runbookOf = (system, scenarios) => ({ ...system, name: `${system.name}-runbook`, scenarios });
@@ -33,3 +33,6 @@ export const withJobs = (name, jobsOf, options) => async (lab) => {
   startJobs(lab, name, await jobsOf(lab), options);
   await lab.sleep(8);
 };
+
+/** Runs shell commands on a host; `options` as for `run`. */
+export const sh = (host, commands, options) => run(host, ['sh', '-c', commands], options);

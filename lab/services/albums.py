@@ -1,5 +1,4 @@
 """More tasks for the Celery workers of pictures.py; started as a program it orders one of them, a number of times."""
-import ctypes
 import os
 import sys
 import time
@@ -8,12 +7,6 @@ from pictures import app, resize
 
 if "VISIBILITY" in os.environ:
     app.conf.broker_transport_options = {"visibility_timeout": int(os.environ["VISIBILITY"])}
-
-
-@app.task(name="albums.convert", acks_late=True, reject_on_worker_lost=True)
-def convert(picture):
-    time.sleep(1.5)
-    ctypes.string_at(0)
 
 
 @app.task(name="albums.frame")

@@ -26,17 +26,6 @@ function startHost(lab, host) {
 export const system = runbookOf(
   { ...celery, startHost },
   {
-    'task-kills-worker': incident(
-      'shop',
-      'poison-message',
-      '{culprits} orders one task that crashes the process that runs it; it is acknowledged late, and so handed out again and again',
-      {
-        also: ['crash-loop'],
-        culpritsAccepted: ['shop', ...WORKERS],
-        before: 10,
-        inject: (lab) => order(lab, 'albums.convert', 1),
-      },
-    ),
     'tasks-wait-for-tasks': incident(
       WORKERS,
       'distributed-deadlock',

@@ -1,10 +1,8 @@
 // HAProxy, PgBouncer and what is between them: the incidents of their runbooks.
 import { planned } from '../faults.mjs';
-import { run } from '../network.mjs';
-import { incident, runbookOf } from '../runbook.mjs';
+import { incident, runbookOf, sh } from '../runbook.mjs';
 import { system as gateway } from './gateway.mjs';
 
-const sh = (host, commands) => run(host, ['sh', '-c', commands]);
 const PSQL = '/usr/lib/postgresql/15/bin/psql -h /run -U postgres lostproperty';
 const sql = (lab, text) => sh(lab.host('db1'), `${PSQL} -c "${text}"`);
 const later = (lab, name, command) => lab.start(lab.host(name), ['bash', '-c', command], { log: null });

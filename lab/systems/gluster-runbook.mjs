@@ -1,10 +1,8 @@
 // GlusterFS: the incidents of its own runbook.
-import { run } from '../network.mjs';
 import { repeat } from '../rare-faults.mjs';
-import { incident, runbookOf } from '../runbook.mjs';
+import { incident, runbookOf, sh } from '../runbook.mjs';
 import { system as gluster } from './gluster.mjs';
 
-const sh = (host, commands) => run(host, ['sh', '-c', commands]);
 const set = (lab, setting) => sh(lab.host('gfs1'), `gluster --mode=script volume set gv0 ${setting}`);
 
 export const system = runbookOf(gluster, {

@@ -1,9 +1,7 @@
 // Pacemaker on Corosync: the incidents of its own runbook.
-import { run, signal } from '../network.mjs';
-import { incident, runbookOf } from '../runbook.mjs';
+import { signal } from '../network.mjs';
+import { incident, runbookOf, sh } from '../runbook.mjs';
 import { system as pacemaker } from './pacemaker.mjs';
-
-const sh = (host, commands) => run(host, ['sh', '-c', commands]);
 
 export const system = runbookOf(pacemaker, {
   'started-by-hand': incident(
