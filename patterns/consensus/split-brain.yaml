@@ -165,6 +165,7 @@ accounts:
 signals:
   - { signal: clusters-merging, from: any, weight: 1 }
   - { signal: role-primary, from: any, weight: 3, times: 2 }
+  - { signal: rival-leaders, from: any, weight: 3 }
   - { signal: stale-leader, from: any, weight: 3 }
   - { signal: leader-elected, from: any, weight: 1, times: 2 }
   - { signal: failover-started, from: peer, weight: 1 }

@@ -142,6 +142,7 @@ accounts:
 signals:
   - { signal: clock-difference, from: any, weight: 3 }
   - { signal: time-jump, from: culprit, weight: 3 }
+  - { signal: clock-set-back, from: culprit, weight: 3 }
   - { signal: tls-failure, from: any, weight: 1 }
   - { signal: auth-failure, from: any, weight: 1 }
 expects:

@@ -140,37 +140,25 @@
   about: self
   phrases:
     any:
-      - '{clock|time} {moved|went} backwards'
-      - 'clock has moved backwards'
       - 'clock jumped'
       - 'time jumped'
       - 'clock apparently jumped'
       - 'clock has been set'
-      - 'time has gone backwards'
       - 'time jump'
       - 'time has jumped'
-      - 'jumped {forward|forwards|ahead|back|backward|backwards} {in|by}'
+      - 'jumped {forward|forwards|ahead} {in|by}'
       - '{systemd|system|clock} ... time has been changed'
       - ': time has been changed'
       - 'system time jumped'
       - 'system time has changed'
       - 'system clock was changed'
-      - 'backward time'
-      - 'backwards clock'
       - 'negative duration ... {clock|system time}'
       - '{clock|timer|elapsed|measured} ... negative duration'
       - 'negative elapsed'
       - 'clock was stepped by'
       - 'stepping system clock'
       - 'System clock was stepped by <s> seconds'
-    dovecot:
-      - 'Time just moved backwards by <n> seconds'
-    hikari:
-      - 'Retrograde clock change detected'
-    tikv:
-      - 'system time jump backward'
     elasticsearch:
-      - 'absolute clock went backwards by [<ms>]'
       - 'timer thread slept for [<ms>]'
     ntp:
       - 'time reset <s> s'
@@ -178,17 +166,41 @@
       - 'time jump detected'
     erlang:
       - 'system_time_warp'
-    snowflake:
-      - 'Refusing to generate id for <n> milliseconds'
   unless:
     - 'time jump threshold'
+    - '{jump|jumped} {back|backward|backwards}'
   cases:
     says:
       - 'systemd[1]: Time has been changed'
       - '10:00:09 agent: we jumped forward in time: 37.5 seconds'
+    silent:
+      - 'jumped to the end of the file this time'
+      - 'the clock difference against peer is too high'
+
+- signal: clock-set-back
+  summary: The clock of a node went back. Unlike a jump forward, no pause looks so.
+  tone: bad
+  about: self
+  phrases:
+    any:
+      - '{clock|time} {moved|went|has moved|has gone} backwards'
+      - '{clock|time} {jump|jumped|has jumped} {back|backward|backwards}'
+      - 'jumped {back|backward|backwards} {in|by}'
+      - 'backward time'
+      - 'backwards clock'
+    dovecot:
+      - 'Time just moved backwards by <s> seconds'
+    hikari:
+      - 'Retrograde clock change detected'
+    elasticsearch:
+      - 'absolute clock went backwards by [<ms>]'
+    snowflake:
+      - 'Refusing to generate id for <ms> milliseconds'
+  cases:
+    says:
       - 'WARN HikariPool-1 - Retrograde clock change detected (housekeeper delta=-29s), soft-evicting connections from pool.'
       - 'java.lang.RuntimeException: Clock moved backwards. Refusing to generate id for 1204 milliseconds'
       - '[ERROR] [systime_mon.go:32] ["system time jump backward"] [last=1585040783141601280]'
     silent:
-      - 'jumped to the end of the file this time'
-      - 'the clock difference against peer is too high'
+      - 'we jumped forward in time: 37.5 seconds'
+      - 'the cursor moved backwards'

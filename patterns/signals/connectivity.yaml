@@ -1046,12 +1046,15 @@
       - 'delayed connect error: 111'
     mysql:
       - 'connect to {MySQL server|server} on <any> (111)'
+    python:
+      - 'Could not connect to the endpoint URL'
   unless:
     - 'connection refused: not authori'
     - 'connection refused: bad user'
     - 'connection refused: identifier'
   cases:
     says:
+      - 'botocore.exceptions.EndpointConnectionError: Could not connect to the endpoint URL: "http://store1:9000/letters"'
       - '{"level":"error","msg":"request failed","err":{"message":"connect ECONNREFUSED 10.0.0.4:8080","code":"ECONNREFUSED"}}'
       - 'java.net.ConnectException: Connection refused'
       - 'dial tcp 10.0.0.1:2380: connect: connection refused'

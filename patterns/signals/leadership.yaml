@@ -1784,10 +1784,6 @@
       - 'from stale leader'
       - 'from old leader'
       - 'stale {primary|master|epoch|lease|term}'
-      - '{multiple|two} {primaries|masters|leaders}'
-      - 'more than one leader'
-      - 'more than one primary'
-      - 'more than one master'
       - 'fencing token'
       - 'stale fencing token'
       - 'is not the current leader'
@@ -1825,6 +1821,28 @@
     silent:
       - 'garden fence configured'
       - 'leader lease is fresh'
+
+- signal: rival-leaders
+  summary: Whoever watches over a group finds two that lead, or a service active twice that may run but once.
+  tone: bad
+  about: either
+  phrases:
+    any:
+      - '{multiple|two} {primaries|masters|leaders}'
+      - 'more than one {leader|primary|master}'
+    pacemaker:
+      - '{is|might be} active on <n> nodes'
+  unless:
+    - 'primary key'
+    - '{prevent|avoid|allow|allows|support|supports} ... {multiple|two|more than one}'
+    - 'two-primaries'
+  cases:
+    says:
+      - 'error: ocf resource shop might be active on 2 nodes (attempting recovery)'
+      - 'level=error msg="More than one master, fix manually"'
+    silent:
+      - 'ERROR: table "orders" has more than one primary key'
+      - 'WARN stepping down to prevent two leaders'
 
 - signal: double-vote
   summary: A member voted twice, or for two candidates, in one term.

@@ -117,7 +117,6 @@
       - 'the database size exceeds the quota'
     redis:
       - 'Short write while writing to the AOF file'
-      - 'MISCONF'
     rabbitmq:
       - 'disk resource limit alarm set'
       - 'Disk free space is insufficient'
@@ -314,6 +313,7 @@
     zookeeper:
       - 'Unable to read/write transaction log'
     redis:
+      - 'MISCONF ... unable to persist'
       - 'Error writing to the AOF file'
       - 'Write error saving DB on disk'
       - 'Background saving error'
@@ -345,6 +345,7 @@
     - 'packets received'
   cases:
     says:
+      - 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
       - 'kernel: EXT4-fs (sda1): Remounting filesystem read-only'
       - 'open /var/lib/db/wal: read-only file system'
     silent:
@@ -678,7 +679,7 @@
       - 'Failed to allocate memory within the configured max blocking time'
     nats:
       - 'insufficient memory resources available'
-      - 'JetStream resource limits exceeded'
+      - 'JetStream resource limits exceeded for server'
     ceph:
       - 'failing to respond to cache pressure'
     dask:

@@ -354,6 +354,8 @@
     rabbitmq:
       - 'Discarding messages'
     nats:
+      - 'JetStream resource limits exceeded for account'
+      - 'nats: maximum {messages|bytes} exceeded'
       - 'Slow Consumer Detected'
       - 'slow consumer, messages dropped'
       - 'nats: slow consumer'
@@ -396,6 +398,7 @@
     - 'dropped 0 messages'
   cases:
     says:
+      - 'publish failed: nats: maximum messages exceeded'
       - '{"level":"error","eventId":"o-12","msg":"event dropped after 4 attempts"}'
       - 'INFO  MessagingService.java:1246 - MUTATION messages were dropped in last 5000 ms: 12 internal and 0 cross node.'
       - '10:00:06 relay: dropping command as not connected'

@@ -20,6 +20,7 @@ import { withShortLives } from './lives/with-short-lives.ts';
 import { withSuccessors } from './lives/with-successors.ts';
 import { withoutSettings } from './lives/without-settings.ts';
 import { forgiveNewcomers } from './naming/forgive-newcomers.ts';
+import { forgiveRedirects } from './naming/forgive-redirects.ts';
 import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
@@ -68,6 +69,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameCommonEnd,
   nameCandidates,
   nameSuccessor,
+  forgiveRedirects,
 ];
 
 /** The cluster over time: lives, absences, leadership, and what trouble between nodes these leave unexplained. */

@@ -134,6 +134,7 @@ export const AFTER_SILENCE = new Set([
   'heartbeat-late',
   'claim-lost',
   'time-jump',
+  'clock-set-back',
   'connection-reset',
   'peer-unreachable',
   'leader-lost',

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
+import { observationsOf } from '../../src/diagnosis/case.ts';
+import { diagnoseLogs, type Logs, modelOf } from './diagnose-logs.ts';
 import { app, checkpoints, postgresStart } from './everyday-logs.ts';
 import { atSecond, every, log4j, postgres, redis } from './write-log.ts';
 
@@ -145,4 +146,25 @@ describe('a script that holds a server', () => {
         ),
       }),
     ).toMatchObject({ pattern: 'process-pause', title: 'one long script kept cache1 from all else' }));
+});
+
+describe('a replica that loses its master and turns to another', () => {
+  const server = (i: number, ...blocks: string[]): string =>
+    redis(i)(`0 M * Running mode=cluster, bind 10.0.0.${i}:6379`, ...blocks);
+  const swapped = (noticedS: number): Logs => ({
+    'cache1.log': server(1, `${noticedS} M # Connection with replica cache3:6379 lost.`),
+    'cache2.log': server(2, '110 M * Background saving terminated with success'),
+    'cache3.log': server(
+      3,
+      `1 S * Connecting to MASTER cache1:6379
+       60.664 S # Connection with master lost.
+       60.665 S * Connecting to MASTER cache2:6379`,
+    ),
+  });
+  const lossesIn = (logs: Logs) => observationsOf(modelOf(logs).input, ['peer-unreachable']);
+
+  it('was told to, where the old master notices at once', () =>
+    expect(lossesIn(swapped(60.666))).toEqual([]));
+
+  it('has lost it, where that notices only later', () => expect(lossesIn(swapped(90))).toHaveLength(2));
 });

@@ -203,14 +203,17 @@ function isOfStart(lives: readonly Life[], { timeMs }: Observation): boolean {
   );
 }
 
-/** What others say of missing a node in its silence; a connection that an operator has ended is no such word. */
+/** Connections that an operator has ended, and idle ones that a server has. */
+const NO_LOSS = new Set(['planned-maintenance', 'connection-probe']);
+
+/** What others say of missing a node in its silence. */
 function missedIn(input: Case, node: Node, { fromMs, toMs }: Span): Observation[] {
   // Who is missed only in the very second in which it speaks again, as some clocks tell, was not missed in its silence.
   const endMs = toMs % 1_000 === 0 ? toMs - 1 : toMs;
   const told = observationsAbout(input, node).filter(
     ({ observer, timeMs }) => observer !== node && timeMs >= fromMs && timeMs <= endMs,
   );
-  const planned = placesOf(told.filter(({ signal }) => signal === 'planned-maintenance'));
+  const planned = placesOf(told.filter(({ signal }) => NO_LOSS.has(signal)));
   return told.filter((seen) => MISSING.has(seen.signal) && !planned.has(placeOf(seen)));
 }
 

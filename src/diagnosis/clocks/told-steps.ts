@@ -10,7 +10,7 @@ const LEAST_MS = 2_000;
  */
 export function toldSteps(input: Case): (NodeFact & { kind: 'time-backwards' })[] {
   const known = new Set(factsOf(input, 'time-backwards').map(({ node }) => node));
-  return observationsOf(input, ['pause-noted', 'time-jump']).flatMap((seen) => {
+  return observationsOf(input, ['pause-noted', 'time-jump', 'clock-set-back']).flatMap((seen) => {
     const { observer: node, speaker, previous, writtenMs = seen.timeMs } = seen;
     if (previous?.timeMs === undefined || seen.untimed || known.has(node)) return [];
     const jumpMs = writtenMs - previous.timeMs;

@@ -19,6 +19,7 @@ const MEANINGS: Readonly<Record<string, Meaning>> = {
   'connection-reset': ['node-crash', (who, whom) => `${whom} breaks the connections of ${who}`],
   'connection-timeout': SILENT,
   'peer-unreachable': SILENT,
+  'member-suspected': SILENT,
   'circuit-open': FAILS,
   'upstream-failed': FAILS,
 };

@@ -5,6 +5,7 @@ import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
 import { loneComplaints } from './lone-complaints.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
+import { ownComplaints } from './own-complaints.ts';
 
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
 const GUESSED = 0.54;
@@ -12,8 +13,9 @@ const GUESSED = 0.54;
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {
   const hinted = withHints(known);
-  const lone = loneComplaints({ ...known.model, input: known.input }, hinted.hypotheses);
-  return { ...hinted, hypotheses: [...hinted.hypotheses, ...lone] };
+  const model = { ...known.model, input: known.input };
+  const told = [...hinted.hypotheses, ...loneComplaints(model, hinted.hypotheses)];
+  return { ...hinted, hypotheses: [...told, ...ownComplaints(model, told)] };
 }
 
 function withHints(known: Proposal): Proposal {

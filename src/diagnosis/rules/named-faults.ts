@@ -1,3 +1,4 @@
+import { toldMs } from '../absences/told-duration.ts';
 import type { Observation } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
 import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
@@ -108,6 +109,24 @@ const FAULTS: readonly StatedFault[] = [
     title: (who) => `${who} sees effects before their causes`,
   },
   {
+    pattern: 'split-brain',
+    signals: ['rival-leaders'],
+    atLeast: 1,
+    standsAlone: true,
+    strength: [0.7, 0.9],
+    title: (who) => `${who} finds two active where only one may be`,
+    unless: (seen, model) => isNotice(seen) || isAfterReturn(seen, model),
+  },
+  {
+    pattern: 'clock-skew',
+    signals: ['clock-set-back'],
+    atLeast: 1,
+    toldOnce: true,
+    strength: [0.55, 0.8],
+    title: (who) => `the clock of ${who} was set back`,
+    unless: (seen) => (toldMs(seen) ?? SET_BACK_MS) < SET_BACK_MS,
+  },
+  {
     pattern: 'vote-manipulation',
     signals: ['double-vote'],
     atLeast: 1,
@@ -172,8 +191,17 @@ const FAULTS: readonly StatedFault[] = [
 /** Four letters of another protocol, read as a length, make more than this: a scanner sends such. */
 const NO_LENGTH = 2 ** 28;
 const SLOW_MS = 250;
+/** Clocks are trimmed by less all the time. */
+const SET_BACK_MS = 100;
 /** Locks are waited for all the time; not for so long. */
 const LONG_WAIT_MS = 5_000;
+
+const PROBED_MS = 15_000;
+
+/** One that is back from a crash is found with the traces of what it ran before. */
+function isAfterReturn({ timeMs }: Observation, { crashes }: ClusterModel): boolean {
+  return crashes.some(({ toMs }) => toMs !== undefined && timeMs >= toMs && timeMs <= toMs + PROBED_MS);
+}
 
 /** Who dies, by the word of its supervisor: `shop at kubelet`. */
 function diesUnder(who: string, episode: readonly Observation[]): string {

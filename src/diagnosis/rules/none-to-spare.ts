@@ -13,7 +13,7 @@ const AT_LEAST = 4;
 const BORDER_MS = 10_000;
 
 /**
- * One member is stopped in order, all others run, and for all that time they say that too few are left: the settings
+ * Members are stopped in order, all others run, and for all that time they say that too few are left: the settings
  * (copies that must be in sync, synchronous standbys) leave none to spare. A planned stop excuses no such outage.
  */
 export function noneToSpare(model: ClusterModel): Hypothesis[] {
@@ -24,8 +24,8 @@ export function noneToSpare(model: ClusterModel): Hypothesis[] {
     const isOtherAway = [...model.crashes, ...model.pauses].some(({ fromMs, toMs }) =>
       overlap({ startMs: fromMs, endMs: toMs }, { startMs, endMs }, 0),
     );
-    const [stopped, ...more] = stoppedThroughout(model, startMs, endMs);
-    return stopped && more.length === 0 && !isOtherAway ? outageOf(model, stopped, episode) : [];
+    const stopped = stoppedThroughout(model, startMs, endMs);
+    return stopped.length > 0 && !isOtherAway ? outageOf(model, stopped, episode) : [];
   });
 }
 
@@ -42,24 +42,28 @@ function stoppedThroughout({ lives }: ClusterModel, fromMs: number, toMs: number
 
 function outageOf(
   { input }: ClusterModel,
-  { node, endBy, endMs }: Life,
+  stopped: readonly Life[],
   episode: readonly Observation[],
 ): Hypothesis {
   const sayers = distinct(episode.map(({ observer }) => observer));
   const firsts = sayers.flatMap((sayer) => episode.find(({ observer }) => observer === sayer) ?? []);
-  const startMs = episode[0]?.timeMs ?? endMs;
-  const move = `see why the others cannot do without ${node.name} (copies that must be in sync, synchronous standbys, members that are listed and do not run)`;
+  const nodes = distinct(stopped.map(({ node }) => node));
+  const who = listNames(nodes);
+  const were = nodes.length > 1 ? 'were' : 'was';
+  const stoppedMs = Math.max(...stopped.map(({ endBy, endMs }) => endBy?.timeMs ?? endMs));
+  const startMs = episode[0]?.timeMs ?? stoppedMs;
+  const move = `see why the others cannot do without ${who} (copies that must be in sync, synchronous standbys, members that are listed and do not run)`;
   return {
     pattern: 'quorum-loss',
-    culprits: [node],
-    nodes: distinct([node], sayers),
+    culprits: nodes,
+    nodes: distinct(nodes, sayers),
     startMs,
     endMs: endOfTrouble(input, episode),
-    title: `too few were left while ${node.name} was stopped`,
-    summary: `${node.name} was stopped in order at ${clock(endBy?.timeMs ?? endMs)}. ${listNames(sayers)} said ${during(startMs, episode.at(-1)?.timeMs ?? startMs)} that too few members or copies were there, though no other is known to have been away.`,
-    firstMove: { lasting: `start ${node.name} again; then ${move}`, over: move },
-    proofs: [...firsts.map((seen) => proofOf(seen, 5)), ...(endBy ? [proofOf(endBy, 5)] : [])],
+    title: `too few were left while ${who} ${were} stopped`,
+    summary: `${who} ${were} stopped in order at ${clock(stoppedMs)}. ${listNames(sayers)} said ${during(startMs, episode.at(-1)?.timeMs ?? startMs)} that too few members or copies were there, though no other is known to have been away.`,
+    firstMove: { lasting: `start ${who} again; then ${move}`, over: move },
+    proofs: [...firsts, ...stopped.flatMap(({ endBy }) => endBy ?? [])].map((seen) => proofOf(seen, 5)),
     support: countOf(episode),
-    strength: 0.8,
+    strength: 0.86,
   };
 }

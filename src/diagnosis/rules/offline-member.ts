@@ -93,6 +93,7 @@ function cutOff(
   const startMs = episode[0]?.timeMs ?? 0;
   const endMs = episode.at(-1)?.timeMs ?? startMs;
   const span = `From ${clock(startMs)} to ${clock(endMs)} ${node.name}`;
+  const onlyWaited = episode.every(({ signal }) => signal === 'request-timeout');
   const others =
     fellows.length === 0
       ? 'while no log tells of another node that was gone'
@@ -103,12 +104,13 @@ function cutOff(
     nodes: [node],
     startMs,
     endMs,
-    title: atWork ? `${node.name} did not reach one of those it calls` : `${node.name} was cut off`,
+    title: atWork ? `${node.name} got no answer from one of those it calls` : `${node.name} was cut off`,
     summary: atWork
-      ? `${span} waited in vain for answers, of whom it does not say, and did other work, ${others}.`
+      ? `${span} waited in vain for answers, of whom it does not say, and did other work, ${others}.${onlyWaited ? ' No connection failed: a slow server that it alone calls looks the same as a broken link.' : ''}`
       : `${span} got no answer from anybody, ${others}.`,
     proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
     support: episode.length,
     strength: STRENGTH,
+    ...(atWork && onlyWaited && { guessed: true }),
   };
 }

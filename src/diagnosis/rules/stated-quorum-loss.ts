@@ -122,8 +122,11 @@ function lossOf(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   const away = [...model.crashes, ...model.pauses].filter(
     ({ fromMs, toMs = last.timeMs }) => fromMs <= first.timeMs && toMs >= first.timeMs,
   );
+  const stopped = model.input.nodes.filter((node) => model.isExcused(node, first.timeMs));
   const gone = distinct(
-    lost.length > 0 ? lost.flatMap(({ subjects }) => subjects) : away.map(({ node }) => node),
+    lost.length > 0
+      ? lost.flatMap(({ subjects }) => subjects)
+      : [...away.map(({ node }) => node), ...stopped],
   ).filter((node) => !sayers.includes(node));
   const count = countOf(episode);
   const said = count === 1 ? 'One record says so' : `${count} records say so`;

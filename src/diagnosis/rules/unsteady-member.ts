@@ -25,7 +25,7 @@ const APART_MS = 3_600_000;
  */
 export function unsteadyMember(model: ClusterModel): Hypothesis[] {
   return model.input.directory.nodes
-    .filter((node) => !hasLog(model, node) || outagesOf(model, node) >= LOSSES)
+    .filter((node) => !hasLog(model, node) || outagesOf(model, node) >= LOSSES || isOnlyLost(model, node))
     .flatMap((node) => seriesOf(model, node).flatMap((series) => flapping(model, node, series) ?? []));
 }
 
@@ -36,6 +36,15 @@ function outagesOf({ outages }: ClusterModel, node: Node): number {
   return outages.filter(({ edges }) =>
     edges.every(({ observer, subject }) => observer === node || subject === node),
   ).length;
+}
+
+/** Whether a node is missed and misses nobody, as a server behind a balancer: the testimony of one end is all there is. */
+function isOnlyLost({ outages }: ClusterModel, node: Node): boolean {
+  const edges = outages.flatMap(({ edges }) => edges);
+  return (
+    edges.length > 0 &&
+    edges.every(({ observer, subject }) => subject === node && observer.family !== node.family)
+  );
 }
 
 /** Losses with a return between, as one observer tells them: `[lost, back, lost, back, lost]`. */

@@ -11,17 +11,19 @@ const works = (fromS: number, toS: number): string =>
 const TOO_FEW =
   'ERROR The size of the current ISR Set(1, 2) is insufficient to satisfy the min.isr requirement of 3';
 
+const STOPPED = log4j(
+  starts(0),
+  works(2, 58),
+  '59 INFO Terminating process due to signal SIGTERM\n60 INFO shut down completed',
+  starts(100),
+  works(102, 140),
+);
+
 /** Three brokers, of which the third is stopped in order for 40 s. */
 const brokers = (said: string): Logs => ({
   'broker1.log': log4j(starts(0), works(2, 140), said),
   'broker2.log': log4j(starts(0), works(2, 140)),
-  'broker3.log': log4j(
-    starts(0),
-    works(2, 58),
-    '59 INFO Terminating process due to signal SIGTERM\n60 INFO shut down completed',
-    starts(100),
-    works(102, 140),
-  ),
+  'broker3.log': STOPPED,
 });
 
 export const noneToSpare: RuleCases = {
@@ -33,6 +35,13 @@ export const noneToSpare: RuleCases = {
       culprits: ['broker3'],
       startS: 60,
       logs: brokers(every(2, 60, 100, TOO_FEW)),
+    },
+    {
+      name: 'writes are refused for as long as two are',
+      pattern: 'quorum-loss',
+      culprits: ['broker2', 'broker3'],
+      startS: 60,
+      logs: { ...brokers(every(2, 60, 100, TOO_FEW)), 'broker2.log': STOPPED },
     },
   ],
   quiet: [

@@ -20,6 +20,18 @@ const bridged = (...lost: number[]): Record<string, string> => ({
   'north.log': hashicorp('0 broker version 2.0 starting', every(1, 2, 240, 'stored reading #')),
 });
 
+/** A balancer whose check of a server times out, and passes four seconds later. */
+const balanced = (...lost: number[]): Record<string, string> => ({
+  'lb1.log': hashicorp(
+    every(1, 0, 200, 'passed a request on'),
+    ...lost.map(
+      (second) => `${second} Server office/web2 is DOWN, reason: Layer7 timeout
+        ${second + 4} Server office/web2 is UP, reason: Layer7 check passed`,
+    ),
+  ),
+  'web2.log': hashicorp(every(1, 0, 200, 'served a page')),
+});
+
 export const unsteadyMember: RuleCases = {
   patterns: ['membership-flapping'],
   fires: [
@@ -37,8 +49,16 @@ export const unsteadyMember: RuleCases = {
       startS: 60,
       logs: bridged(60, 100, 140, 180),
     },
+    {
+      name: 'a server that its balancer takes out three times while it works on',
+      pattern: 'membership-flapping',
+      culprits: ['web2'],
+      startS: 60,
+      logs: balanced(60, 76, 94),
+    },
   ],
   quiet: [
+    { name: 'a server that its balancer takes out once', logs: balanced(60) },
     { name: 'a member with a log of its own that is lost twice', logs: bridged(60, 140) },
     { name: 'lost twice in half an hour', logs: { 'a.log': log4j(work, away(300, 5), away(1_500, 60)) } },
     {
