@@ -14,13 +14,14 @@ import {
 import { dirname, join } from 'node:path';
 
 const NET = '10.90.1';
+const NAME_SERVER = `${NET}.253`;
 const HOLD = ['sh', '-c', 'mount -t proc proc /proc; echo up; exec "$@" sleep 3600', 'sh'];
 const REAP = ['env', '--ignore-signal=CHLD'];
 
-/** Starts the namespace that holds the bridge. Returns the network; `dir` is where hosts keep their files. */
-export async function startNetwork(dir) {
+/** Starts the namespace that holds the bridge. Returns the network; `dir` is where hosts keep their files; for `dns` see `shareNames`. */
+export async function startNetwork(dir, dns = false) {
   const holder = await holdNamespaces(['--net']);
-  const network = { dir, holder, hosts: new Map(), children: [] };
+  const network = { dir, dns, holder, hosts: new Map(), children: [] };
   enter(holder, ['ip', 'link', 'add', 'lab0', 'type', 'bridge']);
   enter(holder, ['ip', 'link', 'set', 'lab0', 'up']);
   return network;
@@ -62,10 +63,28 @@ export async function addHost(network, name, { own = [], copied = [], reaps = fa
   return host;
 }
 
-/** Gives every host an /etc/hosts that knows all of them. */
+/** Gives every host the names of all: in its /etc/hosts, or with `network.dns` its own alone and a name server for the rest. */
 export function shareNames(network) {
-  const lines = [...network.hosts.values()].map((host) => `${host.ip} ${host.name}`).join('\n');
-  for (const host of network.hosts.values()) mountFile(host, '/etc/hosts', `127.0.0.1 localhost\n${lines}\n`);
+  const hosts = [...network.hosts.values()];
+  const linesOf = (some) => some.map((host) => `${host.ip} ${host.name}\n`).join('');
+  if (network.dns) serveNames(network, linesOf(hosts));
+  for (const host of hosts) {
+    mountFile(host, '/etc/hosts', `127.0.0.1 localhost\n${linesOf(network.dns ? [host] : hosts)}`);
+    if (network.dns) mountFile(host, '/etc/resolv.conf', `nameserver ${NAME_SERVER}\n`);
+  }
+}
+
+/** dnsmasq on the bridge itself, where no fault hits it: a host that is cut off finds no names either. */
+function serveNames(network, lines) {
+  const file = join(network.dir, 'names');
+  writeFileSync(file, lines);
+  if (network.nameServer !== undefined) return network.nameServer.kill('SIGHUP');
+  enter(network.holder, ['ip', 'address', 'add', `${NAME_SERVER}/24`, 'dev', 'lab0']);
+  const dnsmasq = `dnsmasq --no-daemon --conf-file= --no-resolv --no-hosts --local=/#/ --addn-hosts=${file}`;
+  const argv = `--pdeathsig KILL nsenter -t ${network.holder.pid} -n -- ${dnsmasq}`.split(' ');
+  network.nameServer = spawn('setpriv', argv, { stdio: 'ignore' });
+  network.children.push(network.nameServer);
+  execFileSync('sleep', ['0.5']);
 }
 
 /** Puts a file over one of the machine's, for this host alone. */

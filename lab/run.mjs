@@ -7,7 +7,8 @@
 // Other circumstances: --before, --seconds, --after (how long the calm, the fault and the recovery last, in seconds),
 // --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs),
 // --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then),
-// --from-start (the fault is there before the first start and is never healed; see first-start.mjs).
+// --from-start (the fault is there before the first start and is never healed; see first-start.mjs),
+// --dns (hosts that know each other by name ask a name server for it).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,7 +31,7 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: Object.fromEntries([
     ...[...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
-    ['from-start', { type: 'boolean' }],
+    ...['from-start', 'dns'].map((name) => [name, { type: 'boolean' }]),
   ]),
 });
 const [systemName, wanted, target] = positionals;
@@ -117,6 +118,7 @@ function circumstancesOf({
   dead,
   pattern,
   'from-start': fromStart,
+  dns,
   ...numbers
 }) {
   if (!(noise in NOISES)) fail(`--noise takes ${Object.keys(NOISES).join(' or ')}`);
@@ -158,7 +160,7 @@ async function injectAndHeal(lab, scenario) {
 async function startCleanNetwork() {
   const dir = mkdtempSync(join(tmpdir(), 'lab-'));
   execFileSync('chmod', ['755', dir]);
-  const network = await startNetwork(dir);
+  const network = await startNetwork(dir, values.dns);
   process.on('exit', () => {
     stopNetwork(network);
     rmSync(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });

@@ -153,7 +153,7 @@ mitigations:
   - undo the last change of the zone or of service discovery
   - keep caches with sensible lifetimes and more than one resolver
 advice:
-  lasting: ask the resolver and the authority directly for the name in these lines (dig), to see which one fails; the fault shows on <node>
+  lasting: from <node>, ask the resolver and the authority directly for the name in these lines (dig), to see which one fails; if neither answers, ping a peer by its address, for a machine that is cut off finds no names either
   over:
     - find what changed at <time> in the resolver, the zone or service discovery; the fault showed on <node>
     - keep caches with sensible lifetimes and more than one resolver

@@ -1709,6 +1709,7 @@
   about: either
   phrases:
     any:
+      - '{can''t|cannot} resolve <word> host'
       - 'lookup <peer> on <any> {dial udp|dial tcp|read udp|write udp}'
       - 'no such host'
       - '{could not|cannot|can''t|unable to|failed to} resolve host'
@@ -1783,6 +1784,7 @@
     - '{shipping|billing|postal|email} address lookup failed'
   cases:
     says:
+      - 'master connection module: can''t resolve master host/port (master:9420)'
       - 'defer (-36): host lookup for mx2 did not complete (DNS timeout?)'
       - 'dial tcp: lookup db.internal on 10.0.0.10:53: no such host'
       - 'getaddrinfo ENOTFOUND payments.svc.cluster.local'

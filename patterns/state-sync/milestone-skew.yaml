@@ -121,6 +121,11 @@ mitigations:
   - enter barriers under conditions that are the same everywhere (step number, never a local clock)
   - give every barrier a timeout that names who is missing
   - mark a milestone as reached only when every part of it is confirmed
+advice:
+  lasting: find the party that <node> waits for, by the last step that each has logged, and take its stack before stopping all
+  over:
+    - find the party that <node> waited for at <time>, by the last step that each has logged
+    - give every barrier a timeout that names who is missing
 verify:
   - all parties name the same phase, and the barrier opens
   - 'parties that skipped a step to get by: what the step should have made'

@@ -1,6 +1,7 @@
 import { buildModel } from './build-model.ts';
 import type { Case } from './case.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
+import { cutFromNames } from './links/cut-from-names.ts';
 import { untilBack } from './links/until-back.ts';
 import { loopsWithDamage } from './ranking/loops-with-damage.ts';
 import { ofPlannedStop } from './ranking/of-planned-stop.ts';
@@ -21,7 +22,10 @@ export interface Proposal {
 export function propose(input: Case): Proposal {
   const model = buildModel(input);
   const ruled = RULES.flatMap((rule) => rule(model)).filter(({ proofs }) => proofs.length > 0);
-  const hypotheses = [...untilBack(model, loopsWithDamage(ruled)), ...failingUpstreams(model, ruled)];
+  const hypotheses = [
+    ...untilBack(model, cutFromNames(model, loopsWithDamage(ruled))),
+    ...failingUpstreams(model, ruled),
+  ];
   return {
     input,
     model,

@@ -65,6 +65,7 @@ describe.each([
   ['node-crash', 'db.service: Main process exited, code=killed, status=9/KILL'],
   ['crash-loop', 'db.service: Start request repeated too quickly.'],
   ['network-partition', 'Lost at least half of the stable members, possible split brain'],
+  ['milestone-skew', 'Stalled: some ranks are waiting for remainder of ranks'],
   ['duplicate-node-id', 'Remote server has a duplicate name'],
 ])('%s, by words that healthy software does not say', (pattern, words) => {
   it('is told at one record', () =>

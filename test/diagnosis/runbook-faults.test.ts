@@ -168,3 +168,30 @@ describe('a replica that loses its master and turns to another', () => {
 
   it('has lost it, where that notices only later', () => expect(lossesIn(swapped(90))).toHaveLength(2));
 });
+
+describe('a leader that is replaced and gives way late', () => {
+  const replaced = (ofOld: string, ofNew: string): Logs => ({
+    'store1.log': java(
+      '1 INFO entering leader state\n75 INFO entering follower state',
+      every(2, 52, 74, (n) => `WARN dial tcp store${2 + (n % 2)}:7000: connect: no route to host`),
+      ofOld,
+    ),
+    'store2.log': java(
+      every(2, 50, 74, 'WARN dial tcp store1:7000: i/o timeout'),
+      '60 INFO entering leader state',
+      ofNew,
+    ),
+    'store3.log': java(every(2, 50, 74, 'WARN dial tcp store1:7000: i/o timeout')),
+  });
+  const roleOfSplit = (logs: Logs) =>
+    diagnoseLogs(logs).find(({ pattern }) => pattern === 'split-brain')?.role;
+
+  it('is a fault of its own where the new one was appointed', () =>
+    expect(roleOfSplit(replaced('', ''))).toBe('root-cause'));
+
+  it('is a consequence where the members elected the new one', () =>
+    expect(roleOfSplit(replaced('', '59 INFO entering candidate state'))).toBe('consequence'));
+
+  it('is a consequence where the old one could write nothing', () =>
+    expect(roleOfSplit(replaced('49 ERROR write failed: No space left on device', ''))).toBe('consequence'));
+});

@@ -43,6 +43,7 @@ const ONCE: Readonly<Record<string, Meaning>> = {
   'cluster-mismatch': ['cluster-id-mismatch', (who) => `${who} met a node of another cluster`],
   'id-in-use': ['duplicate-node-id', (who) => `${who} found two nodes with one id`],
   'partition-detected': ['network-partition', (who) => `${who} found the cluster split`],
+  'barrier-timeout': ['milestone-skew', (who) => `${who} waits at a barrier that others do not reach`],
 };
 
 const CALM_MS = 20_000;

@@ -4,6 +4,7 @@ import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead } from '../hypothesis.ts';
 import { type BrokenLink, endsOf, HEARD, isBetween, isMember, LEARNS, UNHEARD_MS } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
+import { unroutedEnd } from './unrouted-end.ts';
 
 /** What says that two have a connection, or had a message through it. */
 const LINKED = [
@@ -42,7 +43,7 @@ export function cutPair(
   const following = ends.filter(
     (observer) => observationsOf(model.input, FOLLOWING, { observer, ...around }).length > 0,
   );
-  if (isMissedInOtherWords(model, ends, around) || hasNoRoute(model, ends, around)) return undefined;
+  if (isMissedInOtherWords(model, ends, around) || unroutedEnd(model.input, ends, around)) return undefined;
   const shown: Observation[] = [];
   const seers = model.input.nodes.filter((third) => {
     if ([here, there].includes(machineOf(third)) || isTroubled(model, third, around)) return false;
@@ -64,18 +65,6 @@ export function cutPair(
   const isShown = shown.length > 0 && shown.every(({ timeMs }) => timeMs >= startMs);
   const kept = isShown ? 'still reached both' : 'missed neither';
   return { ends, seers, kept, shown, strength: isMutual && isLasting ? MUTUAL : 0 };
-}
-
-/** A machine finds out so late that nobody answers for an address. */
-const NO_ROUTE_AFTER_MS = 10_000;
-
-/** Whether one of two alone finds no route: its own link is down, and who has nothing to ask of it does not miss it. */
-function hasNoRoute({ input }: ClusterModel, ends: readonly Node[], around: Span): boolean {
-  const span = { ...around, toMs: around.toMs + NO_ROUTE_AFTER_MS };
-  const lost = ends.filter(
-    (observer) => observationsOf(input, ['no-route'], { observer, ...span }).length > 0,
-  );
-  return lost.length === 1;
 }
 
 const FELLOWS = 2;

@@ -4,6 +4,7 @@ import { type ClusterModel, distinct } from '../hypothesis.ts';
 import { lostMinority, OUTCAST_WORDS } from './lost-minority.ts';
 import type { Outage } from './reachability.ts';
 import { strandedIn } from './stranded-node.ts';
+import { unroutedEnd } from './unrouted-end.ts';
 
 /** Of two that lost each other, the one that lost the cluster with it, where only one did. */
 export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): Node[] {
@@ -26,7 +27,9 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
   }
   if (cover.length !== 2) return cover;
   const lost = cover.filter((one) => losses(one) > 0);
-  return lost.length === 1 ? lost : cover;
+  if (lost.length === 1) return lost;
+  const unrouted = unroutedEnd(model.input, cover, span);
+  return unrouted ? [unrouted] : cover;
 }
 
 const LINKED = ['connection-established', 'peer-reachable', 'member-joined'];

@@ -39,7 +39,7 @@ function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
     weaker.culprits.length > 0 &&
     weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
     weaker.startMs >= stronger.startMs &&
-    (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY)
+    (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY) + NOTICED_MS
   );
 }
 
@@ -64,10 +64,17 @@ const SHUTS_OUT = new Set([
 ]);
 const NOTICED_MS = 3_000;
 
+const CLEARLY_SURER = 0.15;
+
+/** One that is cut off finds no names either: only failed lookups that are clearly surer than the cut stand for it. */
+function findsNoNames(stronger: Hypothesis, weaker: Hypothesis): boolean {
+  return stronger.pattern === 'dns-failure' && stronger.strength >= weaker.strength + CLEARLY_SURER;
+}
+
 /** Whether a node seems cut off just while something else is known to keep it from the others. */
 function isShutOut(stronger: Hypothesis, weaker: Hypothesis): boolean {
   return (
-    SHUTS_OUT.has(stronger.pattern) &&
+    (SHUTS_OUT.has(stronger.pattern) || findsNoNames(stronger, weaker)) &&
     weaker.pattern === 'network-partition' &&
     weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
     weaker.startMs >= stronger.startMs - NOTICED_MS &&

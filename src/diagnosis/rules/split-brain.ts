@@ -57,7 +57,8 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     if (lost.length === 0 && !contested) return;
     if (isFenced(model, before, reign) || (harm.length === 0 && areOfTwoPrograms(model, before, reign)))
       return;
-    const isUnfit = tookNoWrites(model, deposed, reign.startMs);
+    const isUnfit =
+      tookNoWrites(model, deposed, reign.startMs) || (harm.length === 0 && wasOutvoted(model, reign));
     found.push({
       pattern: 'split-brain',
       culprits: lost.length > 0 ? [deposed] : [reign.leader],
@@ -90,6 +91,14 @@ const UNFIT_MS = 15_000;
 function tookNoWrites({ input }: ClusterModel, observer: Node, timeMs: number): boolean {
   const span = { observer, fromMs: timeMs - UNFIT_MS, toMs: timeMs + HANDOVER_MS };
   return observationsOf(input, UNFIT, span).length > 0;
+}
+
+const VOTED_MS = 15_000;
+
+/** Whether the members themselves elected the new leader: then the old one has no majority left to commit with. */
+function wasOutvoted({ input }: ClusterModel, { leader, startMs }: Reign): boolean {
+  const before = { observer: leader, fromMs: startMs - VOTED_MS, toMs: startMs };
+  return observationsOf(input, ['election-started'], before).length > 0;
 }
 
 /** Where a leader lays down its office, or names its successor as the leader. */

@@ -221,3 +221,18 @@ describe('a symptom that no line connects with a fault', () => {
     expect(beside('disk-full', 102)).toContain('disk-full');
   });
 });
+
+describe('a node that seems cut off', () => {
+  const cut = (strength: number, fromS = 50) => guess('network-partition', [b], fromS, 81, { strength });
+  const lookups = guess('dns-failure', [b], 50, 80, { strength: 0.85 });
+  const pause = guess('process-pause', [b], 50, 80, { strength: 0.8 });
+
+  it('is not, where it surely finds no names', () =>
+    expect(told(ranked(lookups, cut(0.55)))).toEqual(['dns-failure']));
+  it('is, where that is as sure as its failed lookups', () =>
+    expect(ranked(lookups, cut(0.8))).toHaveLength(2));
+  it('is not, in the moment in which it wakes', () =>
+    expect(told(ranked(pause, cut(0.6, 80.2)))).toEqual(['process-pause']));
+  it('is, where that goes on long after it woke', () =>
+    expect(ranked(pause, guess('network-partition', [b], 80.2, 110, { strength: 0.6 }))).toHaveLength(2));
+});

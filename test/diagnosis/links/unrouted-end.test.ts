@@ -1,0 +1,21 @@
+import { describe, expect, it } from 'vitest';
+import type { Observation } from '../../../src/diagnosis/case.ts';
+import { unroutedEnd } from '../../../src/diagnosis/links/unrouted-end.ts';
+import type { Node } from '../../../src/nodes/node-directory.ts';
+import { caseWith, says, speaker } from '../observe.ts';
+import { atSecond } from '../write-log.ts';
+
+const [a, b, c] = ['db1', 'db2', 'db3'].map(speaker) as [Node, Node, Node];
+const endOf = (nodes: Node[], ...said: Observation[]) =>
+  unroutedEnd(caseWith(nodes, said), [a, b], { fromMs: atSecond(50), toMs: atSecond(60) });
+
+describe('of two that lost each other', () => {
+  it('names the one that alone finds no route, though some seconds later', () =>
+    expect(endOf([a, b, c], says(66, b, 'no-route'))).toBe(b));
+
+  it('names neither where a third finds none too', () =>
+    expect(endOf([a, b, c], says(55, b, 'no-route'), says(56, c, 'no-route'))).toBeUndefined());
+
+  it('names neither where there is no third who could have missed the other', () =>
+    expect(endOf([a, b], says(55, b, 'no-route'))).toBeUndefined());
+});
