@@ -1794,6 +1794,26 @@
       - 'name = node-1 advertise = 10.0.0.1'
       - "IP address '10.0.0.9' could not be resolved: Temporary failure in name resolution"
 
+- signal: name-unknown
+  summary: A name server answered that there is no such name. So it was reached.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - '{NXDOMAIN|ENOTFOUND|EAI_NONAME}'
+      - 'no such host'
+      - 'name or service not known'
+      - 'name does not resolve'
+      - 'no address associated with hostname'
+      - 'nodename nor servname provided'
+  cases:
+    says:
+      - 'dial tcp: lookup db-2.db.shop.svc on 10.0.0.10:53: no such host'
+      - 'java.net.UnknownHostException: zk-2.zk: Name or service not known'
+    silent:
+      - 'java.net.UnknownHostException: zk-2.zk: Temporary failure in name resolution'
+      - 'dial tcp: lookup db-2 on 10.0.0.10:53: read udp 10.0.0.4:5353->10.0.0.10:53: i/o timeout'
+
 - signal: request-timeout
   summary: A request, operation, query or transaction did not complete in time.
   tone: bad

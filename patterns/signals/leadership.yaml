@@ -1833,6 +1833,7 @@
     pacemaker:
       - '{is|might be} active on <n> nodes'
   unless:
+    - 'at least two'
     - 'primary key'
     - '{prevent|avoid|allow|allows|support|supports} ... {multiple|two|more than one}'
     - 'two-primaries'
@@ -1841,6 +1842,7 @@
       - 'error: ocf resource shop might be active on 2 nodes (attempting recovery)'
       - 'level=error msg="More than one master, fix manually"'
     silent:
+      - 'ERROR a cluster needs at least two masters'
       - 'ERROR: table "orders" has more than one primary key'
       - 'WARN stepping down to prevent two leaders'
 

@@ -26,6 +26,7 @@ export function cutFromNames(model: ClusterModel, hypotheses: readonly Hypothesi
       const [node] = failed.culprits;
       const isAlone = lookups.every((other) => other.culprits[0] === node || !overlap(other, failed, 0));
       if (node === undefined || node.kind === 'nameserver' || !isAlone) return all;
+      if (wasAnswered(model, node, failed)) return all;
       const signs = signsBefore(model, node, failed.startMs);
       if (signs.length === 0) return all;
       const span = { startMs: signs[0]?.timeMs ?? failed.startMs, endMs: failed.endMs };
@@ -40,6 +41,12 @@ export function cutFromNames(model: ClusterModel, hypotheses: readonly Hypothesi
     },
     [...hypotheses],
   );
+}
+
+/** Whether its name server said that there is no such name, as of a pod that is gone: then it was reached. */
+function wasAnswered({ input }: ClusterModel, observer: Node, { startMs, endMs }: Hypothesis): boolean {
+  const span = { observer, fromMs: startMs, toMs: endMs ?? input.endMs };
+  return observationsOf(input, ['name-unknown'], span).length > 0;
 }
 
 /** The last spell of waits in vain by a node or for it before its first failed lookup, outside of starts and planned stops. */

@@ -23,6 +23,11 @@ describe('a node that finds no names', () => {
   it('has trouble with names alone where nothing came before', () =>
     expect(causesOf([NO_NAME])).toEqual([from('dns-failure', 58)]));
 
+  it('was not cut off where the name server answered', () => {
+    const unknown = NO_NAME.replaceAll('Temporary failure in name resolution', 'no such host');
+    expect(causesOf([TIMED_OUT, unknown])[0]?.pattern).toBe('dns-failure');
+  });
+
   it('has trouble with names where another finds none either', () =>
     expect(causesOf([TIMED_OUT, NO_NAME], [NO_NAME])[0]?.pattern).toBe('dns-failure'));
 });
