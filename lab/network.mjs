@@ -66,18 +66,22 @@ export async function addHost(network, name, { own = [], copied = [], reaps = fa
 /** Gives every host the names of all: in its /etc/hosts, or with `network.dns` its own alone and a name server for the rest. */
 export function shareNames(network) {
   const hosts = [...network.hosts.values()];
-  const linesOf = (some) => some.map((host) => `${host.ip} ${host.name}\n`).join('');
-  if (network.dns) serveNames(network, linesOf(hosts));
+  if (network.dns) updateNames(network);
   for (const host of hosts) {
     mountFile(host, '/etc/hosts', `127.0.0.1 localhost\n${linesOf(network.dns ? [host] : hosts)}`);
     if (network.dns) mountFile(host, '/etc/resolv.conf', `nameserver ${NAME_SERVER}\n`);
   }
 }
 
-/** dnsmasq on the bridge itself, where no fault hits it: a host that is cut off finds no names either. */
-function serveNames(network, lines) {
+const linesOf = (hosts) => hosts.map((host) => `${host.ip} ${host.name}\n`).join('');
+
+/**
+ * Has the name server know the hosts that are not `gone`; starts it if need be. It is dnsmasq on the bridge itself,
+ * where no fault hits it: a host that is cut off finds no names either.
+ */
+export function updateNames(network) {
   const file = join(network.dir, 'names');
-  writeFileSync(file, lines);
+  writeFileSync(file, linesOf([...network.hosts.values()].filter(({ gone }) => !gone)));
   if (network.nameServer !== undefined) return network.nameServer.kill('SIGHUP');
   enter(network.holder, ['ip', 'address', 'add', `${NAME_SERVER}/24`, 'dev', 'lab0']);
   const dnsmasq = `dnsmasq --no-daemon --conf-file= --no-resolv --no-hosts --local=/#/ --addn-hosts=${file}`;

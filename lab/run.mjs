@@ -8,15 +8,18 @@
 // --hit HOST (which host the fault is done to), --load N (so many loads at once; 0 for none), --noise always|sweep (see noise.mjs),
 // --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then),
 // --from-start (the fault is there before the first start and is never healed; see first-start.mjs),
-// --dns (hosts that know each other by name ask a name server for it).
+// --dns (hosts that know each other by name ask a name server for it), --containers (see containers.mjs; implies --dns),
+// --mesh (connections leave a host through a proxy; see mesh.mjs), --sidecars (they enter it through one, too).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { runAsContainers } from './containers.mjs';
 import { runFromStart } from './first-start.mjs';
 import { createLab } from './lab.mjs';
+import { startSidecars } from './mesh.mjs';
 import { startNetwork, stopNetwork } from './network.mjs';
 import { NOISES, startNoise } from './noise.mjs';
 import { whileAway } from './operations.mjs';
@@ -31,7 +34,7 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: Object.fromEntries([
     ...[...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
-    ...['from-start', 'dns'].map((name) => [name, { type: 'boolean' }]),
+    ...['from-start', 'dns', 'containers', 'mesh', 'sidecars'].map((name) => [name, { type: 'boolean' }]),
   ]),
 });
 const [systemName, wanted, target] = positionals;
@@ -77,7 +80,9 @@ async function record(out) {
   mkdirSync(join(out, 'logs'), { recursive: true });
   const network = await startCleanNetwork();
   const lab = createLab(system, together(scenarios), network, out);
+  if (values.containers) runAsContainers(lab, network);
   await system.prepare(lab);
+  if (values.mesh ?? values.sidecars) await startSidecars(network, { inbound: values.sidecars });
   await lab.scenario.setUp?.(lab);
   const { faults, upMs } = lab.scenario.fromStart
     ? await runFromStart(system, lab, loads)
@@ -119,6 +124,9 @@ function circumstancesOf({
   pattern,
   'from-start': fromStart,
   dns,
+  containers,
+  mesh,
+  sidecars,
   ...numbers
 }) {
   if (!(noise in NOISES)) fail(`--noise takes ${Object.keys(NOISES).join(' or ')}`);
@@ -160,7 +168,7 @@ async function injectAndHeal(lab, scenario) {
 async function startCleanNetwork() {
   const dir = mkdtempSync(join(tmpdir(), 'lab-'));
   execFileSync('chmod', ['755', dir]);
-  const network = await startNetwork(dir, values.dns);
+  const network = await startNetwork(dir, values.dns ?? values.containers);
   process.on('exit', () => {
     stopNetwork(network);
     rmSync(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });

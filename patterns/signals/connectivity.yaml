@@ -1071,6 +1071,7 @@
   about: peer
   phrases:
     any:
+      - '{connecting|re-connecting|reconnecting} to <peer>: EOF'
       - 'connection reset by peer'
       - 'connection closed by peer'
       - 'connection {reset|broken|unexpectedly|lost|aborted|abort|crashed|dropped|interrupted|severed|died|gone}'
@@ -1233,6 +1234,8 @@
     rdkafka:
       - 'Receive failed: Disconnected'
       - 'Broker transport failure'
+    nats:
+      - 'Router connection closed: Client Closed'
   unless:
     - '{connectionType=JVM|type=NONE}...] closed. Reason: Connection closed by the other side'
     - 'loopyWriter.run returning. connection error: desc = ...transport is closing'
@@ -1246,6 +1249,8 @@
     - 'authentication handshake failed: context canceled'
   cases:
     says:
+      - 'Error: grid: http://store3:9000 re-connecting to http://store2:9000: EOF (*errors.errorString)'
+      - '[INF] 10.0.0.3:6222 - rid:8 - Router connection closed: Client Closed'
       - 'read tcp 10.0.0.2:41122->10.0.0.1:2380: read: connection reset by peer'
       - '{"level":"error","err":{"message":"socket hang up","code":"ECONNRESET"},"msg":"request failed: socket hang up"}'
       - '2026-11-22 16:42:01 UTC [8008] FATAL:  could not connect to the primary server: server closed the connection unexpectedly'
@@ -2191,7 +2196,6 @@
       - 'connection established to <peer>'
     zookeeper:
       - 'Successfully connected to leader'
-      - 'Socket connection established'
     redis:
       - '{Master|Primary} replied to PING, replication can continue'
     nats:
@@ -2201,6 +2205,7 @@
     tarantool:
       - 'applier/<peer> I> subscribed'
   unless:
+    - 'Socket connection established...initiating session'
     - 'no connection established'
   cases:
     says:
@@ -2211,6 +2216,7 @@
       - 'INFO session establishment complete on server db1/10.0.0.1:2181'
       - 'INFO | Network connection between vm://east#2 and tcp:///10.0.0.3:61616@59324 (west) has been established.'
     silent:
+      - 'INFO Socket connection established to zk1/10.0.0.1:2181, initiating session (org.apache.zookeeper.ClientCnxn)'
       - 'could not get connection within 3 s'
       - 'connection refused'
       - 'Error: 14 UNAVAILABLE: No connection established'

@@ -195,6 +195,7 @@
     nomad:
       - 'node secret ID does not match'
   unless:
+    - '{SSLZeroReturnError|SSLEOFError}'
     - 'Vault is sealed'
     - 'authentication session abandoned'
     - '{authenticate|authentication} ... client {disconnected|closed the connection|went away}'
@@ -237,6 +238,7 @@
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
       - 'Retrying POST request to http://db2:5984/reports in 0.0 seconds due to error 401'
     silent:
+      - 'check_login failed: SSLError: HTTPSConnectionPool(host=''db1'', port=8200): (Caused by SSLError(SSLZeroReturnError(6, ''TLS/SSL connection has been closed (EOF)'')))'
       - 'check_login failed after 0.1 s: VaultDown: Vault is sealed'
       - '{"s":"I","c":"ACCESS","msg":"Failed to authenticate","attr":{"error":"AuthenticationAbandoned: Authentication session abandoned, client has likely disconnected"}}'
       - 'FATAL Unable to validate credentials inherited from the shell environment: Invalid credentials'
@@ -419,7 +421,7 @@
     - 'SSL SYSCALL error'
     - 'SSL connection has been closed unexpectedly'
     - 'shutdown while in init'
-    - 'SSL_ERROR_ZERO_RETURN'
+    - '{SSL_ERROR_ZERO_RETURN|SSLZeroReturnError|SSLEOFError}'
     - '{SSL|TLS|OpenSSL|SSL_read|SSL_write} ... {connection reset by peer|broken pipe}'
     # Said of no handshake that failed.
     - 'failed to send closeNotify alert'
@@ -439,6 +441,7 @@
       - 'javax.net.ssl.SSLHandshakeException: PKIX path building failed'
       - '10:00:06 gate: cert has expired'
     silent:
+      - 'check_login failed: SSLError: HTTPSConnectionPool(host=''db1'', port=8200): (Caused by SSLError(SSLZeroReturnError(6, ''TLS/SSL connection has been closed (EOF)'')))'
       - 'cannot get the version of member 36808deca690ee84 (Get https://kv1:7001/version: net/http: TLS handshake timeout)'
       - 'Reading from client: error:0A000126:SSL routines::unexpected eof while reading'
       - 'tls: failed to send closeNotify alert (but connection was closed anyway): write: broken pipe'

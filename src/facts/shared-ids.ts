@@ -4,9 +4,10 @@ import type { SharedIdFact } from './fact.ts';
 import { isIdName } from './field-role.ts';
 import { pairIds } from './id-pairs.ts';
 
-/** So many ids were handled by one alone before, and so many by each: who has not begun yet shares nothing. */
+/** So many ids were handled by one alone before. */
 const MIN_APART_BEFORE = 10;
-const MIN_APART_EACH = 3;
+/** And by each in so many different seconds: who has not begun yet shares nothing, and what a start sets up comes in a burst or two. */
+const MIN_SECONDS_EACH = 4;
 /** Where fewer of the ids of that time are shared, they belong to things that both speak of now and then. */
 const MIN_SHARE = 0.5;
 /** The same where the name does not tell of tasks: customers come again, to whichever instance. */
@@ -42,8 +43,8 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
   const apart = [pairs.alone(), pairIds(b, a)?.alone() ?? []].map((alone) =>
     alone.filter(({ firstMs }) => firstMs < startMs),
   );
-  if (apart.flat().length < MIN_APART_BEFORE || apart.some(({ length }) => length < MIN_APART_EACH))
-    return undefined;
+  const seconds = apart.map((alone) => new Set(alone.map(({ firstMs }) => Math.floor(firstMs / 1000))).size);
+  if (apart.flat().length < MIN_APART_BEFORE || Math.min(...seconds) < MIN_SECONDS_EACH) return undefined;
   const meanwhile = pairs.alone().filter(({ firstMs }) => firstMs >= startMs && firstMs <= endMs).length;
   const isDense =
     pairs.matched.length >=

@@ -58,8 +58,8 @@ export function addressSpeltBy(name: string): string | undefined {
   return SPELT.exec(name)?.[1]?.replaceAll('-', '.');
 }
 
-/** This machine itself, by its usual addresses; others of 127.* tell apart the nodes of a cluster on one machine. */
-const ITSELF = /^127\.0\.(?:0\.(?:0|1|11|5[34])|1\.1)$/;
+/** This machine itself, by its usual addresses (127.0.0.6 is Istio's sidecar); others of 127.* tell apart the nodes of a cluster on one machine. */
+const ITSELF = /^127\.0\.(?:0\.(?:[016]|11|5[34])|1\.1)$/;
 
 /** Whether an address names one node: not 0.0.0.0, 127.0.0.1, a network, a broadcast or a version number that looks like one. */
 export function isNodeAddress(host: string): boolean {

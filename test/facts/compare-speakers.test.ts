@@ -168,4 +168,13 @@ describe('comparing two speakers', () => {
     const apart = every(0.2, 0, 60, done).filter((_, i) => i % 2 === 0);
     expect(compare(apart, right)).toEqual([]);
   });
+
+  it('stays quiet when what each had alone came in the one burst of its start', () => {
+    const built = (seconds: number, id: string) => record(seconds, 'index built', { jobId: id });
+    const member = (name: string) => [
+      ...every(0.1, 0, 1.5, (s, i) => built(s, `${name}-${i}`)),
+      ...every(1, 20, 60, (s, i) => built(s, `j-${100 + i}`)),
+    ];
+    expect(ofKind('shared-id', compare(member('a'), member('b')))).toEqual([]);
+  });
 });

@@ -71,6 +71,9 @@ const REQUEST = /\[(?:None )?req-[0-9a-f-]{36}[^[\]]{0,200}\]/;
 const REPORTER =
   /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|reported failed by [\w.:@-]{1,80})/gi;
 
+/** `lookup db1 on 10.96.0.10:53`: the name server that was asked is not who is sought. */
+const RESOLVER = / on [\d.]{7,15}:53(?=:)(?:: \w{4,5} (?:udp|tcp) \S{1,60})?/g;
+
 /**
  * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
  * for what failed is not spoken of.
@@ -88,7 +91,8 @@ function namesIn(
   const whole = sighting.head === undefined ? sighting.text : `${sighting.head} ${sighting.text}`;
   const others = (client === undefined ? whole : withoutWord(whole, client))
     .replace(REQUEST, '')
-    .replace(REPORTER, '');
+    .replace(REPORTER, '')
+    .replace(RESOLVER, '');
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;
   if (peer !== undefined) {

@@ -59,8 +59,8 @@ const ELECTIONS = [
   'higher-term-seen',
 ];
 
-/** Nor does a member that does not reach others say so only at its start. */
-const TROUBLES = [...UNREACHABLE, 'request-failed', 'member-left'];
+/** Nor does a member that does not reach others say so only at its start; and a part's goodbye may look like its hello. */
+const TROUBLES = [...UNREACHABLE, 'request-failed', 'member-left', 'process-stopping'];
 
 /**
  * The first line of each start that a log shows. `own`: what the node states; `firstMs`: when its log begins;

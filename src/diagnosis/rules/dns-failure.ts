@@ -1,7 +1,9 @@
+import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
-import { clock } from '../wording.ts';
+import { clock, during } from '../wording.ts';
 
 const LOOKUPS: StatedFault = {
   pattern: 'dns-failure',
@@ -24,7 +26,9 @@ export function dnsFailure(model: ClusterModel): Hypothesis[] {
   const servers = model.input.nodes.filter((node) => node.kind === 'nameserver');
   return groupsOf(found).flatMap((group) => {
     const server = serverAtFault(model, servers, group);
-    return server === undefined ? group : [failureOf(model, server, group)];
+    if (server !== undefined) return [failureOf(model, server, group)];
+    const unknown = saidUnknown(model, group);
+    return unknown.length === 0 ? group : [missingName(model, group, unknown)];
   });
 }
 
@@ -110,6 +114,49 @@ function failureOf(model: ClusterModel, server: Node, group: readonly Hypothesis
       ...group.flatMap(({ proofs }) => proofs.slice(0, 4)),
       ...(back?.startBy ? [{ ...back.startBy, node: server, weight: 4 }] : []),
     ],
+    support,
+    strength: Math.max(...group.map(({ strength }) => strength)),
+  };
+}
+
+/** The answers that there is no such name, where each client of a group got one. */
+function saidUnknown(model: ClusterModel, group: readonly Hypothesis[]): Observation[] {
+  const { startMs, endMs } = spanOf(model, group);
+  const clients = group.flatMap(({ culprits }) => culprits);
+  const answers = clients.map((observer) =>
+    observationsOf(model.input, ['name-unknown'], { observer, fromMs: startMs, toMs: endMs }),
+  );
+  return answers.every(({ length }) => length > 0) ? answers.flat() : [];
+}
+
+/** The name server works, and has no such name. A client that alone is told so may ask amiss; several do not at once. */
+function missingName(
+  model: ClusterModel,
+  group: readonly Hypothesis[],
+  unknown: readonly Observation[],
+): Hypothesis {
+  const { startMs, endMs } = spanOf(model, group);
+  const clients = distinct(group.flatMap(({ culprits }) => culprits));
+  const sought = distinct(unknown.flatMap(({ subjects }) => subjects)).filter(
+    (node) => !clients.includes(node) && !isAddress(node.name),
+  );
+  const support = group.reduce((sum, one) => sum + one.support, 0);
+  const asked = observationsOf(model.input, ['dns-failure'], { fromMs: startMs, toMs: endMs });
+  const names = new Set(asked.flatMap(({ attrs }) => attrs.peer ?? []));
+  const [name = listNames(sought) || 'a name'] = names;
+  return {
+    pattern: 'dns-failure',
+    culprits: clients.length === 1 ? clients : sought,
+    nodes: distinct(group.flatMap(({ nodes }) => nodes)),
+    startMs,
+    endMs: group.some((one) => one.endMs === undefined) ? undefined : endMs,
+    title: `${listNames(clients)} cannot resolve ${Math.max(names.size, sought.length) > 1 ? 'names' : name}`,
+    summary: `${support} records ${during(startMs, endMs)} tell of failed lookups; the answer was that there is no such name. It is wrong or not registered, or its owner is down: a container or pod that does not run has no name.`,
+    firstMove: {
+      lasting: 'see whether what bears the name in these lines runs and is ready, and read its log',
+      over: `see whether what bears the name in these lines was down at ${clock(startMs)}, and read its log`,
+    },
+    proofs: group.flatMap(({ proofs }) => proofs.slice(0, group.length > 1 ? 2 : undefined)),
     support,
     strength: Math.max(...group.map(({ strength }) => strength)),
   };

@@ -52,7 +52,7 @@ function choiceOf(model: ClusterModel, lost: Observation): Observation[] {
   const others = observationsOf(model.input, ['quorum-lost', 'leader-lost'], span).filter(
     (seen) => isFellow(seen.observer) && (seen.signal === 'quorum-lost' || looksInVain(model, seen)),
   );
-  if (others.length > 0) return [];
+  if (others.length > 0 || isNeeded(model, lost)) return [];
   return observationsOf(model.input, ['leader-elected', 'role-primary'], span).filter(
     (seen) =>
       isFellow(seen.observer) &&
@@ -61,6 +61,13 @@ function choiceOf(model: ClusterModel, lost: Observation): Observation[] {
       !seen.subjects.includes(lost.observer) &&
       !model.isForming(seen.observer, seen.timeMs),
   );
+}
+
+/** Whether so many fellows are dead that the rest are no majority without it: whoever was chosen, was with its vote. */
+function isNeeded(model: ClusterModel, { observer, timeMs }: Observation): boolean {
+  const members = model.input.nodes.filter(({ family }) => family === observer.family);
+  const dead = members.filter((node) => isDead(model, node, timeMs)).length;
+  return dead > 0 && (members.length - dead - 1) * 2 <= members.length;
 }
 
 /** What two or more fellows said of the leader that they still have: none of them misses one, or is away, meanwhile. */

@@ -14,7 +14,7 @@ describe('trouble from the first record to the last', () => {
     const logs = { 'news.log': app('news', lookups(1, 120)), 'store.log': app('store', slowDisk) };
     expect(told(logs)).toEqual(['root-cause slow-disk store', 'background dns-failure news']);
     expect(diagnoseLogs(logs)[1]).toMatchObject({
-      title: 'all the time: news cannot resolve names',
+      title: 'all the time: news cannot resolve relay.old.example',
       end: null,
     });
   });

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Observation } from '../../../src/diagnosis/case.ts';
 import { tellVanishedNames } from '../../../src/diagnosis/naming/vanished-names.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { activeBetween, caseWith, says, speaker } from '../observe.ts';
 
 const [store1, store2, store3] = [speaker('store1'), speaker('store2'), speaker('store3')];
 const ledger = speaker('ledger');
@@ -44,5 +45,45 @@ describe('names that are not found', () => {
   it('are the fault of the lookup where another software is sought, or the caller has only just begun', () => {
     expect(told([[60, store1, ledger]], [store1, store2])).toEqual(['dns-failure']);
     expect(told([[4, store1, store3]], [store1, store2])).toEqual(['dns-failure']);
+  });
+});
+
+describe('the name of a server whose log ends at second 59', () => {
+  const [shop, mail] = [speaker('shop'), speaker('mail')];
+  const lookup = (second: number, caller: Node, sought = ledger) =>
+    says(second, caller, 'dns-failure', [sought]);
+  const unknown = (second: number, caller: Node): Observation[] => {
+    const seen = lookup(second, caller);
+    return [seen, { ...seen, signal: 'name-unknown' }];
+  };
+  const reset = () => says(59.5, shop, 'connection-reset', [ledger]);
+  /** Whether no lookup is left as a failure of its own. */
+  function wentWithIt(seen: Observation[], lastS = 59): boolean {
+    const activity = new Map([shop, mail, store1].map((node) => [node, activeBetween(0, 120)]));
+    const input = caseWith([shop, mail, store1, ledger], seen, activity.set(ledger, activeBetween(0, lastS)));
+    return tellVanishedNames(input).observations.every(({ signal }) => signal !== 'dns-failure');
+  }
+
+  it('went with it where its connections were reset just before', () => {
+    expect(wentWithIt([reset(), lookup(60, shop), lookup(70, shop)])).toBe(true);
+  });
+  it('went with it where it had said goodbye', () => {
+    expect(wentWithIt([says(59, ledger, 'process-stopping'), lookup(80, shop)])).toBe(true);
+  });
+  it('went with it where the name server knows no such name just then, or says so to several', () => {
+    expect(wentWithIt(unknown(60, shop))).toBe(true);
+    expect(wentWithIt([...unknown(90, shop), ...unknown(91, mail)])).toBe(true);
+  });
+  it('did not where the server writes on', () => {
+    expect(wentWithIt([reset(), ...unknown(60, shop), ...unknown(70, mail)], 120)).toBe(false);
+  });
+  it('did not where the name server gave no answer, and nothing else tells of an end', () => {
+    expect(wentWithIt([lookup(60, shop), lookup(61, mail)])).toBe(false);
+  });
+  it('did not where the caller misses the name of one that runs, too', () => {
+    expect(wentWithIt([reset(), lookup(60, shop), lookup(61, shop, store1)])).toBe(false);
+  });
+  it('did not where the caller lost its connections as it stopped itself', () => {
+    expect(wentWithIt([says(59.4, shop, 'process-stopping'), reset(), lookup(61, shop)])).toBe(false);
   });
 });

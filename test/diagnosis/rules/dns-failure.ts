@@ -1,11 +1,13 @@
 import type { RuleCases } from '../describe-rule.ts';
 import { app } from '../everyday-logs.ts';
-import { every, syslog } from '../write-log.ts';
+import { every, service, syslog } from '../write-log.ts';
 
 // The cases are written for this test: services that look up names, beside a resolver that logs next to nothing.
 
 const fails = (from: number, to: number): string =>
   every(2, from, to, 'error "call failed" "err":"getaddrinfo EAI_AGAIN shop.internal"');
+const notFound = (name: string, from: number, to: number): string =>
+  every(2, from, to, `error "call failed" "err":"getaddrinfo ENOTFOUND ${name}"`);
 const resolver = (...blocks: string[]): string =>
   syslog('resolver')(
     '0 unbound[9:0] notice: init module 0: iterator',
@@ -28,6 +30,17 @@ export const dnsFailure: RuleCases = {
           every(2, 50, 80, 'error "call failed" "err":"getaddrinfo ENOTFOUND payments.svc.cluster.local"'),
         ),
         'cart.log': app('cart'),
+      },
+    },
+    {
+      name: 'a name that several are told does not exist, as that of the one sought',
+      pattern: 'dns-failure',
+      culprits: ['ledger'],
+      startS: 50,
+      logs: {
+        'checkout.log': app('checkout', notFound('ledger', 50, 80)),
+        'cart.log': app('cart', notFound('ledger', 51, 80)),
+        'ledger.log': app('ledger'),
       },
     },
     {
@@ -68,6 +81,21 @@ export const dnsFailure: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'the name of a container that is stopped in order and started again',
+      healthy: true,
+      logs: {
+        'checkout.log': app('checkout', notFound('ledger', 50, 62)),
+        'cart.log': app('cart', notFound('ledger', 51, 62)),
+        'ledger.log': service('ledger')(
+          '0 info "service starting"\n0.3 info "listening"',
+          every(1, 1, 48, 'info "request done" "n":#'),
+          '49 info "received SIGTERM, shutting down"',
+          '58 info "service starting"\n58.3 info "listening"',
+          every(1, 63, 120, 'info "request done" "n":#'),
+        ),
+      },
+    },
     {
       name: 'one name that was not there once',
       healthy: true,

@@ -64,6 +64,20 @@ export const leftBehind: RuleCases = {
   ],
   quiet: [
     {
+      name: 'one of three is dead, so that no leader is chosen without the member that misses its quorum',
+      logs: {
+        'mq1.log': member("70 [INF] new stream leader for 'ORDERS'"),
+        'mq2.log': member(stalled),
+        'mq3.log': hashicorp(
+          '0 [INF] broker starting',
+          '0.4 [INF] Server is ready',
+          every(1, 2, 25, '[INF] stored # messages'),
+          '110 [INF] broker starting',
+          '110.4 [INF] Server is ready',
+        ),
+      },
+    },
+    {
       name: 'both followers miss a leader that says nothing of it',
       logs: {
         'mq1.log': member(chosen(3), leaderless(61)),
