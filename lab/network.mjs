@@ -76,12 +76,12 @@ export function shareNames(network) {
 const linesOf = (hosts) => hosts.map((host) => `${host.ip} ${host.name}\n`).join('');
 
 /**
- * Has the name server know the hosts that are not `gone`; starts it if need be. It is dnsmasq on the bridge itself,
+ * Has the name server know the hosts that are not `unlisted`; starts it if need be. It is dnsmasq on the bridge itself,
  * where no fault hits it: a host that is cut off finds no names either.
  */
 export function updateNames(network) {
   const file = join(network.dir, 'names');
-  writeFileSync(file, linesOf([...network.hosts.values()].filter(({ gone }) => !gone)));
+  writeFileSync(file, linesOf([...network.hosts.values()].filter(({ unlisted }) => !unlisted)));
   if (network.nameServer !== undefined) return network.nameServer.kill('SIGHUP');
   enter(network.holder, ['ip', 'address', 'add', `${NAME_SERVER}/24`, 'dev', 'lab0']);
   const dnsmasq = `dnsmasq --no-daemon --conf-file= --no-resolv --no-hosts --local=/#/ --addn-hosts=${file}`;

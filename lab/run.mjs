@@ -9,7 +9,7 @@
 // --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then),
 // --from-start (the fault is there before the first start and is never healed; see first-start.mjs),
 // --dns (hosts that know each other by name ask a name server for it), --containers (see containers.mjs; implies --dns),
-// --mesh (connections leave a host through a proxy; see mesh.mjs), --sidecars (they enter it through one, too).
+// --probed (containers with readiness probes), --mesh (connections leave a host through a proxy; see mesh.mjs), --sidecars (they enter it through one, too).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -34,7 +34,10 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: Object.fromEntries([
     ...[...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
-    ...['from-start', 'dns', 'containers', 'mesh', 'sidecars'].map((name) => [name, { type: 'boolean' }]),
+    ...['from-start', 'dns', 'containers', 'probed', 'mesh', 'sidecars'].map((name) => [
+      name,
+      { type: 'boolean' },
+    ]),
   ]),
 });
 const [systemName, wanted, target] = positionals;
@@ -80,7 +83,7 @@ async function record(out) {
   mkdirSync(join(out, 'logs'), { recursive: true });
   const network = await startCleanNetwork();
   const lab = createLab(system, together(scenarios), network, out);
-  if (values.containers) runAsContainers(lab, network);
+  if (values.containers ?? values.probed) runAsContainers(lab, network, values);
   await system.prepare(lab);
   if (values.mesh ?? values.sidecars) await startSidecars(network, { inbound: values.sidecars });
   await lab.scenario.setUp?.(lab);
@@ -125,6 +128,7 @@ function circumstancesOf({
   'from-start': fromStart,
   dns,
   containers,
+  probed,
   mesh,
   sidecars,
   ...numbers
@@ -168,7 +172,7 @@ async function injectAndHeal(lab, scenario) {
 async function startCleanNetwork() {
   const dir = mkdtempSync(join(tmpdir(), 'lab-'));
   execFileSync('chmod', ['755', dir]);
-  const network = await startNetwork(dir, values.dns ?? values.containers);
+  const network = await startNetwork(dir, values.dns ?? values.containers ?? values.probed);
   process.on('exit', () => {
     stopNetwork(network);
     rmSync(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });

@@ -1805,6 +1805,7 @@
   about: either
   phrases:
     any:
+      - 'Host not found (authoritative)'
       - '{NXDOMAIN|ENOTFOUND|EAI_NONAME}'
       - 'no such host'
       - 'name or service not known'
@@ -1816,6 +1817,7 @@
       - 'dial tcp: lookup db-2.db.shop.svc on 10.0.0.10:53: no such host'
       - 'java.net.UnknownHostException: zk-2.zk: Name or service not known'
     silent:
+      - 'Could not find address for db-2:27017: SocketException: Host not found (non-authoritative), try again later'
       - 'java.net.UnknownHostException: zk-2.zk: Temporary failure in name resolution'
       - 'dial tcp: lookup db-2 on 10.0.0.10:53: read udp 10.0.0.4:5353->10.0.0.10:53: i/o timeout'
 

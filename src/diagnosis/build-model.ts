@@ -23,6 +23,7 @@ import { forgiveNewcomers } from './naming/forgive-newcomers.ts';
 import { forgiveRedirects } from './naming/forgive-redirects.ts';
 import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
+import { nameByRecord } from './naming/name-by-record.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
 import { nameInstances } from './naming/name-instances.ts';
@@ -56,6 +57,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameInstances,
   nameOpaqueIds,
   nameOnlyFellow,
+  nameByRecord,
   tellVanishedNames,
   tellListedChanges,
   tellLateTimeouts,

@@ -74,6 +74,18 @@ describe('the name of a server whose log ends at second 59', () => {
     expect(wentWithIt(unknown(60, shop))).toBe(true);
     expect(wentWithIt([...unknown(90, shop), ...unknown(91, mail)])).toBe(true);
   });
+  it('went with its readiness where it was waited for in vain before: that is no refusal', () => {
+    const seen = [says(55, shop, 'request-timeout', [ledger]), ...unknown(62, shop)];
+    const { observations } = tellVanishedNames(caseWith([shop, ledger], seen));
+    expect(observations.map(({ signal }) => signal)).toEqual([
+      'request-timeout',
+      'peer-unreachable',
+      'name-unknown',
+    ]);
+  });
+  it('did not where one caller alone waited for it, and then got no answer from the name server', () => {
+    expect(wentWithIt([says(55, shop, 'request-timeout', [ledger]), lookup(62, shop)], 120)).toBe(false);
+  });
   it('did not where the server writes on', () => {
     expect(wentWithIt([reset(), ...unknown(60, shop), ...unknown(70, mail)], 120)).toBe(false);
   });
