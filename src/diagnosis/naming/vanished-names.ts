@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
-import { episodesOf } from '../stated-fault.ts';
+import { troublesOf } from '../stated-fault.ts';
 import { type Search, whyUnlisted } from './why-unlisted.ts';
 
 const NEAR_MS = 30_000;
@@ -23,6 +23,7 @@ export function tellVanishedNames(input: Case): Case {
   }
   if (told.size === 0) return input;
   const inVain = lookups.filter((seen) => !told.has(seen) && soughtBy(seen).length > 0);
+  const ofAway = [...told.values()];
   const retell = (seen: Observation): Observation => {
     const isNear = (other: Observation): boolean => Math.abs(other.timeMs - seen.timeMs) <= NEAR_MS;
     // Who misses another name as well has the fault itself.
@@ -30,7 +31,7 @@ export function tellVanishedNames(input: Case): Case {
     const own = told.get(seen);
     if (own !== undefined) return own;
     // A lookup that names nobody is of the only name that is missed, unless it is by the bearer of that name.
-    const like = inVain.some(isNear) ? undefined : [...told.values()].find(isNear);
+    const like = inVain.some(isNear) ? undefined : ofAway.find(isNear);
     return like === undefined || like.subjects.includes(seen.observer)
       ? seen
       : { ...seen, signal: like.signal };
@@ -47,7 +48,7 @@ function searchesOf(lookups: readonly Observation[]): Search[] {
     const others = lookups.filter(
       (seen) => !isOfIt(seen) && soughtBy(seen).length > 0 && seen.observer !== sought,
     );
-    return episodesOf(lookups.filter(isOfIt), NEAR_MS).map((spell) => {
+    return troublesOf(lookups.filter(isOfIt), NEAR_MS).map((spell) => {
       const [fromMs, toMs] = [spell[0]?.timeMs ?? 0, spell.at(-1)?.timeMs ?? 0];
       const isOnlyName = !others.some(({ timeMs }) => timeMs >= fromMs - NEAR_MS && timeMs <= toMs + NEAR_MS);
       return { sought, lookups: spell, fromMs, toMs, isOnlyName };

@@ -67,6 +67,11 @@ describe('the name of a server whose log ends at second 59', () => {
   it('went with it where its connections were reset just before', () => {
     expect(wentWithIt([reset(), lookup(60, shop), lookup(70, shop)])).toBe(true);
   });
+  it('stays gone while a caller asks again at a slow pace', () => {
+    expect(wentWithIt([reset(), ...[60, 120, 180, 240, 300].map((second) => lookup(second, shop))])).toBe(
+      true,
+    );
+  });
   it('went with it where it had said goodbye', () => {
     expect(wentWithIt([says(59, ledger, 'process-stopping'), lookup(80, shop)])).toBe(true);
   });
