@@ -45,12 +45,12 @@ export function whyUnlisted(input: Case, search: Search): 'ended' | 'unready' | 
   if (endsWithStart(input, search, lives)) return 'ended';
   const last = lives.findLast(({ startMs }) => startMs <= fromMs);
   if (last !== undefined && hadEnded(last, fromMs) && !wrote(last.endMs + MOMENT_MS)) return 'ended';
-  const isOfIt = seekersOf(search).length > 1 || (isOnlyName && toldUnknown(input, search).length > 0);
-  if (isOfIt && isOnlyName && wasInTrouble(input, search)) return 'unready';
+  // Calls also time out where the name server is silent: only its answer shows that the name was taken away.
+  if (isOnlyName && toldUnknown(input, search).length > 0 && wasInTrouble(input, search)) return 'unready';
   const isNew = last?.startBy !== undefined && fromMs - last.startMs < FOUND_AT_FIRST_MS;
   if (isNew || wrote(fromMs + MOMENT_MS, toMs - MOMENT_MS)) return undefined;
   const isGone =
-    ((isOnlyName || isOfIt) && wasLost(input, search)) ||
+    ((isOnlyName || seekersOf(search).length > 1) && wasLost(input, search)) ||
     (!isSeenWell(input, search) &&
       ((isOnlyName && wentWithItsLog(input, search)) ||
         (isSoughtByFellow(input, search) && !wrote(fromMs - SILENT_MS, toMs - MOMENT_MS))));

@@ -88,8 +88,9 @@ describe('the name of a server whose log ends at second 59', () => {
       'name-unknown',
     ]);
   });
-  it('did not where one caller alone waited for it, and then got no answer from the name server', () => {
-    expect(wentWithIt([says(55, shop, 'request-timeout', [ledger]), lookup(62, shop)], 120)).toBe(false);
+  it('did not where callers waited for it, and then got no answer from the name server', () => {
+    const waited = says(55, shop, 'request-timeout', [ledger]);
+    expect(wentWithIt([waited, lookup(62, shop), lookup(63, mail)], 120)).toBe(false);
   });
   it('did not where the server writes on', () => {
     expect(wentWithIt([reset(), ...unknown(60, shop), ...unknown(70, mail)], 120)).toBe(false);
