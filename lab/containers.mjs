@@ -1,16 +1,18 @@
 // Hosts as containers of Docker or pods of a StatefulSet: one in which nothing runs has no name and no address.
 // Its peers then get no refusal, but "no such host" or no answer at all.
 // With `probed`, one that stands still or is cut off loses its name too after a while, as a pod that is not ready.
+// With `moving`, one that is started again has another address, as a pod always has.
 import { readFileSync } from 'node:fs';
-import { pidsOn, run, updateNames } from './network.mjs';
+import { moveHost, pidsOn, run, updateNames } from './network.mjs';
 
 const LOOK_MS = 300;
 /** Three probes, two seconds apart, have failed. */
 const NOT_READY_MS = 6000;
 
 /** From now on a host that was started leaves the network when its last process ends, and joins it with the next. */
-export function runAsContainers(lab, network, { probed }) {
+export function runAsContainers(lab, network, { probed, moving }) {
   const started = new Set();
+  const hasRun = new Set();
   const waiting = Object.keys(lab.scenario.startDelays ?? {});
   const setListed = (host, listed) => {
     if (!host.unlisted === listed) return;
@@ -28,6 +30,12 @@ export function runAsContainers(lab, network, { probed }) {
   lab.startHost = async (host) => {
     for (const late of waiting.splice(0)) setGone(lab.host(late), true);
     started.delete(host);
+    if (moving && hasRun.has(host) && pidsOn(host).length === 0) {
+      setGone(host, true);
+      moveHost(host);
+      lab.say(`${host.name} has the address ${host.ip}`);
+    }
+    hasRun.add(host);
     setGone(host, false);
     await startHost(host);
     await lab.sleep(LOOK_MS / 1000);

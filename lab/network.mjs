@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path';
 
 const NET = '10.90.1';
 const NAME_SERVER = `${NET}.253`;
+const FIRST_SPARE = 100;
 const HOLD = ['sh', '-c', 'mount -t proc proc /proc; echo up; exec "$@" sleep 3600', 'sh'];
 const REAP = ['env', '--ignore-signal=CHLD'];
 
@@ -61,6 +62,16 @@ export async function addHost(network, name, { own = [], copied = [], reaps = fa
     run(host, ['mount', '--bind', mine, path]);
   }
   return host;
+}
+
+/** Gives a host an address that none has had. The name server knows of it after `updateNames`. */
+export function moveHost(host) {
+  const { network, name } = host;
+  network.moves = (network.moves ?? 0) + 1;
+  run(host, ['ip', 'address', 'flush', 'dev', 'eth0']);
+  host.ip = `${NET}.${FIRST_SPARE + network.moves}`;
+  run(host, ['ip', 'address', 'add', `${host.ip}/24`, 'dev', 'eth0']);
+  writeFile(host, '/etc/hosts', `127.0.0.1 localhost\n${host.ip} ${name}\n`);
 }
 
 /** Gives every host the names of all: in its /etc/hosts, or with `network.dns` its own alone and a name server for the rest. */

@@ -9,7 +9,8 @@
 // --stopped HOST or --dead HOST (another host that is away since before the fault), --pattern SLUG (what the fault amounts to then),
 // --from-start (the fault is there before the first start and is never healed; see first-start.mjs),
 // --dns (hosts that know each other by name ask a name server for it), --containers (see containers.mjs; implies --dns),
-// --probed (containers with readiness probes), --mesh (connections leave a host through a proxy; see mesh.mjs), --sidecars (they enter it through one, too).
+// --probed (containers with readiness probes), --moving (containers that come back with another address),
+// --mesh (connections leave a host through a proxy; see mesh.mjs), --sidecars (they enter it through one, too).
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -20,6 +21,7 @@ import { runAsContainers } from './containers.mjs';
 import { runFromStart } from './first-start.mjs';
 import { createLab } from './lab.mjs';
 import { startSidecars } from './mesh.mjs';
+import { NAME_SERVER_FAULTS } from './names.mjs';
 import { startNetwork, stopNetwork } from './network.mjs';
 import { NOISES, startNoise } from './noise.mjs';
 import { whileAway } from './operations.mjs';
@@ -34,12 +36,13 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: Object.fromEntries([
     ...[...NUMBERS, 'hit', 'noise', 'stopped', 'dead', 'pattern'].map((name) => [name, { type: 'string' }]),
-    ...['from-start', 'dns', 'containers', 'probed', 'mesh', 'sidecars'].map((name) => [
+    ...['from-start', 'dns', 'containers', 'probed', 'moving', 'mesh', 'sidecars'].map((name) => [
       name,
       { type: 'boolean' },
     ]),
   ]),
 });
+const inContainers = values.containers ?? values.probed ?? values.moving;
 const [systemName, wanted, target] = positionals;
 if (target === undefined) {
   await list();
@@ -50,16 +53,23 @@ if (wanted === 'all') process.exit(recordAll());
 const { load: loads = 1, ...circumstances } = circumstancesOf(values);
 const scenarios = wanted
   .split(',')
-  .map((name) => ({ ...(system.scenarios[name] ?? failUnknown(name)), ...circumstances }))
+  .map((name) => ({
+    ...(system.scenarios[name] ?? NAME_SERVER_FAULTS[name] ?? failUnknown(name)),
+    ...circumstances,
+  }))
   .map((scenario) => ((values.stopped ?? values.dead) ? whileAway(scenario, values) : scenario));
 await record(resolve(target));
 process.exit(0);
 
 async function list() {
-  for (const file of readdirSync(SYSTEMS)) {
-    const { name, packages, scenarios } = await load(file.replace('.mjs', ''));
-    process.stdout.write(`${name} (${packages.join(', ')})\n  ${Object.keys(scenarios).join('\n  ')}\n`);
-  }
+  const systems = await Promise.all(readdirSync(SYSTEMS).map((file) => load(file.replace('.mjs', ''))));
+  const entries = systems.map(
+    ({ name, packages, scenarios }) =>
+      `${name} (${packages.join(', ')})\n  ${Object.keys(scenarios).join('\n  ')}\n`,
+  );
+  process.stdout.write(
+    `${entries.join('')}any of them, with --dns\n  ${Object.keys(NAME_SERVER_FAULTS).join('\n  ')}\n`,
+  );
 }
 
 async function load(name) {
@@ -83,7 +93,7 @@ async function record(out) {
   mkdirSync(join(out, 'logs'), { recursive: true });
   const network = await startCleanNetwork();
   const lab = createLab(system, together(scenarios), network, out);
-  if (values.containers ?? values.probed) runAsContainers(lab, network, values);
+  if (inContainers) runAsContainers(lab, network, values);
   await system.prepare(lab);
   if (values.mesh ?? values.sidecars) await startSidecars(network, { inbound: values.sidecars });
   await lab.scenario.setUp?.(lab);
@@ -129,6 +139,7 @@ function circumstancesOf({
   dns,
   containers,
   probed,
+  moving,
   mesh,
   sidecars,
   ...numbers
@@ -172,7 +183,7 @@ async function injectAndHeal(lab, scenario) {
 async function startCleanNetwork() {
   const dir = mkdtempSync(join(tmpdir(), 'lab-'));
   execFileSync('chmod', ['755', dir]);
-  const network = await startNetwork(dir, values.dns ?? values.containers ?? values.probed);
+  const network = await startNetwork(dir, values.dns ?? inContainers);
   process.on('exit', () => {
     stopNetwork(network);
     rmSync(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
