@@ -1785,6 +1785,9 @@
     # The name of a caller is looked up by its address; most have none.
     - 'IP address <any> could not be resolved'
     - '{reverse lookup|reverse DNS|reverse mapping|PTR lookup}'
+    - 'in-addr.arpa'
+    # The program itself gave the lookup up, as one does that stops.
+    - 'lookup ... operation was canceled'
     - '{user|customer|product|display} name lookup failed'
     - '{shipping|billing|postal|email} address lookup failed'
   cases:
@@ -1798,6 +1801,8 @@
       - 'resolved host db.internal to 10.0.0.4'
       - 'name = node-1 advertise = 10.0.0.1'
       - "IP address '10.0.0.9' could not be resolved: Temporary failure in name resolution"
+      - 'lookup 9.0.0.10.in-addr.arpa. on 10.0.0.53:53: no such host'
+      - 'lookup kv-1.internal on 10.0.0.53:53: dial udp 10.0.0.53:53: operation was canceled'
 
 - signal: name-unknown
   summary: A name server answered that there is no such name. So it was reached.

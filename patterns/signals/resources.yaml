@@ -891,8 +891,9 @@
     nats:
       - 'maximum subscriptions exceeded'
   unless:
-    - '{bind|listen}(... cannot assign requested address'
-    - 'listen tcp ... cannot assign requested address'
+    # An address to listen at that is not the machine's own.
+    - '{bind|binding|listen|listening} ... cannot assign requested address'
+    - 'BindException: Cannot assign requested address'
     - 'max file descriptors [4096] for elasticsearch process is too low'
     - 'too many open connections: 0'
     - 'file descriptor limit alarm cleared'
@@ -918,6 +919,7 @@
       - '10:00:11 gate: 64 upstream_connections are not enough'
       - 'Rejected connection from /10.0.0.2, address already has the configured maximum of 40 connections.'
       - 'Error: connect EADDRNOTAVAIL 10.0.3.4:80 - Local (10.0.3.1:0)'
+      - 'dial tcp 10.0.3.4:80: connect: cannot assign requested address'
     silent:
       - 'Limiting to approx 3999 file handles (3597 sockets)'
       - '* Increased maximum number of open files to 10032 (it was originally set to 1024).'
@@ -925,6 +927,10 @@
       - '2026-12-23 05:27:40.595 UTC [20] LOG kernel file descriptor limit: 20000 (hard: 20000); max_client_conn: 100, max expected fd use: 128'
       - 'failed to accept connection: error="Raft RPC layer closed"'
       - 'Error: listen EADDRNOTAVAIL: address not available 10.0.3.4:80'
+      - 'java.net.BindException: Cannot assign requested address'
+      - 'Socket server failed to bind to 10.0.3.4:9092: Cannot assign requested address.'
+      - 'Error: bind(10.0.2.5, 143) failed: Cannot assign requested address'
+      - 'listen tcp 10.0.1.1:8300: bind: cannot assign requested address'
 
 - signal: pool-exhausted
   summary: A client waits in vain for a connection or worker from its own pool.
@@ -1506,3 +1512,25 @@
     silent:
       - 'java.lang.OutOfMemoryError: Java heap space'
       - 'No space left on device'
+
+- signal: no-socket
+  summary: The speaker's own machine gave it no socket for a call, whomever it meant to call.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{socket|socket()} ... too many open files'
+      - 'connect {EMFILE|ENFILE|EADDRNOTAVAIL}'
+      - 'connect: cannot assign requested address'
+      - 'establish a new connection: ... {too many open files|cannot assign requested address}'
+  cases:
+    says:
+      - 'dial tcp 10.0.0.3:8443: socket: too many open files'
+      - 'socket() failed (24: Too many open files) while connecting to upstream'
+      - 'Error: connect EADDRNOTAVAIL 10.0.3.4:80 - Local (10.0.3.1:0)'
+      - 'Failed to establish a new connection: [Errno 24] Too many open files'
+    silent:
+      - 'FATAL: sorry, too many clients already'
+      - 'ERR max number of clients reached'
+      - "Can't open file: './shop/orders.frm' (errno: 24 - Too many open files)"
+      - 'listen tcp 10.0.1.1:8300: bind: cannot assign requested address'

@@ -63,6 +63,7 @@ function isMereClient({ input }: ClusterModel, node: Node): boolean {
 
 /** The node a stated fact is about, as the catalogue places it. */
 export function whoseFault(model: ClusterModel, seen: Observation): Node {
+  if (gotNoSocket(model, seen)) return seen.observer;
   const about = model.input.catalogue.signals.get(seen.signal)?.about ?? 'self';
   if (about === 'self' && !isToldByClient(model, seen))
     return (
@@ -74,6 +75,15 @@ export function whoseFault(model: ClusterModel, seen: Observation): Node {
       seen.observer
     );
   return seen.subjects[0] ?? seen.observer;
+}
+
+/** Whether a call failed before it left its machine: the one that it was meant for has nothing to do with it. */
+function gotNoSocket({ input }: ClusterModel, seen: Observation): boolean {
+  if (seen.signal !== 'connections-exhausted' || quotesStatus(seen)) return false;
+  const { observer, timeMs, line } = seen;
+  return observationsOf(input, ['no-socket'], { observer, fromMs: timeMs, toMs: timeMs }).some(
+    (other) => other.line === line,
+  );
 }
 
 /** What a node suffers from for a while, and may say itself only later: its disk is full, and another knew it first. */

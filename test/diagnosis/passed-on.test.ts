@@ -112,3 +112,18 @@ describeRule('a client that is told of too few members', {
   fires: [{ name: 'no log says where it heard that', pattern: 'quorum-loss', startS: 60, logs: brokers('') }],
   quiet: [{ name: 'a member said so, and all members go on writing', logs: brokers(tooFew) }],
 });
+
+describe('a client that names its server beside a limit', () => {
+  const outOfConnections = (error: string): string[] | undefined =>
+    diagnoseLogs({
+      'shop.log': app('shop', every(2, 50, 80, `error "call failed" "err":"10.0.0.7:6379: ${error}"`)),
+      'cart.log': app('cart'),
+    }).find(({ pattern }) => pattern === 'connection-exhaustion')?.culprits;
+
+  it('has reached its own where it got no socket', () => {
+    expect(outOfConnections('socket: too many open files')).toEqual(['shop']);
+  });
+  it("tells of the server's where that answered so", () => {
+    expect(outOfConnections('ERR max number of clients reached')).toEqual(['10.0.0.7']);
+  });
+});

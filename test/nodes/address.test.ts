@@ -19,6 +19,9 @@ it('takes no part of a word, no version and no network for one', () => {
   expect(hosts('task 20261223_00011_3ukm3.1.4.7 failed')).toEqual([]);
   expect(hosts('driver v12.1.0.1 loaded, route to 10.4.0.0/16 added')).toEqual([]);
 });
+it('takes no reverse name for one', () => {
+  expect(hosts('lookup 9.1.2.10.in-addr.arpa. failed')).toEqual([]);
+});
 it('tells addresses of the open internet from those of a network of its own', () => {
   expect(['203.0.113.9', '172.32.0.1', '8.8.8.8'].filter(isPublicAddress)).toHaveLength(3);
   expect(['10.0.0.1', '172.16.0.1', '192.168.1.1', '127.0.0.1', 'db1'].filter(isPublicAddress)).toEqual([]);

@@ -1,11 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { type Observation, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
-/** What is said of a connection or a request that gets no answer. Failed lookups leave those that stand alone. */
+/** What is said of a connection or a request that gets no answer. */
 const UNANSWERED = ['connection-timeout', 'request-timeout', 'no-route', 'peer-unreachable'];
 /** Programs keep their connections and the answers of the resolver for about so long. */
 const BEFORE_MS = 45_000;
@@ -52,7 +52,6 @@ function wasAnswered({ input }: ClusterModel, observer: Node, { startMs, endMs }
 /** The last spell of waits in vain by a node or for it before its first failed lookup, outside of starts and planned stops. */
 function signsBefore(model: ClusterModel, node: Node, lookupMs: number): Observation[] {
   const { input, lives, isExcused, isForming } = model;
-  const lookups = placesOf(observationsOf(input, ['dns-failure']));
   // One that was stopped just before is missed for that, and may be back with other settings.
   const before = { observer: node, fromMs: lookupMs - BEFORE_MS, toMs: lookupMs };
   if (observationsOf(input, ['process-stopping'], before).length > 0) return [];
@@ -65,7 +64,7 @@ function signsBefore(model: ClusterModel, node: Node, lookupMs: number): Observa
   const signs = observationsOf(input, UNANSWERED, span).filter((seen) => {
     const ends = [seen.observer, ...seen.subjects];
     const isPlanned = ends.some((end) => isExcused(end, seen.timeMs) || isForming(end, seen.timeMs));
-    return ends.includes(node) && !isPlanned && !lookups.has(placeOf(seen));
+    return ends.includes(node) && !isPlanned;
   });
   return episodesOf(signs, CALM_MS).at(-1) ?? [];
 }

@@ -32,7 +32,6 @@ export function edgesOf(
   const answers = observationsOf(input, ['upstream-failed', 'overload']).filter(quotesServerError);
   const answered = placesOf(answers);
   const leavers = observationsOf(input, ['member-left']).filter(({ subjects }) => subjects.length === 0);
-  const unresolved = placesOf(observationsOf(input, ['dns-failure']));
   const edges: Edge[] = [];
   for (const seen of observationsOf(input, [...UNREACHABLE, 'partition-detected'])) {
     if (isOffTheLine(input, seen)) continue;
@@ -40,7 +39,6 @@ export function edgesOf(
     if (isExplained(seen.observer, seen.timeMs) || answered.has(placeOf(seen))) continue;
     for (const subject of seen.subjects.slice(0, 3)) {
       if (isExplained(subject, seen.timeMs)) continue;
-      if (unresolved.has(placeOf(seen)) && isAtWork(input, subject, seen.timeMs)) continue;
       if (isReadySoon(input, seen, subject) || hasLeft(leavers, seen, subject)) continue;
       if (isBetween(input, ['process-stopping'], seen, subject, STOPPED_NEAR_MS)) continue;
       if (isAnswering(answers, seen, subject) || isRefusedLogin(input, seen, subject)) continue;
@@ -52,13 +50,6 @@ export function edgesOf(
     }
   }
   return oneARecord(edges);
-}
-
-const AT_WORK_MS = 15_000;
-
-/** Whether a node goes on writing: who finds no address for it then has not lost it, but its name. */
-function isAtWork({ activity }: Case, node: Node, timeMs: number): boolean {
-  return (activity.get(node)?.count(timeMs, timeMs + AT_WORK_MS) ?? 0) > 0;
 }
 
 /** Whether it has no place on the time line: its node bears no times while others do (notes, a document beside the logs). */

@@ -9,6 +9,7 @@ const OPENING_MS = 5_000;
 /** A process that ended is back after some seconds. */
 const BACK_AT_ONCE_MS = 3_000;
 const PREAMBLE_MS = 20_000;
+const SLOW_START_MS = 60_000;
 const PREAMBLE_RECORDS = 20;
 /** What a process that has begun says before it serves may be more than what stands before a log's first banner. */
 const SETTINGS_RECORDS = 400;
@@ -23,6 +24,27 @@ export function isPreamble(
   return (
     banner.timeMs - activity.firstMs < OPENING_MS || isSettingUp(own, activity, activity.firstMs, banner)
   );
+}
+
+/**
+ * Tells whether a banner is of a kind that the log opens with. That of a slow first start stands later, but before the
+ * word that the process is ready: it counts when both come again. A helper that is started anew says the first alone.
+ */
+export function firstBannerTest(
+  lines: readonly Observation[],
+  firstMs: number,
+): (banner: Observation) => boolean {
+  const kindsBefore = (ms: number): Set<number> =>
+    new Set(lines.filter(({ timeMs }) => timeMs < ms).map(({ templateId }) => templateId));
+  const ready = lines.find(({ signal }) => signal === 'process-ready');
+  const readyMs = ready !== undefined && ready.timeMs - firstMs < SLOW_START_MS ? ready.timeMs : firstMs;
+  const [opening, slow] = [kindsBefore(firstMs + OPENING_MS), kindsBefore(readyMs)];
+  const isReadyAfter = (ms: number): boolean =>
+    lines.some(
+      ({ signal, timeMs }) => signal === 'process-ready' && timeMs >= ms && timeMs - ms < SLOW_START_MS,
+    );
+  return ({ templateId, timeMs }) =>
+    opening.has(templateId) || (timeMs > readyMs && slow.has(templateId) && isReadyAfter(timeMs));
 }
 
 /** Whether a log tells of a life before a line that looks like a start: then it does not begin with that start. */

@@ -19,6 +19,7 @@ import { HAS_RUN } from './has-run.ts';
 import { isFurtherProgram } from './is-further-program.ts';
 import { isOfSideLog } from './is-of-side-log.ts';
 import { lacksBanner } from './lacks-banner.ts';
+import { firstBannerTest } from './setting-up.ts';
 
 const SAME_START_MS = 3_000;
 /** A pause within start-up lines that makes the next line a new start. */
@@ -98,9 +99,7 @@ function clustersOf(
     FIRST_LINES_AGAIN,
     NEW_PROCESS,
   ]);
-  const openings = new Set(
-    lines.filter((seen) => seen.timeMs - firstMs < OPENING_MS).map((seen) => seen.templateId),
-  );
+  const isFirstBanner = firstBannerTest(lines, firstMs);
   const again = new Map<number, number>();
   for (const seen of lines)
     if (seen.signal === FIRST_LINES_AGAIN)
@@ -128,7 +127,7 @@ function clustersOf(
   const close = (): void => {
     const [first] = cluster;
     const begins =
-      isStart(own, cluster, openings, coarseMs, starts.at(-1)?.timeMs) ||
+      isStart(own, cluster, isFirstBanner, coarseMs, starts.at(-1)?.timeMs) ||
       isAfterDeath(own, cluster, complaints) ||
       isSinceLost(own, cluster, complaints) ||
       wasAway(cluster) ||
@@ -197,7 +196,7 @@ function beginAmid(own: readonly Observation[]): Set<string> {
 function isStart(
   own: readonly Observation[],
   cluster: readonly Observation[],
-  openings: ReadonlySet<number>,
+  isFirstBanner: (banner: Observation) => boolean,
   coarseMs: number,
   lastStartMs = 0,
 ): boolean {
@@ -218,7 +217,7 @@ function isStart(
     (seen) => seen.pid !== undefined && seen.pid > 10 && seen.pid === first.previousPid,
   );
   if (sameProcess && !again && !ended) return false;
-  if (banner && (openings.has(banner.templateId) || again || gap)) return true;
+  if (banner && (isFirstBanner(banner) || again || gap)) return true;
   if (again && beginsAnew(own, cluster, quietMs)) return true;
   if (gap && cluster.some((seen) => isOpening(own, seen))) return true;
   const ready = cluster.some((seen) => seen.signal === 'process-ready');

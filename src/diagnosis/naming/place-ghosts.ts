@@ -1,3 +1,4 @@
+import { addressesIn } from '../../nodes/address.ts';
 import { isPod } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
@@ -22,7 +23,7 @@ export interface Away {
 
 /**
  * An address that no log claims, missed exactly while one speaking node without a known address was away, is that
- * node's; a pod is called at that of its service too. Returns the case with that address's testimonies placed on the node.
+ * node's; a pod is called at that of its service too, and may have had another before. Returns the case with that address's testimonies placed on the node.
  */
 export function placeGhosts(input: Case, absences: readonly Away[]): Case {
   const places = new Map<Node, Node>();
@@ -37,8 +38,8 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
       [...byNode].filter(([, spans]) => coincides(spans, testimonies)).map(([each]) => each),
     );
     const [node] = away;
-    if (away.size === 1 && node && (node.hosts.size === 0 || mayBeServiceOf(node, testimonies)))
-      places.set(ghost, node);
+    if (away.size !== 1 || node === undefined) continue;
+    if (node.hosts.size === 0 || mayHaveAnother(input, node, testimonies)) places.set(ghost, node);
   }
   if (places.size === 0) return input;
   for (const [ghost, node] of places) input.directory.absorb(ghost, node);
@@ -51,10 +52,19 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
   return { ...input, observations };
 }
 
-/** A pod that misses an address itself may have died of that. */
-function mayBeServiceOf(node: Node, testimonies: readonly Observation[]): boolean {
+/** Whether the addresses that a node is known by are named only after a time: a pod comes back with another. */
+function hasMoved(input: Case, node: Node, sinceMs: number): boolean {
+  const first = input.observations.find(
+    ({ named, text }) => named.includes(node) && addressesIn(text).some(({ host }) => node.hosts.has(host)),
+  );
+  return first !== undefined && first.timeMs > sinceMs;
+}
+
+/** Whether a node may be sought at another address than its own. One that misses that address itself may have died of that. */
+function mayHaveAnother(input: Case, node: Node, testimonies: readonly Observation[]): boolean {
+  if (testimonies.some(({ observer }) => observer === node)) return false;
   const hasService = node.podsBeganMs !== undefined || isPod(node.name);
-  return hasService && testimonies.every(({ observer }) => observer !== node);
+  return hasService || hasMoved(input, node, testimonies[0]?.timeMs ?? 0);
 }
 
 function ghostsOf(input: Case): Map<Node, Observation[]> {

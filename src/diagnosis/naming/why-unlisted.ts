@@ -40,21 +40,15 @@ const SILENT_MS = 15_000;
 export function whyUnlisted(input: Case, search: Search): 'ended' | 'unready' | undefined {
   const { sought, fromMs, toMs, isOnlyName } = search;
   const lives = livesOf(input, sought);
-  const wrote = (sinceMs: number, untilMs = toMs): boolean =>
-    (input.activity.get(sought)?.count(sinceMs, untilMs) ?? 0) > 0;
   if (endsWithStart(input, search, lives)) return 'ended';
   const last = lives.findLast(({ startMs }) => startMs <= fromMs);
-  if (last !== undefined && hadEnded(last, fromMs) && !wrote(last.endMs + MOMENT_MS)) return 'ended';
+  if (last !== undefined && hadEnded(last, fromMs) && !wrote(input, sought, last.endMs + MOMENT_MS, toMs))
+    return 'ended';
   // Calls also time out where the name server is silent: only its answer shows that the name was taken away.
   if (isOnlyName && toldUnknown(input, search).length > 0 && wasInTrouble(input, search)) return 'unready';
   const isNew = last?.startBy !== undefined && fromMs - last.startMs < FOUND_AT_FIRST_MS;
-  if (isNew || wrote(fromMs + MOMENT_MS, toMs - MOMENT_MS)) return undefined;
-  const isGone =
-    ((isOnlyName || seekersOf(search).length > 1) && wasLost(input, search)) ||
-    (!isSeenWell(input, search) &&
-      ((isOnlyName && wentWithItsLog(input, search)) ||
-        (isSoughtByFellow(input, search) && !wrote(fromMs - SILENT_MS, toMs - MOMENT_MS))));
-  if (!isGone) return undefined;
+  if (isNew || wrote(input, sought, fromMs + MOMENT_MS, toMs - MOMENT_MS)) return undefined;
+  if (!wasLost(input, search) && !fellSilent(input, search)) return undefined;
   return last !== undefined && last.endMs > fromMs + MOMENT_MS ? 'unready' : 'ended';
 }
 
@@ -93,8 +87,10 @@ function wasInTrouble(input: Case, search: Search): boolean {
 
 const LOST = [...CLOSED, 'peer-unreachable', 'member-removed'];
 
-/** Whether others, who ran on, lost their connections to it just before its name went. */
-function wasLost(input: Case, { sought, lookups, fromMs }: Search): boolean {
+/** Whether others, who ran on, lost their connections to it just before its name went. One that misses other names too proves nothing. */
+function wasLost(input: Case, search: Search): boolean {
+  const { sought, lookups, fromMs, isOnlyName } = search;
+  if (!isOnlyName && seekersOf(search).length < 2) return false;
   const places = placesOf(lookups);
   const before = { fromMs: fromMs - MOMENT_MS, toMs: fromMs };
   const stopping = observationsOf(input, ['process-stopping'], before).map(({ observer }) => observer);
@@ -102,6 +98,18 @@ function wasLost(input: Case, { sought, lookups, fromMs }: Search): boolean {
     (seen) =>
       seen.subjects.includes(sought) && !stopping.includes(seen.observer) && !places.has(placeOf(seen)),
   );
+}
+
+/** Whether its name went with its log, or a fellow seeks it that has long been silent; and nobody finds it well. */
+function fellSilent(input: Case, search: Search): boolean {
+  const { sought, fromMs, toMs, isOnlyName } = search;
+  if (isSeenWell(input, search)) return false;
+  if (isOnlyName && wentWithItsLog(input, search)) return true;
+  return isSoughtByFellow(input, search) && !wrote(input, sought, fromMs - SILENT_MS, toMs - MOMENT_MS);
+}
+
+function wrote({ activity }: Case, node: Node, fromMs: number, toMs: number): boolean {
+  return (activity.get(node)?.count(fromMs, toMs) ?? 0) > 0;
 }
 
 /** Whether the name server itself said that there is no such name: to several, or soon after the log of that node stopped. */

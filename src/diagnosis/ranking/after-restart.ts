@@ -1,3 +1,5 @@
+import { BACK } from '../absences/absences.ts';
+import { observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, type Hypothesis } from '../hypothesis.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
@@ -6,11 +8,15 @@ import { clock } from '../wording.ts';
 const SOON_MS = 20_000;
 /** A banner is seldom the first thing that a process does. */
 const BANNER_MS = 2_000;
+/** A call to an address that nobody has is given up after half a minute. */
+const GIVEN_UP_MS = 35_000;
 /** These tell of the start themselves, or come from outside whatever was started. */
 const NO_MATTER = new Set([...AWAY, 'node-crash', 'quorum-loss', 'version-skew']);
 
 /** A root cause that begins with a planned restart of its culprit says so: what was changed is the first thing to ask. */
-export function afterRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis {
+export function afterRestart(model: ClusterModel, fault: Hypothesis): Hypothesis {
+  const { lives } = model;
+  if (fault.pattern === 'network-partition') return unreachedSinceRestart(model, fault);
   if (NO_MATTER.has(fault.pattern) || fault.background) return fault;
   const start = fault.culprits
     .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => all[i - 1]?.ending === 'orderly'))
@@ -20,5 +26,28 @@ export function afterRestart({ lives }: ClusterModel, fault: Hypothesis): Hypoth
     ...fault,
     summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it (a release, a setting, a secret).`,
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
+  };
+}
+
+/** A node that seems cut off from its restart on may only be sought at the wrong place: logs seldom tell a new address. */
+function unreachedSinceRestart({ input, lives }: ClusterModel, cut: Hypothesis): Hypothesis {
+  const [node, ...others] = cut.culprits;
+  if (node === undefined || others.length > 0) return cut;
+  const start = lives
+    .get(node)
+    ?.slice(1)
+    .find(({ startMs }) => startMs <= cut.startMs + BANNER_MS && startMs >= cut.startMs - GIVEN_UP_MS);
+  if (start?.startBy === undefined) return cut;
+  const between = observationsOf(input, BACK, { fromMs: start.startMs, toMs: cut.startMs });
+  if (between.some(({ subjects }) => subjects.includes(node))) return cut;
+  const tried = 'the one that the others try (their settings, their caches, the name server)';
+  return {
+    ...cut,
+    summary: `${cut.summary} It came with a restart of ${node.name} at ${clock(start.startMs)}: one that is back at another address looks the same.`,
+    firstMove: {
+      lasting: `compare the address that ${node.name} has since its restart with ${tried}`,
+      over: `see whether ${node.name} came back with another address than ${tried}`,
+    },
+    proofs: [...cut.proofs, ...proofOfStart(start, 3)],
   };
 }

@@ -19,8 +19,10 @@ const LOOKUPS: StatedFault = {
 const TOGETHER_MS = 20_000;
 const AWAY_BEFORE_MS = 30_000;
 const AWAY_AFTER_MS = 15_000;
+/** Several witnesses make it so sure, if one of them has tried again. */
+const SHARED = 0.75;
 
-/** Lookups that fail: the fault of the name server where one is among the logs and nothing speaks for it, else of the client. */
+/** Lookups that fail: the fault of the name server where one is among the logs and nothing speaks for it, or of none that is named where several fail at once, else of the client. */
 export function dnsFailure(model: ClusterModel): Hypothesis[] {
   const found = statedFaults(model, LOOKUPS);
   const servers = model.input.nodes.filter((node) => node.kind === 'nameserver');
@@ -28,6 +30,9 @@ export function dnsFailure(model: ClusterModel): Hypothesis[] {
     const server = serverAtFault(model, servers, group);
     if (server !== undefined) return [failureOf(model, server, group)];
     const unknown = saidUnknown(model, group);
+    const clients = clientsOf(group);
+    const missEachOther = unknown.some(({ subjects }) => subjects.some((node) => clients.includes(node)));
+    if (clients.length > 1 && (unknown.length === 0 || missEachOther)) return [sharedFailure(model, group)];
     return unknown.length === 0 ? group : [missingName(model, group, unknown)];
   });
 }
@@ -54,15 +59,63 @@ function serverAtFault(
   const { startMs, endMs } = spanOf(model, group);
   const away = servers.filter((server) => wasAway(model, server, startMs, endMs));
   if (away.length === 1) return away[0];
-  const clients = distinct(group.flatMap(({ culprits }) => culprits)).filter(
-    (node) => !servers.includes(node),
-  );
+  const clients = clientsOf(group).filter((node) => !servers.includes(node));
   if (clients.length < 2) return undefined;
   if (servers.length === 1) return servers[0];
   const silent = servers.filter(
     (server) => (model.input.activity.get(server)?.count(startMs, endMs) ?? 0) === 0,
   );
   return silent.length === 1 ? silent[0] : undefined;
+}
+
+function clientsOf(group: readonly Hypothesis[]): Node[] {
+  return distinct(group.flatMap(({ culprits }) => culprits));
+}
+
+/** What the failed lookups of a group have in common, whoever is at fault. */
+function together(
+  model: ClusterModel,
+  group: readonly Hypothesis[],
+): Omit<Hypothesis, 'culprits' | 'title' | 'summary'> {
+  const { startMs, endMs } = spanOf(model, group);
+  return {
+    pattern: 'dns-failure',
+    nodes: distinct(group.flatMap(({ nodes }) => nodes)),
+    startMs,
+    endMs: group.some((one) => one.endMs === undefined) ? undefined : endMs,
+    proofs: group.flatMap(({ proofs }) => proofs.slice(0, group.length > 1 ? 2 : undefined)),
+    support: group.reduce((sum, one) => sum + one.support, 0),
+    strength: Math.max(...group.map(({ strength }) => strength)),
+  };
+}
+
+/** Several nodes do not lose their names at one moment each for a reason of its own. */
+function sharedFailure(model: ClusterModel, group: readonly Hypothesis[]): Hypothesis {
+  const { startMs, endMs } = spanOf(model, group);
+  const all = together(model, group);
+  const clients = clientsOf(group);
+  const who = listNames(clients);
+  const name = onlyName(model, group);
+  const orBearer = name ? ` All seek ${name} alone: Docker answers so, too, while that does not run.` : '';
+  return {
+    ...all,
+    culprits: [],
+    title: `${who} cannot resolve ${name ?? 'names'}`,
+    summary: `${all.support} records ${during(startMs, endMs)} tell of failed lookups, on ${clients.length} nodes at once. That points to what they share: the name server, its records or the way to it.${orBearer}`,
+    firstMove: {
+      lasting: `${name ? `see whether ${name} runs; if so, ` : ''}look at the name server that ${who} ask (their resolv.conf names it), and read its log`,
+      over: `${name ? `see whether ${name} was down; if not, ` : ''}read the log of the name server that ${who} ask, from ${clock(startMs)} on`,
+    },
+    strength: all.support > clients.length ? Math.max(all.strength, SHARED) : all.strength,
+  };
+}
+
+/** The name that the lookups of a group seek, where they tell one and no other. */
+function onlyName(model: ClusterModel, group: readonly Hypothesis[]): string | undefined {
+  const { startMs, endMs } = spanOf(model, group);
+  const asked = observationsOf(model.input, ['dns-failure'], { fromMs: startMs, toMs: endMs });
+  const [name, ...others] = new Set(asked.flatMap(({ attrs }) => attrs.peer ?? []));
+  return others.length === 0 ? name : undefined;
 }
 
 function spanOf({ input }: ClusterModel, group: readonly Hypothesis[]): { startMs: number; endMs: number } {
@@ -88,8 +141,8 @@ function wasAway(model: ClusterModel, node: Node, startMs: number, endMs: number
 
 function failureOf(model: ClusterModel, server: Node, group: readonly Hypothesis[]): Hypothesis {
   const { startMs, endMs } = spanOf(model, group);
-  const clients = distinct(group.flatMap(({ culprits }) => culprits)).filter((node) => node !== server);
-  const support = group.reduce((sum, one) => sum + one.support, 0);
+  const clients = clientsOf(group).filter((node) => node !== server);
+  const all = together(model, group);
   const back = (model.lives.get(server) ?? [])
     .slice(1)
     .find((life) => life.startBy && life.startMs >= startMs - AWAY_BEFORE_MS);
@@ -100,22 +153,15 @@ function failureOf(model: ClusterModel, server: Node, group: readonly Hypothesis
       ? 'it wrote nothing meanwhile'
       : 'it ran on meanwhile';
   return {
-    pattern: 'dns-failure',
+    ...all,
     culprits: [server],
-    nodes: distinct(
-      [server],
-      group.flatMap(({ nodes }) => nodes),
-    ),
-    startMs,
-    endMs: group.some((one) => one.endMs === undefined) ? undefined : endMs,
+    nodes: distinct([server], all.nodes),
     title: `lookups of ${listNames(clients) || 'clients'} at ${server.name} fail`,
-    summary: `${support} lookups of ${listNames(clients) || 'clients'} failed from ${clock(startMs)} to ${clock(endMs)}. ${server.name} is the name server that they share; ${how}.`,
+    summary: `${all.support} lookups of ${listNames(clients) || 'clients'} failed from ${clock(startMs)} to ${clock(endMs)}. ${server.name} is the name server that they share; ${how}.`,
     proofs: [
       ...group.flatMap(({ proofs }) => proofs.slice(0, 4)),
       ...(back?.startBy ? [{ ...back.startBy, node: server, weight: 4 }] : []),
     ],
-    support,
-    strength: Math.max(...group.map(({ strength }) => strength)),
   };
 }
 
@@ -136,28 +182,20 @@ function missingName(
   unknown: readonly Observation[],
 ): Hypothesis {
   const { startMs, endMs } = spanOf(model, group);
-  const clients = distinct(group.flatMap(({ culprits }) => culprits));
+  const clients = clientsOf(group);
   const sought = distinct(unknown.flatMap(({ subjects }) => subjects)).filter(
     (node) => !clients.includes(node) && !isAddress(node.name),
   );
-  const support = group.reduce((sum, one) => sum + one.support, 0);
-  const asked = observationsOf(model.input, ['dns-failure'], { fromMs: startMs, toMs: endMs });
-  const names = new Set(asked.flatMap(({ attrs }) => attrs.peer ?? []));
-  const [name = listNames(sought) || 'a name'] = names;
+  const all = together(model, group);
+  const name = sought.length > 1 ? undefined : (onlyName(model, group) ?? sought[0]?.name);
   return {
-    pattern: 'dns-failure',
+    ...all,
     culprits: clients.length === 1 ? clients : sought,
-    nodes: distinct(group.flatMap(({ nodes }) => nodes)),
-    startMs,
-    endMs: group.some((one) => one.endMs === undefined) ? undefined : endMs,
-    title: `${listNames(clients)} cannot resolve ${Math.max(names.size, sought.length) > 1 ? 'names' : name}`,
-    summary: `${support} records ${during(startMs, endMs)} tell of failed lookups; the answer was that there is no such name. It is wrong or not registered, or its owner is down: a container or pod that does not run has no name.`,
+    title: `${listNames(clients)} cannot resolve ${name ?? 'names'}`,
+    summary: `${all.support} records ${during(startMs, endMs)} tell of failed lookups; the answer was that there is no such name. It is wrong or not registered, or its owner is down: a container or pod that does not run has no name.`,
     firstMove: {
       lasting: 'see whether what bears the name in these lines runs and is ready, and read its log',
       over: `see whether what bears the name in these lines was down at ${clock(startMs)}, and read its log`,
     },
-    proofs: group.flatMap(({ proofs }) => proofs.slice(0, group.length > 1 ? 2 : undefined)),
-    support,
-    strength: Math.max(...group.map(({ strength }) => strength)),
   };
 }

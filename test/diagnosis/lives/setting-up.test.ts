@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
-import { withoutSettingUp } from '../../../src/diagnosis/lives/setting-up.ts';
+import { firstBannerTest, withoutSettingUp } from '../../../src/diagnosis/lives/setting-up.ts';
 import { FIRST_LINES_AGAIN } from '../../../src/scan/unworded-sighting.ts';
 import { activeBetween, says, speaker } from '../observe.ts';
+import { atSecond } from '../write-log.ts';
 
 const node = speaker('kv1');
 const begins = (second: number, templateId: number, pid?: number): Observation =>
@@ -39,5 +40,30 @@ describe('a process that tells of itself twice before it serves', () => {
       says(second, node, 'process-ready', [], { tone: 'neutral', templateId: 1 });
     expect(left([begins(0, 1), listens(9)], [listens(8)])).toBe(1);
     expect(left([begins(0, 1), listens(40)], [listens(8)])).toBe(2);
+  });
+});
+
+describe('the banner of a slow first start', () => {
+  const ready = (second: number): Observation =>
+    says(second, node, 'process-ready', [], { tone: 'neutral', templateId: 9 });
+  const counts = (banner: Observation, others: readonly Observation[]): boolean =>
+    firstBannerTest(
+      [...others, banner].sort((a, b) => a.timeMs - b.timeMs),
+      atSecond(0),
+    )(banner);
+
+  it('tells of a start when it comes again after the process was ready', () => {
+    expect(counts(begins(90, 1), [begins(8, 1), ready(15), ready(97)])).toBe(true);
+  });
+  it("is a helper's where nobody is ready after it", () => {
+    expect(counts(begins(90, 1), [begins(8, 1), ready(15)])).toBe(false);
+  });
+  it('tells of no second start itself', () => {
+    const lines = [begins(8, 1), ready(15)];
+    expect(firstBannerTest(lines, atSecond(0))(begins(8, 1))).toBe(false);
+  });
+  it('is none where the process was ready before it, or only minutes later', () => {
+    expect(counts(begins(90, 1), [ready(2), begins(8, 1), ready(97)])).toBe(false);
+    expect(counts(begins(400, 1), [begins(8, 1), ready(200), ready(407)])).toBe(false);
   });
 });

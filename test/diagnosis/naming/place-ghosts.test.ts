@@ -6,16 +6,27 @@ import { caseWith, says } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
 /** Who is missed after placing, when an unclaimed address is missed at the given seconds. */
-function missed(seconds: readonly number[], away: [string, number, number][], known?: string): string[] {
+function missed(
+  seconds: readonly number[],
+  away: [string, number, number][],
+  known?: { address: string; namedAtS: number },
+): string[] {
   const directory = new NodeDirectory();
   const nodes = ['n1', 'n2', 'n3'].map((name) => directory.add(name, [`${name}.log`])) as [Node, Node, Node];
-  if (known) directory.addAlias(nodes[2], known);
+  if (known) directory.addAlias(nodes[2], known.address);
   const ghost = directory.atAddress('10.0.0.9', undefined);
   const input = {
-    ...caseWith(
-      nodes,
-      seconds.map((s) => says(s, nodes[0], 'connection-refused', [ghost])),
-    ),
+    ...caseWith(nodes, [
+      ...seconds.map((s) => says(s, nodes[0], 'connection-refused', [ghost])),
+      ...(known
+        ? [
+            says(known.namedAtS, nodes[2], 'process-ready', [], {
+              named: [nodes[2]],
+              text: `at ${known.address}`,
+            }),
+          ]
+        : []),
+    ]),
     directory,
   };
   const absences = away.flatMap(([name, fromS, toS]): Absence[] => {
@@ -55,7 +66,10 @@ describe('an address that no log claims', () => {
     ).toEqual(['10.0.0.9']);
   });
   it('stays a stranger where the node that was away has an address already', () => {
-    expect(missed(during, [['n3', 50, 65]], '10.0.0.3')).toEqual(['10.0.0.9']);
+    expect(missed(during, [['n3', 50, 65]], { address: '10.0.0.3', namedAtS: 1 })).toEqual(['10.0.0.9']);
+  });
+  it('is the former address of one whose own is named only since it is back', () => {
+    expect(missed(during, [['n3', 50, 65]], { address: '10.0.0.3', namedAtS: 66 })).toEqual(['n3']);
   });
   it('stays a stranger where it was missed once', () => {
     expect(missed([55], [['n3', 50, 65]])).toEqual(['10.0.0.9']);

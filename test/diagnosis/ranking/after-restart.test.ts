@@ -25,3 +25,31 @@ describe('a fault that begins with a planned restart', () => {
     expect(firstOf(...blocks)?.summary).not.toContain('planned restart');
   });
 });
+
+describe('a node that is out of reach while it runs', () => {
+  const missed = (fromS: number): string =>
+    every(2, fromS, fromS + 24, 'error "call failed" "err":"dial tcp kv3:2380: i/o timeout"');
+  const cutOf = (fromS: number, ...ofKv3: string[]) =>
+    diagnoseLogs({
+      'kv1.log': app('kv1', missed(fromS)),
+      'kv2.log': app('kv2', missed(fromS + 1)),
+      'kv3.log': app(
+        'kv3',
+        ...ofKv3,
+        every(2, fromS + 1, fromS + 24, 'error "dial tcp kv1:2380: i/o timeout"'),
+        every(2, fromS + 1, fromS + 24, 'error "dial tcp kv2:2380: i/o timeout"'),
+      ),
+    }).find(({ pattern }) => pattern === 'network-partition');
+
+  it('may have another address where that begins with its restart', () => {
+    const finding = cutOf(66, RESTART);
+    expect(finding?.summary).toContain('It came with a restart of kv3 at 10:01:01');
+    expect(finding?.recommendations[0]).toContain('address');
+  });
+  it.each([
+    ['long before its restart', 20, [RESTART]],
+    ['without a restart', 66, []],
+  ])('is only cut off where that begins %s', (_, fromS, blocks) => {
+    expect(cutOf(fromS, ...blocks)?.summary).not.toContain('another address');
+  });
+});

@@ -4,8 +4,8 @@ import { every, service, syslog } from '../write-log.ts';
 
 // The cases are written for this test: services that look up names, beside a resolver that logs next to nothing.
 
-const fails = (from: number, to: number): string =>
-  every(2, from, to, 'error "call failed" "err":"getaddrinfo EAI_AGAIN shop.internal"');
+const fails = (from: number, to: number, name = 'shop.internal'): string =>
+  every(2, from, to, `error "call failed" "err":"getaddrinfo EAI_AGAIN ${name}"`);
 const notFound = (name: string, from: number, to: number): string =>
   every(2, from, to, `error "call failed" "err":"getaddrinfo ENOTFOUND ${name}"`);
 const resolver = (...blocks: string[]): string =>
@@ -41,6 +41,16 @@ export const dnsFailure: RuleCases = {
         'checkout.log': app('checkout', notFound('ledger', 50, 80)),
         'cart.log': app('cart', notFound('ledger', 51, 80)),
         'ledger.log': app('ledger'),
+      },
+    },
+    {
+      name: 'several clients at once and no name server among the logs, as the fault of none of them',
+      pattern: 'dns-failure',
+      culprits: [],
+      startS: 50,
+      logs: {
+        'checkout.log': app('checkout', fails(50, 80)),
+        'cart.log': app('cart', fails(51, 80, 'rates.internal')),
       },
     },
     {
@@ -102,6 +112,17 @@ export const dnsFailure: RuleCases = {
       logs: {
         'checkout.log': app('checkout', '50 error "call failed" "err":"getaddrinfo EAI_AGAIN shop.internal"'),
         'resolver.log': resolver(),
+      },
+    },
+    {
+      name: 'callers whose addresses have no names',
+      healthy: true,
+      logs: {
+        'checkout.log': app(
+          'checkout',
+          every(5, 50, 80, 'warn "lookup 9.0.0.10.in-addr.arpa.: no such host"'),
+        ),
+        'cart.log': app('cart', every(5, 51, 80, 'warn "lookup 9.0.0.10.in-addr.arpa.: no such host"')),
       },
     },
     {
