@@ -21,6 +21,7 @@ import { withSuccessors } from './lives/with-successors.ts';
 import { withoutSettings } from './lives/without-settings.ts';
 import { forgiveNewcomers } from './naming/forgive-newcomers.ts';
 import { forgiveRedirects } from './naming/forgive-redirects.ts';
+import { joinUnheard } from './naming/join-unheard.ts';
 import { tellListedChanges } from './naming/member-lists.ts';
 import { nameAttempts } from './naming/name-attempts.ts';
 import { nameByRecord } from './naming/name-by-record.ts';
@@ -57,6 +58,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameSecondAddresses,
   nameInstances,
   nameOpaqueIds,
+  joinUnheard,
   nameOnlyFellow,
   nameByRecord,
   tellVanishedNames,

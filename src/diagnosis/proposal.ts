@@ -5,6 +5,7 @@ import { cutFromNames } from './links/cut-from-names.ts';
 import { untilBack } from './links/until-back.ts';
 import { loopsWithDamage } from './ranking/loops-with-damage.ts';
 import { ofPlannedStop } from './ranking/of-planned-stop.ts';
+import { ofUnheardTurn } from './ranking/of-unheard-turn.ts';
 import { sinceRelease } from './ranking/since-release.ts';
 import { RULES } from './rules/index.ts';
 import { failingUpstreams } from './services/failing-upstreams.ts';
@@ -29,6 +30,8 @@ export function propose(input: Case): Proposal {
   return {
     input,
     model,
-    hypotheses: hypotheses.map((hypothesis) => ofPlannedStop(model, sinceRelease(model, hypothesis))),
+    hypotheses: hypotheses.map((hypothesis) =>
+      ofUnheardTurn(model, ofPlannedStop(model, sinceRelease(model, hypothesis))),
+    ),
   };
 }

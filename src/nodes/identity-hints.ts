@@ -257,7 +257,7 @@ function nameOf(value: string, key: string): string | undefined {
   const host = hostOf(ERLANG_NODE.exec(value)?.[0] ?? value);
   if (
     host.length < 2 ||
-    /^(?:null|none|nil|undefined|localhost|true|false|default|unknown|unassigned|-+|\*)$/.test(host)
+    /^(?:null|none|nil|undefined|localhost|true|false|default|unknown|unassigned|-+|\*|::1?)$/.test(host)
   )
     return undefined;
   if (/^[\d.]+$/.test(host) && (!isAddress(host) || !isNodeAddress(host))) return undefined;

@@ -130,18 +130,6 @@ export class NodeDirectory {
     return node;
   }
 
-  /**
-   * A member whose log is missing, where a record names it as the other end and at least two nodes of its family speak
-   * (`"host":"db3"` beside the logs of db1 and db2).
-   */
-  unheardFellow(text: string): Node | undefined {
-    const name = OTHER_END.exec(text)?.[1]?.toLowerCase();
-    if (name === undefined || familyOf(name) === name || this.resolve(name) !== undefined) return undefined;
-    const family = familyOf(name);
-    const fellows = this.nodes.filter((node) => node.speakers.length > 0 && familyOf(node.name) === family);
-    return fellows.length < 2 ? undefined : this.byHostName(name);
-  }
-
   /** The node at an address; one that no log speaks for is added under its address. */
   atAddress(host: string, port: number | undefined, near?: Node): Node {
     const nodes = this.byHost.get(host) ?? [];
@@ -259,9 +247,6 @@ export class NodeDirectory {
 /** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */
 const UPSTREAM =
   /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:]{3,39}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
-/** The member of a record, or the host of a URL, that names whom its speaker calls. */
-const OTHER_END =
-  /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?"?|:\/\/)([a-z][\w-]{0,40}\d)(?![\w.-])/i;
 /** Before an address: it is the one who asked, not the one who was asked. */
 const REQUESTER = /(?:client|remote_addr|src|source)(?:_?(?:ip|addr(?:ess)?))?"?[:=] ?"?$/i;
 /** Before a word: it names what a database holds (`database: 'shop'`, `user "shop"`), not a node that may bear the same name. */

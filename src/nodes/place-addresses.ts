@@ -1,3 +1,4 @@
+import { hostOf, isAddress } from './address.ts';
 import { clientIn, withoutWord } from './client-in.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 
@@ -23,8 +24,8 @@ export function placeAddresses(directory: NodeDirectory, lines: Iterable<NamingL
     const client = clientIn(text);
     const told = client === undefined ? text : withoutWord(text, client);
     const named = directory.mentionedIn(told, observer).filter((node) => node !== observer);
-    const ghosts = named.filter((node) => node.speakers.length === 0);
-    const known = named.filter((node) => node.speakers.length > 0);
+    const ghosts = named.filter(isMereAddress);
+    const known = named.filter((node) => !isMereAddress(node));
     for (const ghost of ghosts) speakOf.set(ghost, (speakOf.get(ghost) ?? new Set<Node>()).add(observer));
     const [ghost] = ghosts;
     const [node] = known;
@@ -38,4 +39,8 @@ export function placeAddresses(directory: NodeDirectory, lines: Iterable<NamingL
     const [best] = possible.sort((a, b) => b[1] - a[1]);
     if (best && best[1] >= AT_LEAST && best[1] / total >= CLEAR_SHARE) directory.absorb(ghost, best[0]);
   }
+}
+
+function isMereAddress({ name, speakers }: Node): boolean {
+  return speakers.length === 0 && isAddress(hostOf(name));
 }

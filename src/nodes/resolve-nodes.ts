@@ -12,6 +12,7 @@ import { addServedAddresses } from './served-addresses.ts';
 import { addServiceNames } from './service-names.ts';
 import { siteOf, sitesOf, withinSite } from './sites-of.ts';
 import { successivePods } from './successive-pods.ts';
+import { addUnheardByName } from './unheard-by-name.ts';
 import { addUnheardMembers } from './unheard-members.ts';
 import { addUnspokenAddresses } from './unspoken-addresses.ts';
 
@@ -20,8 +21,13 @@ const CLEAR_SHARE = 0.7;
 /**
  * Finds out which speakers and names are one node: records of one file under one name belong together; names a
  * speaker gives itself are its own unless another claims them too; names that lines put side by side are one node.
+ * `troublesOf`: the records of a speaker that tell of trouble; they name those whose logs are missing.
  */
-export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsOf = () => []): NodeDirectory {
+export function resolveNodes(
+  speakers: readonly HintedSpeaker[],
+  kindsOf: KindsOf = () => [],
+  troublesOf: (speaker: string) => readonly string[] = () => [],
+): NodeDirectory {
   const directory = new NodeDirectory();
   const members = addSpeakers(directory, speakers);
   addOwnNames(directory, members);
@@ -31,28 +37,23 @@ export function resolveNodes(speakers: readonly HintedSpeaker[], kindsOf: KindsO
   addWordsBefore(directory, speakers);
   addNamedFellows(directory, speakers);
   addUnheardMembers(directory, members, pairsOf(speakers));
+  const troubles = [...members.keys()].flatMap((observer) =>
+    [...new Set(observer.speakers.flatMap(troublesOf))].map((text) => ({ observer, text })),
+  );
+  const fellows = addUnheardByName(directory, troubles, pairsOf(speakers));
+  addPairs(directory, speakers);
+  addWordsBefore(directory, speakers);
   addServedAddresses(directory, members);
   // Among those who are named alike, then among all of one software.
   addUnspokenAddresses(directory, members);
   findFamilies([...members.keys()], kindsOf);
+  for (const [unheard, { family }] of fellows) unheard.family = family;
   addUnspokenAddresses(directory, members);
   addNumberedAddresses(directory, speakers);
   for (const kind of ['before', 'pairs'] as const)
     for (const [name, address] of pairsOf(speakers, kind))
       if (isAddress(address)) directory.addBeside(name, address);
-  nameAbsentFellows(directory, pairsOf(speakers));
   return directory;
-}
-
-/** `"db1" (10.0.0.1)` beside the logs of db2 and db3: the member at that address is called by its name, though no log is its. */
-function nameAbsentFellows(directory: NodeDirectory, pairs: readonly [string, string][]): void {
-  const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
-  for (const [name, address] of pairs) {
-    const fellows = speaking.filter((node) => familyOf(node.name) === familyOf(name));
-    const isFree = known(directory, name) === undefined && known(directory, address) === undefined;
-    if (isFree && isAddress(address) && fellows.length > 1 && fellows.every(({ hosts }) => hosts.size > 0))
-      directory.byHostName(name);
-  }
 }
 
 /** Adds a node for each name that speakers go by. */
@@ -169,7 +170,7 @@ function addWordsBefore(directory: NodeDirectory, speakers: readonly HintedSpeak
   const addresses = new Map<Node, Set<string>>();
   for (const [word, address] of pairsOf(speakers, 'before')) {
     const node = directory.resolve(word);
-    if (node === undefined || node.speakers.length === 0 || node.hosts.size > 0) continue;
+    if (node === undefined || node.hosts.size > 0) continue;
     if (known(directory, address) !== undefined) continue;
     addresses.set(node, (addresses.get(node) ?? new Set<string>()).add(address));
   }

@@ -27,6 +27,7 @@ export function addServedAddresses(
     if (servers.length === 0) {
       for (const [node, host] of inOrder(onlyFamilyOf(members.keys(), free.length), free)) claim(node, host);
     }
+    if (servers.some((node) => hasUnheardFellow(directory, node))) continue;
     if (free.length !== servers.length || (servers.length > 1 && isCommon(members, servers))) continue;
     for (const [node, host] of inOrder(servers, free))
       if (!namesAddress(members.get(node) ?? [], host)) claim(node, host);
@@ -43,6 +44,11 @@ function neighbourOf(
     .filter((other) => other.name.endsWith(`-${name}`) || other.name.startsWith(`${name}-`))
     .flatMap(({ hosts }) => [...hosts].filter((each) => called.has(each)));
   return more.length === 0 ? host : undefined;
+}
+
+/** Whether one of its kind has neither a log nor an address: that one serves the same port. */
+function hasUnheardFellow({ nodes }: NodeDirectory, { family }: Node): boolean {
+  return nodes.some((node) => node.family === family && node.speakers.length === 0 && node.hosts.size === 0);
 }
 
 /** So many servers of one port are seldom anything else than a family of as many members. */

@@ -3,8 +3,8 @@ import type { HintedSpeaker } from './group-speakers.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 import { ownNames } from './own-names.ts';
 
-/** `23fdbc6e96a1b56c`: an id that software gives its members. */
-const ID = /^(?=.*\d)[0-9a-f]{8,64}$/;
+/** `23fdbc6e96a1b56c`, `#3`: an id that software gives its members. */
+const ID = /^(?:(?=.*\d)[0-9a-f]{8,64}|#\d{1,4})$/;
 
 /**
  * Members whose log is missing: an id that others tell beside one address is a member there, where those who speak bear

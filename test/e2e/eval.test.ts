@@ -125,6 +125,23 @@ describe('recordings as logs are collected outside a lab', () => {
   );
 });
 
+describe('recordings without the log of one node', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  it.each([
+    ['culprit', 'zookeeper-process-pause'],
+    ['member', 'etcd-healthy-rolling-restart'],
+  ])('lack that of a %s, and can be judged', { timeout: 120_000 }, (way, name) => {
+    const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
+    expect(run('leave-a-log-out.mjs', way, out, golden).status).toBe(0);
+    const countIn = (root: string): number =>
+      readdirSync(join(root, name, 'logs'), { recursive: true }).length;
+    expect(countIn(out)).toBeLessThan(countIn(golden));
+    expect(run('misses.mjs', out).stdout).toMatch(/^faults: [1-9]/m);
+  });
+});
+
 describe('recordings in which each start is that of a new pod', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));

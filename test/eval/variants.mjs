@@ -9,7 +9,7 @@ const BEFORE_MS = 3_000;
 
 /**
  * Variants of an incident: `{ name, files, untilMs?, healthy? }`, the whole one first. A log that holds a culprit's
- * words stands under its name (`pg3.log`, `pg3-error.log.1`) or where `nodes` of the truth puts it.
+ * words stands under its name (`pg3.log`, `pg3-error.log.1`, `pg3/agent.log`) or where `nodes` of the truth puts it.
  */
 export function variantsOf(incident) {
   const { files, faults, long } = incident;
@@ -38,6 +38,7 @@ export function variantsOf(incident) {
 function isOf(incident, file, culprits) {
   return culprits.some((culprit) => {
     const log = incident.nodes[culprit]?.log;
-    return (log && basename(log) === basename(file)) || basename(file).split(/[^\w]/)[0] === culprit;
+    const isNamed = basename(file).split(/[^\w]/)[0] === culprit || file.split('/').includes(culprit);
+    return isNamed || (log !== undefined && `/${log}`.endsWith(`/${file}`));
   });
 }

@@ -38,15 +38,6 @@ describe('resolveNodes', () => {
     expect(directory.resolve('77aa01')).toBeUndefined();
   });
 
-  it('knows a fellow without a log where a record names it as the other end', () => {
-    const directory = resolveNodes([speaker('db1.log', []), speaker('db2.log', []), speaker('web1.log', [])]);
-    expect(directory.unheardFellow('{"host":"db3","err":"timeout"}')?.name).toBe('db3');
-    expect(directory.unheardFellow('no answer from http://db5:9000/health')?.name).toBe('db5');
-    expect(directory.unheardFellow('{"host":"web2","err":"timeout"}')).toBeUndefined();
-    expect(directory.unheardFellow('{"thread":"db4","err":"timeout"}')).toBeUndefined();
-    expect(directory.unheardFellow('{"host":"db1","err":"timeout"}')).toBeUndefined();
-  });
-
   it('knows a member by the id that extends its name, however often it tells the ids of others', () => {
     const asks = (id: string) => Array.from({ length: 5 }, () => `request timed out { nodeID: '${id}' }`);
     const directory = resolveNodes([

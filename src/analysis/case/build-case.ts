@@ -48,7 +48,7 @@ interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors'> {
 /** Resolves who is who, places every sighting on one time line and states the facts of each node. */
 export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
   const speakers = [...scan.speakers.values()];
-  const whole = readNodes(scan, catalogue, resolve(scan, speakers), speakers);
+  const whole = readNodes(scan, catalogue, resolve(scan, catalogue, speakers), speakers);
   const { speakersOf, collectors } = whole;
   const input = tell(whole);
   const sites = sitesOf(speakers);
@@ -63,10 +63,14 @@ export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
 }
 
 /** Finds out who is who among some speakers. */
-function resolve(scan: LogScan, speakers: readonly HintedSpeaker[]): NodeDirectory {
-  return resolveNodes(speakers, (key) =>
-    [...(scan.speakers.get(key)?.facts.kinds.keys() ?? [])].map((id) => scan.miner.resolve(id)),
-  );
+function resolve(scan: LogScan, { signals }: Catalogue, speakers: readonly HintedSpeaker[]): NodeDirectory {
+  const kindsOf = (key: string): number[] =>
+    [...(scan.speakers.get(key)?.facts.kinds.keys() ?? [])].map((id) => scan.miner.resolve(id));
+  const troublesOf = (key: string): string[] =>
+    (scan.speakers.get(key)?.sightings.all() ?? []).flatMap(({ signal, text }) =>
+      signals.get(signal)?.tone === 'bad' ? text : [],
+    );
+  return resolveNodes(speakers, kindsOf, troublesOf);
 }
 
 /** Gathers what each node wrote. */
@@ -89,7 +93,7 @@ function readNodes(
 
 /** One system read as if there were no other, its nodes under the names that they have among all. */
 function readPart(whole: Reading, speakers: readonly SpeakerScan[], isInSite: boolean): Reading {
-  const directory = resolve(whole.scan, isInSite ? speakers.map(withinSite) : speakers);
+  const directory = resolve(whole.scan, whole.catalogue, isInSite ? speakers.map(withinSite) : speakers);
   for (const node of directory.nodes)
     node.name = whole.directory.ofSpeaker(node.speakers[0] ?? '')?.name ?? node.name;
   return readNodes(whole.scan, whole.catalogue, directory, speakers);

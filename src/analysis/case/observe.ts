@@ -4,6 +4,7 @@ import { addressesIn } from '../../nodes/address.ts';
 import { clientIn, withoutWord } from '../../nodes/client-in.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import type { KindSigns } from '../../nodes/node-kinds.ts';
+import { isOpaqueId, OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
@@ -71,6 +72,9 @@ const REQUEST = /\[(?:None )?req-[0-9a-f-]{36}[^[\]]{0,200}\]/;
 const REPORTER =
   /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|reported failed by [\w.:@-]{1,80})/gi;
 
+/** `view_id(REG,6aa46c64-9b4f,3)`: a view of a group is called after the member that installed it. */
+const VIEW = /view_id\(\w{1,12},[\w-]{1,40},\d{1,12}\)/g;
+
 /** `lookup db1 on 10.96.0.10:53`: the name server that was asked is not who is sought. */
 const RESOLVER = / on [\d.]{7,15}:53(?=:)(?:: \w{4,5} (?:udp|tcp) \S{1,60})?/g;
 
@@ -92,6 +96,7 @@ function namesIn(
   const others = (client === undefined ? whole : withoutWord(whole, client))
     .replace(REQUEST, '')
     .replace(REPORTER, '')
+    .replace(VIEW, '')
     .replace(RESOLVER, '');
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;
@@ -112,7 +117,9 @@ function namesIn(
     const id = isAboutPeer(context, sighting) ? idOf(peer, text) : undefined;
     if (id !== undefined && isLoneSpeaker(context.directory)) return [context.directory.byHostName(id)];
   }
-  const named = context.directory.mentionedIn(text, observer);
+  // Where the wording tells the id of the peer, no other id stands in for it.
+  const isUnknownId = peer !== undefined && isOpaqueId(peer);
+  const named = context.directory.mentionedIn(isUnknownId ? text.replace(OPAQUE_IDS, '') : text, observer);
   const callee =
     named.length > 1 && isAboutPeer(context, sighting) ? calleeIn(context, text, observer) : undefined;
   if (callee !== undefined) return named.filter((node) => node === callee || node === observer);
@@ -121,8 +128,6 @@ function namesIn(
     context.catalogue.signals.get(sighting.signal)?.tone !== 'bad'
   )
     return named;
-  const fellow = context.directory.unheardFellow(text);
-  if (fellow !== undefined) return [...named, fellow];
   const spokenOf =
     (LEADER_WORD.test(text) && !NO_LEADER.test(text)
       ? context.upstreamOf(observer, sighting.timeMs)

@@ -3,6 +3,7 @@ import { WAITED } from '../absences/absences.ts';
 import { isOnlyWaitedFor, lostMessages } from '../absences/silent-nodes.ts';
 import { factsOf, observationsBy } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
+import { isUnheardMember } from '../is-unheard-member.ts';
 import type { Edge } from './reachability.ts';
 import { isSlow } from './usual-rate.ts';
 
@@ -26,7 +27,10 @@ export function callersTestimony(model: ClusterModel, edges: readonly Edge[], cu
       (observer.family !== subject.family || !complain.has(subject)) && WAITED.includes(seen.signal),
   );
   if (!byCallers || called.length === 0 || haveLostEachOther(edges)) return 0;
-  if (called.every(({ speakers }) => speakers.length === 0)) return isLasting(edges, fromMs, toMs) ? 0.2 : 0;
+  if (called.every(({ speakers }) => speakers.length === 0)) {
+    const areMembers = called.every((node) => isUnheardMember(model.input, node));
+    return (areMembers || complain.size > 1) && isLasting(edges, fromMs, toMs) ? 0.2 : 0;
+  }
   const rates = called.map((node) => rateDuring(model, node, fromMs, toMs));
   if (rates.every((rate) => rate === 'working')) return -0.4;
   if (!rates.every((rate) => rate === 'idle')) return 0;
@@ -67,13 +71,9 @@ function rateDuring(
 const MANY = 20;
 const LASTING_MS = 8_000;
 
-/** Whether two callers or more give up on a node that has no log, all the time and for long: it is gone, whatever ails it. */
+/** Whether callers give up on a node that has no log, all the time and for long: it is gone, whatever ails it. */
 function isLasting(edges: readonly Edge[], fromMs: number, toMs: number): boolean {
-  return (
-    edges.length >= MANY &&
-    toMs - fromMs >= LASTING_MS &&
-    new Set(edges.map(({ observer }) => observer)).size > 1
-  );
+  return edges.length >= MANY && toMs - fromMs >= LASTING_MS;
 }
 
 const BORDER_MS = 2_000;

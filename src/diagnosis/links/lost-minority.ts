@@ -18,12 +18,19 @@ export const OUTCAST_WORDS = [
  */
 export function lostMinority(input: Case, hub: Node, span: { fromMs: number; toMs: number }): Node[] {
   const members = input.nodes.filter(({ family }) => family === hub.family);
-  const lost = distinct(
+  const missed = distinct(
     observationsOf(input, UNREACHABLE, { ...span, observer: hub }).flatMap(({ subjects }) => subjects),
-  ).filter((node) => members.includes(node));
-  if (lost.length < 2 || lost.length * 2 >= members.length) return [];
+  );
+  const unheard = missed.filter(({ speakers }) => speakers.length === 0);
+  const leads = observationsOf(input, ['role-primary'], { observer: hub, toMs: span.fromMs }).length > 0;
+  // An address that no log claims may be of a member that tells none.
+  const areOthers = leads && unheard.length === missed.length && members.every(({ hosts }) => hosts.size > 0);
+  const lost = areOthers ? unheard : missed.filter((node) => members.includes(node));
+  if (lost.length < 2 || lost.length * 2 >= distinct(members, lost).length) return [];
   const restless = observationsOf(input, OUTCAST_WORDS, span).filter(({ observer }) =>
     members.includes(observer),
   );
-  return restless.length > 0 && restless.every(({ observer }) => lost.includes(observer)) ? lost : [];
+  return (restless.length > 0 || areOthers) && restless.every(({ observer }) => lost.includes(observer))
+    ? lost
+    : [];
 }

@@ -23,7 +23,13 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
     const minority = lostMinority(model.input, node, span);
     if (minority.length > 0) return minority;
     const partner = partnerOf(outage, node);
-    return partner && losses(partner) > FAR_MORE * losses(node) ? [partner] : cover;
+    if (partner === undefined) return cover;
+    // One without a log cannot say that it lost the cluster: the partner's fellows tell whether it is alone in that.
+    const rest =
+      node.speakers.length > 0 ? [node] : model.input.nodes.filter((each) => isFellow(each, partner));
+    return rest.length > 0 && rest.every((each) => losses(partner) > FAR_MORE * losses(each))
+      ? [partner]
+      : cover;
   }
   if (cover.length !== 2) return cover;
   const lost = cover.filter((one) => losses(one) > 0);

@@ -1,7 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { CLOSED, WAITED } from '../absences/absences.ts';
 import { isGoneSince } from '../absences/gone-silent.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
-import type { Outage } from './reachability.ts';
+import type { Edge, Outage } from './reachability.ts';
 
 /** Who writes so many records meanwhile does its work. */
 const AT_WORK = 5;
@@ -30,6 +31,7 @@ const DEAD_MS = 20_000;
 /** Refused or reset by its machine, and not a word from itself meanwhile, or for long. */
 export function looksDead(model: ClusterModel, outage: Outage, node: Node): boolean {
   const about = outage.edges.filter((edge) => edge.subject === node);
+  if (node.speakers.length === 0 && wasClosedForAll(about)) return true;
   const refused = about.filter((edge) => edge.seen.signal === 'connection-refused').length;
   // A log that is hardly timed has no count of its records.
   const { startMs } = outage;
@@ -40,6 +42,27 @@ export function looksDead(model: ClusterModel, outage: Outage, node: Node): bool
     outage.edges.some(({ observer, seen }) => observer === node && !seen.untimed);
   return refused >= about.length * 0.3 && refused > 0 && !spoke;
 }
+
+/** A kernel closes all connections of a process as that ends; clocks differ a little. */
+const ONE_BLOW_MS = 1_000;
+/** Who closed a connection itself, for want of an answer, soon waits in vain for a new one. */
+const REDIAL_MS = 5_000;
+
+/** Whether the first that several fellows hear of one's loss is that its connections are closed: a cut or a standstill closes none. */
+function wasClosedForAll(about: readonly Edge[]): boolean {
+  const within = (ms: number): Edge[] => about.filter(({ timeMs }) => timeMs <= (about[0]?.timeMs ?? 0) + ms);
+  const closed = within(ONE_BLOW_MS).filter(({ seen }) => CLOSED.includes(seen.signal));
+  const isMember = about.some(
+    ({ observer, subject, seen }) => observer.family === subject.family || OF_MEMBERS.includes(seen.signal),
+  );
+  return (
+    isMember &&
+    distinct(closed.map(({ observer }) => observer)).length > 1 &&
+    !within(REDIAL_MS).some(({ seen }) => WAITED.includes(seen.signal) || seen.signal === 'no-route')
+  );
+}
+
+const OF_MEMBERS = ['peer-unreachable', 'member-suspected', 'member-removed'];
 
 /** How much a node wrote while others were missed. */
 function recordsOf({ input }: ClusterModel, { startMs, endMs }: Outage, node: Node): number {

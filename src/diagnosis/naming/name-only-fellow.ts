@@ -12,7 +12,19 @@ export function nameOnlyFellow(input: Case): Case {
     const fellows = input.directory.nodes.filter(
       (node) => node !== seen.observer && node.family === seen.observer.family,
     );
-    return fellows.length === 1 ? { ...seen, subjects: fellows, named: fellows } : seen;
+    return fellows.length === 1 && !missesUnheard(input, seen)
+      ? { ...seen, subjects: fellows, named: fellows }
+      : seen;
   };
   return { ...input, observations: input.observations.map(name) };
+}
+
+const SAME_LOSS_MS = 10_000;
+
+/** Whether its speaker misses one without a log just then: the two are no pair, but what is left of more. */
+function missesUnheard(input: Case, { observer, timeMs }: Observation): boolean {
+  const near = { observer, fromMs: timeMs - SAME_LOSS_MS, toMs: timeMs + SAME_LOSS_MS };
+  return observationsOf(input, ['peer-unreachable', 'member-removed'], near).some(({ subjects }) =>
+    subjects.some(({ speakers }) => speakers.length === 0),
+  );
 }

@@ -1,17 +1,16 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 
-/** A member's id as software makes it up: a long run of hexadecimal digits, or a UUID. */
-const OPAQUE = /(?<![\w.-])[0-9a-f]{8}[0-9a-f-]{4,56}(?![\w-])/g;
 /** The id of a request is told of by several too, but not for so long. */
 const OUTLASTS_REQUEST_MS = 15_000;
 const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
 
 /**
  * Members that call each other by ids which no line puts beside a name, as where the logs lack their start: an id that all
- * members but one miss is that one's, since nobody misses itself.
+ * members but one miss is that one's, since nobody misses itself. The only one that all miss is of a member without a log.
  */
 export function nameOpaqueIds(input: Case): Case {
   const unnamed = observationsOf(input, [...UNREACHABLE, ...BACK]).filter(
@@ -20,7 +19,20 @@ export function nameOpaqueIds(input: Case): Case {
   if (!unnamed.some(idIn)) return input;
   const missed = groupBy(observationsOf(input, UNREACHABLE), idIn);
   missed.delete(undefined);
-  const owners = new Map([...missed].map(([id, records]) => [id, soleOther(input, records)]));
+  const owners = new Map<string | undefined, Node>();
+  const ofNone: [string, Observation][] = [];
+  for (const [id = '', records] of missed) {
+    const others = othersThan(input, records);
+    const [other] = others ?? [];
+    const lost = records.find(({ attrs, subjects }) => attrs.peer !== undefined && subjects.length === 0);
+    if (other !== undefined && others?.length === 1) owners.set(id, other);
+    else if (others?.length === 0 && lost !== undefined) ofNone.push([id, lost]);
+  }
+  for (const [id, { observer }] of ofNone.length === 1 ? ofNone : []) {
+    const unheard = input.directory.byHostName(id);
+    unheard.family = observer.family;
+    owners.set(id, unheard);
+  }
   const named = new Map<Observation, Observation>();
   for (const seen of unnamed) {
     const owner = owners.get(idIn(seen));
@@ -34,18 +46,18 @@ export function nameOpaqueIds(input: Case): Case {
 
 /** The id that the wording gives for the peer, else the only one that the record holds. */
 function idIn({ attrs, text }: Observation): string | undefined {
-  const ids = [...new Set((attrs.peer ?? text).match(OPAQUE))];
+  const ids = [...new Set((attrs.peer ?? text).match(OPAQUE_IDS))];
   return ids.length === 1 ? ids[0] : undefined;
 }
 
-/** The one node of the witnesses' software that is not among them; two of one software must be. */
-function soleOther({ nodes }: Case, records: readonly Observation[]): Node | undefined {
+/** The nodes of the witnesses' software that are not among them; two of one software must be. Undefined for an id of no member. */
+function othersThan({ nodes }: Case, records: readonly Observation[]): Node[] | undefined {
   const witnesses = new Set(records.map(({ observer }) => observer));
   const isMember =
     records.some(({ attrs }) => attrs.peer !== undefined) ||
     (records.at(-1)?.timeMs ?? 0) - (records[0]?.timeMs ?? 0) >= OUTLASTS_REQUEST_MS;
   if (!isMember) return undefined;
   const families = new Set([...witnesses].map(({ family }) => family));
-  const [other, ...more] = nodes.filter((node) => families.has(node.family) && !witnesses.has(node));
-  return more.length === 0 && families.size < witnesses.size ? other : undefined;
+  if (families.size === witnesses.size) return undefined;
+  return nodes.filter((node) => families.has(node.family) && !witnesses.has(node));
 }

@@ -2,6 +2,7 @@ import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { isUnheardMember } from '../is-unheard-member.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 import { clock, during } from '../wording.ts';
 
@@ -188,9 +189,10 @@ function missingName(
   );
   const all = together(model, group);
   const name = sought.length > 1 ? undefined : (onlyName(model, group) ?? sought[0]?.name);
+  const isOfMember = name !== undefined && sought.some((node) => isUnheardMember(model.input, node));
   return {
     ...all,
-    culprits: clients.length === 1 ? clients : sought,
+    culprits: clients.length === 1 && !isOfMember ? clients : sought,
     title: `${listNames(clients)} cannot resolve ${name ?? 'names'}`,
     summary: `${all.support} records ${during(startMs, endMs)} tell of failed lookups; the answer was that there is no such name. It is wrong or not registered, or its owner is down: a container or pod that does not run has no name.`,
     firstMove: {

@@ -5,6 +5,7 @@ import { refusalsOfLiving } from '../absences/refusals-of-living.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { isUnheardMember } from '../is-unheard-member.ts';
 import { narrowToLink } from '../links/broken-link.ts';
 import { callersTestimony } from '../links/callers-testimony.ts';
 import { coverOf } from '../links/cover.ts';
@@ -194,6 +195,7 @@ function partitionOf(
     support: edges.length + own.length + named.length,
     strength:
       partitionStrength(edges, cut, own, named, flapping) +
+      (cut.every((node) => isUnheardMember(model.input, node)) ? OTHER_SIDE : 0) +
       (isToldBack(edges, recovered) ? TOLD_BACK : 0) +
       (cut.length === 1 && cut[0] === lostBothWays(model, edges)
         ? LOST_BOTH_WAYS
@@ -206,6 +208,9 @@ function partitionOf(
 
 /** Requests that time out say little of the network by themselves; here they say as much as connections. */
 const LOST_BOTH_WAYS = 0.3;
+
+/** What a member would have said itself, had its log been here. */
+const OTHER_SIDE = 0.15;
 
 /** A loss of which one that told of it also tells the end was one, however seldom it looked. */
 const TOLD_BACK = 0.15;
@@ -251,13 +256,23 @@ function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesi
     startMs: about[0]?.timeMs ?? outage.startMs,
     endMs: endOfTrouble(model.input, outage.edges),
     title: isLoop ? `${node.name} failed to start ${failed.length} times` : `${node.name} was down`,
-    summary: `${listNames(witnesses)} found nothing listening at ${node.name}${silenceOf(model, node)}.`,
+    summary:
+      refused.length > 0
+        ? `${listNames(witnesses)} found nothing listening at ${node.name}${silenceOf(model, node)}.`
+        : `${listNames(witnesses)} had their connections to ${node.name} closed at one blow, as when a process ends or is stopped${silenceOf(model, node)}.`,
+    ...(refused.length === 0 && { undecided: true }),
     proofs: [
       ...failed.slice(0, 2).map((seen) => proofOf(seen, 4)),
       ...[...refused, ...about].slice(0, 6).map((edge) => proofOf(edge.seen, 3)),
     ],
     support: about.length,
-    strength: Math.min(0.8, 0.3 + 0.1 * witnesses.length + 0.02 * about.length),
+    strength: Math.min(
+      0.8,
+      0.3 +
+        0.1 * witnesses.length +
+        0.02 * about.length +
+        (isUnheardMember(model.input, node) ? OTHER_SIDE : 0),
+    ),
   };
 }
 

@@ -72,7 +72,8 @@ function flapping(model: ClusterModel, node: Node, series: readonly Observation[
   const last = series.at(-1);
   if (!first || !last || losses.length < LOSSES) return undefined;
   // Losses in quick turn are one outage, which others weigh from both ends.
-  if (hasLog(model, node) && episodesOf(losses, CALM_MS).length < LOSSES) return undefined;
+  const isMember = hasLog(model, node) || node.family === first.observer.family;
+  if (isMember && episodesOf(losses, CALM_MS).length < LOSSES) return undefined;
   const isBrisk = hasLog(model, node) && episodesOf(losses, BRISK_MS).length === 1;
   return {
     pattern: 'membership-flapping',

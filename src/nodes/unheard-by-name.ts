@@ -1,0 +1,88 @@
+import { groupBy } from '../statistics/group-by.ts';
+import { matchesIn } from './matches-in.ts';
+import type { Node, NodeDirectory } from './node-directory.ts';
+import type { NamingLine } from './place-addresses.ts';
+
+/** A word with a number or a last letter of its own, perhaps with a domain: `db3`, `etcd-c`, `db-0.db.svc`. */
+const MEMBER = /(?<![\w.-])[a-z][\w-]{0,60}(?:\d|-[a-z])(?:\.[a-z][\w-]{0,60}){0,8}(?![\w-])/gi;
+/** The member of a record that names whom its speaker calls. Group 1: its key, group 2: the name. */
+const CALLEE =
+  /(?<![a-z])(host|peer|target|upstream|shard|callee|dependency)"?[:=] ?["']?([a-z][\w-]{1,40})(?![\w.-]|::)/gi;
+/** One namesake is enough for a name that is called: in a URL, with a port, or as the other end. */
+const CALLED_BEFORE =
+  /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?["']?|:\/\/|@)$/i;
+const CALLED_AFTER = /^:\d{2,5}(?!\w)/;
+const NO_NAME = /^(?:localhost|null|none|nil|unknown|undefined|true|false|https?|tcp|udp|unix)$/;
+
+/**
+ * Adds the nodes that lines of trouble name and whose logs are missing, as those of a dead machine or a deleted pod are:
+ * `db3` beside the logs of db1 and db2, and `ledger` under a key whose other values are nodes. `pairs`: names that any lines put beside an address. Returns a fellow that speaks for each member.
+ */
+export function addUnheardByName(
+  directory: NodeDirectory,
+  lines: readonly NamingLine[],
+  pairs: readonly (readonly [name: string, address: string])[],
+): Map<Node, Node> {
+  const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
+  const namesakes = groupBy(speaking, ({ name }) => shapeOf(name.toLowerCase()));
+  const found = new Map<Node[], Map<string, Set<string>>>();
+  for (const text of [...lines.map((line) => line.text), ...pairs.map(([name]) => name)]) {
+    for (const match of matchesIn(text, MEMBER)) {
+      const word = match[0].toLowerCase();
+      const name = [word, word.split('.', 1)[0] ?? word].find((each) => namesakes.has(shapeOf(each)));
+      const fellows = name === undefined ? undefined : namesakes.get(shapeOf(name));
+      if (name === undefined || fellows === undefined || directory.resolve(name)?.speakers.length) continue;
+      if (fellows.length < 2 && !isCalled(text, match.index, word.length)) continue;
+      const names = found.get(fellows) ?? new Map<string, Set<string>>();
+      found.set(fellows, names.set(name, (names.get(name) ?? new Set<string>()).add(word)));
+    }
+  }
+  const fellowOf = new Map<Node, Node>();
+  for (const [[fellow, ...others], names] of found) {
+    // Threads, shards and tasks are numbered too, and are many.
+    if (fellow === undefined || names.size > others.length + 2) continue;
+    for (const [name, words] of names) {
+      const node = directory.byHostName(name);
+      node.family = fellow.family;
+      fellowOf.set(node, fellow);
+      for (const word of words) directory.addAlias(node, word);
+      if ([fellow, ...others].every((each) => directory.resolve(numberOf(each.name)) === each))
+        directory.addAlias(node, `#${numberOf(name)}`);
+    }
+  }
+  addCallees(directory, lines);
+  return fellowOf;
+}
+
+/** What the names of numbered or lettered members have in common. */
+function shapeOf(name: string): string {
+  return name.replace(/\d+/g, '#').replace(/-[a-z](?=#?(?:\.|$))/, '-@');
+}
+
+/** Members are often numbered as they are named: `kafka2` is broker 2. */
+function numberOf(name: string): string {
+  return String(Number(/(?<!\d)\d{1,4}(?=\.|$)/.exec(name)?.[0]));
+}
+
+function isCalled(text: string, at: number, length: number): boolean {
+  return (
+    CALLED_BEFORE.test(text.slice(Math.max(0, at - 16), at)) ||
+    CALLED_AFTER.test(text.slice(at + length, at + length + 7))
+  );
+}
+
+/** Where at least half of the values of a key are other nodes that speak, the rest are nodes too. */
+function addCallees(directory: NodeDirectory, lines: readonly NamingLine[]): void {
+  const values = new Map<string, Set<string>>();
+  for (const { observer, text } of lines) {
+    for (const [, key = '', value = ''] of matchesIn(text, CALLEE)) {
+      const name = value.toLowerCase();
+      if (NO_NAME.test(name) || directory.resolve(name) === observer) continue;
+      values.set(key, (values.get(key) ?? new Set<string>()).add(name));
+    }
+  }
+  for (const names of values.values()) {
+    const unknown = [...names].filter((name) => !directory.resolve(name)?.speakers.length);
+    if (unknown.length * 2 <= names.size) for (const name of unknown) directory.byHostName(name);
+  }
+}
