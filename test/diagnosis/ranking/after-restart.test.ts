@@ -44,7 +44,7 @@ describe('a node that is out of reach while it runs', () => {
   it('may have another address where that begins with its restart', () => {
     const finding = cutOf(66, RESTART);
     expect(finding?.summary).toContain('It came with a restart of kv3 at 10:01:01');
-    expect(finding?.recommendations[0]).toContain('address');
+    expect(finding?.recommendations?.[0]).toContain('address');
   });
   it.each([
     ['long before its restart', 20, [RESTART]],
