@@ -1125,6 +1125,7 @@
       - 'server conn crashed'
       - 'conn crashed'
       - 'stream closed early'
+      - 'rpc error ... stream closed'
       - 'stream broken'
       - 'stream terminated'
       - 'after connection closed'

@@ -13,6 +13,7 @@ import { handoversOf } from './leaders/handovers.ts';
 import { leadershipOf } from './leaders/leadership.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
 import { withoutRelays } from './links/without-relays.ts';
+import { withoutStaleConnections } from './links/without-stale-connections.ts';
 import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';
 import { withoutSaidAtEachStart } from './lives/said-at-each-start.ts';
@@ -131,7 +132,7 @@ export function buildModel(given: Case): ClusterModel {
     handovers,
     crashes,
     pauses,
-    outages: outagesOf(edges, observationsOf(input, BACK)).map(withoutRelays),
+    outages: outagesOf(withoutStaleConnections(edges, lives), observationsOf(input, BACK)).map(withoutRelays),
     unreached,
     isExcused,
     isForming,

@@ -40,7 +40,11 @@ export function resolveNodes(
   const troubles = [...members.keys()].flatMap((observer) =>
     [...new Set(observer.speakers.flatMap(troublesOf))].map((text) => ({ observer, text })),
   );
-  const fellows = addUnheardByName(directory, troubles, pairsOf(speakers));
+  const fellows = addUnheardByName(
+    directory,
+    troubles,
+    pairsOf(speakers).map(([name]) => name),
+  );
   addPairs(directory, speakers);
   addWordsBefore(directory, speakers);
   addServedAddresses(directory, members);

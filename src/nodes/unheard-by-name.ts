@@ -8,50 +8,70 @@ const MEMBER = /(?<![\w.-])[a-z][\w-]{0,60}(?:\d|-[a-z])(?:\.[a-z][\w-]{0,60}){0
 /** The member of a record that names whom its speaker calls. Group 1: its key, group 2: the name. */
 const CALLEE =
   /(?<![a-z])(host|peer|target|upstream|shard|callee|dependency)"?[:=] ?["']?([a-z][\w-]{1,40})(?![\w.-]|::)/gi;
-/** One namesake is enough for a name that is called: in a URL, with a port, or as the other end. */
+/** One namesake is enough for a name with its domain, or one that is called: in a URL, with a port, or as the other end. */
 const CALLED_BEFORE =
   /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?["']?|:\/\/|@)$/i;
 const CALLED_AFTER = /^:\d{2,5}(?!\w)/;
 const NO_NAME = /^(?:localhost|null|none|nil|unknown|undefined|true|false|https?|tcp|udp|unix)$/;
 
+/** A name that no log bears. */
+interface Namesake {
+  name: string;
+  /** As a line has it, perhaps with a domain. */
+  word: string;
+  /** The nodes that speak and are named like it. */
+  fellows: readonly Node[];
+}
+
 /**
  * Adds the nodes that lines of trouble name and whose logs are missing, as those of a dead machine or a deleted pod are:
- * `db3` beside the logs of db1 and db2, and `ledger` under a key whose other values are nodes. `pairs`: names that any lines put beside an address. Returns a fellow that speaks for each member.
+ * `db3` beside the logs of db1 and db2, and `ledger` under a key whose other values are nodes. `hostNames`: what any line
+ * puts beside an address. Returns a fellow that speaks for each new member.
  */
 export function addUnheardByName(
   directory: NodeDirectory,
   lines: readonly NamingLine[],
-  pairs: readonly (readonly [name: string, address: string])[],
+  hostNames: readonly string[] = [],
 ): Map<Node, Node> {
-  const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
-  const namesakes = groupBy(speaking, ({ name }) => shapeOf(name.toLowerCase()));
-  const found = new Map<Node[], Map<string, Set<string>>>();
-  for (const text of [...lines.map((line) => line.text), ...pairs.map(([name]) => name)]) {
-    for (const match of matchesIn(text, MEMBER)) {
-      const word = match[0].toLowerCase();
-      const name = [word, word.split('.', 1)[0] ?? word].find((each) => namesakes.has(shapeOf(each)));
-      const fellows = name === undefined ? undefined : namesakes.get(shapeOf(name));
-      if (name === undefined || fellows === undefined || directory.resolve(name)?.speakers.length) continue;
-      if (fellows.length < 2 && !isCalled(text, match.index, word.length)) continue;
-      const names = found.get(fellows) ?? new Map<string, Set<string>>();
-      found.set(fellows, names.set(name, (names.get(name) ?? new Set<string>()).add(word)));
-    }
-  }
+  const found = namesakesIn(directory, [...lines.map(({ text }) => text), ...hostNames]);
   const fellowOf = new Map<Node, Node>();
-  for (const [[fellow, ...others], names] of found) {
+  for (const [fellows, namesakes] of groupBy(found, (each) => each.fellows)) {
+    const [fellow] = fellows;
     // Threads, shards and tasks are numbered too, and are many.
-    if (fellow === undefined || names.size > others.length + 2) continue;
-    for (const [name, words] of names) {
+    if (fellow === undefined || new Set(namesakes.map(({ name }) => name)).size > fellows.length + 1)
+      continue;
+    const goByNumber = fellows.every((each) => directory.resolve(numberOf(each.name)) === each);
+    for (const { name, word } of namesakes) {
       const node = directory.byHostName(name);
       node.family = fellow.family;
       fellowOf.set(node, fellow);
-      for (const word of words) directory.addAlias(node, word);
-      if ([fellow, ...others].every((each) => directory.resolve(numberOf(each.name)) === each))
-        directory.addAlias(node, `#${numberOf(name)}`);
+      for (const alias of [word, firstLabelOf(word)]) directory.addAlias(node, alias);
+      if (goByNumber) directory.addAlias(node, `#${numberOf(name)}`);
     }
   }
   addCallees(directory, lines);
   return fellowOf;
+}
+
+function namesakesIn(directory: NodeDirectory, texts: readonly string[]): Namesake[] {
+  const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
+  const byShape = groupBy(speaking, ({ name }) => shapeOf(name.toLowerCase()));
+  const found = new Map<string, Namesake>();
+  for (const text of texts) {
+    for (const match of matchesIn(text, MEMBER)) {
+      const word = match[0].toLowerCase();
+      const name = byShape.has(shapeOf(word)) ? word : firstLabelOf(word);
+      const fellows = byShape.get(shapeOf(name));
+      if (fellows === undefined || directory.resolve(name)?.speakers.length) continue;
+      if (fellows.length > 1 || name.includes('.') || isCalled(text, match.index, word.length))
+        found.set(word, { name, word, fellows });
+    }
+  }
+  return [...found.values()];
+}
+
+function firstLabelOf(host: string): string {
+  return host.split('.', 1)[0] ?? host;
 }
 
 /** What the names of numbered or lettered members have in common. */

@@ -6,7 +6,7 @@ import { addUnheardByName } from '../../src/nodes/unheard-by-name.ts';
 function told(logs: readonly string[], ...texts: string[]): NodeDirectory {
   const directory = new NodeDirectory();
   const [observer] = logs.map((name) => directory.add(name, [`${name}.log`]));
-  addUnheardByName(directory, observer ? texts.map((text) => ({ observer, text })) : [], []);
+  addUnheardByName(directory, observer ? texts.map((text) => ({ observer, text })) : []);
   return directory;
 }
 const unheard = (logs: readonly string[], ...texts: string[]): string[] =>
@@ -19,6 +19,7 @@ describe('a node without a log', () => {
     [['db-0.db.svc', 'db-1.db.svc'], 'lost db-2.db.svc', 'db-2.db.svc'],
     [['mq1', 'mq2'], 'node rabbit@mq3.lan down', 'mq3'],
     [['web', 'db1'], 'no answer from http://db2:9000/health', 'db2'],
+    [['web', 'db1.lan'], 'could not translate host name "db2.lan"', 'db2.lan'],
   ])('is known beside %j by: %s', (logs, text, name) => {
     expect(unheard(logs, text)).toEqual([name]);
   });
@@ -33,7 +34,7 @@ describe('a node without a log', () => {
     if (first === undefined || third === undefined) throw new Error('two nodes were added');
     directory.addAlias(first, '#1');
     directory.addAlias(third, '#3');
-    addUnheardByName(directory, [{ observer: first, text: 'kafka2:9092 is gone' }], []);
+    addUnheardByName(directory, [{ observer: first, text: 'kafka2:9092 is gone' }]);
     expect(directory.resolve('2')?.name).toBe('kafka2');
     expect(told(['kafka1', 'kafka3'], 'kafka2:9092 is gone').resolve('2')).toBeUndefined();
   });

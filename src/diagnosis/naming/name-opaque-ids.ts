@@ -10,13 +10,27 @@ const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
 
 /**
  * Members that call each other by ids which no line puts beside a name, as where the logs lack their start: an id that all
- * members but one miss is that one's, since nobody misses itself. The only one that all miss is of a member without a log.
+ * members but one miss is that one's, since nobody misses itself. The only id that all of them miss is of a member
+ * without a log.
  */
 export function nameOpaqueIds(input: Case): Case {
   const unnamed = observationsOf(input, [...UNREACHABLE, ...BACK]).filter(
     ({ subjects }) => subjects.length === 0,
   );
   if (!unnamed.some(idIn)) return input;
+  const owners = ownersOf(input);
+  const named = new Map<Observation, Observation>();
+  for (const seen of unnamed) {
+    const owner = owners.get(idIn(seen));
+    if (owner !== undefined && owner !== seen.observer)
+      named.set(seen, { ...seen, subjects: [owner], named: [...seen.named, owner] });
+  }
+  return named.size === 0
+    ? input
+    : { ...input, observations: input.observations.map((seen) => named.get(seen) ?? seen) };
+}
+
+function ownersOf(input: Case): Map<string | undefined, Node> {
   const missed = groupBy(observationsOf(input, UNREACHABLE), idIn);
   missed.delete(undefined);
   const owners = new Map<string | undefined, Node>();
@@ -33,15 +47,7 @@ export function nameOpaqueIds(input: Case): Case {
     unheard.family = observer.family;
     owners.set(id, unheard);
   }
-  const named = new Map<Observation, Observation>();
-  for (const seen of unnamed) {
-    const owner = owners.get(idIn(seen));
-    if (owner !== undefined && owner !== seen.observer)
-      named.set(seen, { ...seen, subjects: [owner], named: [...seen.named, owner] });
-  }
-  return named.size === 0
-    ? input
-    : { ...input, observations: input.observations.map((seen) => named.get(seen) ?? seen) };
+  return owners;
 }
 
 /** The id that the wording gives for the peer, else the only one that the record holds. */

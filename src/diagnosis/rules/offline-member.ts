@@ -30,7 +30,12 @@ export function offlineMember(model: ClusterModel): Hypothesis[] {
     const isCompared = fellows.length >= LEAST_FELLOWS;
     const complaints = observationsOf(model.input, isCompared ? NO_ANSWER : ['no-route'], {
       observer: node,
-    }).filter((seen) => seen.subjects.length === 0 && !isNotice(seen));
+    }).filter(
+      (seen) =>
+        seen.subjects.length === 0 &&
+        !isNotice(seen) &&
+        !fellows.some((other) => model.isExcused(other, seen.timeMs)),
+    );
     return troublesOf(complaints, CALM_MS)
       .filter((episode) => isAlone(model, node, fellows, episode))
       .flatMap((episode) => {

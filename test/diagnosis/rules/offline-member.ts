@@ -80,6 +80,19 @@ export const offlineMember: RuleCases = {
         ),
       },
     },
+    {
+      name: 'one gets no answer while a fellow is restarted in order: that may be whom it calls',
+      logs: {
+        ...workers('', every(2, 50, 56, NO_ANSWER), ''),
+        'worker-3.log': service('worker-3')(
+          '0 info "worker starting"',
+          every(1, 1, 48, 'info "task done" "n":#'),
+          '49 info "received SIGTERM, shutting down"',
+          '57 info "worker starting"',
+          every(1, 58, 120, 'info "task done" "n":#'),
+        ),
+      },
+    },
     { name: 'one of two', logs: workers('', every(4, 50, 80, NO_ANSWER)) },
   ],
 };
