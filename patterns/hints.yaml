@@ -58,6 +58,22 @@
   says: ['client left, not authorised']
   silent: [client authorised]
 
+- signal: too-large
+  words:
+    - &sent [message, messages, payload, packet, frame, request, record, transaction, batch, document]
+    - [oversize*, too large, too big]
+  says: [dropped an oversized frame]
+  silent: [the difference is too large]
+
+- signal: too-large
+  words:
+    - *sent
+    - [size, payload, length]
+    - [limit, max, maximum]
+    - [exceed*, violat*]
+  says: [the size of the batch has exceeded the limit]
+  silent: [the maximum size of a batch is 1 MB, the request exceeded the rate limit]
+
 - signal: no-space
   words:
     - [disk, disks, space, filesystem, file system, volume, storage]
@@ -142,6 +158,14 @@
     - [corrupt*, damaged, torn]
   says: [torn page in segment 7]
   silent: [invalid page number]
+
+- signal: data-corruption
+  words:
+    - [database, journal, snapshot, segment, sstable, data file]
+    - [magic, file format, file header]
+    - [unrecogni*, bad, invalid, wrong]
+  says: [bad magic number in the journal]
+  silent: [bad magic number in the request]
 
 - signal: replication-diverged
   words:

@@ -79,6 +79,7 @@ describeRule('hints', {
 /** What a hint is of, words that hint at it, and words that come near. */
 const TROUBLES = [
   ['data-corruption', 'torn page in the ledger', 'turned a page in the ledger'],
+  ['poison-message', 'the size of frame # exceeds our limit', 'the size of frame # is within our limit'],
   ['state-divergence', 'the hashes of the ledger differ', 'the hashes of the ledger agree'],
   ['slow-disk', 'sync of the ledger took far more than expected', 'sync of the ledger took little'],
   ['connection-exhaustion', 'no worker came free', 'a worker came free'],
@@ -175,6 +176,22 @@ describeRule('a goodbye in unknown words', {
       healthy: true,
     },
   ],
+});
+
+const startsWith = (said: string): Logs => ends('50 info "received SIGTERM, shutting down"', '', again, said);
+
+describeRule('damage in unknown words at a planned start', {
+  patterns: ['data-corruption'],
+  fires: [
+    {
+      name: 'it is told in an error',
+      pattern: 'data-corruption',
+      culprits: ['hive3'],
+      startS: 75,
+      logs: startsWith('75.4 error "the journal has a wrong file header"'),
+    },
+  ],
+  quiet: [{ name: 'it is told in passing', logs: startsWith('75.4 info "skipping a torn page, if any"') }],
 });
 
 const waits = (other: string): string => `50 error "connection to ${other} timed out"\n${loses(50.1, other)}`;

@@ -25,3 +25,24 @@ describe('a process that ends without a goodbye', () => {
   it('is an alarm where its next start says that it had crashed', () =>
     expect(severityWith(51, '51.1 WARN recovering after a crash', refused(50, 51))).toBe('critical'));
 });
+
+describe('a process that is back at once after rare last words, where those for its start are not known', () => {
+  const opens = (second: number): string =>
+    `${second} INFO loom wakes, build 2.1\n${second + 0.01} INFO warp threaded\n${second + 0.02} INFO shuttle wound`;
+  const patternsWith = (own: string): string[] =>
+    diagnoseLogs({
+      'loom1.log': log4j(
+        opens(0),
+        work(1, 50),
+        '50.2 INFO the reed is at rest',
+        opens(51),
+        own,
+        work(52, 120),
+      ),
+      'loom2.log': log4j(opens(0), work(1, 120), refused(50.3, 51)),
+    }).map(({ pattern }) => pattern);
+
+  it('is taken to have said goodbye', () => expect(patternsWith('')).not.toContain('node-crash'));
+  it('has crashed where its next start says so', () =>
+    expect(patternsWith('51.1 WARN recovering after a crash')).toContain('node-crash'));
+});

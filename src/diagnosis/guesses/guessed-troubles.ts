@@ -19,6 +19,7 @@ export function guessedTroubles(
     .filter(
       (spell) =>
         isMutualRefusal(spell, spells) ||
+        spell.records.some(isDamage) ||
         (!input.nodes.some((node) => isExcused(node, spell.toMs)) &&
           (isLasting(spell) || spell.records.some(isAlarm))),
     )
@@ -34,6 +35,11 @@ const RELIEFS = ['memory-relieved', 'overload-relieved'];
 /** A wrong secret stays wrong: one refusal says nothing. */
 function isAlarm({ signal, level }: Observation): boolean {
   return isProblem(level) && signal !== 'auth-failure' && signal !== 'tls-failure';
+}
+
+/** Damaged files are found when they are read, at a start; no planned restart brings that about. */
+function isDamage({ signal, level }: Observation): boolean {
+  return signal === 'data-corruption' && isProblem(level);
 }
 
 /** Whether two nodes each refuse the other's secret, with an error: no restart brings that about, unless it changed the secret. */

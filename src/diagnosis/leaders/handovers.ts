@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
+import { BACK, UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { Leadership, Reign } from './leadership.ts';
 
@@ -27,7 +27,7 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
       toMs: reign.startMs - 50,
     });
     if (missed.some((seen) => seen.subjects.includes(before) && !isPartOf(handovers, seen))) return;
-    if (waitedInVain(input, reign)) return;
+    if (waitedInVain(input, reign) || isPartedSince(input, before, reign)) return;
     handovers.push({
       nodes: [before, reign.leader],
       fromMs: reign.startMs - 500,
@@ -41,6 +41,28 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
 function waitedInVain(input: Pick<Case, 'observations'>, { leader, startMs }: Reign): boolean {
   const before = { observer: leader, fromMs: startMs - SETTLED_AFTER_MS, toMs: startMs };
   return observationsOf(input, ['connection-timeout'], before).some(({ subjects }) => subjects.length === 0);
+}
+
+/** What a handover closes, it closes within so long. */
+const AT_ONCE_MS = 1_000;
+
+/**
+ * Whether the old leader and a fellow give each other up some time after the change, and stay apart: the timer of an election
+ * runs out sooner than that of the failure detector.
+ */
+function isPartedSince(input: Pick<Case, 'observations'>, before: Node, { startMs }: Reign): boolean {
+  const after = { fromMs: startMs + AT_ONCE_MS, toMs: startMs + SETTLED_AFTER_MS };
+  const says = (signals: readonly string[], observer: Node, subject: Node): boolean =>
+    observationsOf(input, signals, { ...after, observer }).some(({ subjects }) => subjects.includes(subject));
+  return observationsOf(input, ['peer-unreachable'], { ...after, observer: before })
+    .flatMap(({ subjects }) => subjects)
+    .some(
+      (fellow) =>
+        fellow.family === before.family &&
+        says(['peer-unreachable'], fellow, before) &&
+        !says(BACK, fellow, before) &&
+        !says(BACK, before, fellow),
+    );
 }
 
 /** Who led before the first change that the logs tell of: a node that says soon after it that it follows now. */

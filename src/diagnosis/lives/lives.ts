@@ -17,6 +17,7 @@ import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { missedByRunning } from './missed-by-running.ts';
 import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
+import { recoversAt } from './recovers-at.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
@@ -194,7 +195,7 @@ function endingOf(
   if (failed) return { ending: 'failed-start', endBy: failed };
   const reload = next && reloadBefore(own, next);
   if (reload) return { ending: 'orderly', endBy: reload };
-  if (next !== undefined && isFarewell(next, endMs) && !servedOn(complaints, endMs, next))
+  if (next !== undefined && isFarewell(own, next, endMs) && !servedOn(complaints, endMs, next))
     return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
 }
@@ -245,7 +246,9 @@ const BACK_AT_ONCE_MS = 3_000;
  * Whether a process said goodbye before the next began, in words of its own; or most likely did, where its words for a
  * start are not known either and it was back at once.
  */
-function isFarewell({ before, signal, timeMs }: Observation, endMs: number): boolean {
+function isFarewell(own: readonly Observation[], next: Observation, endMs: number): boolean {
+  const { before, signal, observer, timeMs } = next;
+  if (recoversAt({ observations: own }, observer, timeMs)) return false;
   if (before === 'farewell') return true;
   return before === 'rare' && signal === FIRST_LINES_AGAIN && timeMs - endMs < BACK_AT_ONCE_MS;
 }

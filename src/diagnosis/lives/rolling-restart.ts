@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
 import type { Life } from './lives.ts';
+import { recoversAt } from './recovers-at.ts';
 
 const MAX_DOWN_MS = 60_000;
 const MAX_STEP_MS = 300_000;
@@ -68,14 +69,8 @@ function pairInTurn(input: Case, restarts: readonly Restart[]): Restart[] {
   const round = restarts.toSorted((a, b) => a.downMs - b.downMs);
   const [first, second, ...more] = round;
   if (!first || !second || more.length > 0 || second.downMs - first.upMs >= NEXT_DEPLOY_MS) return [];
-  const recovers = ({ node, upMs }: Restart): boolean =>
-    observationsOf(input, ['unclean-shutdown-recovery'], {
-      observer: node,
-      fromMs: upMs,
-      toMs: upMs + QUICK_MS,
-    }).length > 0;
   return isRound(round) &&
-    !round.some(recovers) &&
+    !round.some(({ node, upMs }) => recoversAt(input, node, upMs)) &&
     round.every(({ life, downMs, upMs }) => life.ending === 'unclean' && upMs - downMs < AT_ONCE_MS)
     ? round
     : [];

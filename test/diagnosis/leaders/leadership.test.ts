@@ -59,6 +59,15 @@ describe('handovers', () => {
   it('are not the first election, and not the same leader again', () => {
     expect(handovers(elected(10, a, a, 2), elected(60, a, a, 3))).toBe(0);
   });
+  const change = [elected(10, a, a), elected(60, b, b)];
+  const parted = (s: number) => [says(s, a, 'peer-unreachable', [c]), says(s, c, 'peer-unreachable', [a])];
+  it('are not changes some seconds after which the old leader and a fellow give each other up', () => {
+    expect(handovers(...change, ...parted(64))).toBe(0);
+  });
+  it('are changes though the two lose each other at once, or meet again soon', () => {
+    expect(handovers(...change, ...parted(60.2))).toBe(1);
+    expect(handovers(...change, ...parted(64), says(66, c, 'peer-reachable', [a]))).toBe(1);
+  });
   it('are changes though another node is missed', () => {
     expect(handovers(elected(10, a, a), says(55, b, 'connection-timeout', [c]), elected(60, b, b))).toBe(1);
   });
