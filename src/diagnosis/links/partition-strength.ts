@@ -1,5 +1,6 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { WAITED } from '../absences/absences.ts';
 import type { Observation } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import type { Edge } from './reachability.ts';
@@ -34,7 +35,7 @@ export function partitionStrength(
   // A node that finds no route says so of itself, whomever it meant.
   const ownNoRoute = own.some((seen) => seen.signal === 'no-route');
   const noRoute = ownNoRoute || share(['no-route']) > 0;
-  const outward = ownNoRoute || edges.some((edge) => cut.includes(edge.observer));
+  const outward = ownNoRoute || (edges.some((edge) => cut.includes(edge.observer)) && !isOneSlowCall(edges));
   const witnesses = distinct(edges.map((edge) => edge.observer)).length;
   // Of two that lost each other, both tell of it.
   const inward =
@@ -64,6 +65,22 @@ export function partitionStrength(
 
 const SAME_TIME_MS = 2_000;
 const TIME_AND_AGAIN = 3;
+
+/** Whether all there is, is a caller that gives up waiting and a server that then finds it gone: its hanging up came through. */
+function isOneSlowCall([first, ...later]: readonly Edge[]): boolean {
+  return (
+    first !== undefined &&
+    WAITED.includes(first.seen.signal) &&
+    first.observer.family !== first.subject.family &&
+    later.length > 0 &&
+    later.every(
+      ({ seen, observer, timeMs }) =>
+        seen.signal === 'connection-reset' &&
+        observer === first.subject &&
+        timeMs - first.timeMs <= SAME_TIME_MS,
+    )
+  );
+}
 
 /** Whether two find nothing listening at each other at the same times: both run, and a firewall answers for them. */
 function refuseEachOther(edges: readonly Edge[]): boolean {

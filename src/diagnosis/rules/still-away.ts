@@ -3,9 +3,10 @@ import { WAITED } from '../absences/absences.ts';
 import { SILENT_FOR_GOOD } from '../absences/crashes.ts';
 import { goneSilent, lastSilenceOf } from '../absences/gone-silent.ts';
 import { missedToEnd } from '../absences/missed-to-end.ts';
-import { type Case, type Observation, placesOf } from '../case.ts';
+import { type Case, type Observation, observationsAbout, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
+import { splitAtCalm } from '../split-at-calm.ts';
 import { clock } from '../wording.ts';
 
 /** A client that has done its work is lost once, and not asked for again. */
@@ -43,11 +44,22 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
       ({ observer, signal }) => observer.family === node.family && signal === 'connection-timeout',
     );
     const isCutShort = (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD;
-    if (isAskedFor || isGivenUp || isCutShort) return goneSilent(input, node, missed, MISSED);
+    if ((isAskedFor && !refusedWhileWriting(input, node, first)) || isGivenUp || isCutShort)
+      return goneSilent(input, node, missed, MISSED);
     // Who was asked for again and again, and then no more, is back.
     if (placesOf(missed).size >= TIMES && lastMs - first.timeMs >= LASTING_MS) return [];
     return isDropped(input, node, missed) ? goneSilent(input, node, missed, DROPPED) : [];
   });
+}
+
+/** Whether a caller had long been refused while the node still wrote: one of its programs is away, and its silence is no news. */
+function refusedWhileWriting(input: Case, node: Node, missed: Observation): boolean {
+  const refusals = observationsAbout(input, node).filter(
+    ({ signal, observer }) => signal === 'connection-refused' && observer === missed.observer,
+  );
+  const spell = splitAtCalm(refusals, LASTING_MS, (seen) => seen).find((each) => each.includes(missed));
+  const lastMs = input.activity.get(node)?.lastMs ?? 0;
+  return (spell?.[0]?.timeMs ?? lastMs) <= lastMs - EARLY_MS;
 }
 
 /** Whether one of several alike was said to be lost, and has had the time to come back or to tell its own side. */

@@ -64,6 +64,21 @@ export const stillAway: RuleCases = {
       name: 'there is no route to it',
       logs: members(says('failed to heartbeat to kv3: connect: no route to host')),
     },
+    {
+      name: 'a caller had long been refused while the node still wrote, and its fellow keeps it as a member',
+      logs: {
+        'kv1.log': service('kv1')(
+          '2 info "node kv3 joined the cluster"',
+          every(5, 5, 90, 'info "snapshot saved"'),
+        ),
+        'kv3.log': service('kv3')('1 info "snapshot saved"\n38 info "drained"\n77 info "image pulled"'),
+        'edge.log': service('edge')(
+          every(1, 0, 90, 'info "passed on"'),
+          every(2, 30, 90, 'error "call of kv3: connection refused"'),
+        ),
+      },
+      healthy: true,
+    },
     { name: 'it was stopped', logs: members(TIMED_OUT, '59 info "received SIGTERM, shutting down"') },
     { name: 'a log that ends early and is not missed is no alarm', logs: workers(''), healthy: true },
   ],
