@@ -56,18 +56,29 @@ export function addUnheardByName(
 function namesakesIn(directory: NodeDirectory, texts: readonly string[]): Namesake[] {
   const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
   const byShape = groupBy(speaking, ({ name }) => shapeOf(name.toLowerCase()));
+  const isHeard = heardTest(directory);
   const found = new Map<string, Namesake>();
   for (const text of texts) {
     for (const match of matchesIn(text, MEMBER)) {
       const word = match[0].toLowerCase();
       const name = byShape.has(shapeOf(word)) ? word : firstLabelOf(word);
       const fellows = byShape.get(shapeOf(name));
-      if (fellows === undefined || directory.resolve(name)?.speakers.length) continue;
+      if (fellows === undefined || isHeard(name)) continue;
       if (fellows.length > 1 || name.includes('.') || isCalled(text, match.index, word.length))
         found.set(word, { name, word, fellows });
     }
   }
   return [...found.values()];
+}
+
+/** Whether a log speaks for a name. A host that speaks in several shared files is a node in each: `db1@app`, `db1@syslog`. */
+function heardTest(directory: NodeDirectory): (name: string) => boolean {
+  const hosts = new Set(
+    directory.nodes.flatMap(({ name, speakers }) =>
+      speakers.length > 0 ? name.toLowerCase().split('@', 1) : [],
+    ),
+  );
+  return (name) => hosts.has(name) || Boolean(directory.resolve(name)?.speakers.length);
 }
 
 function firstLabelOf(host: string): string {
@@ -101,8 +112,9 @@ function addCallees(directory: NodeDirectory, lines: readonly NamingLine[]): voi
       values.set(key, (values.get(key) ?? new Set<string>()).add(name));
     }
   }
+  const isHeard = heardTest(directory);
   for (const names of values.values()) {
-    const unknown = [...names].filter((name) => !directory.resolve(name)?.speakers.length);
+    const unknown = [...names].filter((name) => !isHeard(name));
     if (unknown.length * 2 <= names.size) for (const name of unknown) directory.byHostName(name);
   }
 }

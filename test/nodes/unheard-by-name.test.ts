@@ -41,6 +41,11 @@ describe('a node without a log', () => {
 
   it.each([
     ['one that has a log', ['db1', 'db2'], 'db2 is gone'],
+    [
+      'one that speaks in two shared files',
+      ['db1', 'db2', 'db3@app', 'db3@syslog'],
+      'host=db2 host=db3 failed',
+    ],
     ['a name of another kind', ['db1', 'db2'], 'sha256 and utf8 failed'],
     ['a namesake of one log that nobody calls', ['web', 'task1'], 'task2 failed'],
     ['one of many threads', ['worker-1', 'worker-2'], 'worker-5 worker-6 worker-7 worker-8 failed'],
