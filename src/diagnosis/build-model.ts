@@ -44,7 +44,7 @@ import { tellLostTime } from './naming/tell-lost-time.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withBannerTimes } from './naming/with-banner-times.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
-import { withoutUntried } from './naming/without-untried.ts';
+import { withoutFailedLookups } from './naming/without-failed-lookups.ts';
 
 /** Testimonies of a dead or paused node come a little before and long after its absence. */
 const BEFORE_MS = 2_000;
@@ -63,7 +63,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameOnlyFellow,
   nameByRecord,
   tellVanishedNames,
-  withoutUntried,
+  withoutFailedLookups,
   tellListedChanges,
   tellLateTimeouts,
   tellLostTime,

@@ -45,6 +45,7 @@ export function resolveNodes(
     troubles,
     pairsOf(speakers).map(([name]) => name),
   );
+  // Once more, for the addresses of those that were just added.
   addPairs(directory, speakers);
   addWordsBefore(directory, speakers);
   addServedAddresses(directory, members);

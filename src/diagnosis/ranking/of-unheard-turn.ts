@@ -17,7 +17,8 @@ const FIRST_TRIES_MS = 15_000;
 const CALM_MS = 10_000;
 
 /**
- * The goodbye of a node without a log is missing too. Its absence is nothing to act upon where its fellows were stopped in
+ * Softens the absence of a node without a log where it looks like its turn in a rolling restart, or a late start.
+ * Its goodbye is missing too. Its absence is nothing to act upon where its fellows were stopped in
  * order for about as long just before or after, or where it was missed only while they started. After one such restart, or
  * where it was back at once, it is worth a question.
  */

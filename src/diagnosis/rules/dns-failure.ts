@@ -97,7 +97,9 @@ function sharedFailure(model: ClusterModel, group: readonly Hypothesis[]): Hypot
   const clients = clientsOf(group);
   const who = listNames(clients);
   const name = onlyName(model, group);
-  const orBearer = name ? ` All seek ${name} alone: Docker answers so, too, while that does not run.` : '';
+  const orBearer = name
+    ? ` All seek ${name} alone: under Docker that also fails while ${name} does not run.`
+    : '';
   return {
     ...all,
     culprits: [],

@@ -22,7 +22,7 @@ const AT_WORK = 8;
 /**
  * One of several that do the same work gets no answer, from whom it does not say, while its fellows work on without such
  * a complaint: they use the same servers, so it is the one that is cut off. So is one without fellows whose own system finds
- * no route, while every other node is there.
+ * no route, while every other node is there. What it says during a fellow's planned restart does not count: that may be whom it calls.
  */
 export function offlineMember(model: ClusterModel): Hypothesis[] {
   return model.input.nodes.flatMap((node) => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { withoutUntried } from '../../../src/diagnosis/naming/without-untried.ts';
+import { withoutFailedLookups } from '../../../src/diagnosis/naming/without-failed-lookups.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 
 const [db1, db2] = [speaker('db1'), speaker('db2')];
 const lookup = says(50, db1, 'dns-failure', [db2]);
 const signalsLeft = (line: number): string[] =>
-  withoutUntried(
+  withoutFailedLookups(
     caseWith([db1, db2], [lookup, says(50, db1, 'peer-unreachable', [db2], { line })]),
   ).observations.map(({ signal }) => signal);
 
