@@ -15,6 +15,13 @@
   says: [memory alarm lifted]
   silent: [memory is in use]
 
+- signal: space-relieved
+  words:
+    - [disk, space, filesystem, file system]
+    - *relieved
+  says: [the disk is back under its limit]
+  silent: [the disk is in use]
+
 - signal: overload-relieved
   words:
     - [limit, alarm, watermark, threshold]

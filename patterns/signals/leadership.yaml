@@ -246,7 +246,6 @@
       - 'JetStream cluster new stream leader for'
       - 'JetStream cluster new consumer leader for'
     redis:
-      - '+elected-leader'
       - 'Failover election won: I''m the new {master|primary}'
       - '+switch-master <any> <any> <n> <peer>'
     patroni:
@@ -336,6 +335,19 @@
       - 'no leader elected yet'
       - 'raft.node: 8e9e05c52164694d lost leader 8e9e05c52164694d at term 3'
       - '10:00:06 node2: looks for a new master'
+
+- signal: leader-replaced
+  summary: A failover is decided, and the record names the leader that is to be replaced.
+  tone: neutral
+  about: peer
+  phrases:
+    redis:
+      - '+elected-leader {master|primary} <any> <peer>'
+  cases:
+    says:
+      - '# +elected-leader master mymaster 10.0.0.1 6379'
+    silent:
+      - '# +vote-for-leader 4d05a69d 1'
 
 - signal: leader-lost
   summary: This member knows of no leader any more.

@@ -212,6 +212,31 @@
       - '10:00:06 store: segment 41 is full, next is 42'
       - 'node_lifecycle_controller.go:952] "Node hasn''t been updated" node="db-2" currentCondition="&NodeCondition{Type:DiskPressure,Status:Unknown,Reason:NodeStatusUnknown,}"'
 
+- signal: space-relieved
+  summary: A disk that was full has room again.
+  tone: good
+  about: self
+  phrases:
+    any:
+      - 'disk space is {sufficient|available again}'
+      - 'disk ... {alarm cleared|no longer exceeded|no longer full}'
+      - 'can write again'
+    ceph:
+      - 'Health check cleared: {OSD_FULL|MON_DISK_CRIT}'
+    elasticsearch:
+      - 'releasing read-only-allow-delete block'
+    kubernetes:
+      - 'NodeHasNoDiskPressure'
+  unless:
+    - '{sure|ensure|whether|if|until|before} ... {disk space is|can write again}'
+  cases:
+    says:
+      - '[info] <0.379.0> Free disk space is sufficient. Free bytes: 167522304. Limit: 60000000'
+      - 'AOF write error looks solved, Redis can write again.'
+    silent:
+      - '[info] <0.379.0> Free disk space is insufficient. Free bytes: 4096. Limit: 60000000'
+      - 'write failed; make sure that disk space is sufficient'
+
 - signal: device-failed
   summary: The operating system answers an access to a file with an I/O error, or finds its file system read-only.
   tone: bad
@@ -1272,8 +1297,9 @@
       - 'backpressure relieved'
       - 'resuming normal operation'
       - 'queue drained'
-      - 'accepting requests again'
+      - 'accepting {requests|connections} again'
     rabbitmq:
+      - 'file descriptor limit alarm cleared'
       - 'alarm cleared across the cluster'
       - 'connection.unblocked'
     elasticsearch:

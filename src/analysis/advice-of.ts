@@ -1,4 +1,4 @@
-import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
+import { type Hypothesis, isOver, listNames } from '../diagnosis/hypothesis.ts';
 import { clock } from '../diagnosis/wording.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 
@@ -9,13 +9,13 @@ const MOST = 4;
  * how to find what it was and what it left behind. What may well go on, or bears no time, is taken to last.
  */
 export function adviceOf(hypothesis: Hypothesis, { advice, mitigations }: PatternEntry): string[] {
-  const { culprits, startMs, endMs, endUnconfirmed, proofs, firstMove } = hypothesis;
-  const isOver = endMs !== undefined && !endUnconfirmed && proofs.some(({ timeMs }) => timeMs !== undefined);
-  const own = firstMove?.[isOver ? 'over' : 'lasting'];
+  const { culprits, startMs, proofs, firstMove } = hypothesis;
+  const hasEnded = isOver(hypothesis) && proofs.some(({ timeMs }) => timeMs !== undefined);
+  const own = firstMove?.[hasEnded ? 'over' : 'lasting'];
   const usual =
     advice === undefined || culprits.length === 0
       ? mitigations
-      : isOver
+      : hasEnded
         ? advice.over
         : [advice.lasting, ...mitigations.slice(1)];
   const filled = usual.map((step) =>

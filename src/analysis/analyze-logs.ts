@@ -12,7 +12,6 @@ import { compareRuns } from './baseline/compare-runs.ts';
 import { readBaseline } from './baseline/read-baseline.ts';
 import { setAsideUsual } from './baseline/set-aside-usual.ts';
 import { buildFindings } from './build-findings.ts';
-import { buildTimeline } from './build-timeline.ts';
 import { type BuiltCase, writerOf } from './case/build-case.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
 import { quoteLastErrors } from './closer-look/quote-last-errors.ts';
@@ -28,6 +27,7 @@ import { isInVerdict, OUTSIDE } from './render/verdict.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize } from './summarize.ts';
 import { templateReport } from './template-report.ts';
+import { buildTimeline } from './timeline/build-timeline.ts';
 import { unexplainedBurst } from './unexplained-burst.ts';
 
 /** An analysis, and what later questions about it need. */

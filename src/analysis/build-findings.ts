@@ -131,6 +131,7 @@ function severityOf(
   pattern: PatternEntry | undefined,
 ): Severity {
   if (hypothesis.background) return 'info';
+  if (hypothesis.overshadowed) return 'low';
   const full = SEVERITIES.indexOf(pattern?.severity ?? 'medium');
   const weak = hypothesis.strength < 0.5 ? 3 : hypothesis.strength < 0.6 ? 1 : 0;
   const gravest = SEVERITIES.indexOf(

@@ -82,6 +82,9 @@ export interface TimelineEntry {
   event: string;
   /** Id of the finding it belongs to. */
   finding?: string;
+  /** The line that tells of it, where it is no beginning or end of a finding. */
+  file?: string;
+  line?: number;
 }
 
 export interface TemplateRow {

@@ -13,7 +13,7 @@ import { planTest } from './plan-test.ts';
 export interface LineKind {
   row: TemplateRow;
   firstMs: number | undefined;
-  /** Records of its burst; 0 where it had none. */
+  /** Records of its burst; 0 where it had none, or one within a start or a planned stop. */
   surge: number;
   /** Its words tell of trouble, or it is a warning or an error other than those of a start or stop. */
   complains: boolean;
@@ -32,10 +32,12 @@ export function lineKinds(
 ): LineKind[] {
   const origins = finalOrigins(scan);
   const complaints = complaintsOf(input);
-  const surges = new Map(
-    factsOf(input, 'burst').map(({ templateId, count }) => [scan.miner.resolve(templateId), count]),
-  );
   const isPlanned = planTest(models);
+  const surges = new Map(
+    factsOf(input, 'burst')
+      .filter(({ node, startMs, endMs }) => !isPlanned(node, startMs) || !isPlanned(node, endMs))
+      .map(({ templateId, count }) => [scan.miner.resolve(templateId), count]),
+  );
   const calmMs = input.startMs + LASTING_MS;
   const later = new Set<number>();
   for (const [node, { kinds }] of collectors)

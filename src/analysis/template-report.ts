@@ -22,6 +22,7 @@ export function templateReport(
   const isSure = findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= SURE);
   const quoted = new Set(findings.flatMap(({ evidence }) => evidence.slice(0, 1).map(placeOf)));
   const rare = kinds
+    .filter(hasWords)
     .filter(
       ({ row, complains, surge }) =>
         row.count <= (complains && surge === 0 && !isSure ? FEW_COMPLAINTS : FEW),
@@ -30,6 +31,7 @@ export function templateReport(
     .filter(({ complains, unplanned }) => complains || unplanned === 'first')
     .sort((a, b) => weightOf(b) - weightOf(a) || (a.firstMs ?? 0) - (b.firstMs ?? 0));
   const surging = kinds
+    .filter(hasWords)
     .filter(({ surge }) => surge > 0)
     .sort((a, b) => Number(b.complains) - Number(a.complains) || b.surge - a.surge);
   return {
@@ -41,7 +43,27 @@ export function templateReport(
 }
 
 function rowsOf(kinds: readonly LineKind[]): TemplateRow[] {
-  return kinds.slice(0, MAX_ROWS).map(({ row }) => row);
+  const rows: TemplateRow[] = [];
+  for (const { row } of kinds) {
+    if (rows.length < MAX_ROWS && !rows.some((other) => isSameReport(row, other))) rows.push(row);
+  }
+  return rows;
+}
+
+/** A report of many lines, each under a header of its own, is as many kinds: the first stands for all. */
+function isSameReport(row: TemplateRow, { start, first, count }: TemplateRow): boolean {
+  return (
+    start !== undefined &&
+    !start.endsWith('.000Z') &&
+    row.start === start &&
+    row.first.file === first.file &&
+    row.count >= count
+  );
+}
+
+/** A rule of asterisks, or a header with nothing after it, tells nothing. */
+function hasWords({ row }: LineKind): boolean {
+  return /\p{L}{2}/u.test(row.template.replace(/\[\w{1,9}\]/, ''));
 }
 
 const OF_COMPLAINTS = { first: 3, later: 2, never: 0 };

@@ -2,6 +2,8 @@ import { outsetOf } from './background/old-complaints.ts';
 import { GOES_ON, partEveryday, restsOn, withOldBeside, withOldInFull } from './background/old-trouble.ts';
 import { type Case, caseWith, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
+import { endedByRestart } from './ends/ended-by-restart.ts';
+import { untilMended } from './ends/until-mended.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withLead } from './leaders/with-lead.ts';
@@ -9,12 +11,12 @@ import { type Proposal, propose } from './proposal.ts';
 import { afterRestart } from './ranking/after-restart.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
-import { inOrder, type Ranked, rank } from './ranking/rank.ts';
+import { overshadowed } from './ranking/overshadowed.ts';
+import { inOrder, type Ranked, rank, rootOf } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { sinceStart } from './ranking/since-start.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
-import { untilMended } from './ranking/until-mended.ts';
 import { withoutWordsOfPlans } from './ranking/without-words-of-plans.ts';
 import { type Rival, rivalsOf } from './rivals/rivals.ts';
 
@@ -97,7 +99,12 @@ function ranking(
   const causes = roots.map(({ hypothesis }) => hypothesis);
   for (const root of roots)
     root.hypothesis = afterRestart(model, sinceFirstSign(model, datedByDeath(root, ranked), causes));
-  for (const one of ranked) one.hypothesis = untilMended(model, one.hypothesis);
+  for (const root of roots) root.hypothesis = untilMended(model, root.hypothesis);
+  for (const effect of ranked.filter((one) => !roots.includes(one))) {
+    effect.hypothesis = untilMended(model, effect.hypothesis, rootOf(effect).hypothesis);
+    endedByRestart(effect);
+  }
+  for (const root of roots) root.hypothesis = overshadowed(root, ranked);
   for (const root of roots) root.hypothesis = withLead(model, sinceStart(model, root.hypothesis));
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)

@@ -30,6 +30,8 @@ export interface Hypothesis {
   endMs: number | undefined;
   /** `endMs` is only when it was last told of: it is of a kind that stays, and nothing says that it was mended. */
   endUnconfirmed?: boolean;
+  /** When it was last told of, where that is too near the end of the logs to be its `endMs`. */
+  lastToldMs?: number;
   title: string;
   summary: string;
   /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. */
@@ -61,6 +63,8 @@ export interface Hypothesis {
   mayBeBenign?: boolean;
   /** The log that would tell whether somebody wanted it is not at hand. */
   lacksLastWords?: boolean;
+  /** It may be no more than how a surer fault looked from another node. */
+  overshadowed?: boolean;
   /** `background`: true, but nothing to act upon. */
   background?: boolean;
   /** It is older than the logs, and explains nothing that begins in them. */
@@ -120,6 +124,11 @@ export function isDead({ crashes }: ClusterModel, node: Node, timeMs: number): b
   return crashes.some(
     (crash) => crash.node === node && timeMs >= crash.fromMs && timeMs <= (crash.toMs ?? timeMs),
   );
+}
+
+/** Whether the logs show that it has ended. */
+export function isOver({ endMs, endUnconfirmed }: Hypothesis): boolean {
+  return endMs !== undefined && !endUnconfirmed;
 }
 
 /** What a node looks like that others miss: it was out of reach, or it stood still. */

@@ -106,6 +106,7 @@ function hypothesisOf(
     ),
     startMs: first.timeMs,
     endMs,
+    ...(endMs === undefined && !fault.toldOnce && { lastToldMs: last.timeMs }),
     ...(fault.toldOnce && over === undefined && endMs !== undefined && { endUnconfirmed: true }),
     title: fault.title(node.name, episode),
     summary:

@@ -33,6 +33,15 @@ describe('the rare kinds of lines, where no failure is found', () => {
     expect(analysis.templates.rare?.[0]?.start).toBe('2026-11-20T10:00:50.500Z');
   });
 
+  it('hold a report of several lines once, and no line without words', async () => {
+    const analysis = await analyze(
+      '40.5 warn "**********"',
+      '50.5 warn "tariff has no zone"',
+      '50.5 warn "ledger looks odd"',
+    );
+    expect(rareOf(analysis)).toEqual(['tariff has no zone']);
+  });
+
   it('hold a complaint that is repeated, but no news that is', async () => {
     const analysis = await analyze(
       every(9, 40.5, 100, 'warn "tariff has no zone"'),

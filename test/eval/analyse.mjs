@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
 const JOBS_A_PROCESS = 20;
 
 /**
- * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, isOver, traits }]`.
+ * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, end, isOver, traits }]`.
  * The wording that the catalogue keeps under the names in `leaveOut` is not known, nor are the phrases in `drop`
  * (`signal\nphrase`), under whatever name they stand.
  */
@@ -84,6 +84,7 @@ async function findingsOf(analyzeLogs, request, baseFolder) {
         role,
         culprits,
         start,
+        end,
         isOver: typeof end === 'string' && !end_unconfirmed,
         occurrences,
         title,

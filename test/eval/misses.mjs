@@ -38,12 +38,15 @@ function flawsOf(findings, incident) {
   return [`${flaw} ${tell(findings[0])}; was ${tell(incident.faults[0])}`, ...lesser];
 }
 
-/** Of an answer that names the fault: its beginning is far off, or it tells a root cause that nobody injected. */
-function lesserFlawsOf(first, told, { startMs, accepted }) {
+/** Of an answer that names the fault: its beginning is far off, it ends too soon, or it tells a root cause that nobody injected. */
+function lesserFlawsOf(first, told, { startMs, endMs, accepted }) {
   const offS = Math.round((Date.parse(first.start) - startMs) / 1_000);
+  const earlyS = Math.round((endMs - Date.parse(first.end)) / 1_000);
+  const isEarly = first.isOver && Number.isFinite(earlyS) && earlyS > ONSET_S && !first.occurrences;
   const others = told.filter(({ role, pattern }) => role === 'root-cause' && !accepted.includes(pattern));
   return [
     ...(Math.abs(offS) <= ONSET_S ? [] : [`ONSET ${Number.isNaN(offS) ? 'unknown' : `${offS} s`}`]),
+    ...(isEarly ? [`END ${earlyS} s early`] : []),
     ...others.map((finding) => `SECOND ${tell(finding)}`),
   ];
 }

@@ -31,7 +31,7 @@ export function renderHtml(answer: AnalysisAnswer): string {
     entry.time,
     entry.node,
     entry.event,
-    entry.finding ?? '',
+    entry.finding ?? (entry.file ? `${entry.file}:${entry.line}` : ''),
   ]);
   const others = (answer.ruled_out ?? []).map((other) => [
     other.pattern,
@@ -56,7 +56,7 @@ export function renderHtml(answer: AnalysisAnswer): string {
     `<p>${escapeMarkup(`${summary.files} files under ${answer.root}, ${summary.lines} lines, ${summary.events} records${summary.start ? `, ${summary.start} to ${summary.end ?? '?'}` : ''}`)}</p>`,
     listHtml((answer.next_steps ?? []).map(stepText)),
     ...answer.findings.map(findingHtml),
-    tableHtml('Timeline', ['Time', 'Node', 'Event', 'Finding'], timeline),
+    tableHtml('Timeline', ['Time', 'Node', 'Event', 'Finding or line'], timeline),
     tableHtml('Less likely', ['Pattern', 'Where', 'Why', 'Would tell'], others),
     tableHtml('Nodes', ['Node', 'Files', 'Lines', 'Errors', 'Warnings', 'From', 'To'], nodes),
     tableHtml('Kinds of lines', ['Kind', 'Count', 'Template', 'First', 'Nodes'], templates),

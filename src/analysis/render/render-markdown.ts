@@ -1,5 +1,5 @@
 import type { AnalysisAnswer } from '../answer.ts';
-import type { Evidence, Finding, NextStep, TemplateRow } from '../finding.ts';
+import type { Evidence, Finding, NextStep, TemplateRow, TimelineEntry } from '../finding.ts';
 import { renderBaseline } from './render-baseline.ts';
 import { renderOmissions } from './render-omissions.ts';
 import { timeSpan } from './time-span.ts';
@@ -14,13 +14,8 @@ export function renderMarkdown(answer: AnalysisAnswer): string {
   for (const step of answer.next_steps ?? []) parts.push(renderStep(step));
   for (const finding of answer.findings) parts.push(renderFinding(finding, day));
   if (answer.ruled_out) parts.push(section('Less likely', answer.ruled_out.map(renderRuledOut)));
-  if (answer.timeline) {
-    const rows = answer.timeline.map(
-      ({ time, node, event, finding }) =>
-        `${clockOf(time, day)} ${finding && event.includes(node) ? '' : `${node}: `}${event}${finding ? ` [${finding}]` : ''}`,
-    );
-    parts.push(section('Timeline', rows));
-  }
+  const story = answer.timeline?.map((entry) => renderEntry(entry, day));
+  if (story) parts.push(section('Timeline', story));
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
   parts.push(...renderTemplates(answer, day));
   parts.push(overview(answer, day));
@@ -105,6 +100,15 @@ function renderEvidence(evidence: Evidence, day: string | undefined): string {
   const who = note === undefined ? node : `${node} (${note})`;
   const within = record === undefined ? '' : ` (of the record: ${record})`;
   return `- \`${file}:${line}\` ${time === undefined ? '' : `${clockOf(time, day)} `}${who}: ${text}${within}`;
+}
+
+function renderEntry(
+  { time, node, event, finding, file, line }: TimelineEntry,
+  day: string | undefined,
+): string {
+  const who = finding && event.includes(node) ? '' : `${node}: `;
+  const source = finding ? ` [${finding}]` : file ? ` (${file}:${line})` : '';
+  return `${clockOf(time, day)} ${who}${event}${source}`;
 }
 
 function renderStep(step: NextStep): string {

@@ -1,6 +1,6 @@
 import { cutText, quoteLine } from '../../safety/quote-line.ts';
-import { ORDERLY_STOP } from '../build-timeline.ts';
 import type { Analysis, Finding, Unexplained } from '../finding.ts';
+import { ORDERLY_STOP } from '../timeline/turns-of.ts';
 import { timeSpan } from './time-span.ts';
 
 /** What an omission calls the findings that `check` or `nodes` left out. */
@@ -10,6 +10,7 @@ export const OUTSIDE = 'findings outside the areas or nodes asked for';
 const MOST_OTHERS = 5;
 const MOST_CONSEQUENCES = 2;
 const MOST_WORDS_CHARS = 100;
+const PROBABLE = 0.5;
 
 /** So many errors of a node, and such a share of its lines, are worth a word where nothing was found. */
 const MANY_ERRORS = 20;
@@ -30,9 +31,20 @@ export function verdictOf(analysis: Analysis, most = 800): string {
   const what = `${sure(first)}: ${first.title} (${first.pattern}${culprits(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
-  const rest = others.filter((other) => placeOf(other) !== placeOf(first));
+  const open = outlasting(first, grave);
+  const rest = others.filter((other) => placeOf(other) !== placeOf(first) && !open.includes(other));
   for (let count = MOST_OTHERS; count >= 0; count--) {
-    const whole = what + (count > 0 ? ledTo(first, grave) : '') + act + othersOf(first, rest, count);
+    const whole =
+      what +
+      (count > 0
+        ? ledTo(
+            first,
+            grave.filter((one) => !open.includes(one)),
+          )
+        : '') +
+      notOver(open) +
+      act +
+      othersOf(first, rest, count);
     if (whole.length <= most) return whole;
   }
   return what.length + act.length <= most ? what + act : what;
@@ -41,6 +53,20 @@ export function verdictOf(analysis: Analysis, most = 800): string {
 /** Whether a finding is grave enough for the verdict to call it a cause. */
 export function isInVerdict({ severity }: Finding): boolean {
   return severity !== 'low' && severity !== 'info';
+}
+
+/** What is still wrong though the first cause is over: a probable other cause, or a node that it left broken. */
+function outlasting(first: Finding, findings: readonly Finding[]): Finding[] {
+  if (!first.end || first.end_unconfirmed) return [];
+  const matters = (one: Finding): boolean =>
+    one.role === 'root-cause' ? one.confidence >= PROBABLE : one.category === 'node';
+  return findings.filter((one) => one.end === null && matters(one)).slice(0, MOST_CONSEQUENCES);
+}
+
+function notOver(open: readonly Finding[]): string {
+  return open.length === 0
+    ? ''
+    : ` Not over when the logs end: ${open.map(({ title }) => title).join('; ')}.`;
 }
 
 /** The gravest of what a cause brought about. */
@@ -159,7 +185,7 @@ function placeOf(finding: Finding): string {
 
 function sure(finding: Finding): string {
   if (finding.confidence >= 0.8) return 'Root cause';
-  return finding.confidence >= 0.5 ? 'Probable root cause' : 'Possible root cause';
+  return finding.confidence >= PROBABLE ? 'Probable root cause' : 'Possible root cause';
 }
 
 function culprits(finding: Finding): string {

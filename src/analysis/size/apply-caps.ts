@@ -1,7 +1,8 @@
 import { cutText, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
-import type { Analysis, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
+import type { Analysis, Finding, NodeSummary, TemplateRow } from '../finding.ts';
 import { verdictOf } from '../render/verdict.ts';
+import { keepTimeline } from '../timeline/keep-timeline.ts';
 import { capBaseline } from './cap-baseline.ts';
 import type { SizeCaps } from './size-caps.ts';
 
@@ -153,21 +154,6 @@ function keepNodes(nodes: readonly NodeSummary[], findings: readonly Finding[], 
   const weight = (node: NodeSummary) => (named.has(node.node) ? 1e9 : 0) + node.errors * 10 + node.warnings;
   const chosen = new Set([...nodes].sort((a, b) => weight(b) - weight(a)).slice(0, most));
   return nodes.filter((node) => chosen.has(node));
-}
-
-/** The first entry of each finding first, then the others as they happened; in order of time. */
-function keepTimeline(entries: readonly TimelineEntry[], most: number): TimelineEntry[] {
-  if (entries.length <= most) return [...entries];
-  const begun = new Set<string>();
-  const firsts: TimelineEntry[] = [];
-  const others: TimelineEntry[] = [];
-  for (const entry of entries) {
-    const first = entry.finding !== undefined && !begun.has(entry.finding);
-    if (entry.finding !== undefined) begun.add(entry.finding);
-    (first ? firsts : others).push(entry);
-  }
-  const chosen = new Set([...firsts, ...others].slice(0, most));
-  return entries.filter((entry) => chosen.has(entry));
 }
 
 /** Lists that came out empty say nothing. */

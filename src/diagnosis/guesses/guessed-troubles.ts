@@ -30,7 +30,7 @@ export function guessedTroubles(
   return [...troubles, ...reliefs];
 }
 
-const RELIEFS = ['memory-relieved', 'overload-relieved'];
+const RELIEFS = ['memory-relieved', 'overload-relieved', 'space-relieved'];
 
 /** A wrong secret stays wrong: one refusal says nothing. */
 function isAlarm({ signal, level }: Observation): boolean {

@@ -6,6 +6,8 @@ import { withoutShards } from './without-shards.ts';
 export interface Reign {
   leader: Node;
   startMs: number;
+  /** It had the lead before, since nobody says when: `startMs` is when that shows, as it is replaced. */
+  isIncumbent?: boolean;
   term: number | undefined;
   seen: Observation[];
 }
@@ -22,7 +24,7 @@ const SAME_ELECTION_MS = 5_000;
 export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): Leadership {
   const reigns: Reign[] = [];
   const followers = placesOf(observationsOf(input, ['role-replica']));
-  const claims = withoutShards(observationsOf(input, ['leader-elected', 'role-primary']));
+  const claims = withoutShards(observationsOf(input, ['leader-elected', 'role-primary', 'leader-replaced']));
   for (const seen of claims) {
     const leader = leaderIn({ observations: claims, directory: input.directory }, seen);
     // `FOLLOWING - LEADER ELECTION TOOK`: there is a leader now, and it is another one.
@@ -39,7 +41,10 @@ export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): L
     if (same) {
       last.seen.push(seen);
       last.term ??= seen.attrs.term;
-    } else reigns.push({ leader, startMs: seen.timeMs, term: seen.attrs.term, seen: [seen] });
+    } else {
+      const isIncumbent = seen.signal === 'leader-replaced';
+      reigns.push({ leader, startMs: seen.timeMs, isIncumbent, term: seen.attrs.term, seen: [seen] });
+    }
   }
   return { reigns };
 }

@@ -20,10 +20,12 @@ export function withLead({ leadership, isForming }: ClusterModel, fault: Hypothe
   );
   const fromMs = fault.startMs - ELECTED_BEFORE_MS;
   const toMs = Math.min(fault.endMs ?? Number.POSITIVE_INFINITY, fault.startMs + TAKEN_OVER_MS);
-  const before = reigns.findLast(({ startMs }) => startMs < fromMs);
+  const before =
+    reigns.findLast(({ startMs }) => startMs < fromMs) ??
+    reigns.find(({ isIncumbent, startMs }) => isIncumbent && startMs <= toMs);
   if (before !== undefined && !fault.culprits.includes(before.leader)) return fault;
   const next = reigns
-    .filter(({ startMs }) => startMs >= fromMs && startMs <= toMs)
+    .filter(({ isIncumbent, startMs }) => !isIncumbent && startMs >= fromMs && startMs <= toMs)
     .find(({ leader, startMs }) => !fault.culprits.includes(leader) && !isForming(leader, startMs));
   const told = [
     ...(before ? [`${before.leader.name} had the lead (${placeOfClaim(before)})`] : []),

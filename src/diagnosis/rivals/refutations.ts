@@ -1,13 +1,16 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsAbout, placeOf } from '../case.ts';
+import { cutOffWords } from '../absences/absences.ts';
+import { type NodeActivity, type Observation, observationsAbout, placeOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
-import { clock } from '../wording.ts';
+import { clock, during } from '../wording.ts';
 
 /** What the logs show of a culprit while its fault lasted. */
 interface Conduct {
   name: string;
   /** Records that it wrote; undefined where it has no log. */
   wrote: number | undefined;
+  /** Since and until when it wrote nothing, where that is half the time or more and it missed nobody before. */
+  silence: { fromMs: number; toMs: number } | undefined;
   /** The first line of each start. */
   starts: Observation[];
   /** What it said as it died. */
@@ -48,6 +51,9 @@ const wroteOn: Refutation = ({ name, wrote = 0, starts }) =>
     ? `${name} wrote ${wrote === 1 ? 'a record' : `${wrote} records`} meanwhile and did not start anew`
     : undefined;
 
+/** A fault is told of for some time after it is over: what a node writes as it wakes falls into that time. */
+const wroteThroughout: Refutation = (conduct) => (conduct.silence ? undefined : wroteOn(conduct));
+
 const wentOn: Refutation = ({ name, isBack, starts }) =>
   isBack && starts.length === 0 ? `${name} went on afterwards and did not start anew` : undefined;
 
@@ -64,7 +70,7 @@ const hadNoRoute: Refutation = ({ name, unrouted }) =>
 const AGAINST: Readonly<Record<string, readonly Refutation[]>> = {
   'node-crash': [wroteOn, wentOn, startedOften],
   'crash-loop': [startedSeldom],
-  'process-pause': [wroteOn, startedAnew, toldOfDeath, wasRefused, hadNoRoute],
+  'process-pause': [wroteThroughout, startedAnew, toldOfDeath, wasRefused, hadNoRoute],
   'membership-flapping': [startedOften],
 };
 /** A node may be started anew to mend anything; but where it was found missing, its start tells that from a cut. */
@@ -89,13 +95,28 @@ export function leftOpen(model: ClusterModel, cause: Hypothesis, rival: string):
     return silent.map(
       ({ name }) => `${name} wrote nothing meanwhile: cut off, it might have missed the others`,
     );
-  return rival === 'node-crash' || rival === 'process-pause'
+  if (rival === 'process-pause')
+    return conductsOf(model, cause).flatMap(({ name, wrote, silence }) => {
+      const when = wrote === 0 ? 'meanwhile' : silence && during(silence.fromMs, silence.toMs);
+      return when ? `${name} wrote nothing ${when}, which would fit` : [];
+    });
+  return rival === 'node-crash'
     ? silent.map(({ name }) => `${name} wrote nothing meanwhile, which would fit`)
     : [];
 }
 
 function conductsOf(model: ClusterModel, cause: Hypothesis): Conduct[] {
   return cause.culprits.slice(0, MOST_CULPRITS).map((node) => conductOf(model, cause, node));
+}
+
+/** Shorter gaps lie between any records. */
+const SILENCE_MS = 5_000;
+
+function silenceAmid(activity: NodeActivity, startMs: number, endMs: number): Conduct['silence'] {
+  const middleMs = (startMs + endMs) / 2;
+  const fromMs = Math.max(startMs, activity.silentSince(middleMs));
+  const toMs = Math.min(endMs, activity.firstAfter(middleMs) ?? endMs);
+  return toMs - fromMs >= Math.max(SILENCE_MS, middleMs - startMs) ? { fromMs, toMs } : undefined;
 }
 
 function conductOf({ input, lives }: ClusterModel, { startMs, endMs }: Hypothesis, node: Node): Conduct {
@@ -106,9 +127,11 @@ function conductOf({ input, lives }: ClusterModel, { startMs, endMs }: Hypothesi
     observationsAbout(input, node).find(
       (seen) => seen.signal === signal && seen.timeMs >= startMs && seen.timeMs <= toMs,
     );
+  const missedOthers = cutOffWords(input, node, startMs, (startMs + toMs) / 2).length > 0;
   return {
     name: node.name,
     wrote: activity?.count(Math.min(startMs + BORDER_MS, untilMs), untilMs),
+    silence: activity && !missedOthers ? silenceAmid(activity, startMs, toMs) : undefined,
     starts: (lives.get(node) ?? []).flatMap((life) =>
       life.startBy && life.startMs > startMs && life.startMs <= toMs + SLACK_MS ? life.startBy : [],
     ),

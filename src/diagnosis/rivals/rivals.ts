@@ -33,7 +33,8 @@ export function rivalsOf(model: ClusterModel, ranked: readonly Ranked[]): Rival[
   );
   return ranked
     .filter(
-      (one, i) => !one.causedBy && !one.hypothesis.isOld && (i === 0 || one.confidence >= WORTH_A_DOUBT),
+      ({ causedBy, hypothesis: { isOld, background, overshadowed }, confidence }, i) =>
+        !causedBy && !isOld && (i === 0 || (confidence >= WORTH_A_DOUBT && !background && !overshadowed)),
     )
     .slice(0, MOST_CAUSES)
     .map(({ hypothesis }) => hypothesis)

@@ -45,7 +45,7 @@ const DIVERGED: StatedFault = {
   signals: ['replication-diverged'],
   atLeast: 1,
   strength: [0.45, 0.85],
-  title: (who) => `${who} holds other data than its peers`,
+  title: (who) => `the data of ${who} diverged from that of its peers`,
 };
 
 const LAG: StatedFault = {

@@ -167,6 +167,7 @@ function partitionOf(
   const pair =
     cut.length === 2 && edges.every((edge) => cut.includes(edge.observer) && cut.includes(edge.subject));
   const flapping = returns >= FLAPS;
+  const backMs = endMs !== undefined && endMs >= last.timeMs ? endMs : undefined;
   const partition: Hypothesis = {
     pattern: flapping ? 'membership-flapping' : 'network-partition',
     culprits: [...cut],
@@ -176,9 +177,8 @@ function partitionOf(
       edges.map((edge) => edge.subject),
     ),
     startMs,
-    endMs:
-      endMs !== undefined && endMs >= last.timeMs ? endMs : endOfTrouble(model.input, edges, OVER_AFTER_MS),
-    ...tellLoss(model.input, { edges, cut, startMs, endMs, isPair: pair }),
+    endMs: backMs ?? endOfTrouble(model.input, edges, OVER_AFTER_MS),
+    ...tellLoss(model.input, { edges, cut, startMs, endMs: backMs, isPair: pair }),
     ...(flapping && { title: `${listNames(cut)} left and came back ${returns} times` }),
     proofs: [
       ...named.slice(0, 2).map((seen) => proofOf(seen, 5)),

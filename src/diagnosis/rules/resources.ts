@@ -131,7 +131,21 @@ function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypo
       startMs >= fault.startMs - FLOOD_MS &&
       endMs >= fault.startMs - BORDER_MS,
   );
-  return { ...fault, startMs: Math.min(fault.startMs, ...floods.map(({ startMs }) => startMs)) };
+  const [flood] = floods
+    .filter(({ startMs }) => startMs < fault.startMs)
+    .sort((a, b) => a.startMs - b.startMs);
+  if (flood === undefined) return fault;
+  const { node, startMs, count, sightings } = flood;
+  if (startMs >= fault.startMs - BORDER_MS) return { ...fault, startMs };
+  return {
+    ...fault,
+    startMs,
+    summary: `${fault.summary} It is dated from ${clock(startMs)}, when a flood of ${count} like records began at ${node.name}.`,
+    proofs: [
+      ...fault.proofs,
+      ...sightings.slice(0, 1).map((one) => ({ ...one, node, weight: 4.5, note: 'of the flood' })),
+    ],
+  };
 }
 
 const MEMORY_FIELD = /heap|rss|mem(?:ory)?|alloc|resident/i;

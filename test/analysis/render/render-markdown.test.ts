@@ -98,6 +98,7 @@ describe('renderMarkdown', () => {
         pattern: `pattern-with-a-long-name-${i}`,
         culprits: [`node-${i}`],
         start: `2026-11-02T10:3${i}:00.000Z`,
+        end: `2026-11-02T10:3${i}:30.000Z`,
       }),
     );
     const { verdict } = answerOf(1, { findings: [first, ...later] });
@@ -106,6 +107,14 @@ describe('renderMarkdown', () => {
     );
     expect(verdict).not.toContain('At the same time');
     expect(verdict).not.toContain('…');
+  });
+
+  it('says what is not over where the first cause is, and only there', () => {
+    const dead = sampleFinding('F2', 1, { pattern: 'node-crash', title: 'node-2 crashed', end: null });
+    const verdictWith = (end: string | null) =>
+      answerOf(1, { findings: [sampleFinding('F1', 1, { end }), dead] }).verdict;
+    expect(verdictWith('2026-11-02T10:00:40.000Z')).toContain('Not over when the logs end: node-2 crashed.');
+    expect(verdictWith(null)).not.toContain('Not over');
   });
 
   it('tells of a healthy run which stops were taken for planned', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildTimeline } from '../../../src/analysis/build-timeline.ts';
+import { buildTimeline } from '../../../src/analysis/timeline/build-timeline.ts';
 import { diagnose } from '../../../src/diagnosis/diagnose.ts';
 import { caseOf, diagnoseLogs, type Logs } from '../diagnose-logs.ts';
 import { atSecond, every, hashicorp } from '../write-log.ts';

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { buildTimeline } from '../../src/analysis/build-timeline.ts';
-import type { Finding } from '../../src/analysis/finding.ts';
-import type { Observation } from '../../src/diagnosis/case.ts';
-import { type Diagnosis, diagnose } from '../../src/diagnosis/diagnose.ts';
-import { caseWith, says, speaker } from '../diagnosis/observe.ts';
-import { atSecond } from '../diagnosis/write-log.ts';
-import { sampleFinding } from './sample-analysis.ts';
+import type { Finding } from '../../../src/analysis/finding.ts';
+import { buildTimeline } from '../../../src/analysis/timeline/build-timeline.ts';
+import { keepTimeline } from '../../../src/analysis/timeline/keep-timeline.ts';
+import type { Observation } from '../../../src/diagnosis/case.ts';
+import { type Diagnosis, diagnose } from '../../../src/diagnosis/diagnose.ts';
+import { caseWith, says, speaker } from '../../diagnosis/observe.ts';
+import { atSecond } from '../../diagnosis/write-log.ts';
+import { sampleFinding } from '../sample-analysis.ts';
 
 const node = speaker('n1');
 const other = speaker('n2');
@@ -68,13 +69,43 @@ describe('the timeline', () => {
     const noise = [says(10, node, 'slow-operation'), says(20, node, 'retry')];
     expect(buildTimeline(diagnosis(noise), [{ ...found(50, 80), role: 'background' }])).toEqual([]);
   });
-  it('is bounded, and keeps the turns nearest to the first finding', () => {
+  it('tells apart what a node goes through hours apart', () => {
+    const turns = [0, 1, 2, 3, 4].map((hour) => says(10 + hour * 3_600, node, 'quorum-lost'));
+    expect(buildTimeline(diagnosis(turns), [])).toHaveLength(5);
+  });
+  it('names the line of each turn', () => {
+    const lost = says(10, node, 'quorum-lost', [], { file: 'n1.log', line: 17 });
+    expect(buildTimeline(diagnosis([lost]), [])).toMatchObject([{ file: 'n1.log', line: 17 }]);
+  });
+  it('tells a return after a loss, once, and none without', () => {
+    const well = [10, 60, 90].map((second) => says(second, node, 'replication-resumed'));
+    const eventsOf = (turns: Observation[]) => buildTimeline(diagnosis(turns), []).map(({ event }) => event);
+    expect(eventsOf(well)).toEqual([]);
+    expect(eventsOf(well.toSpliced(1, 0, says(30, node, 'replication-broken')))).toEqual([
+      'replication breaks off',
+      'replication runs again',
+    ]);
+  });
+  it('leaves out the lack of a quorum while a cluster forms, and tells a later one', () => {
+    const turns = [
+      says(0, node, 'process-started'),
+      says(1, node, 'quorum-lost'),
+      says(80, node, 'quorum-lost'),
+    ];
+    expect(buildTimeline(diagnosis(turns), []).map(({ time }) => time)).toEqual([iso(0), iso(80)]);
+  });
+  it('does not say of a leader who is being replaced that it takes the lead', () => {
+    const turns = [says(10, other, 'leader-replaced', [node]), says(14, other, 'role-primary')];
+    expect(buildTimeline(diagnosis(turns), [])).toMatchObject([{ node: 'n2', event: 'takes the lead' }]);
+  });
+  it('keeps, where room is short, the turns nearest to each finding', () => {
     const turns = Array.from({ length: 300 }, (_, i) => {
       const leader = i % 2 ? node : other;
       return says(i * 3, leader, 'leader-elected', [leader]);
     });
-    const entries = buildTimeline(diagnosis(turns), [found(600, 610)]);
-    expect(entries.length).toBeLessThanOrEqual(40);
-    expect(entries[0]?.time.localeCompare(iso(500))).toBe(1);
+    const whole = buildTimeline(diagnosis(turns), [found(600, null), { ...found(300, null), id: 'F2' }]);
+    expect(keepTimeline(whole, 8).map(({ time }) => time)).toEqual(
+      [297, 300, 300, 303, 597, 600, 600, 603].map(iso),
+    );
   });
 });

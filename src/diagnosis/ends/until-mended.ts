@@ -1,7 +1,9 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import { observationsAbout, observationsBy } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { observationsAbout, observationsBy, placeOf } from '../case.ts';
+import { type ClusterModel, distinct, type Hypothesis, isOver, proofOf } from '../hypothesis.ts';
 import { sayingOf } from '../join-paced.ts';
+import { clock } from '../wording.ts';
+import { mendingOf } from './mending-of.ts';
 
 /** Faults whose end is an event that their rule has seen: a start, a waking, a leader that yields. */
 const SEEN_TO_END = new Set(['node-crash', 'crash-loop', 'process-pause', 'split-brain']);
@@ -27,17 +29,47 @@ const CALM_MS = 10_000;
 const DIES_WITHIN_MS = 10_000;
 /** Good news that comes later does not say when it was over. */
 const MENDED_WITHIN_MS = 60_000;
+/** What waited for a fault to end is done so soon after it. */
+const EBBS_MS = 3_000;
+/** The line that ends a fault is quoted after those that show it. */
+const OF_MENDING = 2.9;
 const MOMENT_MS = 1_000;
 /** Trouble that was told so often and so long would have been told on. */
 const STEADY = { records: 5, lastsMs: 10_000 };
 
 /**
  * A fault with the end that the logs bear out. That it is told no more is not that it is over: its node may have died of
- * it, the logs may end too soon to tell, or it is of the kind that is said once.
+ * it, the logs may end too soon to tell, or it is of the kind that is said once. It is over where a line says so, which is
+ * quoted; and a symptom is that ceased with its `cause`.
  */
-export function untilMended(model: ClusterModel, fault: Hypothesis): Hypothesis {
+export function untilMended(model: ClusterModel, fault: Hypothesis, cause?: Hypothesis): Hypothesis {
+  if (SEEN_TO_END.has(fault.pattern)) return fault;
+  const calmed = untilCalm(model, fault);
+  // An alarm is raised once and cleared once: only the second tells how long it stood.
+  if (isOver(calmed) && !EXHAUSTED.has(fault.pattern)) return calmed;
+  const mending = mendingOf(model, fault);
+  if (mending === undefined) return (cause && withItsCause(calmed, fault, cause)) ?? calmed;
+  const proof = { ...proofOf(mending, OF_MENDING), note: 'it is over' };
+  return {
+    ...fault,
+    endMs: mending.timeMs,
+    endUnconfirmed: false,
+    summary: `${fault.summary} It was over by ${clock(mending.timeMs)} (${placeOf(proof)}).`,
+    proofs: [...fault.proofs, proof],
+  };
+}
+
+function withItsCause(calmed: Hypothesis, told: Hypothesis, cause: Hypothesis): Hypothesis | undefined {
+  const lastMs = told.endMs ?? told.lastToldMs;
+  if (calmed.endMs !== undefined || STATES.has(told.pattern) || lastMs === undefined || !isOver(cause))
+    return undefined;
+  return lastMs <= (cause.endMs ?? 0) + EBBS_MS ? { ...calmed, endMs: lastMs } : undefined;
+}
+
+/** The end as far as the calm after the last complaint shows it. */
+function untilCalm(model: ClusterModel, fault: Hypothesis): Hypothesis {
   const { pattern, endMs } = fault;
-  if (endMs === undefined || SEEN_TO_END.has(pattern)) return fault;
+  if (endMs === undefined) return fault;
   const backMs = EXHAUSTED.has(pattern) ? backFromDeathMs(model, fault, endMs) : undefined;
   if (backMs !== undefined)
     return { ...fault, endMs: Number.isFinite(backMs) ? Math.max(endMs, backMs) : undefined };

@@ -1,0 +1,42 @@
+import { AWAY, type Hypothesis } from '../hypothesis.ts';
+import type { Ranked } from './rank.ts';
+
+/** Both are confidences. */
+const LIKELY = 0.7;
+const SURER_BY = 0.25;
+/** Timeouts run out, and those who waited go on, so long after a fault. */
+const AFTER_MS = 10_000;
+const BEFORE_MS = 5_000;
+/** Cuts and pauses are what these come of. */
+const OF_ABSENCES = new Set(['split-brain', 'leader-election-churn', 'quorum-loss']);
+
+/**
+ * The hypothesis of a finding, marked where it is a cut or a pause that begins amid a much surer fault of the same nodes:
+ * who waits for a node writes nothing, and who cannot reach it seems cut off. It stays in the answer, as no second cause.
+ */
+export function overshadowed(one: Ranked, all: readonly Ranked[]): Hypothesis {
+  const { hypothesis } = one;
+  if (one.causedBy || one.confidence >= LIKELY || !AWAY.has(hypothesis.pattern)) return hypothesis;
+  const surer = all.find(
+    (other) =>
+      !other.causedBy &&
+      other.confidence >= Math.max(LIKELY, one.confidence + SURER_BY) &&
+      isAmid(hypothesis, other.hypothesis),
+  );
+  if (surer === undefined) return hypothesis;
+  const doubt = `It may be only how another fault of that time looked there: ${surer.hypothesis.title}.`;
+  return { ...hypothesis, overshadowed: true, summary: `${hypothesis.summary} ${doubt}` };
+}
+
+function isAmid(absence: Hypothesis, fault: Hypothesis): boolean {
+  const isOfIt =
+    OF_ABSENCES.has(fault.pattern) && absence.startMs < (fault.endMs ?? Number.POSITIVE_INFINITY);
+  return (
+    !fault.background &&
+    !fault.isOld &&
+    !isOfIt &&
+    absence.startMs >= fault.startMs - BEFORE_MS &&
+    absence.startMs <= (fault.endMs ?? Number.POSITIVE_INFINITY) + AFTER_MS &&
+    absence.nodes.some((node) => fault.nodes.includes(node))
+  );
+}
