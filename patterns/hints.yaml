@@ -153,6 +153,13 @@
 
 - signal: data-corruption
   words:
+    - [invalid page, bad page, invalid block, bad block]
+    - [file, relation, table, segment, index]
+  says: [bad block 7 in file users.db]
+  silent: [invalid page requested]
+
+- signal: data-corruption
+  words:
     - [checksum, checksums, crc]
     - [invalid, bad, mismatch*, not match]
     - [file, metafile, page, block, segment, sstable, snapshot, journal, wal]
@@ -234,6 +241,42 @@
   says: [BOOT FAILED]
   silent: [startup complete]
 
+- signal: lock-wait
+  words:
+    - [lock, locks, mutex, latch]
+    - [still waiting, waited, been waiting, blocked]
+  says: [job 7 has been waiting for the table lock for 12 s]
+  silent: [job 7 took the table lock]
+
+- signal: cluster-mismatch
+  words:
+    - [cluster id, cluster ids, cluster name, cluster uuid, set id, set ids, set name, group name]
+    - [mismatch*, not match, doesnt match, dont match, differ, differs, wrong]
+  says: [a peer sent a wrong cluster id]
+  silent: [the cluster id is 7f3a]
+
+- signal: out-of-memory
+  words:
+    - [oom]
+    - [not allowed, reject*, refus*, denied]
+  says: ['write rejected: OOM']
+  silent: [oom score set to 100]
+
+- signal: connections-exhausted
+  words:
+    - [channels, subscriptions, streams, cursors, handles, watches]
+    - [max, maximum, limit]
+    - [reached, exceeded]
+  says: [the limit of open cursors is reached]
+  silent: [the limit of open cursors is 300]
+
+- signal: conflict
+  words:
+    - [conflict, conflicts]
+    - [abort*, rolled back, rolling back]
+  says: [rolled back after a conflict]
+  silent: [rolled back by the user]
+
 - signal: conflict
   words:
     - [conflict*, concurrent*, serializ*, serialis*, optimistic, compare and swap, cas]
@@ -297,7 +340,7 @@
   words:
     - [timeout, timeouts, timed out, timedout, time out, timing out, inactiv*, unresponsive, unanswered, overdue, no answer*,
        no repl*, no respon*, no message*, no heartbeat*, no data, no traffic, no contact, not respon*, not answer*, not repl*,
-       not received, not heard, not seen, didnt respond, didnt answer, didnt reply, doesnt respond, missed]
+       not received, not heard, not seen, didnt respond, didnt answer, didnt reply, doesnt respond, missed, timer expired]
   says: ["depot didn't respond to PING", 'Full -> Deleted (InactivityTimer)']
   silent: ['depot responded to PING, timeouts=0']
 

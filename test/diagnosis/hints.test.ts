@@ -253,3 +253,14 @@ describe('a guess from single words', () => {
     expect(diagnoseLogs(logs).map(({ title }) => title)).toEqual([]);
   });
 });
+
+describe('a wait for a lock in unknown words', () => {
+  const foundAfter = (time: string): string[] =>
+    diagnoseLogs(members(`50 info "sweeper has been waiting at the comb latch, ${time} so far"`)).map(
+      ({ title }) => title,
+    );
+
+  it('is told where it is long', () =>
+    expect(foundAfter('12 s')).toEqual(['work at hive1 stood still before a lock']));
+  it('is not where it is short', () => expect(foundAfter('40 ms')).toEqual([]));
+});

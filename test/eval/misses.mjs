@@ -11,7 +11,9 @@ const answers = await analyse(
   incidents.map((incident) => ({ incident, variant: { files: incident.files } })),
 );
 const lines = incidents.flatMap((incident, i) =>
-  (incident.long ? flawsOfLong : flawsOf)(answers[i], incident).map((flaw) => `${incident.name}: ${flaw}`),
+  [...(incident.long ? flawsOfLong : flawsOf)(answers[i], incident), ...backwardsIn(answers[i])].map(
+    (flaw) => `${incident.name}: ${flaw}`,
+  ),
 );
 const outcomes = incidents.flatMap((incident, i) => (incident.long ? [] : outcomeOf(answers[i], incident)));
 const count = (holds) => outcomes.filter(holds).length;
@@ -26,6 +28,12 @@ lines.push(
   `with an alarm: ${count(({ falseAlarms }) => falseAlarms > 0)}`,
 );
 process.stdout.write(`${lines.join('\n')}\n`);
+
+function backwardsIn(findings) {
+  return findings
+    .filter(({ start, end }) => end && end < start)
+    .map((finding) => `BACKWARDS ${tell(finding)}`);
+}
 
 function flawsOf(findings, incident) {
   const { healthy, hit1, hit1Lenient, isTold, culprit } = outcomeOf(findings, incident);

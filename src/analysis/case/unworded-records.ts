@@ -21,6 +21,8 @@ const MAX_OF_A_KIND = 100;
 const LONG_MS = 5_000;
 /** Its hint says nothing without a duration. */
 const OF_TIMERS = 'pause-noted';
+/** Its hint says the more, the longer the wait. */
+const OF_LOCKS = 'lock-wait';
 
 /**
  * The records of each node that no phrase knows, as sightings of what their single words hint at; warnings and errors
@@ -55,7 +57,9 @@ export function unwordedRecords(
         const signal = hintIn(words) ?? (isProblem(kind.level) ? PROBLEM : undefined);
         const ms = longestDurationMs(words) ?? 0;
         return [
-          ...(signal === undefined ? [] : [{ signal, ...said }]),
+          ...(signal === undefined
+            ? []
+            : [{ signal, ...said, ...(signal === OF_LOCKS && { attrs: { ms } }) }]),
           ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, ...said, attrs: { ms } }]),
         ];
       }),

@@ -1,6 +1,6 @@
 import { cutText, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
-import type { Analysis, Finding, NodeSummary, TemplateRow } from '../finding.ts';
+import type { Analysis, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
 import { verdictOf } from '../render/verdict.ts';
 import { keepTimeline } from '../timeline/keep-timeline.ts';
 import { capBaseline } from './cap-baseline.ts';
@@ -36,7 +36,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps): { answer: Analysi
       })),
     },
   };
-  const timeline = keepTimeline(analysis.timeline ?? [], caps.timeline);
+  const timeline = keepTimeline(storyOf(analysis, kept), caps.timeline);
   cuts.add('timeline entries', (analysis.timeline?.length ?? 0) - timeline.length);
   if (timeline.length > 0) {
     answer.timeline = timeline.map(({ finding, ...entry }) => ({
@@ -62,6 +62,14 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps): { answer: Analysi
       .map((text) => quoteLine(text, 300));
   }
   return { answer: dropEmpty(answer), cuts: cuts.list() };
+}
+
+/** The timeline without the consequences that there is no room for; a cause keeps its place in it. */
+function storyOf({ timeline = [], findings }: Analysis, kept: ReadonlySet<string>): TimelineEntry[] {
+  const dropped = new Set(
+    findings.flatMap(({ id, role }) => (role === 'consequence' && !kept.has(id) ? id : [])),
+  );
+  return timeline.filter(({ finding }) => finding === undefined || !dropped.has(finding));
 }
 
 function verdict(analysis: Analysis, mostChars: number): string {

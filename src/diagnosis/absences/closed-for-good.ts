@@ -4,6 +4,7 @@ import { CLOSED, cutOffWords, WAITED } from './absences.ts';
 
 const AFTER_MS = 60_000;
 const CLOCKS_MS = 500;
+const LISTENS_MS = 1_500;
 const AT_LEAST = 2;
 
 /**
@@ -26,8 +27,9 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
       ? reset
       : lostAtOnce(told, lastMs);
   const [first] = closed;
-  // Refusals that are over before its last record are of a process that was still starting.
-  if (first === undefined || closed.every(({ timeMs }) => timeMs < lastMs)) return false;
+  // Refusals that are over before its last record, or with its first, are of a process that was still starting.
+  const upMs = Math.max(lastMs, (input.activity.get(node)?.firstMs ?? 0) + LISTENS_MS);
+  if (first === undefined || closed.every(({ timeMs }) => timeMs < upMs)) return false;
   const refused = closed.filter(({ signal }) => signal === 'connection-refused').length;
   if (refused < AT_LEAST && new Set(closed.map(({ observer }) => observer)).size < AT_LEAST) return false;
   return !observationsAbout(input, node).some(

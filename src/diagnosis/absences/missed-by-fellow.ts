@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { lostMinority } from '../links/lost-minority.ts';
+import { quotesServerError } from '../server-error.ts';
 import { AT_ONCE_MS, BORDER_MS, HEALED_MS, type Span } from './silent-nodes.ts';
 
 // A silent node that a single fellow misses: the trouble may be that of their link, or of the fellow.
@@ -69,6 +70,7 @@ export function isMissedByOutcast(
 ): boolean {
   const fellow = onlyFellow(node, missed);
   if (fellow === undefined) return false;
+  if (answersBetween(input, fellow, (fromMs + toMs) / 2, toMs - BORDER_MS)) return false;
   if (lostMinority(input, fellow, { fromMs, toMs: toMs + BORDER_MS }).length > 0) return false;
   return observationsAbout(input, fellow).some(
     ({ observer, signal, timeMs }) =>
@@ -79,6 +81,13 @@ export function isMissedByOutcast(
       timeMs <= toMs + BORDER_MS &&
       (wasAwake(input, observer, fromMs, timeMs) ||
         (missedAtOnce(input, fellow, observer, missed) && !missEachOther(input, node, observer, toMs))),
+  );
+}
+
+/** Whether its callers get answers of a node, if only errors. Services on one framework write alike, and pass for fellows. */
+function answersBetween(input: Case, node: Node, fromMs: number, toMs: number): boolean {
+  return observationsOf(input, ['upstream-failed'], { fromMs, toMs }).some(
+    (seen) => seen.subjects[0] === node && quotesServerError(seen),
   );
 }
 

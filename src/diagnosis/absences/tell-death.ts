@@ -46,7 +46,9 @@ export function tellDeath(
     : 'stopped without a goodbye';
   const back = life?.successor ? `${life.successor.node.name} took its place` : 'was back';
   const then =
-    toMs === undefined ? 'did not come back before the logs end' : `${back} ${duration(toMs - diedMs)} later`;
+    toMs === undefined
+      ? 'did not come back before the logs end'
+      : `${back} ${toMs > diedMs ? `${duration(toMs - diedMs)} later` : 'at once'}`;
   const how = failedToStart ? 'could not be started (its own line says why)' : cried ? 'died' : silently;
   const sentences = [
     `${node.name} ${how} and ${then}.`,

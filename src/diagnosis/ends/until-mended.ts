@@ -48,7 +48,8 @@ export function untilMended(model: ClusterModel, fault: Hypothesis, cause?: Hypo
   // An alarm is raised once and cleared once: only the second tells how long it stood.
   if (isOver(calmed) && !EXHAUSTED.has(fault.pattern)) return calmed;
   const mending = mendingOf(model, fault);
-  if (mending === undefined) return (cause && withItsCause(calmed, fault, cause)) ?? calmed;
+  if (mending === undefined || mending.timeMs < fault.startMs)
+    return (cause && withItsCause(calmed, fault, cause)) ?? calmed;
   const proof = { ...proofOf(mending, OF_MENDING), note: 'it is over' };
   return {
     ...fault,

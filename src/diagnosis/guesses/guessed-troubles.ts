@@ -19,7 +19,7 @@ export function guessedTroubles(
     .filter(
       (spell) =>
         isMutualRefusal(spell, spells) ||
-        spell.records.some(isDamage) ||
+        spell.records.some(isFoundAtStart) ||
         (!input.nodes.some((node) => isExcused(node, spell.toMs)) &&
           (isLasting(spell) || spell.records.some(isAlarm))),
     )
@@ -32,14 +32,17 @@ export function guessedTroubles(
 
 const RELIEFS = ['memory-relieved', 'overload-relieved', 'space-relieved'];
 
-/** A wrong secret stays wrong: one refusal says nothing. */
-function isAlarm({ signal, level }: Observation): boolean {
+/** A wrong secret stays wrong: one refusal says nothing. A wait that says how long it was is judged by that. */
+function isAlarm({ signal, level, attrs }: Observation): boolean {
+  if (signal === 'lock-wait' && attrs.ms) return true;
   return isProblem(level) && signal !== 'auth-failure' && signal !== 'tls-failure';
 }
 
-/** Damaged files are found when they are read, at a start; no planned restart brings that about. */
-function isDamage({ signal, level }: Observation): boolean {
-  return signal === 'data-corruption' && isProblem(level);
+const OF_STARTS = ['data-corruption', 'cluster-mismatch', 'id-in-use'];
+
+/** Damaged files and a wrong identity are found at a start; no planned restart brings them about. */
+function isFoundAtStart({ signal, level }: Observation): boolean {
+  return OF_STARTS.includes(signal) && isProblem(level);
 }
 
 /** Whether two nodes each refuse the other's secret, with an error: no restart brings that about, unless it changed the secret. */

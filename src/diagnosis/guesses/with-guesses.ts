@@ -1,6 +1,8 @@
 import { partEveryday } from '../background/old-trouble.ts';
 import { caseWith, placeOf, placesOf } from '../case.ts';
+import { type Hypothesis, overlap } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
+import { guessedEnds } from './guessed-ends.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
 import { loneComplaints } from './lone-complaints.ts';
@@ -21,13 +23,14 @@ export function withGuesses(known: Proposal): Proposal {
 function withHints(known: Proposal): Proposal {
   const model = { ...known.model, input: known.input };
   const unworded = known.input.unworded?.() ?? [];
-  const hinted = [...guessedLosses(model, unworded), ...guessedTroubles(model, unworded)];
+  const hinted = [guessedLosses, guessedEnds, guessedTroubles].flatMap((guess) => guess(model, unworded));
   const telling = new Set(partEveryday(caseWith(known.input, hinted)).input.observations);
   const guesses = hinted.filter((seen) => telling.has(seen));
   if (guesses.length === 0) return known;
   const places = placesOf(guesses);
-  const guessed = propose(caseWith(known.input, guesses))
-    .hypotheses.filter(({ proofs }) => proofs.some((proof) => places.has(placeOf(proof))))
+  const anew = propose(caseWith(known.input, guesses)).hypotheses;
+  const guessed = anew
+    .filter(({ proofs }) => proofs.some((proof) => places.has(placeOf(proof))))
     .filter((hypothesis) => mayBeGuessed(known.input, hypothesis))
     .map((hypothesis) => ({
       ...hypothesis,
@@ -35,5 +38,16 @@ function withHints(known: Proposal): Proposal {
       strength: Math.min(hypothesis.strength, GUESSED + hypothesis.strength / 20),
       summary: `${hypothesis.summary} This is inferred from lines whose wording is not known here: read them.`,
     }));
-  return { ...known, hypotheses: [...known.hypotheses, ...guessed] };
+  const standing = known.hypotheses.filter((one) => !isSuperseded(one, anew, guessed));
+  return { ...known, hypotheses: [...standing, ...guessed] };
+}
+
+/** What a rule said of a node for want of a reason, and says no more once the guessed lines give one. */
+function isSuperseded(one: Hypothesis, anew: readonly Hypothesis[], guessed: readonly Hypothesis[]): boolean {
+  const isThere = (other: Hypothesis): boolean =>
+    overlap(one, other, 0) && other.culprits.some((node) => one.culprits.includes(node));
+  return (
+    guessed.some((guess) => isThere(guess) && guess.strength >= one.strength) &&
+    !anew.some((other) => other.pattern === one.pattern && isThere(other))
+  );
 }

@@ -1,14 +1,45 @@
-import { observationsOf } from '../case.ts';
-import type { ClusterModel } from '../hypothesis.ts';
+import { familyOf } from '../../nodes/family-of.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, observationsOf } from '../case.ts';
+import { type ClusterModel, distinct } from '../hypothesis.ts';
 import type { Edge, Outage } from './reachability.ts';
 
-/** Without what clients of a proxy wait for in vain once it has taken their request: what stands behind it owes the answer. */
+/** Of its usual records, a service that still gets requests writes this share at least; and so many in all. */
+const AS_BUSY = 0.5;
+const BUSY_RECORDS = 20;
+/** What was in hand when a link broke keeps a service busy for a while: shorter times do not tell. */
+const LEAST_HALF_MS = 5_000;
+
+/**
+ * Without what clients of a proxy, or of a service in the middle, wait for in vain once it has taken their request: what
+ * stands behind it owes the answer.
+ */
 export function withoutForwarded({ input }: ClusterModel, outage: Outage): Outage {
+  const forwarders = distinct(outage.edges.map(({ subject }) => subject)).filter(
+    (node) => node.kind === 'proxy' || isInTheMiddle(input, outage, node),
+  );
   const isForwarded = ({ observer, subject, timeMs, seen }: Edge): boolean =>
-    subject.kind === 'proxy' &&
+    forwarders.includes(subject) &&
     observationsOf(input, ['request-timeout'], { observer, fromMs: timeMs, toMs: timeMs }).some(
       ({ file, line }) => file === seen.file && line === seen.line,
     );
   const edges = outage.edges.filter((edge) => !isForwarded(edge));
   return edges.length < outage.edges.length ? { ...outage, edges } : outage;
+}
+
+/** Whether a node misses one other service, which does not miss it, and is as busy as before: cut off, it would get no requests. */
+function isInTheMiddle({ activity }: Case, { edges, startMs, endMs }: Outage, node: Node): boolean {
+  const [callee, ...more] = distinct(
+    edges.filter(({ observer }) => observer === node).map(({ subject }) => subject),
+  );
+  const callers = edges.filter(({ subject }) => subject === node).map(({ observer }) => observer);
+  if (callee === undefined || more.length > 0 || callers.includes(callee)) return false;
+  // By their names: services on one framework write alike.
+  if ([callee, ...callers].some(({ name }) => familyOf(name) === familyOf(node.name))) return false;
+  const halfMs = (endMs - startMs) / 2;
+  const wroteFrom = (fromMs: number): number => activity.get(node)?.count(fromMs, fromMs + halfMs) ?? 0;
+  const usual = wroteFrom(startMs - halfMs);
+  return (
+    halfMs >= LEAST_HALF_MS && usual >= BUSY_RECORDS && wroteFrom(startMs + halfMs / 2) >= usual * AS_BUSY
+  );
 }

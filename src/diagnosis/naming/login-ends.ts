@@ -63,6 +63,19 @@ function whoCame(server: Node, caller: Node, episode: readonly Observation[]): N
   return client !== undefined && others.length === 0 && client.hosts.size === 0 ? client : caller;
 }
 
+const MANY = 50;
+
+/** Nodes that one record among many names beside another: two writers may have run into one line. */
+function straysIn(episode: readonly Observation[]): Set<Node> {
+  if (episode.length < MANY) return new Set();
+  const beside = new Set(episode.flatMap(({ subjects }) => subjects.slice(1)));
+  return new Set(
+    [...beside].filter(
+      (node) => placesOf(episode.filter(({ subjects }) => subjects.includes(node))).size === 1,
+    ),
+  );
+}
+
 /**
  * The node in most refusals; between two, the one that restarted shortly before, the one whose siblings are let in, else
  * the one that was let in nowhere.
@@ -72,9 +85,10 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
   const note = (node: Node, partner: Node): void => {
     partners.set(node, (partners.get(node) ?? new Set<Node>()).add(partner));
   };
+  const strays = straysIn(episode);
   for (const seen of episode) {
     if (!partners.has(seen.observer)) partners.set(seen.observer, new Set());
-    for (const told of seen.subjects.slice(0, 2)) {
+    for (const told of seen.subjects.slice(0, 2).filter((node) => !strays.has(node))) {
       const subject = whoCame(seen.observer, told, episode);
       note(seen.observer, subject);
       note(subject, seen.observer);

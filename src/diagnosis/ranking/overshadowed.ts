@@ -1,3 +1,4 @@
+import { isAddress } from '../../nodes/address.ts';
 import { AWAY, type Hypothesis } from '../hypothesis.ts';
 import type { Ranked } from './rank.ts';
 
@@ -28,6 +29,15 @@ export function overshadowed(one: Ranked, all: readonly Ranked[]): Hypothesis {
   return { ...hypothesis, overshadowed: true, summary: `${hypothesis.summary} ${doubt}` };
 }
 
+/** Whether a bare address does not answer while a node is away whose address the logs do not tell. */
+function mayBeItsAddress(absence: Hypothesis, fault: Hypothesis): boolean {
+  return (
+    AWAY.has(fault.pattern) &&
+    fault.culprits.some(({ hosts }) => hosts.size === 0) &&
+    absence.culprits.some(({ name, speakers }) => speakers.length === 0 && isAddress(name))
+  );
+}
+
 function isAmid(absence: Hypothesis, fault: Hypothesis): boolean {
   const isOfIt =
     OF_ABSENCES.has(fault.pattern) && absence.startMs < (fault.endMs ?? Number.POSITIVE_INFINITY);
@@ -37,6 +47,6 @@ function isAmid(absence: Hypothesis, fault: Hypothesis): boolean {
     !isOfIt &&
     absence.startMs >= fault.startMs - BEFORE_MS &&
     absence.startMs <= (fault.endMs ?? Number.POSITIVE_INFINITY) + AFTER_MS &&
-    absence.nodes.some((node) => fault.nodes.includes(node))
+    (absence.nodes.some((node) => fault.nodes.includes(node)) || mayBeItsAddress(absence, fault))
   );
 }

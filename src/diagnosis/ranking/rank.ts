@@ -3,6 +3,7 @@ import type { Dependencies } from '../dependencies.ts';
 import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { bringsAbout, DAMAGE, SYMPTOMS } from './brings-about.ts';
 import { dropWeaker } from './drop-weaker.ts';
+import { isRushAfter } from './is-rush-after.ts';
 import type { Traits } from './traits.ts';
 
 /** A hypothesis in its place: a root cause, or the consequence of another. */
@@ -63,7 +64,10 @@ export function rank(
   breakCircles(ranked, links);
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   for (const effect of roots)
-    effect.causedBy = roots.find(({ hypothesis }) => isInWakeOf(hypothesis, effect.hypothesis, catalogue));
+    effect.causedBy = roots.find(
+      ({ hypothesis }) =>
+        isInWakeOf(hypothesis, effect.hypothesis, catalogue) || isRushAfter(hypothesis, effect.hypothesis),
+    );
   return inOrder(ranked);
 }
 

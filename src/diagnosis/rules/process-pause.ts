@@ -42,7 +42,7 @@ export function processPause(model: ClusterModel): Hypothesis[] {
 
 function seriesOf(pauses: readonly Absence[]): Absence[][] {
   const all: Absence[][] = [];
-  for (const absence of pauses) {
+  for (const absence of pauses.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = all.at(-1);
     if (last && absence.fromMs - (last.at(-1)?.toMs ?? 0) < REPEATED_WITHIN_MS) last.push(absence);
     else all.push([absence]);
@@ -124,9 +124,8 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
         : unusualSinceMs(absence),
     ),
   );
-  // Who writes seldom may have been silent before it stood still.
-  const limits =
-    startMs > absence.fromMs ? 'about ' : absence.silence || pauseWords.length > 0 ? '' : 'at most ';
+  const silentMs = silentSinceMs(model, absence);
+  const limits = startMs > absence.fromMs ? 'about ' : boundOf(absence, silentMs, pauseWords);
   const toldFromMs = toldSinceMs(absence);
   const ownWord =
     toldFromMs === absence.fromMs ? '' : ` By its own lines it lost about ${duration(toMs - toldFromMs)}.`;
@@ -140,7 +139,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     startMs,
     endMs: absence.toMs,
     title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(absence.fromMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} missed it from ${clock(missed[0]?.timeMs ?? absence.fromMs)} on.` : ''}`,
+    summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} missed it from ${clock(missed[0]?.timeMs ?? absence.fromMs)} on.` : ''}`,
     undecided: isUndecided,
     // It may have had nothing to do.
     mayBeBenign: missed.length + waking.length === 0,
@@ -148,6 +147,18 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     support: missed.length + waking.length + 2,
     strength: Math.max(0.05, Math.min(isUndecided ? MOST_IF_OPEN : 0.95, strength)),
   };
+}
+
+/** The pause of a quiet node is dated by when it was missed: its last record may be much older. */
+function silentSinceMs({ input }: ClusterModel, { node, fromMs, silence }: Absence): number {
+  const lastMs = silence ? undefined : input.activity.get(node)?.lastBefore(fromMs + 1);
+  return lastMs !== undefined && fromMs - lastMs > NOTICED_AFTER_MS ? lastMs : fromMs;
+}
+
+/** Who writes seldom may have been silent before it stood still, and have stood still before it was missed. */
+function boundOf({ fromMs, silence }: Absence, silentMs: number, pauseWords: readonly Observation[]): string {
+  if (silence || pauseWords.length > 0) return '';
+  return silentMs < fromMs ? 'at least ' : 'at most ';
 }
 
 /** Who has just woken itself does not know since when another has been silent. */

@@ -189,7 +189,10 @@ function hypothesisOf(
   const span = { fromMs: startMs - 1_000, toMs: Math.min(endMs, model.input.endMs) };
   const words = observationsOf(model.input, UNREST, span);
   // Where somebody of the same software is never spoken of, it may be a client: then the members are not counted.
-  const isWhole = members.every((node) => gone.includes(node) || isSpokenOf(model, node));
+  // Nor where most are left: not all of them have a vote.
+  const isWhole =
+    gone.length * 2 >= members.length &&
+    members.every((node) => gone.includes(node) || isSpokenOf(model, node));
   const died = group.some((loss) => loss.pattern === 'node-crash');
   const named = words.filter(
     (seen) => seen.signal === 'quorum-lost' || seen.signal === 'leader-stepped-down',

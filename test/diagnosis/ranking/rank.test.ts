@@ -236,3 +236,17 @@ describe('a node that seems cut off', () => {
   it('is, where that goes on long after it woke', () =>
     expect(ranked(pause, guess('network-partition', [b], 80.2, 110, { strength: 0.6 }))).toHaveLength(2));
 });
+
+describe.each(['distributed-deadlock', 'retry-storm'])('a loud %s after a pause', (pattern) => {
+  const pause = guess('process-pause', [b], 20, 60, { strength: 0.6 });
+  const after = (node: Node, fromS: number) =>
+    told(ranked(pause, guess(pattern, [node], fromS, 95, { strength: 0.95 })));
+
+  it('is its consequence where it begins as the node wakes', () => {
+    expect(after(b, 61)).toEqual(['process-pause', `${pattern}<process-pause`]);
+  });
+  it('is a cause of its own later, or elsewhere', () => {
+    expect(after(b, 80)).toContain(pattern);
+    expect(after(c, 61)).toContain(pattern);
+  });
+});

@@ -1,0 +1,17 @@
+import { describe, expect, it } from 'vitest';
+import { isClosedForGood } from '../../../src/diagnosis/absences/closed-for-good.ts';
+import { activeBetween, caseWith, says, speaker } from '../observe.ts';
+import { atSecond } from '../write-log.ts';
+
+const [quiet, ...others] = [speaker('n1'), speaker('n2'), speaker('n3')];
+
+function isDeadIfRefusedAt(second: number): boolean {
+  const refusals = others.map((other) => says(second, other, 'connection-refused', [quiet]));
+  const input = caseWith([quiet, ...others], refusals, new Map([[quiet, activeBetween(0, 0)]]));
+  return isClosedForGood(input, quiet, atSecond(0), atSecond(0));
+}
+
+describe('a node that writes only as it starts', () => {
+  it('has died where it refuses connections later', () => expect(isDeadIfRefusedAt(20)).toBe(true));
+  it('has not where it refused them in that second alone', () => expect(isDeadIfRefusedAt(0)).toBe(false));
+});
