@@ -575,7 +575,6 @@
       - '<n> osds down'
       - 'marked itself down'
       - 'mon.<any> is down'
-      - 'mons down, quorum'
       - 'is out of quorum'
       - 'heartbeat_check: no reply from <peer>'
     hadoop:
@@ -712,6 +711,8 @@
     hbase:
       - 'RegionServer ephemeral node deleted, processing expiration [<peer>'
   unless:
+    # It names those that are left.
+    - 'down, quorum'
     - 'waiting until'
     - '] Node <n> disconnected.'
     - '] Node -<n> disconnected.'
@@ -779,6 +780,7 @@
       - 'I storage/node_liveness.go:729 [n4,s4] incremented n6 liveness epoch to 252'
       - 'WARN  2026-11-22 10:00:06,000 [shard 0:main] r/heartbeat - heartbeat_manager.cc:280 - Closing unresponsive connection to {2}'
     silent:
+      - 'log [WRN] : Health check failed: 1/3 mons down, quorum mon-b,mon-c (MON_DOWN)'
       - '[info] Ping(SELECT) succeeded, waiting until MySQL doesn''t respond..'
       - 'INFO [Producer clientId=orders] Node -1 disconnected.'
       - 'INFO  [main] StartupClusterConnectivityChecker.java:128 - Blocking coordination until only a single peer is DOWN in the local datacenter, timeout=10s'

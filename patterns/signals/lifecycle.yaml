@@ -634,6 +634,31 @@
       - 'INFO Attempting recovery for all logs since no clean shutdown file was found'
       - '2026-11-22 10:00:00,001 - INFO  [QuorumPeer[myid=1]:Follower@286] - shutdown Follower'
 
+- signal: stops-unannounced
+  summary: The banner of software that may write nothing when it is stopped on purpose.
+  tone: neutral
+  about: self
+  phrases:
+    # No shutdown hook: zkServer.sh stop leaves no line.
+    zookeeper:
+      - 'Starting quorum peer'
+      - 'Server environment:zookeeper.version'
+    # It tells of the signal only where it keeps a pid file.
+    tarantool:
+      - 'C> Tarantool <any>'
+    # kube-proxy
+    kubernetes:
+      - 'Using {iptables|ipvs|nftables} {proxy|proxier}'
+  cases:
+    says:
+      - '[myid:1] - INFO  [main:QuorumPeerMain@152] - Starting quorum peer, myid=1'
+      - '[8] main/103/member.lua C> Tarantool 2.6.0-0-g47aa4e01e'
+      - 'I1226 01:54:39.214234     349 server_linux.go:53] "Using iptables proxy"'
+    silent:
+      - 'INFO Client environment:zookeeper.version=3.8.0'
+      - 'connected to Tarantool 2.6.0 at 10.0.0.2:3301'
+      - 'Using iptables to block the port'
+
 - signal: unclean-shutdown-recovery
   summary: A process starts and finds that it was not stopped in an orderly way.
   tone: bad

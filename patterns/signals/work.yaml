@@ -523,6 +523,7 @@
     - 'innodb_lock_wait_timeout'
     - 'acquire majority'
     - 'hsperfdata'
+    - 'not removed due to cleanup lock contention'
   cases:
     says:
       - 'research failed: notes still locked by worker2 after 8 s'
@@ -537,6 +538,7 @@
       - 'leaderelection.go:259] lock is held by app-0 and has not yet expired'
       - 'clock waiting for NTP'
       - 'lock released'
+      - 'tuples missed: 85 dead from 1 pages not removed due to cleanup lock contention'
       - '10:00:06 store: lock acquired after 3 ms'
       - 'raft - [group_id:0, {redpanda/controller/0}] vote_stm.cc:277 - unable to acquire majority of votes'
       - '[0.011s][warning][perf,memops] Cannot use file /tmp/hsperfdata_root/22 because it is locked by another process (errno = 11)'
@@ -1052,6 +1054,8 @@
     repmgr:
       - 'unable to promote server from standby to primary'
   unless:
+    # It names those that are left.
+    - 'down, quorum'
     - 'Client was shutdown before response was read'
     - 'loopyWriter.run returning. connection error: desc = ...transport is closing'
     - 'failed: 0'
@@ -1071,6 +1075,7 @@
       - 'INFO  org.apache.flink.runtime.executiongraph.ExecutionGraph - Job Flink Streaming Job (dd4f07c1f866b7af) switched from state RUNNING to FAILING.'
       - '[2021-09-10 16:57:56] [ERROR] unable to promote server from standby to primary'
     silent:
+      - 'log [WRN] : Health check failed: 1/3 mons down, quorum mon-b,mon-c (MON_DOWN)'
       - 'INFO [ReplicaFetcher replicaId=2, leaderId=1, fetcherId=0] Error sending fetch request (sessionId=29, epoch=18) to node 1: java.io.IOException: Client was shutdown before response was read.'
       - 'controlbuf.go:508] transport: loopyWriter.run returning. connection error: desc = "transport is closing"'
       - '10.0.0.9 - - [22/Nov/2026:10:00:00 +0000] "GET /api/orders HTTP/1.1" 200 502 "-" "curl"'

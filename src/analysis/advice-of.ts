@@ -1,5 +1,5 @@
 import { type Hypothesis, isOver, listNames } from '../diagnosis/hypothesis.ts';
-import { clock } from '../diagnosis/wording.ts';
+import { clock, when } from '../diagnosis/wording.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 
 const MOST = 4;
@@ -9,7 +9,7 @@ const MOST = 4;
  * how to find what it was and what it left behind. What may well go on, or bears no time, is taken to last.
  */
 export function adviceOf(hypothesis: Hypothesis, { advice, mitigations }: PatternEntry): string[] {
-  const { culprits, startMs, proofs, firstMove } = hypothesis;
+  const { culprits, startMs, onset, proofs, firstMove } = hypothesis;
   const hasEnded = isOver(hypothesis) && proofs.some(({ timeMs }) => timeMs !== undefined);
   const own = firstMove?.[hasEnded ? 'over' : 'lasting'];
   const usual =
@@ -19,7 +19,10 @@ export function adviceOf(hypothesis: Hypothesis, { advice, mitigations }: Patter
         ? advice.over
         : [advice.lasting, ...mitigations.slice(1)];
   const filled = usual.map((step) =>
-    step.replaceAll('<time>', clock(startMs)).replaceAll('<node>', () => listNames(culprits)),
+    step
+      .replaceAll('at <time>', when(startMs, onset))
+      .replaceAll('<time>', clock(startMs))
+      .replaceAll('<node>', () => listNames(culprits)),
   );
   return [...(own === undefined ? [] : [own]), ...filled].slice(0, MOST);
 }

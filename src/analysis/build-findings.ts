@@ -80,7 +80,7 @@ function findingOf(
     evidence,
     evidence_count: Math.max(hypothesis.support, evidence.length),
     ...remediesOf(hypothesis, pattern, role, severity),
-    next_steps: nextSteps(timed ? hypothesis.startMs : undefined, lines, steps),
+    next_steps: nextSteps(timed ? hypothesis : undefined, lines, steps),
   };
 }
 

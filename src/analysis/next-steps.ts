@@ -1,3 +1,4 @@
+import type { Hypothesis } from '../diagnosis/hypothesis.ts';
 import { traceIdInText } from '../traces/readers/trace-ids.ts';
 import type { Analysis, Evidence, Finding, NextStep, Unexplained } from './finding.ts';
 import { iso } from './iso.ts';
@@ -19,15 +20,17 @@ export interface StepContext {
 
 /** The calls worth making next for a finding: all nodes when it began, the lines around its proof, its request. */
 export function nextSteps(
-  startMs: number | undefined,
+  began: Pick<Hypothesis, 'startMs' | 'onset'> | undefined,
   evidence: readonly Evidence[],
   { analysisId, paths, hasProblems }: StepContext,
 ): NextStep[] {
   const first = evidence[0];
   if (!first) return [];
   const around = linesAround(first, analysisId, `the lines around the most telling one, of ${first.node}`);
-  if (startMs === undefined) return [around, ...traceStep(evidence, paths)];
-  const [fromMs, toMs] = [startMs - LOOK_AROUND_MS, startMs + LOOK_AROUND_MS];
+  if (began === undefined) return [around, ...traceStep(evidence, paths)];
+  const { startMs, onset } = began;
+  const fromMs = Math.min(startMs - LOOK_AROUND_MS, onset?.earliestMs ?? startMs);
+  const toMs = (onset?.latestMs ?? startMs) + LOOK_AROUND_MS;
   const grave = hasProblems(fromMs, toMs);
   const atOnset: NextStep = {
     tool: 'query_logs',

@@ -19,6 +19,13 @@ export interface Proof extends Sighting {
   note?: string;
 }
 
+/** Between which times a fault began, where its first sign tells only that it had begun by then. */
+export interface Onset {
+  /** When all was last seen to be well; undefined where no line tells. */
+  earliestMs: number | undefined;
+  latestMs: number;
+}
+
 /** A pattern of the catalogue put on nodes and an interval. */
 export interface Hypothesis {
   pattern: string;
@@ -26,6 +33,8 @@ export interface Hypothesis {
   /** Everyone it touches, the culprits included. */
   nodes: Node[];
   startMs: number;
+  /** Where `startMs` is only the best guess. */
+  onset?: Onset | undefined;
   /** Undefined while it lasts at the end of the logs. */
   endMs: number | undefined;
   /** `endMs` is only when it was last told of: it is of a kind that stays, and nothing says that it was mended. */

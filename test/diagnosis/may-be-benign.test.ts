@@ -46,3 +46,42 @@ describe('a process that is back at once after rare last words, where those for 
   it('has crashed where its next start says so', () =>
     expect(patternsWith('51.1 WARN recovering after a crash')).toContain('node-crash'));
 });
+
+describe('members of software that writes nothing when it is stopped on purpose', () => {
+  const opens = (second: number): string => `${second} INFO Starting quorum peer\n${start(second + 0.1)}`;
+  const lost = (name: string, fromS: number, toS: number, how = 'connection refused'): string =>
+    every(0.4, fromS, toS, `ERROR call to ${name} failed: ${how}`);
+  const firstWith = (own: string, others: string) =>
+    diagnoseLogs({
+      'loom1.log': log4j(opens(0), work(1, 50), own),
+      'loom2.log': log4j(opens(0), work(1, 120), others),
+      'loom3.log': log4j(opens(0), work(1, 120), others),
+    })[0];
+  const back = `${opens(90)}\n${work(91, 120)}`;
+
+  it('raise a question where one is away for a while', () =>
+    expect(firstWith(back, lost('loom1', 50, 90))).toMatchObject({
+      title: 'loom1 crashed or was restarted',
+      role: 'root-cause',
+      severity: 'medium',
+    }));
+  it('raise an alarm where it does not come back', () =>
+    expect(firstWith('', lost('loom1', 50, 120))?.severity).toBe('critical'));
+  it('raise an alarm where it closed no connections', () =>
+    expect(firstWith(back, lost('loom1', 55, 90, 'connection timed out'))?.severity).toBe('critical'));
+
+  const inTurn = (lastWords: string) =>
+    diagnoseLogs({
+      'loom1.log': log4j(opens(0), '2 INFO became leader at term 1', work(1, 50), back),
+      'loom2.log': log4j(opens(0), work(1, 54), lost('loom1', 50, 54), back, lost('loom3', 90.5, 92)),
+      'loom3.log': log4j(opens(0), work(1, 58), lost('loom2', 54, 58), lastWords, opens(92), work(93, 120)),
+    })[0];
+
+  it('raise a question where all go in turn and come back', () =>
+    expect(inTurn('')).toMatchObject({ pattern: 'quorum-loss', severity: 'medium' }));
+  it('raise an alarm where one of them panicked', () =>
+    expect(inTurn('58 FATAL panic: index out of range')).toMatchObject({
+      pattern: 'quorum-loss',
+      severity: 'critical',
+    }));
+});

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { observationsAbout } from '../case.ts';
-import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
-import { clock } from '../wording.ts';
+import { type ClusterModel, type Hypothesis, listNames, type Onset } from '../hypothesis.ts';
+import { when } from '../wording.ts';
 
 const FATES: Readonly<Record<string, { what: string; shared: string }>> = {
   'node-crash': {
@@ -39,15 +39,27 @@ export function allAtOnce(
     ),
   );
   if (wasSeenToGo) return undefined;
-  const move = `look for what ${listNames(members)} share (${fate.shared}), and what befell that at ${clock(startMs)}`;
+  const onset = commonOnset(losses, startMs);
+  const time = when(startMs, onset);
+  const move = `look for what ${listNames(members)} share (${fate.shared}), and what befell that ${time}`;
   return {
     ...lost,
     pattern,
     startMs,
+    onset,
     title: `all ${members.length} members ${fate.what} together`,
-    summary: `At ${clock(startMs)} ${listNames(members)} ${fate.what}, and none of them saw another go: the cause is something that they share.`,
+    summary: `${listNames(members)} ${fate.what} ${time}, and none of them saw another go: the cause is something that they share.`,
     firstMove: { lasting: move, over: move },
     strength: Math.max(lost.strength, ...losses.map(({ strength }) => strength)),
     proofs: losses.flatMap(({ proofs }) => proofs),
   };
+}
+
+/** What all leave open of one moment; undefined where one of them dates it. */
+function commonOnset(losses: readonly Hypothesis[], startMs: number): Onset | undefined {
+  const onsets = losses.flatMap(({ onset }) => onset ?? []);
+  if (onsets.length < losses.length) return undefined;
+  const earliestMs = Math.max(...onsets.map((each) => each.earliestMs ?? 0));
+  const latestMs = Math.max(startMs, Math.min(...onsets.map((each) => each.latestMs)));
+  return earliestMs < latestMs ? { earliestMs, latestMs } : undefined;
 }

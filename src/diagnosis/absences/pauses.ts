@@ -47,7 +47,7 @@ import {
   triedMeanwhile,
   wasMissedBefore,
 } from './silent-nodes.ts';
-import { isStillApart } from './still-apart.ts';
+import { isGivenUpLater, isStillApart } from './still-apart.ts';
 import { toldMs } from './told-duration.ts';
 import { workedOffMuch } from './worked-off-much.ts';
 
@@ -121,8 +121,7 @@ function pauseIn(
   const leftWork = leftItsWork(input, node, span, silence);
   if (!leftWork && lostMessages(input, node, span)) return undefined;
   if (wasMissedBefore(input, node, fromMs) || sentMeanwhile(input, node, span)) return undefined;
-  const awakening = { observer: node, fromMs: toMs - 300, toMs: toMs + 1_500 };
-  const waking = observationsOf(input, WAKING, awakening).filter((seen) => !isOfLeaver(lives, seen));
+  const waking = wakingWords(input, node, span).filter((seen) => !isOfLeaver(lives, seen));
   // A heartbeat that was late by milliseconds is no word about a silence of seconds.
   const hasWords = waking.some(
     (seen) =>
@@ -156,6 +155,19 @@ function pauseIn(
   return { node, kind: 'pause', fromMs, toMs, life: undefined, silence, waking };
 }
 
+const TROUBLED_MS = 30_000;
+
+/** What a node says as its silence ends. Requests that timed out before the silence too speak of a bad link, not of waking. */
+function wakingWords(input: Case, observer: Node, { fromMs, toMs }: Span): Observation[] {
+  const before = observationsOf(input, ['request-timeout'], {
+    observer,
+    fromMs: fromMs - TROUBLED_MS,
+    toMs: fromMs,
+  });
+  const signals = before.length > 0 ? WAKING : [...WAKING, 'request-timeout'];
+  return observationsOf(input, signals, { observer, fromMs: toMs - 300, toMs: toMs + 1_500 });
+}
+
 const LEAVING_MS = 5_000;
 
 /** Whether a complaint is of nodes that end in an orderly way just then: it has nothing to do with who complains. */
@@ -174,7 +186,16 @@ function hasOtherReason(input: Case, lives: readonly Life[], node: Node, { fromM
     startMs < toMs + 3_000 &&
     !wokeBeforeStop(input, lives[i - 1], toMs);
   const range = { observer: node, fromMs: fromMs - 5_000, toMs: toMs + 50 };
-  return lives.some(isRestart) || observationsOf(input, TROUBLE_OF_ITS_OWN, range).length > 0;
+  const failsToStart = observationsOf(input, ['startup-failed'], {
+    observer: node,
+    fromMs: toMs,
+    toMs: toMs + 3_000,
+  });
+  return (
+    lives.some(isRestart) ||
+    failsToStart.length > 0 ||
+    observationsOf(input, TROUBLE_OF_ITS_OWN, range).length > 0
+  );
 }
 
 /** Whether a process found its time-outs run out or its lead gone, and was stopped only then: its supervisor answers to the pause. */
@@ -227,6 +248,7 @@ function wasCutOff(input: Case, node: Node, span: Span, missed: Observation[]): 
     isMissedByOne(input, node, span, missed) ||
     isStillMissed(input, node, span.toMs) ||
     isStillApart(input, node, span, missed) ||
+    isGivenUpLater(input, node, span, missed) ||
     isStillAlone(input, node, span.toMs) ||
     triedMeanwhile(input, node, span.toMs) ||
     awaitedConnection(input, node, span) ||

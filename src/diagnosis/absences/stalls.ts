@@ -15,6 +15,8 @@ export function stallsOf({ input, isExcused }: ClusterModel): (SilenceFact & Nod
       input.activity.get(node)?.count(startMs - n * STRETCH_MS, startMs - (n - 1) * STRETCH_MS),
     );
   return factsOf(input, 'silence')
-    .filter((silence) => silence.surprise >= SURPRISE && wasAtWork(silence))
+    .filter(
+      (silence) => silence.surprise >= SURPRISE && silence.typicalGapMs < STRETCH_MS && wasAtWork(silence),
+    )
     .map((silence) => ({ ...silence, dueMs: silence.startMs + silence.typicalGapMs }));
 }

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, type Observation, observationsOf } from '../case.ts';
+import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { UNREACHABLE } from './absences.ts';
 import type { Span } from './silent-nodes.ts';
 
@@ -32,4 +32,25 @@ export function isStillApart(
       misses(other, node, fromMs - RECONNECTED_MS, fromMs + 2 * MOMENT_MS);
     return misses(node, other, toMs - MOMENT_MS, toMs + MOMENT_MS) && (goesOn || hadBegun);
   });
+}
+
+/**
+ * Whether several that had not missed a node in its silence give it up for want of heartbeats after it has spoken again: had
+ * it woken, they would have heard it.
+ */
+export function isGivenUpLater(
+  input: Case,
+  node: Node,
+  { toMs }: Span,
+  missed: readonly Observation[],
+): boolean {
+  const late = observationsAbout(input, node).filter(
+    ({ signal, observer, timeMs }) =>
+      signal === 'connection-timeout' &&
+      timeMs >= toMs + MOMENT_MS &&
+      timeMs <= toMs + LATER_MS &&
+      observer.family === node.family &&
+      !missed.some((seen) => seen.observer === observer),
+  );
+  return new Set(late.map(({ observer }) => observer)).size > 1;
 }

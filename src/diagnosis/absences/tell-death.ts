@@ -1,8 +1,9 @@
 import { workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
-import { duration } from '../wording.ts';
+import { clock, duration, when } from '../wording.ts';
 import type { Absence } from './absences.ts';
+import type { TimeOfDeath } from './time-of-death.ts';
 
 const ASK = 'Some software is as silent when it is restarted on purpose: ask whether it was.';
 const ASK_KUBERNETES =
@@ -35,7 +36,7 @@ interface Ending {
 /** A death in words that claim no more than is known. */
 export function tellDeath(
   { node, life, toMs }: Absence,
-  diedMs: number,
+  { ms: diedMs, onset }: TimeOfDeath,
   witnesses: readonly Node[],
   { failedToStart, cried, isUnseen, lacksLastWords, mayBePlanned, wasWaitedFor }: Ending,
 ): Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'> {
@@ -45,13 +46,12 @@ export function tellDeath(
     ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
     : 'stopped without a goodbye';
   const back = life?.successor ? `${life.successor.node.name} took its place` : 'was back';
-  const then =
-    toMs === undefined
-      ? 'did not come back before the logs end'
-      : `${back} ${toMs > diedMs ? `${duration(toMs - diedMs)} later` : 'at once'}`;
+  const later = (ms: number): string =>
+    onset ? `at ${clock(ms)}` : ms > diedMs ? `${duration(ms - diedMs)} later` : 'at once';
+  const then = toMs === undefined ? 'did not come back before the logs end' : `${back} ${later(toMs)}`;
   const how = failedToStart ? 'could not be started (its own line says why)' : cried ? 'died' : silently;
   const sentences = [
-    `${node.name} ${how} and ${then}.`,
+    `${node.name} ${how}${onset ? ` ${when(diedMs, onset)}` : ''} and ${then}.`,
     ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost it.`] : []),
     ...(wasWaitedFor ? [MAY_HAVE_HUNG] : []),
     ...(life?.successor ? [ASK_KUBERNETES] : mayBePlanned ? [ASK] : []),
@@ -64,21 +64,21 @@ export function tellDeath(
   };
 }
 
-/** Deaths in a row (`when`: between which times): of one node, or of pods that took each other's place. */
+/** Deaths in a row (`span`: between which times): of one node, or of pods that took each other's place. */
 export function tellLoop(
   nodes: readonly Node[],
   starts: number,
   deaths: number,
-  when: string,
+  span: string,
 ): Pick<Hypothesis, 'title' | 'summary'> {
   const names = listNames(nodes);
   return nodes.length > 1
     ? {
         title: `pods of ${workloadOf(nodes[0]?.name ?? '')} end soon after they start`,
-        summary: `${names} each stopped without a goodbye ${when}, and the next took its place. ${ASK_KUBERNETES}`,
+        summary: `${names} each stopped without a goodbye ${span}, and the next took its place. ${ASK_KUBERNETES}`,
       }
     : {
         title: `${names} crashes at every start`,
-        summary: `${names} was started ${starts} times and died ${deaths} times ${when}.`,
+        summary: `${names} was started ${starts} times and died ${deaths} times ${span}.`,
       };
 }

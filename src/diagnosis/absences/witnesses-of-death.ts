@@ -3,7 +3,7 @@ import { type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { isNotice } from '../stated-fault.ts';
-import { type Absence, CLOSED, UNREACHABLE } from './absences.ts';
+import { type Absence, BACK, CLOSED, UNREACHABLE } from './absences.ts';
 
 // What the logs of others tell of a death.
 
@@ -34,7 +34,7 @@ export function testimonies(model: ClusterModel, absence: Absence): Observation[
       ? missed
       : saidOfIt(['request-failed', 'retry']).filter((seen) => !isNotice(seen));
   const moment = { fromMs: span.fromMs, toMs: absence.fromMs + SAME_MOMENT_MS };
-  const wasBack = observationsOf(model.input, ['peer-reachable'], moment).some(({ subjects }) =>
+  const wasBack = observationsOf(model.input, BACK, moment).some(({ subjects }) =>
     subjects.includes(absence.node),
   );
   const later = told.filter(({ timeMs }) => timeMs > moment.toMs);

@@ -33,5 +33,9 @@ export function leaderlessAfter(
     return undefined;
   const chosen = observationsOf(input, CHOSEN, { fromMs: first.timeMs }).find(isMember);
   const toMs = chosen?.timeMs ?? input.endMs;
-  return toMs - first.timeMs < TOO_LONG_MS ? undefined : { seen, fromMs: first.timeMs, toMs };
+  // Those who choose one while the lost are still away were a majority, however slow.
+  const isWithoutLost = loss.endMs !== undefined && toMs < loss.endMs - AROUND_MS;
+  return isWithoutLost || toMs - first.timeMs < TOO_LONG_MS
+    ? undefined
+    : { seen, fromMs: first.timeMs, toMs };
 }

@@ -17,6 +17,7 @@ export function datedByDeath(root: Ranked, all: readonly Ranked[]): Hypothesis {
   return {
     ...fault,
     startMs: death.startMs,
+    onset: death.onset,
     endMs: death.endMs,
     summary: `${last.node.name} says so in last words that bear no time; it died at about ${clock(death.startMs)}.`,
     proofs: [...fault.proofs, { ...last, weight: 1 }],

@@ -23,6 +23,7 @@ export function sinceStart({ input, lives }: ClusterModel, fault: Hypothesis): H
   return {
     ...fault,
     startMs: Math.min(fault.startMs, first.timeMs),
+    onset: undefined,
     summary: `${fault.summary} It has been so since ${first.observer.name} started at ${clock(life.startMs)}: these logs show no time when it worked.`,
   };
 }
@@ -39,6 +40,7 @@ function firstOfItsWords(input: Case, { proofs, startMs }: Hypothesis): Observat
     CALM_MS,
     (seen) => seen,
   )
+    .filter((run) => (run.at(-1)?.timeMs ?? 0) >= startMs - CALM_MS)
     .map(([first]) => first)
     .findLast((first) => first !== undefined && first.timeMs <= startMs + CALM_MS);
 }

@@ -1,8 +1,7 @@
 import { isOfDeployment } from '../../nodes/family-of.ts';
 import { type Absence, CLOSED } from '../absences/absences.ts';
-import { settledWithFellows } from '../absences/settled-with-fellows.ts';
-import { stallsOf } from '../absences/stalls.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
+import { type TimeOfDeath, timeOfDeath } from '../absences/time-of-death.ts';
 import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
 import {
   bereaved,
@@ -16,6 +15,7 @@ import { isTimeless, type Observation, observationsBy, observationsOf, placeOf }
 import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
+import { stopsUnannounced } from '../lives/stops-unannounced.ts';
 import { whyNoStart } from '../lives/why-no-start.ts';
 import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
@@ -75,6 +75,7 @@ function crashOrLoop(model: ClusterModel, absence: Absence): Hypothesis {
     ...once,
     pattern: 'crash-loop',
     startMs: first.timeMs,
+    onset: undefined,
     title: `${node.name} seems to end at every start`,
     summary: `From ${clock(first.timeMs)} on nothing listened at ${node.name}, yet at least ${starts} times it wrote a few lines and fell silent again. The last of them may tell why.`,
     proofs: [...proofOfEnd(life, 6), proofOf(first, 5), ...once.proofs],
@@ -95,12 +96,15 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
   });
   const next = nextLife(model, absence);
   const isFatal = endsWithFatal(model, absence);
+  const death = deathOf(model, absence, panic, missed.length > 0 ? missed : bereft);
+  const startMs = death.ms;
   const proofs: Proof[] = [
     ...(reason ? [proofOf(reason, 7)] : []),
     ...(panic ? [proofOf(panic, 6), ...recordBefore(panic)] : []),
     ...proofOfStart(next, 3),
     ...proofOfEnd(life, isFatal ? 6 : 3),
     ...recovery.slice(0, 2).map((seen) => proofOf(seen, 4)),
+    ...(death.sign ? [{ ...proofOf(death.sign, 3.5), note: 'first sign of its end' }] : []),
     ...missed.slice(0, 6).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
   ];
@@ -128,16 +132,16 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     reason === undefined &&
     (missed.length === 0 || young) &&
     leftMs < (panic ? LAST_MOMENT_MS : UNPROVEN_MS);
-  // A cry without a time may stand long after the record before it: those who lost the node date it.
-  const lostMs = deathMs(model, absence, panic && !panic.untimed ? undefined : (missed[0] ?? bereft[0]));
-  const startMs = panic && !isTimeless(panic) ? panic.timeMs : Math.max(panic?.timeMs ?? 0, lostMs);
   const isUnseen = absence.fromMs < (model.input.activity.get(node)?.firstMs ?? 0);
+  const wasWaitedFor = unansweredBeforeDeath(model, absence) !== undefined;
   const mayBePlanned =
     !panic &&
     !isFatal &&
     recovery.length === 0 &&
     next !== undefined &&
-    (isUnnoticed || next.startMs - startMs < LONG_AWAY_MS);
+    (isUnnoticed ||
+      next.startMs - startMs < LONG_AWAY_MS ||
+      (!wasWaitedFor && stopsUnannounced(model, node)));
   const lacksLastWords = isUnseen && recovery.length === 0;
   const witnesses = distinct(missed.map((seen) => seen.observer));
   const said = {
@@ -146,21 +150,34 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     isUnseen,
     lacksLastWords,
     mayBePlanned,
-    wasWaitedFor: unansweredBeforeDeath(model, absence) !== undefined,
+    wasWaitedFor,
   };
   return {
     pattern: 'node-crash',
     culprits: [node],
     nodes: distinct([node], witnesses),
     startMs,
+    onset: death.onset,
     endMs: absence.toMs,
-    ...tellDeath(absence, startMs, witnesses, said),
+    ...tellDeath(absence, death, witnesses, said),
     proofs,
     support: missed.length + proofs.length,
     lacksLastWords,
     mayBeBenign: mayBePlanned,
     strength: unproven ? 0.35 : Math.min(0.97, strength),
   };
+}
+
+/** A cry without a time may stand long after the record before it: those who lost the node date it. */
+function deathOf(
+  model: ClusterModel,
+  absence: Absence,
+  cry: Observation | undefined,
+  missed: readonly Observation[],
+): TimeOfDeath {
+  if (cry && !cry.untimed) return { ms: isTimeless(cry) ? Math.max(cry.timeMs, absence.fromMs) : cry.timeMs };
+  const death = timeOfDeath(model, absence, missed);
+  return cry && cry.timeMs > death.ms ? { ms: cry.timeMs } : death;
 }
 
 /** What tells when last words without a time were said. */
@@ -182,18 +199,6 @@ function endsWithFatal({ input }: ClusterModel, { node, life }: Absence): boolea
 /** Whether a node wrote nothing for long before its last words too: then its silence does not tell how long it was away. */
 function wasQuiet({ input }: ClusterModel, { node, fromMs }: Absence): boolean {
   return input.activity.get(node)?.count(fromMs - UNPROVEN_MS, fromMs - SAME_MOMENT_MS) === 0;
-}
-
-const NOTICED_LATE_MS = 5_000;
-
-/** When others lost it; where that took them long and it had been talkative, when its next record was due. */
-function deathMs(model: ClusterModel, absence: Absence, lost: Observation | undefined): number {
-  const { node, fromMs, toMs } = absence;
-  const againMs = nextLife(model, absence)?.startMs ?? toMs;
-  if (lost === undefined || lost.timeMs > (againMs ?? lost.timeMs)) return fromMs;
-  if (settledWithFellows(model, node, fromMs, lost.timeMs)) return lost.timeMs;
-  const stall = stallsOf(model).find((each) => each.node === node && Math.abs(each.startMs - fromMs) < 1_000);
-  return stall && stall.dueMs < lost.timeMs - NOTICED_LATE_MS ? stall.dueMs : lost.timeMs;
 }
 
 function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis {

@@ -116,10 +116,22 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
         continue;
       const lost = hypothesisOf(model, group, goneHere, members);
       const together = allAtOnce(model, lost, group, members);
-      if (together || decidesAnything(model, group, members)) found.push(together ?? lost);
+      if (together || decidesAnything(model, group, members))
+        found.push(together ?? unlessRestarted(lost, group, members));
     }
   }
   return found;
+}
+
+/** All members went in turn and came back, each as it would have on purpose: that may have been a restart of the whole. */
+function unlessRestarted(
+  lost: Hypothesis,
+  group: readonly Hypothesis[],
+  members: readonly Node[],
+): Hypothesis {
+  if (lost.culprits.length < members.length || !group.every((loss) => loss.mayBeBenign)) return lost;
+  const summary = `${lost.summary} A restart of the whole cluster on purpose looks the same: ask whether it was one.`;
+  return { ...lost, summary, undecided: true, mayBeBenign: true };
 }
 
 /** Workers that stand still together are no quorum: nothing says that they are servers, or have a leader. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { gaveUpTogether, gaveUpWithFellow } from '../../../src/diagnosis/absences/gave-up-together.ts';
 import { lostOthersBefore } from '../../../src/diagnosis/absences/lost-others-before.ts';
 import { isStillAlone } from '../../../src/diagnosis/absences/silent-nodes.ts';
+import { isGivenUpLater } from '../../../src/diagnosis/absences/still-apart.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
@@ -72,4 +73,18 @@ describe('a node that speaks again', () => {
     const again = says(58, a, 'leader-lost');
     expect(isAlone(says(51, a, 'leader-elected', [b]), again)).toBe(false);
   });
+});
+
+describe('a node that fellows give up after it has spoken again', () => {
+  const first = { ...b, family: a.family };
+  const second = { ...c, family: a.family };
+  const gaveUp = (atS: number, observer: typeof a) => says(atS, observer, 'connection-timeout', [a]);
+  const later = [gaveUp(52, first), gaveUp(54, second)];
+  const isCutOff = (missed: typeof later, said: typeof later): boolean =>
+    isGivenUpLater(caseWith([a, first, second], [...missed, ...said]), a, SILENCE, missed);
+
+  it('is cut off where they had not missed it before', () => expect(isCutOff([], later)).toBe(true));
+  it('may have stood still where they had', () => expect(isCutOff([gaveUp(30, first)], later)).toBe(false));
+  it('may have stood still where they do so as it wakes', () =>
+    expect(isCutOff([], [gaveUp(50.2, first), gaveUp(50.3, second)])).toBe(false));
 });

@@ -38,10 +38,11 @@ const looking = (i: number, foundS: number, ...blocks: string[]): string =>
      ${foundS} INFO [QuorumPeer:QuorumPeer@1537] - FOLLOWING`,
     ...blocks,
   );
-const lostLeader = (foundS: number): Record<string, string> => ({
+const lostLeader = (foundS: number, ...more: string[]): Record<string, string> => ({
   'zk1.log': looking(
     1,
     foundS,
+    ...more,
     '60 WARN [QuorumPeer:Follower@128] - Exception when following the leader zk3: java.net.SocketTimeoutException: Read timed out',
   ),
   'zk2.log': looking(
@@ -196,6 +197,18 @@ export const quorumLoss: RuleCases = {
       },
     },
     { name: 'a leader cut off, and two others that choose a new one at once', logs: lostLeader(61) },
+    {
+      name: 'a leader cut off, and two others that choose a new one slowly, while it is still away',
+      logs: lostLeader(
+        71,
+        every(
+          3,
+          63,
+          82,
+          'WARN [WorkerSender:QuorumCnxManager@401] - Cannot open channel to zk3: Connect timed out',
+        ),
+      ),
+    },
     {
       name: 'one of three killed',
       logs: {
