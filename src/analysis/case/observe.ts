@@ -5,6 +5,7 @@ import { clientIn, withoutWord } from '../../nodes/client-in.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import type { KindSigns } from '../../nodes/node-kinds.ts';
 import { isOpaqueId, OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
+import { withoutBystanders } from '../../nodes/without-bystanders.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
@@ -65,19 +66,6 @@ const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
 const NO_NODE =
   /^[a-z]+$|\.(?:go|java|py|rs|c|cc|js|ts|xml|conf|cfg|log|db|sock)$|^v?\d+(?:\.\d+)*[a-z]*$|^(?:true|false|null|none)$|^[0-9a-f-]{6,}$/i;
 
-/** `[req-928d853c-... req-c8f8... studio 6c1f0c7b... - -]`: for which user and project a service of OpenStack works. */
-const REQUEST = /\[(?:None )?req-[0-9a-f-]{36}[^[\]]{0,200}\]/;
-
-/** `Node a reported node b as failing`, `b reported failed by a`: who passed a suspicion on is not spoken of. */
-const REPORTER =
-  /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|reported failed by [\w.:@-]{1,80})/gi;
-
-/** `view_id(REG,6aa46c64-9b4f,3)`: a view of a group is called after the member that installed it. */
-const VIEW = /view_id\(\w{1,12},[\w-]{1,40},\d{1,12}\)/g;
-
-/** `lookup db1 on 10.96.0.10:53`: the name server that was asked is not who is sought. */
-const RESOLVER = / on [\d.]{7,15}:53(?=:)(?:: \w{4,5} (?:udp|tcp) \S{1,60})?/g;
-
 /**
  * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
  * for what failed is not spoken of.
@@ -93,11 +81,7 @@ function namesIn(
   const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
   if (server !== undefined) return [server];
   const whole = sighting.head === undefined ? sighting.text : `${sighting.head} ${sighting.text}`;
-  const others = (client === undefined ? whole : withoutWord(whole, client))
-    .replace(REQUEST, '')
-    .replace(REPORTER, '')
-    .replace(VIEW, '')
-    .replace(RESOLVER, '');
+  const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;
   if (peer !== undefined) {

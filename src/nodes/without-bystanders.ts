@@ -1,0 +1,17 @@
+/** `[req-928d853c-... req-c8f8... studio 6c1f0c7b... - -]`: for which user and project a service of OpenStack works. */
+const REQUEST = /\[(?:None )?req-[0-9a-f-]{36}[^[\]]{0,200}\]/;
+
+/** `Node a reported node b as failing`, `b reported failed by a`: who passed a suspicion on is not spoken of. */
+const REPORTER =
+  /(?<![a-z])(?:node [\w.:@-]{1,80}(?: \([\w.:@-]{0,80}\))? (?=reported node )|reported failed by [\w.:@-]{1,80})/gi;
+
+/** `view_id(REG,6aa46c64-9b4f,3)`: a view of a group is called after the member that installed it. */
+const VIEW = /view_id\(\w{1,12},[\w-]{1,40},\d{1,12}\)/g;
+
+/** `lookup db1 on 10.96.0.10:53`: the name server that was asked is not who is sought. */
+const RESOLVER = / on [\d.]{7,15}:53(?=:)(?:: \w{4,5} (?:udp|tcp) \S{1,60})?/g;
+
+/** A record without the names that stand in it only in passing: it does not speak of their bearers. */
+export function withoutBystanders(text: string): string {
+  return text.replace(REQUEST, '').replace(REPORTER, '').replace(VIEW, '').replace(RESOLVER, '');
+}

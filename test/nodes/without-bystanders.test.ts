@@ -1,0 +1,21 @@
+import { describe, expect, it } from 'vitest';
+import { withoutBystanders } from '../../src/nodes/without-bystanders.ts';
+
+describe('the names in a record', () => {
+  it.each([
+    ['the user of a request', '[req-928d853c-1b5d-4f4e-9a77-0c2f4b1d8e60 studio - -] db2 is down', 'studio'],
+    ['who passed a suspicion on', 'Node db1 reported node db2 as not reachable', 'db1'],
+    ['the member that a view is called after', 'view_id(REG,6aa46c64-9b4f,3) without db2', '6aa46c64'],
+    ['the name server that was asked', 'lookup db2 on 10.96.0.10:53: no such host', '10.96.0.10'],
+  ])('lose %s, and keep who is meant', (_, text, bystander) => {
+    expect(withoutBystanders(text)).not.toContain(bystander);
+    expect(withoutBystanders(text)).toContain('db2');
+  });
+
+  it.each([
+    '[studio] db2 is down',
+    'Node db1 reported an error',
+    'view(6aa46c64-9b4f) changed',
+    'dial tcp 10.96.0.10:53: connection refused',
+  ])('all stay in: %s', (text) => expect(withoutBystanders(text)).toBe(text));
+});
