@@ -49,6 +49,7 @@ if (target === undefined) {
   process.exit(2);
 }
 const system = await load(systemName);
+requirePackages();
 if (wanted === 'all') process.exit(recordAll());
 const { load: loads = 1, ...circumstances } = circumstancesOf(values);
 const scenarios = wanted
@@ -76,6 +77,15 @@ async function load(name) {
   const file = new URL(`${name}.mjs`, SYSTEMS);
   if (!existsSync(file)) fail(`there is no system ${name}: call without arguments for the list`);
   return (await import(file)).system;
+}
+
+/** A program that is missing would be recorded as a fault that nobody injected. */
+function requirePackages() {
+  const isInstalled = (name) =>
+    spawnSync('dpkg-query', ['--status', name], { encoding: 'utf8' }).stdout?.includes('ok installed');
+  const missing = system.packages.filter((name) => !name.includes('::') && !isInstalled(name));
+  if (missing.length > 0)
+    fail(`${systemName} needs packages that are not installed: apt-get install ${missing.join(' ')}`);
 }
 
 /** Each in a process of its own, one after the other. Returns how many failed. */

@@ -18,11 +18,11 @@ export function adviceOf(hypothesis: Hypothesis, { advice, mitigations }: Patter
       : hasEnded
         ? advice.over
         : [advice.lasting, ...mitigations.slice(1)];
-  const filled = usual.map((step) =>
+  const steps = [...(own === undefined ? [] : [own]), ...usual].slice(0, MOST);
+  return steps.map((step) =>
     step
       .replaceAll('at <time>', when(startMs, onset))
       .replaceAll('<time>', clock(startMs))
       .replaceAll('<node>', () => listNames(culprits)),
   );
-  return [...(own === undefined ? [] : [own]), ...filled].slice(0, MOST);
 }

@@ -43,7 +43,7 @@ export interface Hypothesis {
   lastToldMs?: number;
   title: string;
   summary: string;
-  /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. */
+  /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. It may hold `<time>`, as that does. */
   firstMove?: { lasting?: string; over?: string } | undefined;
   proofs: Proof[];
   /** Records that support it in all. */

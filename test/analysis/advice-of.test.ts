@@ -50,6 +50,12 @@ describe('advice', () => {
     expect(advice({ firstMove, endMs: undefined })[0]).toBe('start db2');
     expect(advice({ firstMove })).not.toContain('start db2');
   });
+  it('tells no more of the time than is known, in what the rule knows too', () => {
+    const onset = { earliestMs: atSecond(2), latestMs: atSecond(10) };
+    const [own, usual] = advice({ onset, firstMove: { over: 'look at the switch at <time>' } });
+    expect(own).toBe('look at the switch between 10:00:02 and 10:00:10');
+    expect(usual).toContain('between 10:00:02 and 10:00:10');
+  });
   it('takes a name as it is', () => {
     expect(advice({ culprits: [speaker('a$&<time>')] })[0]).toContain('a$&<time>');
   });

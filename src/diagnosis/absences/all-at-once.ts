@@ -40,15 +40,14 @@ export function allAtOnce(
   );
   if (wasSeenToGo) return undefined;
   const onset = commonOnset(losses, startMs);
-  const time = when(startMs, onset);
-  const move = `look for what ${listNames(members)} share (${fate.shared}), and what befell that ${time}`;
+  const move = `look for what ${listNames(members)} share (${fate.shared}), and what befell that at <time>`;
   return {
     ...lost,
     pattern,
     startMs,
     onset,
     title: `all ${members.length} members ${fate.what} together`,
-    summary: `${listNames(members)} ${fate.what} ${time}, and none of them saw another go: the cause is something that they share.`,
+    summary: `${listNames(members)} ${fate.what} ${when(startMs, onset)}, and none of them saw another go: the cause is something that they share.`,
     firstMove: { lasting: move, over: move },
     strength: Math.max(lost.strength, ...losses.map(({ strength }) => strength)),
     proofs: losses.flatMap(({ proofs }) => proofs),

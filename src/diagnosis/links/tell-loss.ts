@@ -14,6 +14,8 @@ export interface Loss {
   endMs: number | undefined;
   /** They lost each other and nobody else. */
   isPair: boolean;
+  /** They came back and were lost again, several times. */
+  isRepeated?: boolean;
 }
 
 type Told = Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'>;
@@ -26,19 +28,19 @@ const SURELY_AWAY = 0.75;
  * one that wrote nothing, or has no log here, it is only known that it did not answer.
  */
 export function tellLoss(input: Case, loss: Loss): Told {
-  const { edges, cut, startMs, endMs, isPair } = loss;
+  const { edges, cut, startMs, endMs, isPair, isRepeated } = loss;
   const span = { fromMs: startMs, toMs: endMs ?? edges.at(-1)?.timeMs ?? startMs };
   const awayToMs = startMs + (span.toMs - startMs) * SURELY_AWAY;
   const who = listNames(cut);
   const until =
     endMs !== undefined && endMs > startMs ? ` to ${clock(endMs)} (${duration(endMs - startMs)})` : '';
-  const what = `From ${clock(startMs)}${until} ${who} ${isPair ? 'had no connection with each other' : whoLostWhom(edges, cut)}`;
+  const what = `From ${clock(startMs)}${until} ${isRepeated ? 'again and again ' : ''}${who} ${isPair ? 'had no connection with each other' : whoLostWhom(edges, cut)}`;
   const title = isPair
     ? `${who} could not reach each other`
     : `${who} ${cut.length > 1 ? 'were' : 'was'} cut off`;
   const isMissed = edges.some(({ subject }) => cut.includes(subject));
   const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
-  if (silent.length > 0) return tellUnanswered(who, listNames(silent), what, startMs);
+  if (silent.length > 0) return tellUnanswered(who, listNames(silent), what);
   if (!isMissed || cut.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
   const hasLog = cut.some((node) => input.activity.has(node));
@@ -53,7 +55,7 @@ export function tellLoss(input: Case, loss: Loss): Told {
     undecided: true,
     firstMove: {
       lasting: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
-      over: `find whether ${who} stood still at ${clock(startMs)} (its collector, its CPU limit, the hypervisor) or was cut off (link events, firewall changes): the metrics of its machine tell`,
+      over: `find whether ${who} stood still at <time> (its collector, its CPU limit, the hypervisor) or was cut off (link events, firewall changes): the metrics of its machine tell`,
     },
   };
 }
@@ -65,14 +67,14 @@ function silentCallees(input: Case, edges: readonly Edge[], fromMs: number, toMs
   return areSilent && edges.every(({ seen }) => seen.signal !== 'no-route') ? callees : [];
 }
 
-function tellUnanswered(caller: string, callees: string, what: string, startMs: number): Told {
+function tellUnanswered(caller: string, callees: string, what: string): Told {
   return {
     title: `${caller} was cut off, or ${callees} stood still`,
     summary: `${what}, which wrote nothing meanwhile: a cut link looks so, and so do servers that stand still together.`,
     undecided: true,
     firstMove: {
       lasting: `call ${callees} from another machine than ${caller}: if they answer, look at its link; if not, at what they share (hypervisor, storage)`,
-      over: `see in the metrics of ${callees} whether they ran at ${clock(startMs)}: if so, look at the link of ${caller}; if not, at what they share (hypervisor, storage)`,
+      over: `see in the metrics of ${callees} whether they ran at <time>: if so, look at the link of ${caller}; if not, at what they share (hypervisor, storage)`,
     },
   };
 }

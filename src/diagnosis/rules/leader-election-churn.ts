@@ -2,10 +2,11 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import type { Reign } from '../leaders/leadership.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
+import { processPause } from './process-pause.ts';
 import { quorumLoss } from './quorum-loss.ts';
 
 const CALM_MS = 45_000;
@@ -31,8 +32,32 @@ export function leaderElectionChurn(model: ClusterModel): Hypothesis[] {
           absorbs,
           startMs: Math.min(found.startMs, ...absorbs.map(({ startMs }) => startMs)),
         };
-      });
+      })
+      .map((found) => withPauses(model, found));
   });
+}
+
+const LIKELY = 0.55;
+const OF_LEADERS =
+  'find what stops whichever member leads (garbage collection, CPU limit, disk syncs under the load of a leader): several stood still in turn';
+
+/** Where several leaders stood still in turn, the pause of none is the whole fault: it befalls whoever leads. */
+function withPauses(model: ClusterModel, found: Hypothesis): Hypothesis {
+  const pauses = processPause(model).filter(
+    (pause) =>
+      pause.strength >= LIKELY &&
+      overlap(pause, found, 0) &&
+      pause.culprits.every((node) => found.nodes.includes(node)),
+  );
+  const paused = distinct(...pauses.map(({ culprits }) => culprits));
+  if (paused.length < 2) return found;
+  return {
+    ...found,
+    startMs: Math.min(found.startMs, ...pauses.map(({ startMs }) => startMs)),
+    summary: `${found.summary} ${listNames(paused)} stood still in turn.`,
+    firstMove: { lasting: OF_LEADERS, over: OF_LEADERS },
+    strength: Math.max(found.strength, ...pauses.map(({ strength }) => strength)),
+  };
 }
 
 /** Whether a leader stood still when another took its place, or was missed by two. */

@@ -178,7 +178,7 @@ function partitionOf(
     ),
     startMs,
     endMs: backMs ?? endOfTrouble(model.input, edges, OVER_AFTER_MS),
-    ...tellLoss(model.input, { edges, cut, startMs, endMs: backMs, isPair: pair }),
+    ...tellLoss(model.input, { edges, cut, startMs, endMs: backMs, isPair: pair, isRepeated: flapping }),
     ...(flapping && { title: `${listNames(cut)} left and came back ${returns} times` }),
     proofs: [
       ...named.slice(0, 2).map((seen) => proofOf(seen, 5)),
