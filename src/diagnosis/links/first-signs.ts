@@ -75,18 +75,26 @@ function stalls(model: ClusterModel, { startMs }: Hypothesis): Sign[] {
     }));
 }
 
-/** Steady kinds of records that stopped, though their nodes wrote on, and had not come back when it was noticed. */
+/**
+ * Steady kinds of records that stopped, though their nodes wrote on, and came back only as it healed: among the many kinds
+ * of a large system some are always slack by chance.
+ */
 function stoppedWork({ input, isExcused }: ClusterModel, cut: Hypothesis): Sign[] {
-  return factsOf(input, 'rate-drop').flatMap(({ node, startMs, endMs, sightings: [last] }) =>
-    last === undefined || endMs < cut.startMs || input.nodes.some((any) => isExcused(any, startMs))
-      ? []
-      : {
-          timeMs: startMs,
-          what: 'fell behind with its usual work',
-          proof: { ...last, node, weight: 4, note: 'its usual work, before that stalled' },
-          isLate: false,
-        },
-  );
+  const toldUntilMs = cut.endMs ?? Math.max(...cut.proofs.map(({ timeMs = 0 }) => timeMs));
+  return factsOf(input, 'rate-drop')
+    .filter(({ endMs }) => endMs >= Math.max(cut.startMs, toldUntilMs - SAME_TROUBLE_MS))
+    .filter(({ endMs }) => endMs <= (cut.endMs ?? endMs) + SAME_TROUBLE_MS)
+    .filter(({ startMs }) => !input.nodes.some((any) => isExcused(any, startMs)))
+    .flatMap(({ node, startMs, sightings: [last] }) =>
+      last === undefined
+        ? []
+        : {
+            timeMs: startMs,
+            what: 'fell behind with its usual work',
+            proof: { ...last, node, weight: 4, note: 'its usual work, before that stalled' },
+            isLate: false,
+          },
+    );
 }
 
 const ELECTED = ['leader-elected', 'role-primary'];

@@ -46,6 +46,9 @@ describe('the beginning of a partition', () => {
   it('is not moved by work that was taken up again before', () =>
     expect(startWith(stats, works(0, 70), works(85, 160))).toBe(100));
 
+  it('is not moved by work that was slack for a part of it', () =>
+    expect(startWith(stats, works(0, 80), works(102, 160))).toBe(100));
+
   const slow = (second: number) => ({ kv1: `${second} warn "slow query took 48000 ms"` });
   it('is when an operation began that got done as it healed', () => expect(startOf(slow(119))).toBe(71));
   it('is not moved by one that got done in its midst', () => expect(startOf(slow(108))).toBe(100));
