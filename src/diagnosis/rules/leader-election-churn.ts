@@ -47,7 +47,7 @@ function withPauses(model: ClusterModel, found: Hypothesis): Hypothesis {
     (pause) =>
       pause.strength >= LIKELY &&
       overlap(pause, found, 0) &&
-      pause.culprits.every((node) => found.nodes.includes(node)),
+      pause.culprits.every((node) => found.culprits.includes(node)),
   );
   const paused = distinct(...pauses.map(({ culprits }) => culprits));
   if (paused.length < 2) return found;
