@@ -1711,6 +1711,23 @@
       - 'Setting newly assigned partitions: orders-0, orders-1'
       - '[GridDiscoveryManager] Topology snapshot [ver=3, locNode=af27, servers=3, clients=0, state=ACTIVE]'
 
+- signal: hung-up-on-purpose
+  summary: A member drops a connection that works, so that all see the same partition.
+  tone: neutral
+  about: peer
+  phrases:
+    any:
+      - '{intentionally|deliberately} {disconnect|disconnects|disconnected|disconnecting} from'
+    rabbitmq:
+      - 'Partial partition disconnect from <peer>'
+  cases:
+    says:
+      - '[error] <0.481.0> We will therefore intentionally disconnect from rabbit@mq1'
+      - '[error] <0.602.0> Partial partition disconnect from rabbit@mq2'
+    silent:
+      - '[error] <0.481.0> Partial partition detected:'
+      - '[info] <0.481.0> node rabbit@mq1 down: disconnect'
+
 - signal: dns-failure
   summary: A host name could not be resolved.
   tone: bad

@@ -3,6 +3,7 @@ import { clock, duration } from '../wording.ts';
 import { cutPair, pairLeftApart } from './cut-pair.ts';
 import { amongMembers } from './link-testimony.ts';
 import { heardByLost, heardByThird, leftOutOfLists } from './one-way-link.ts';
+import { pairBeforeHangUp } from './pair-before-hang-up.ts';
 import { partedAtWork } from './parted-at-work.ts';
 import type { Edge } from './reachability.ts';
 
@@ -17,6 +18,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     heardByLost(model, links) ??
     cutPair(model, links, partition) ??
     pairLeftApart(model, links) ??
+    pairBeforeHangUp(model, links) ??
     heardByThird(model, links) ??
     leftOutOfLists(model, links, partition) ??
     partedAtWork(model, edges) ??
