@@ -28,3 +28,9 @@ it('says of a silence that nothing explains that the node stood still or was out
 it('says that it stood still where it tells so itself on waking', () => {
   expect(titleOf('67 warn "event loop was blocked for 16000 ms"')).toMatch(/^store1 stood still for /);
 });
+
+it('leaves it open where a node that seldom writes only finds its connections reset: it does so after a cut too', () => {
+  expect(titleOf('67 warn "connection reset by peer"')).toMatch(
+    /^store1 stood still or was out of reach for /,
+  );
+});

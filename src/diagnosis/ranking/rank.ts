@@ -4,6 +4,7 @@ import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { bringsAbout, DAMAGE, SYMPTOMS } from './brings-about.ts';
 import { dropWeaker } from './drop-weaker.ts';
 import { isRushAfter } from './is-rush-after.ts';
+import { isSureEnough, WEAKER_BY } from './is-sure-enough.ts';
 import type { Traits } from './traits.ts';
 
 /** A hypothesis in its place: a root cause, or the consequence of another. */
@@ -32,8 +33,6 @@ const SAID_AT_ONCE = new Set(['tls-auth-failure', 'dns-failure']);
 const AFTER_MS = 45_000;
 /** Another node that stops once a trouble is over has a reason of its own. */
 const STOPS = new Set(['node-crash', 'crash-loop', 'process-pause', 'network-partition']);
-/** A cause may be this much less certain than its effect. */
-const WEAKER_BY = 0.2;
 /** Nodes notice the same thing so much apart. */
 const CLEARLY_MS = 3_000;
 const RECOVERY_MS = 10_000;
@@ -120,8 +119,7 @@ function isEarlier(effect: Hypothesis, cause: Hypothesis, links: Links): boolean
 }
 
 function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependencies }: Links): boolean {
-  if (effect.standsAlone || cause.strength < 0.5 || cause.strength < effect.strength - WEAKER_BY)
-    return false;
+  if (effect.standsAlone || !isSureEnough(cause, effect)) return false;
   if (cause.isOld || !bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
   if (cause.pattern === CLIMBING && cause.culprits.some((node) => effect.culprits.includes(node)))
     return false;

@@ -18,8 +18,9 @@ import {
 import { proofsOfSilence } from '../plain-proofs.ts';
 import { clock, duration } from '../wording.ts';
 
+const DEPOSED = ['higher-term-seen', 'leader-stepped-down', 'leader-lost'];
 /** What a process finds when it wakes and the others have given it up. */
-const BROKEN = ['connection-reset', 'higher-term-seen', 'leader-stepped-down', 'leader-lost'];
+const BROKEN = ['connection-reset', ...DEPOSED];
 /** Words of lost time, or of work that went to others in it. */
 const TELLS_PAUSE = new Set([...PAUSE_WORDS, 'claim-lost']);
 const REPEATED_WITHIN_MS = 30_000;
@@ -72,13 +73,17 @@ function asOne(model: ClusterModel, series: readonly Absence[]): Hypothesis[] {
   ];
 }
 
-/** Whether nothing that a node says on waking tells whether it stood still or its link was cut. */
+/**
+ * Whether nothing that a node says on waking tells whether it stood still or its link was cut. Connections are found reset
+ * after both: they tell only where the silence before them was unusual.
+ */
 function isOpen(model: ClusterModel, absence: Absence): boolean {
-  const { waking } = absence;
+  const { waking, silence } = absence;
+  const telling = silence === undefined ? DEPOSED : BROKEN;
   const missed = missing(model, absence);
   return (
     missed.length > 0 &&
-    !waking.some(({ signal }) => BROKEN.includes(signal)) &&
+    !waking.some(({ signal }) => telling.includes(signal)) &&
     ![...waking, ...missed].some(({ signal }) => TELLS_PAUSE.has(signal)) &&
     givenUpIn(waking).length < 2
   );
