@@ -19,6 +19,7 @@ export function isSureEnough(cause: Hypothesis, effect: Hypothesis): boolean {
     AWAY.has(cause.pattern) &&
     (effect.pattern === 'retry-storm' || SYMPTOMS.has(effect.pattern)) &&
     effect.startMs >= cause.startMs + CLEARLY_MS &&
+    effect.startMs <= (cause.endMs ?? Number.POSITIVE_INFINITY) &&
     effect.culprits.length > 0 &&
     effect.culprits.every((node) => cause.culprits.includes(node))
   );
