@@ -1,3 +1,4 @@
+import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
@@ -28,8 +29,8 @@ const KNOWN_CALM_MS = 50_000;
 const STARTING_MS = 10_000;
 
 /**
- * Requests that time out in number, while connections come about: whoever should answer is slow. Many services log how
- * long their callers waited nowhere, so that only these callers tell of it.
+ * Requests that time out in number, while connections come about: whoever should answer is slow, or stands still. Many
+ * services log how long their callers waited nowhere, so that only these callers tell of it.
  */
 export function unansweredRequests(model: ClusterModel): Hypothesis[] {
   const { input } = model;
@@ -96,7 +97,8 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     fromMs: first.timeMs,
     toMs: last.timeMs,
   }).flatMap(({ subjects }) => subjects);
-  return {
+  const told = `${count} records of ${listNames(callers)} ${during(first.timeMs, last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}`;
+  const slow: Hypothesis = {
     pattern: 'latency-spike',
     culprits: [callee],
     nodes: distinct(
@@ -107,7 +109,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, CALM_MS),
     endMs: endOfTrouble(input, own),
     title: isNamed ? `${callee.name} answers too late` : `requests of ${callee.name} time out`,
-    summary: `${count} records of ${listNames(callers)} ${during(first.timeMs, last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
+    summary: `${told}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
     proofs: own.slice(0, 6).map((seen) => proofOf(seen, 4)),
     support: count,
     strength: Math.min(
@@ -115,4 +117,21 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
       0.4 + 0.08 * Math.log10(count) + (isNamed ? 0.05 : 0) + (callers.length > 1 ? 0.08 : 0),
     ),
   };
+  if (!isNamed || !isStill(model, callee, first.timeMs, last.timeMs)) return slow;
+  return {
+    ...slow,
+    pattern: 'process-pause',
+    title: `${callee.name} does not answer`,
+    summary: `${told} and tell of no connection that failed. It wrote nothing meanwhile: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
+    undecided: true,
+  };
+}
+
+/** Whether a node that keeps a log wrote nothing while it was waited for, and is not known to be gone: a slow one goes on writing. */
+function isStill({ input, crashes }: ClusterModel, node: Node, fromMs: number, toMs: number): boolean {
+  return (
+    input.activity.get(node)?.count(fromMs, toMs) === 0 &&
+    !crashes.some((crash) => crash.node === node) &&
+    !observationsOf(input, UNCONNECTED, { fromMs, toMs }).some(({ subjects }) => subjects.includes(node))
+  );
 }

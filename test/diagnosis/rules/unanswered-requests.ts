@@ -11,7 +11,7 @@ const gaveUp = (what: string, times: number): string =>
   every(1, 50, 50 + times, `warn "${what}" "basket":"b-#"`);
 
 export const unansweredRequests: RuleCases = {
-  patterns: ['latency-spike'],
+  patterns: ['latency-spike', 'process-pause'],
   fires: [
     {
       name: 'a caller that gives up on a service which logs no durations',
@@ -29,6 +29,16 @@ export const unansweredRequests: RuleCases = {
       },
     },
     {
+      name: 'a caller that gives up on a service which writes nothing meanwhile',
+      pattern: 'process-pause',
+      culprits: ['prices'],
+      startS: 50,
+      logs: {
+        'shop.log': service('shop')(start, served(1, 110), gaveUp('call to prices: request timed out', 20)),
+        'prices.log': log4j('0 INFO prices listening', '105 INFO price list renewed'),
+      },
+    },
+    {
       name: 'a caller that does not say for whom it waited',
       pattern: 'latency-spike',
       culprits: ['shop'],
@@ -41,6 +51,13 @@ export const unansweredRequests: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'a service that writes seldom and is not waited for',
+      logs: {
+        'shop.log': service('shop')(start, served(1, 110)),
+        'prices.log': log4j('0 INFO prices listening', '105 INFO price list renewed'),
+      },
+    },
     {
       name: 'some requests that time out on a long day',
       logs: {
