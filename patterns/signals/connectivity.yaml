@@ -432,6 +432,7 @@
       - 'Unexpected exception, tries=<n>, remaining init limit=<n>, connecting to <peer>'
     redis:
       - 'connection with {master|primary} lost'
+      - 'Connection with Node <peer> at <any> failed'
       - 'connection with replica lost'
       - 'connection with replica <peer> lost'
       - 'connection with slave <peer> lost'
@@ -711,6 +712,8 @@
     hbase:
       - 'RegionServer ephemeral node deleted, processing expiration [<peer>'
   unless:
+    # Gossip that is passed on: after a cut it is what the lost one thought of all the others.
+    - 'Node <any> reported node <any> as not reachable'
     # It names those that are left.
     - 'down, quorum'
     - 'waiting until'
@@ -743,6 +746,7 @@
     - 'rpc error making call: {rpc error|No cluster leader}'
   cases:
     says:
+      - '18:M 29 Dec 2026 09:26:28.675 - Connection with Node 83c6542c722add96f68fc5c053a09c48fe69fe20 at 10.0.0.9:17443 failed: (null)'
       - 'INFO  master.RegionServerTracker: RegionServer ephemeral node deleted, processing expiration [rs-2,16020,1700000000000]'
       - '[INFO] [store.rs:2800] ["broadcasting unreachable"] [unreachable_store_id=4] [store_id=1]'
       - '[INFO ][o.e.c.c.NodeLeftExecutor] [es1] node-left: [{es3}{bf1}{aN2}{10.0.0.3}{m}] with reason [disconnected]'
@@ -780,6 +784,7 @@
       - 'I storage/node_liveness.go:729 [n4,s4] incremented n6 liveness epoch to 252'
       - 'WARN  2026-11-22 10:00:06,000 [shard 0:main] r/heartbeat - heartbeat_manager.cc:280 - Closing unresponsive connection to {2}'
     silent:
+      - '18:S 29 Dec 2026 09:26:36.611 - Node baace9e4a8d4f03654a2be45358ab95f3292737c reported node 4907ae120c9abc495f38a5dbc35b31ecdb7464aa as not reachable.'
       - 'log [WRN] : Health check failed: 1/3 mons down, quorum mon-b,mon-c (MON_DOWN)'
       - '[info] Ping(SELECT) succeeded, waiting until MySQL doesn''t respond..'
       - 'INFO [Producer clientId=orders] Node -1 disconnected.'

@@ -24,6 +24,8 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
     if (minority.length > 0) return minority;
     const partner = partnerOf(outage, node);
     if (partner === undefined) return cover;
+    if (isFellow(node, partner) && unroutedEnd(model.input, [node, partner], span) === partner)
+      return [partner];
     // One without a log cannot say that it lost the cluster: the partner's fellows tell whether it is alone in that.
     const rest =
       node.speakers.length > 0 ? [node] : model.input.nodes.filter((each) => isFellow(each, partner));

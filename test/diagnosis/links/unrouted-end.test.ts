@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { buildModel } from '../../../src/diagnosis/build-model.ts';
 import type { Observation } from '../../../src/diagnosis/case.ts';
+import { outcastOf } from '../../../src/diagnosis/links/outcast.ts';
 import { unroutedEnd } from '../../../src/diagnosis/links/unrouted-end.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { caseWith, says, speaker } from '../observe.ts';
@@ -18,4 +20,18 @@ describe('of two that lost each other', () => {
 
   it('names neither where there is no third who could have missed the other', () =>
     expect(endOf([a, b], says(55, b, 'no-route'))).toBeUndefined());
+});
+
+describe('of a primary that one of its standbys misses', () => {
+  const blamed = (signal: string): string[] => {
+    const model = buildModel(
+      caseWith([a, b, c], [says(50, b, 'connection-timeout', [a]), says(53, b, signal, [a])]),
+    );
+    return model.outages.flatMap((outage) => outcastOf(model, outage, [a])).map(({ name }) => name);
+  };
+
+  it('blames the standby where it alone finds no route', () => expect(blamed('no-route')).toEqual(['db2']));
+
+  it('blames the primary where the standby only waits for it', () =>
+    expect(blamed('connection-timeout')).toEqual(['db1']));
 });
