@@ -1437,6 +1437,10 @@
       - 'Took <ms> to send a batch of'
     kafka:
       - 'Exceptionally slow controller event <any> took <ms>'
+    # The end of a slow query's record; a verbose log calls every query slow.
+    mongodb:
+      - '"workingMillis":<n>,"durationMillis":<ms>'
+      - '"protocol":"op_msg","durationMillis":<ms>'
   unless:
     - 'lowering kernel.perf_event_max_sample_rate'
     - 'pleg has yet to be successful'
@@ -1455,6 +1459,7 @@
       - '{"level":"warn","statement":"UPDATE stock","durationMs":507,"msg":"slow query"}'
       - 'WARN org.apache.hadoop.hdfs.qjournal.client.QuorumJournalManager: Took 5230ms to send a batch of 3 edits (400 bytes) to remote journal 10.0.0.2:8485'
       - '10:00:06 store: append to log took a long time'
+      - '"reslen":271,"protocol":"op_msg","durationMillis":171}}'
       - 'WARN [QuorumController id=1] Exceptionally slow controller event createTopics(77) took 4820 ms.'
       - 'W261122 10:00:06.284464 177 storage/store_raft.go:523  [n1,s1,r4/1:/System/tsd] handle raft ready: 1.2s [applied=1, batches=1, state_assertions=0]'
     silent:

@@ -137,8 +137,10 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
     for (const { a } of pairs.matched) if (a.firstMs >= startMs && a.firstMs <= endMs) within++;
   }
   const startMs = episodes[0]?.[0]?.firstMs ?? 0;
-  const before = pairs.matched.filter(({ a }) => a.firstMs < startMs).length;
-  if (before < MIN_USUAL || lost > 2 * pairs.matched.length) return undefined;
+  const before = pairs.matched.filter(({ a }) => a.firstMs < startMs);
+  if (before.length < MIN_USUAL || lost > 2 * pairs.matched.length) return undefined;
+  // What had never followed until then was not missed.
+  if (before.every(({ b }) => b.firstMs > startMs)) return undefined;
   // What lacks nearly from the beginning to the end is the share of another receiver.
   if (within > pairs.matched.length * MAX_PART && startMs - begin < CALM_MS) return undefined;
   const outside = pairs.matched.length - within;

@@ -39,6 +39,14 @@ describe('comparing two speakers', () => {
     expect(ofKind('sequence-hole', facts)[0]).toMatchObject({ field: 'seq', missing: 23, sentBy: 'sender' });
   });
 
+  it('stays quiet about ids that lack in a kind of record which began only afterwards', () => {
+    const repeated = every(0.2, 0, 60, received(40)).filter((_, i) => !isLost(i));
+    const chatter = every(1, 0, 200, (seconds) => record(seconds, 'alive'));
+    const receiver = [...chatter, ...repeated].sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0));
+    const sender = [...every(0.2, 0, 60, sent), record(200, 'alive')];
+    expect(ofKind('missing-answer', compare(sender, receiver))).toEqual([]);
+  });
+
   it('stays quiet about replicas that log the same changes in the same words, some several at once', () => {
     const applied = every(0.2, 0, 60, sent);
     const facts = compare(

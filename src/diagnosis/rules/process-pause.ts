@@ -144,14 +144,20 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     startMs,
     endMs: absence.toMs,
     title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${missed.length > 0 ? ` ${listNames(distinct(missed.map((seen) => seen.observer)))} missed it from ${clock(missed[0]?.timeMs ?? absence.fromMs)} on.` : ''}`,
+    summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${tellMissed(missed, waking)}`,
     undecided: isUndecided,
-    // It may have had nothing to do.
     mayBeBenign: missed.length + waking.length === 0,
     proofs: proofsOf(model, absence),
     support: missed.length + waking.length + 2,
     strength: Math.max(0.05, Math.min(isUndecided ? MOST_IF_OPEN : 0.95, strength)),
   };
+}
+
+function tellMissed(missed: readonly Observation[], waking: readonly Observation[]): string {
+  const [first] = missed;
+  if (first === undefined)
+    return waking.length > 0 ? '' : ' No line misses it: it may have had nothing to do.';
+  return ` ${listNames(distinct(missed.map(({ observer }) => observer)))} missed it from ${clock(first.timeMs)} on.`;
 }
 
 /** The pause of a quiet node is dated by when it was missed: its last record may be much older. */

@@ -76,3 +76,31 @@ describe('the death of a talkative process that is missed late', () => {
   it('is not where a fellow that lived on fell silent with it', () =>
     expect(deathBeside(`${work(1, 60)}\n${work(131, 160)}`)).toBe(100));
 });
+
+describe('two of three quiet members that start again', () => {
+  /** loom1 writes last at second 40 and is back at 44; loom2 writes last at 41. */
+  const patternsWith = (backS: number) =>
+    diagnoseLogs({
+      'loom1.log': log4j(
+        start(0),
+        '1 INFO became leader',
+        seldom,
+        start(44),
+        '44.3 WARN recovering after a crash',
+      ),
+      'loom2.log': log4j(
+        start(0),
+        '1 INFO voted for loom1',
+        '41 INFO snapshot saved',
+        start(backS),
+        `${backS + 0.3} WARN recovering after a crash`,
+      ),
+      'loom3.log': log4j(start(0), '1 INFO voted for loom1', every(4, 1, 160, 'INFO spool changed')),
+    }).map(({ pattern }) => pattern);
+
+  it('are a lost quorum where both must have been away at once', () =>
+    expect(patternsWith(44.5)).toContain('quorum-loss'));
+
+  it('are none where one may have run until long after the other was back', () =>
+    expect(patternsWith(100)).not.toContain('quorum-loss'));
+});
