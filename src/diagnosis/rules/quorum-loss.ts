@@ -251,14 +251,16 @@ function groupsOf(losses: readonly Hypothesis[]): Hypothesis[][] {
   const groups: Hypothesis[][] = [];
   for (const loss of losses) {
     const last = groups.at(-1);
-    const isMeanwhile = last?.some((other) => isGoneBy(loss, other.endMs) && isGoneBy(other, loss.endMs));
+    const isMeanwhile = last?.some(
+      (other) => isGoneBefore(loss, other.endMs) && isGoneBefore(other, loss.endMs),
+    );
     if (last?.[0] && isMeanwhile && loss.startMs - last[0].startMs <= TOGETHER_MS) last.push(loss);
     else groups.push([loss]);
   }
   return groups;
 }
 
-/** Whether a loss had surely begun by a time: a quiet process may have lived long after its last record. */
-function isGoneBy({ startMs, onset }: Hypothesis, timeMs: number | undefined): boolean {
-  return timeMs === undefined || (onset?.latestMs ?? startMs) <= timeMs;
+/** Whether a loss had surely begun before a time: a quiet process may have lived long after its last record. */
+function isGoneBefore({ startMs, onset }: Hypothesis, timeMs: number | undefined): boolean {
+  return timeMs === undefined || (onset?.latestMs ?? startMs) < timeMs;
 }
