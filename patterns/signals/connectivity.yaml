@@ -713,7 +713,7 @@
       - 'RegionServer ephemeral node deleted, processing expiration [<peer>'
   unless:
     # Gossip that is passed on: after a cut it is what the lost one thought of all the others.
-    - 'Node <any> reported node <any> as not reachable'
+    - 'reported node ... as not reachable'
     # It names those that are left.
     - 'down, quorum'
     - 'waiting until'

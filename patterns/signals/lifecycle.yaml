@@ -29,7 +29,7 @@
       - 'start worker processes'
       - 'launching server'
       - 'initializing server'
-      - '{starting,|started,|starting with|started with} pid <n>'
+      - '{starting,|started,|starting with|started with|started on|started as} pid <n>'
       - '{starting|started} (pid'
       - '<n>.<n> is starting'
     etcd:
@@ -440,6 +440,7 @@
       - '{process|we|server|service|daemon|been|was|is} {asked|told|signalled|signaled} to {stop|shut down|shutdown|terminate|exit|quit}'
       - '{exit|quit|halt|termination} requested'
       - '{stop|shutdown|exit|quit|termination} signal received'
+      - 'stopping: <word> signal received'
       - 'received {stop|exit|quit} signal'
       - '{has|was|been} shut down {cleanly|gracefully|normally|properly}'
       - '{server|service|daemon|application|scheduler|manager|controller|agent} {has shut down|shut down\.|closing\...}'
@@ -948,6 +949,7 @@
     - 'code=killed, status=15/TERM'
     - 'in scheduled task'
     - '{job|JobId|task} <n>: fatal error'
+    - '{job|task} <n> (pid <n>) exited'
     - 'logical replication launcher'
     - 'autovacuum launcher'
     - 'exited with code 0'
@@ -969,6 +971,7 @@
       - 'ERROR Uncaught exception in scheduled task ''isr-expiration'' (kafka.utils.KafkaScheduler)'
       - 'LOG:  background worker "logical replication launcher" (PID 13482) exited with exit code 1'
       - 'container exited with code 0'
+      - 'vine_worker[11]vine: task 13 (pid 32) exited abnormally with signal 9'
       - 'panic button was tested, everything is fine'
 
 - signal: startup-failed

@@ -1530,6 +1530,9 @@
   tone: neutral
   about: self
   phrases:
+    any:
+      # Mail: the status "mail system full" (RFC 3463).
+      - '{451|452}...4.3.1'
     redis:
       - 'OOM command not allowed'
       - 'MISCONF'
@@ -1540,7 +1543,9 @@
     says:
       - 'OOM command not allowed when used memory > ''maxmemory''.'
       - 'etcdserver: mvcc: database space exceeded'
+      - 'host mx1 said: 452 4.3.1 Insufficient system storage'
     silent:
+      - 'upgraded to 4.3.1, build 452'
       - 'java.lang.OutOfMemoryError: Java heap space'
       - 'No space left on device'
 

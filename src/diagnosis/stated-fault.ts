@@ -6,7 +6,7 @@ import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { joinPaced, sayingOf } from './join-paced.ts';
 import { splitAtCalm } from './split-at-calm.ts';
-import { isEcho, whoseFault } from './whose-fault.ts';
+import { isEcho, quotesUnnamedServer, whoseFault } from './whose-fault.ts';
 import { clock, duration, during } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
@@ -55,10 +55,30 @@ export function statedFaults(model: ClusterModel, fault: StatedFault): Hypothesi
   const needed = neededIn(model.input, fault.atLeast);
   for (const [node, list] of byNode) {
     for (const episode of troublesOf(list, fault.calmMs ?? CALM_MS)) {
-      if (countOf(episode) >= needed) found.push(hypothesisOf(model, fault, node, episode));
+      if (countOf(episode) < needed) continue;
+      const one = hypothesisOf(model, fault, node, episode);
+      const isQuoted = episode.every((seen) => seen.observer === node && quotesUnnamedServer(model, seen));
+      found.push(isQuoted ? ofUnnamedServer(one, fault, node, episode) : one);
     }
   }
   return found;
+}
+
+/** The same fault, told as that of whichever server a client was calling. */
+function ofUnnamedServer(
+  found: Hypothesis,
+  { title }: StatedFault,
+  client: Node,
+  episode: readonly Observation[],
+): Hypothesis {
+  const move = `find which server ${client.name} calls (its settings tell), and add that server's log: the fault is there`;
+  return {
+    ...found,
+    title: title(`a server that ${client.name} calls`, episode),
+    summary: `${found.summary} They pass on the answers of a server, and do not name it.`,
+    firstMove: { lasting: move, over: move },
+    undecided: true,
+  };
 }
 
 /** Splits records into episodes separated by calm. */

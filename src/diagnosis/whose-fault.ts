@@ -12,7 +12,8 @@ const ECHO_AFTER_MS = 2_000;
 
 /** A caller that quotes its callee's trouble: it names another node that states the same itself at that time. */
 export function isEcho(model: ClusterModel, seen: Observation): boolean {
-  if (seen.subjects.length === 0) return isPassedOn(model, seen);
+  // A proxy answers in the words of whoever stands behind it.
+  if (seen.subjects.every(({ kind }) => kind === 'proxy') && isPassedOn(model, seen)) return true;
   const near = { fromMs: seen.timeMs - ECHO_BEFORE_MS, toMs: seen.timeMs + ECHO_AFTER_MS };
   return seen.subjects.some((subject) => {
     const same = observationsOf(model.input, [seen.signal], { ...near, observer: subject });
@@ -37,7 +38,8 @@ function isPassedOn(model: ClusterModel, seen: Observation): boolean {
   if (!PASSED_ON.has(seen.signal)) return false;
   const isClient = isMereClient(model, seen.observer);
   const { dependsOn } = dependenciesOf(model.input);
-  const near = { fromMs: seen.timeMs - PASSED_ON_MS, toMs: seen.timeMs + PASSED_ON_MS };
+  const beforeMs = LASTING.has(seen.signal) ? LASTING_MS : PASSED_ON_MS;
+  const near = { fromMs: seen.timeMs - beforeMs, toMs: seen.timeMs + PASSED_ON_MS };
   return observationsOf(model.input, [seen.signal], near).some(
     ({ observer }) =>
       observer !== seen.observer &&
@@ -146,19 +148,31 @@ function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Obs
   const families = new Set(tellers.map(({ family }) => family));
   if (families.size < 2 || tellers.some(({ kind }) => kind !== undefined)) return undefined;
   if (observationsOf(input, OWN, near).some(({ observer }) => tellers.includes(observer))) return undefined;
-  const [server, ...others] = input.nodes.filter(({ kind }) => kind !== undefined);
-  return others.length === 0 ? server : undefined;
+  return onlyServer({ input });
 }
 
-/** The primary of the time, where a client that names nobody was refused a write in the words of a server. */
+/** The primary of the time, or the only server, where a client that names nobody was refused a write in the words of a server. */
 function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefined {
-  const { observer, subjects, timeMs } = seen;
-  const answers = observationsOf(model.input, ['server-answer'], { observer, fromMs: timeMs, toMs: timeMs });
-  if (answers.length === 0 || subjects.length > 0 || !isMereClient(model, observer)) return undefined;
+  if (!quotesUnnamedServer(model, seen)) return undefined;
   return (
-    model.leadership.reigns.findLast(({ startMs }) => startMs <= timeMs)?.leader ??
-    followedByMost(model, timeMs)
+    model.leadership.reigns.findLast(({ startMs }) => startMs <= seen.timeMs)?.leader ??
+    followedByMost(model, seen.timeMs) ??
+    onlyServer(model)
   );
+}
+
+/** Whether a record is a client's, in the words of a server that it does not name. */
+export function quotesUnnamedServer(
+  model: ClusterModel,
+  { observer, subjects, timeMs }: Observation,
+): boolean {
+  const answers = observationsOf(model.input, ['server-answer'], { observer, fromMs: timeMs, toMs: timeMs });
+  return answers.length > 0 && subjects.length === 0 && isMereClient(model, observer);
+}
+
+function onlyServer({ input }: Pick<ClusterModel, 'input'>): Node | undefined {
+  const [server, ...others] = input.nodes.filter(({ kind }) => kind !== undefined);
+  return others.length === 0 ? server : undefined;
 }
 
 /** The node that more others have replicated from or to than any other, and at least two. */

@@ -1,6 +1,6 @@
 import type { Column } from './column.ts';
 import type { NoProgressFact } from './fact.ts';
-import { isProgressName } from './field-role.ts';
+import { isIdName, isProgressName } from './field-role.ts';
 import type { SeriesBin } from './series.ts';
 
 const MIN_STEPS = 6;
@@ -27,7 +27,9 @@ export function noProgressOf(
       // A number that nothing names may stand for anything.
       if (stuck.label === '') continue;
       const others = new Map(stuck.series.bins().map((bin) => [bin.startMs, bin]));
-      const fact = longestStandstill(bins, others, isProgressName(stuck.name));
+      // Numbers of tasks rise as well, and a code beside them stays: `task 17 is done (5)`.
+      const mayCountTries = growing.label !== '' && !isIdName(growing.name);
+      const fact = longestStandstill(bins, others, mayCountTries && isProgressName(stuck.name));
       if (fact === undefined || (best !== undefined && best.grownBy >= fact.grownBy)) continue;
       const sightings = growing.series?.linesBetween(fact.startMs, fact.endMs, 6) ?? [];
       const shared = { speaker, templateId, growing: growing.label, stuck: stuck.label, sightings };

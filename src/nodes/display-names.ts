@@ -15,6 +15,9 @@ export interface Speaker {
 const GENERIC =
   /^(?:logs?|out|output|stdout|stderr|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|f?\d+)$/i;
 
+/** Without an ending that says so, a name itself tells that it is a log, and of what: `MasterLog`, `StarterLog.slot1`, `error_log`. */
+const OF_LOG = /(?:[a-z]Log|_log)(?:\.|$)/;
+
 /**
  * One name a speaker, as a person would call it: the name its records give where several share a file, else the
  * distinctive part of the path, else what its records say.
@@ -89,7 +92,7 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     const stem = stems.get(source) ?? source;
     const folders = [...(foldersOf.get(stem) ?? [])].map((folder) => folder.split('/'));
     const own = folderOf(source).split('/');
-    if (folders.length < 2 && !(GENERIC.test(stem) && own[0] !== '')) {
+    if (folders.length < 2 && !((GENERIC.test(stem) || OF_LOG.test(stem)) && own[0] !== '')) {
       names.set(source, stem);
       continue;
     }
@@ -165,7 +168,9 @@ function joinMachines(
 /** Whether the files of a folder are named after nodes: it is the topmost one, or two are members of a family (`db-1`, `db-2`). */
 function holdsMembers(folder: string, stems: ReadonlySet<string> = new Set()): boolean {
   if (folder === '') return true;
-  const families = [...stems].filter((stem) => familyOf(stem) !== stem.toLowerCase()).map(familyOf);
+  const families = [...stems]
+    .filter((stem) => familyOf(stem) !== stem.toLowerCase() && !OF_LOG.test(stem))
+    .map(familyOf);
   return new Set(families).size < families.length;
 }
 

@@ -31,6 +31,24 @@ describe('a full disk', () => {
   it('is the fault of the server that says so, not of the client that passes it on', () => {
     expect(fullAt({ 'store.log': store(full(50)), 'loader.log': app('loader', refused) })).toEqual(['store']);
   });
+  it('is the fault of the server that says so, not of the proxy through which a client hears it', () => {
+    const through = every(1, 51, 90, 'error "write failed" "peer":"proxy1","err":"No space left on device"');
+    const logs = { 'proxy1.log': app('proxy1'), 'loader.log': app('loader', through) };
+    expect(new Set(fullAt({ ...logs, 'store.log': store(full(50)) }))).toEqual(new Set(['store']));
+    expect(fullAt({ ...logs, 'store.log': store() })).toEqual(['proxy1']);
+  });
+  it('is the fault of the only server, where a client is refused in the words of one', () => {
+    expect(fullAt({ 'store.log': store(), 'loader.log': app('loader', refused) })).toEqual(['store']);
+  });
+  it('is told as that of an unnamed server, where the logs have none', () => {
+    const [found] = diagnoseLogs({ 'loader.log': app('loader', refused) });
+    expect(found?.title).toBe('a server that loader calls ran out of disk space');
+    expect(found?.recommendations?.[0]).toContain('find which server loader calls');
+  });
+  it('is the fault of a service where no server says so, and it quotes none', () => {
+    const own = every(1, 51, 90, 'error "write failed" "err":"No space left on device"');
+    expect(fullAt({ 'store.log': store(), 'loader.log': app('loader', own) })).toEqual(['loader']);
+  });
   it('is the fault of the one that says so first, where two name each other', () => {
     const said = 'No space left on device';
     const depot = app('depot', every(2, 51, 90, `error "cannot write a part: ${said}" "from":"site"`));
@@ -86,9 +104,6 @@ describe('a full disk', () => {
     );
     const clerk = app('clerk', every(7, 55, 90, `warn "task not done" "err":${JSON.stringify(status)}`));
     expect(fullAt({ 'flows.log': flows, 'clerk.log': clerk })).toEqual(['flows']);
-  });
-  it('is the fault of a service where no server says so', () => {
-    expect(fullAt({ 'store.log': store(), 'loader.log': app('loader', refused) })).toEqual(['loader']);
   });
   it('is the fault of both where they say so at different times', () => {
     const early = every(1, 5, 15, 'error "write failed" "err":"write /data/spool: no space left on device"');

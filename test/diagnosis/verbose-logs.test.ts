@@ -32,7 +32,7 @@ describe('a record that passes on a suspicion', () => {
       .flatMap(({ subjects }) => subjects.map(({ name }) => name));
 
   it('is not of the one who reported it', () =>
-    expect(missedBy('Node kv2 reported node kv3 as not reachable')).toEqual(['kv3']));
+    expect(missedBy('Node kv2 reported node kv3 is not responding')).toEqual(['kv3']));
 
   it('is of a node that reports trouble of its own', () =>
     expect(missedBy('not reachable, as reported by kv2')).toEqual(['kv2']));

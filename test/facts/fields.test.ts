@@ -179,6 +179,18 @@ describe('no progress', () => {
     expect(factsOf('no-progress', every(0.5, 0, 60, filed('done: ')))).toHaveLength(1);
   });
 
+  it.each([
+    ['the numbers of tasks', (i: number) => `task ${i + 1} changed to done 5`],
+    ['a number without a name', (i: number) => `tx: complete 0 0 ${i + 1}`],
+  ])('stays quiet about a code that stays beside %s', (_, text) => {
+    expect(
+      factsOf(
+        'no-progress',
+        every(0.5, 0, 60, (seconds, i) => record(seconds, text(i), {})),
+      ),
+    ).toEqual([]);
+  });
+
   it('stays quiet while a counter that alone began anew catches up with the other', () => {
     const copied = (total: (i: number) => number, applied: (i: number) => number) =>
       every(0.7, 0, 60, (seconds, i) =>

@@ -23,6 +23,18 @@ describe('names of nodes by their files', () => {
     expect(namesOf('n1/patroni.log', 'n1/postgresql.log', 'n2/patroni.log')).toEqual(['n1', 'n1', 'n2']);
   });
 
+  it('are the folders where the files are named as logs, numbered or not', () => {
+    const slots = ['StartLog', 'StarterLog.slot1_1', 'StarterLog.slot1_2'];
+    const sources = ['exec1', 'exec2'].flatMap((host) => slots.map((log) => `${host}/${log}`));
+    expect(new Set(namesOf(...sources, 'web/error_log', 'web/access_log'))).toEqual(
+      new Set(['exec1', 'exec2', 'web']),
+    );
+  });
+
+  it('are the stems where these only end in log', () => {
+    expect(namesOf('shop/catalog.log', 'shop/blog.log')).toEqual(['catalog', 'blog']);
+  });
+
   it('are both where several nodes stand in each folder', () => {
     const names = namesOf('good/db-1.log', 'good/db-2.log', 'bad/db-1.log', 'bad/db-2.log');
     expect(names).toEqual(['good/db-1', 'good/db-2', 'bad/db-1', 'bad/db-2']);

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { UNREACHABLE } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
 import { lostMinority, OUTCAST_WORDS } from './lost-minority.ts';
@@ -76,6 +77,8 @@ function spokeIn(model: ClusterModel, outage: Outage, cover: readonly Node[]): N
 
 const LASTING_MS = 10_000;
 const AT_WORK = 5;
+/** The other end may give up so much sooner. */
+const SOONER_MS = 30_000;
 
 /**
  * The only client that loses a server for long, where the server says nothing of it, while all its fellows of the same
@@ -88,6 +91,9 @@ function loneCaller({ input }: ClusterModel, { edges, startMs, endMs }: Outage):
     return undefined;
   const isUnrouted = server.speakers.length === 0 && edges.some(({ seen }) => seen.signal === 'no-route');
   if (server.kind === undefined && !isUnrouted) return undefined;
+  const hinted = { observations: input.unworded?.() ?? [] };
+  const since = { observer: server, fromMs: startMs - SOONER_MS, toMs: endMs };
+  if (isFellow(server, caller) && observationsOf(hinted, UNREACHABLE, since).length > 0) return undefined;
   const fellows = input.nodes.filter((node) => isFellow(node, caller) && node !== server);
   const isAtWork = (node: Node): boolean => (input.activity.get(node)?.count(startMs, endMs) ?? 0) >= AT_WORK;
   return endMs - startMs >= LASTING_MS && fellows.length > 0 && fellows.every(isAtWork) ? caller : undefined;

@@ -25,6 +25,7 @@ import { withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
 import { withStartAfterGoodbye } from './with-start-after-goodbye.ts';
+import { withoutJobLogs } from './without-job-logs.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -56,7 +57,7 @@ const STOP_BEFORE_END_MS = 30_000;
 export function livesOf(input: Case, node: Node): Life[] {
   const activity = input.activity.get(node);
   if (!activity) return [];
-  const own = withoutMereReturns(input, node);
+  const own = withoutJobLogs(withoutMereReturns(input, node), activity.lastMs - activity.firstMs);
   const complaints = observationsAbout(input, node).filter(
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
@@ -210,10 +211,10 @@ function stopBeside(
   next: Observation | undefined,
 ): Observation | undefined {
   if (next === undefined) return undefined;
-  const after = { fromMs: endMs, toMs: Math.min(endMs + UNMISSED_MS, next.timeMs) };
+  const after = { fromMs: endMs, toMs: next.timeMs };
+  const latestMs = Math.min(endMs + UNMISSED_MS, next.timeMs - OVERTAKEN_MS);
   return observationsOf({ observations: own }, ['process-stopping'], after).find(
-    ({ timeMs, file, line }) =>
-      timeMs <= next.timeMs - OVERTAKEN_MS || (file === next.file && line < next.line),
+    ({ timeMs, file, line }) => timeMs <= latestMs || (file === next.file && line < next.line),
   );
 }
 

@@ -93,7 +93,13 @@ const WAITED_MS = 15_000;
 function losses(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const fact of factsOf(model.input, 'sequence-hole')) {
-    if (fact.missing < 3 || lacksLines(model, fact) || haveFailed(model, fact)) continue;
+    if (
+      fact.missing < 3 ||
+      lacksLines(model, fact) ||
+      haveFailed(model, fact) ||
+      skipsFromOutset(model, fact)
+    )
+      continue;
     found.push({
       ...factBase(
         fact,
@@ -130,6 +136,14 @@ function haveFailed({ input }: ClusterModel, hole: NodeFact & SequenceHoleFact):
     (burst) => burst.node === hole.node && burst.level === 'error' && overlap(burst, hole, 0),
   );
   return hole.sentBy === undefined && errors.reduce((sum, { count }) => sum + count, 0) >= hole.missing / 2;
+}
+
+/** Whether numbers lack from the first moment of a log, and no sender tells of them: others draw on the same counter. */
+function skipsFromOutset(
+  { input }: ClusterModel,
+  { node, sentBy, startMs }: NodeFact & SequenceHoleFact,
+): boolean {
+  return sentBy === undefined && startMs <= (input.activity.get(node)?.firstMs ?? 0) + MOMENT_MS;
 }
 
 /** Holes that are at most so many times more than those of the other end are of one cause with them. */

@@ -127,10 +127,14 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   };
 }
 
-/** Whether a node that keeps a log wrote nothing while it was waited for, and is not known to be gone: a slow one goes on writing. */
+/**
+ * Whether one of several alike wrote nothing while it was waited for, and is not known to be gone. What its callers get done
+ * meanwhile may be the work of its fellows; of the only server it would show that it is merely slow.
+ */
 function isStill({ input, crashes }: ClusterModel, node: Node, fromMs: number, toMs: number): boolean {
   return (
     input.activity.get(node)?.count(fromMs, toMs) === 0 &&
+    input.nodes.some((other) => other !== node && other.family === node.family) &&
     !crashes.some((crash) => crash.node === node) &&
     !observationsOf(input, UNCONNECTED, { fromMs, toMs }).some(({ subjects }) => subjects.includes(node))
   );

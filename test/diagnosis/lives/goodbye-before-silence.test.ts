@@ -34,3 +34,19 @@ describe('a long stop before a slow start', () => {
     expect(endingAfter(lastWords).isExcused).toBe(false);
   });
 });
+
+describe('a quiet server that refuses its callers and starts again', () => {
+  const endingWith = (lastWords: string) => {
+    const banner = 'INFO Starting server version 2.1';
+    const { lives, input } = modelOf({
+      'cache1.log': `${log4j(`0 ${banner}`, '30 INFO snapshot saved')}${lastWords}${log4j(`60 ${banner}`)}`,
+      'shop.log': log4j(every(2, 0, 90, 'INFO sold #'), every(2, 57, 59, 'ERROR cache1: connection refused')),
+    });
+    return lives.get(nodeNamed(input, 'cache1'))?.[0]?.ending;
+  };
+
+  it('was stopped where a goodbye without a time stands before its banner', () =>
+    expect(endingWith('\nsignal 2 (SIGINT) received, exiting\n')).toBe('orderly'));
+
+  it('crashed where none does', () => expect(endingWith('\n')).toBe('unclean'));
+});

@@ -29,13 +29,14 @@ export const unansweredRequests: RuleCases = {
       },
     },
     {
-      name: 'a caller that gives up on a service which writes nothing meanwhile',
+      name: 'a caller that gives up on one of two instances, which writes nothing meanwhile',
       pattern: 'process-pause',
-      culprits: ['prices'],
+      culprits: ['prices1'],
       startS: 50,
       logs: {
-        'shop.log': service('shop')(start, served(1, 110), gaveUp('call to prices: request timed out', 20)),
-        'prices.log': log4j('0 INFO prices listening', '105 INFO price list renewed'),
+        'shop.log': service('shop')(start, served(1, 110), gaveUp('call to prices1: request timed out', 20)),
+        'prices1.log': log4j('0 INFO prices listening', '105 INFO price list renewed'),
+        'prices2.log': log4j('0 INFO prices listening', '105 INFO price list renewed'),
       },
     },
     {
