@@ -10,6 +10,7 @@ import {
 import { firstOfEach } from '../complaints.ts';
 import { distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
 import { clock } from '../wording.ts';
 import { CLOSED, WAITED } from './absences.ts';
 
@@ -42,6 +43,7 @@ export function goneSilent(
     support: placesOf(missed).size,
     strength,
     undecided: !isClosed,
+    firstMove: isClosed ? undefined : tellApartMove(node.name),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { routesLost } from '../absences/silent-nodes.ts';
 import type { Case } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 import type { Edge } from './reachability.ts';
 
@@ -53,10 +54,7 @@ export function tellLoss(input: Case, loss: Loss): Told {
     title: `${who} did not answer`,
     summary: `${what}; ${unknown}: a cut link, a process that stands still and a machine that is gone look alike.`,
     undecided: true,
-    firstMove: {
-      lasting: `ping ${who} from a node that misses it: if the machine answers, look at the process (state T or D in ps, its collector, its CPU limit); if not, at the machine and the network`,
-      over: `find whether ${who} stood still at <time> (its collector, its CPU limit, the hypervisor) or was cut off (link events, firewall changes): the metrics of its machine tell`,
-    },
+    firstMove: tellApartMove(who),
   };
 }
 

@@ -84,6 +84,7 @@ function tooSlow(loss: Hypothesis, node: Node, shown: readonly Observation[]): H
     ...loss,
     pattern: 'process-pause',
     title: `${node.name} ran too slowly to answer`,
+    firstMove: undefined,
     undecided: false,
     proofs: [
       ...firstOfEach(shown)

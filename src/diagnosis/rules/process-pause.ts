@@ -16,6 +16,7 @@ import {
   proofOf,
 } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 
 const DEPOSED = ['higher-term-seen', 'leader-stepped-down', 'leader-lost'];
@@ -67,6 +68,7 @@ function asOne(model: ClusterModel, series: readonly Absence[]): Hypothesis[] {
       endMs: later.at(-1)?.toMs,
       title: `${first.node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}${series.length} times`,
       undecided: isUndecided,
+      firstMove: isUndecided ? one.firstMove : undefined,
       support: one.support + later.length,
       proofs: [...one.proofs, ...later.flatMap((absence) => proofsOf(model, absence).slice(0, 2))],
     },
@@ -146,6 +148,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
     summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${tellMissed(missed, waking)}`,
     undecided: isUndecided,
+    firstMove: isUndecided ? tellApartMove(node.name) : undefined,
     mayBeBenign: missed.length + waking.length === 0,
     proofs: proofsOf(model, absence),
     support: missed.length + waking.length + 2,

@@ -6,6 +6,7 @@ import type { Span } from '../absences/silent-nodes.ts';
 import { factsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 
 type Silence = SilenceFact & { node: Node };
@@ -94,6 +95,7 @@ function standstill(
 ): Hypothesis {
   const who = server === undefined ? 'what all depend on' : server.name;
   const lasted = duration(toMs - fromMs);
+  const shared = `find what ${listNames(nodes)} have in common (a server, a machine, a network), and add its log or its metrics of <time>`;
   return {
     pattern: 'process-pause',
     culprits: server === undefined ? [] : [server],
@@ -106,6 +108,7 @@ function standstill(
         ? 'No log tells what they waited for: a server they share, the network, or the machine they run on.'
         : `${server.name}, the one server they share, has no word of that time.`
     }`,
+    firstMove: server === undefined ? { lasting: shared, over: shared } : tellApartMove(server.name),
     proofs: group.flatMap((silence) => proofsOfSilence(silence, silence.node, 4)),
     support: group.length * 2,
     structural: true,

@@ -4,6 +4,7 @@ import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, during } from '../wording.ts';
 
 const GIVEN_UP = ['request-timeout', 'retries-exhausted'];
@@ -124,6 +125,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     title: `${callee.name} does not answer`,
     summary: `${told} and tell of no connection that failed. It wrote nothing meanwhile: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
     undecided: true,
+    firstMove: tellApartMove(callee.name),
   };
 }
 
