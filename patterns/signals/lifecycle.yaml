@@ -1045,7 +1045,11 @@
       - 'Bad file format reading the append only file'
       - 'Unexpected EOF reading RDB file'
       - 'Unexpected end of file reading the append only file'
+    # Net::Server says "connect" where it cannot bind.
+    perl:
+      - 'can''t connect to TCP port <n> on <any> [{Cannot assign|Address already in use|Permission denied}'
     postgres:
+      - 'FATAL: configuration file <any> contains errors'
       - 'could not create any TCP/IP sockets'
       - 'aborting startup due to startup process failure'
       - 'could not locate a valid checkpoint record'
@@ -1119,6 +1123,8 @@
     - 'connect EADDRNOTAVAIL'
   cases:
     says:
+      - '[95] FATAL:  configuration file "/etc/postgresql/postgresql.conf" contains errors'
+      - 'Can''t connect to TCP port 4949 on 10.0.2.3 [Cannot assign requested address]'
       - '65:S 26 Dec 2026 19:02:49.299 # Warning: Could not create server TCP listening socket 10.0.0.3:6379: bind: Address already in use'
       - 'Error: Unable to restore persistent database. Unrecognised file format.'
       - '29742:S 22 Nov 2026 16:40:16.067 # Short read or OOM loading DB. Unrecoverable error, aborting now.'
@@ -1130,6 +1136,7 @@
       - 'systemd[1]: Failed to start Distributed key-value store.'
       - 'ERROR com.zaxxer.hikari.pool.HikariPool - HikariPool-1 - Exception during pool initialization.'
     silent:
+      - '[8] LOG:  configuration file "/etc/postgresql/postgresql.conf" contains errors; unaffected changes were applied'
       - 'server startup complete'
       - 'request refused: json: unknown field "colour"'
       - '0 servers failed to begin: []'

@@ -916,6 +916,7 @@
     nats:
       - 'maximum subscriptions exceeded'
   unless:
+    - 'can''t connect to TCP port <n> on'
     # An address to listen at that is not the machine's own.
     - '{bind|binding|listen|listening} ... cannot assign requested address'
     - 'BindException: Cannot assign requested address'

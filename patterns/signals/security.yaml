@@ -4,6 +4,7 @@
   about: peer
   phrases:
     any:
+      - '{denying|denied} connection from'
       - '{access denied|refused|rejected} ... check {password|the password|your password}'
       - 'authentication {failed|failure|error|required|denied|refused|rejected|unsuccessful}'
       - 'failed to authenticate'
@@ -221,6 +222,7 @@
     - 'Failed password for'
   cases:
     says:
+      - '[169] Denying connection from: ::ffff:10.0.1.5'
       - 'client: error registering: error="rpc error: node secret ID does not match. Not registering node."'
       - 'CSTOMA_REGISTER (ver 6:BEGIN) - access denied - check password'
       - 'KrbException: Integrity check on decrypted field failed (31)'

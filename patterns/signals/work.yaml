@@ -234,6 +234,8 @@
     mqtt:
       - 'dup=1'
   unless:
+    - '{requeued|requeued:} 0'
+    - 'requeued=0'
     - 'active, 0 requeued'
     - '{"redelivered":false|"redelivered":0|redelivered=false|redelivered=0}'
     - 'redelivered: 0'
@@ -245,6 +247,7 @@
       - 'Consumer ctag1 on channel 1 has timed out waiting for delivery acknowledgement. Timeout used: 1800000 ms.'
       - '10:00:06 relay: message 41 was not acknowledged, it will be redelivered'
     silent:
+      - 'innfeed[32]: news2 final seconds 26 offered 27 accepted 13 deferred 2/0.3 requeued 0'
       - '{"role":"consumer","messageId":"m-226","redelivered":false,"msg":"order processed"}'
       - '{"role":"consumer","consumed":47,"redelivered":0,"duplicates":0,"msg":"consumer stats"}'
       - 'Server web/web1 is UP, reason: Layer7 check passed, code: 200, check duration: 0ms. 2 active and 0 backup servers online. 0 sessions requeued, 0 total in queue.'

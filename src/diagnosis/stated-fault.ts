@@ -102,7 +102,8 @@ function hypothesisOf(
   node: Node,
   episode: readonly Observation[],
 ): Hypothesis {
-  const first = episode[0];
+  // A log without times may repeat what another tells with them.
+  const first = episode.find(({ untimed }) => !untimed) ?? episode[0];
   const last = episode.at(-1);
   if (!first || !last) throw new Error('an episode has records');
   const over = observationsOf(model.input, fault.over ?? [], {

@@ -206,11 +206,11 @@ export function isWaitName(name: string): boolean {
   return wordsOfName(name).some((word) => WAIT_WORDS.has(word));
 }
 
-const SHARD_WORDS = new Set('partition shard replica region tablet topic'.split(' '));
+const PART_WORDS = new Set('partition shard replica region tablet topic node peer member'.split(' '));
 
-/** Whether a name says that its ids are of parts of the data, which stay and are spoken of by all who hold them. */
-export function isShardName(name: string): boolean {
-  return wordsOfName(name).some((word) => SHARD_WORDS.has(word));
+/** Whether a name says that its ids are of parts of the data or of the cluster, which stay and are spoken of by all. */
+export function isPartName(name: string): boolean {
+  return wordsOfName(name).some((word) => PART_WORDS.has(word));
 }
 
 const WORK_WORDS = new Set('order job task message msg event'.split(' '));

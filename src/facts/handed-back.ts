@@ -1,6 +1,6 @@
 import type { IdLink } from './compare-speakers.ts';
 import type { HandedBackFact } from './fact.ts';
-import { isShardName } from './field-role.ts';
+import { isPartName } from './field-role.ts';
 import { sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
@@ -32,7 +32,7 @@ export function handedBack(restless: readonly IdLink[], calm: readonly IdLink[])
       const a = links[i];
       const b = links[j];
       if (a === undefined || b === undefined || a.speaker === b.speaker) continue;
-      if (a.field !== b.field || isShardName(a.field)) continue;
+      if (a.field !== b.field || isPartName(a.field)) continue;
       const areAlike = a.templateId === b.templateId && j < restless.length;
       if (!areAlike && !brief.has(a) && !brief.has(b)) continue;
       const fact = compare(a, b, calm, areAlike ? TIMES : ROUNDS);

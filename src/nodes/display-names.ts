@@ -185,11 +185,13 @@ function tellApart(names: Map<string, string>): Map<string, string> {
   return names;
 }
 
-/** Where the folder of that name is; the file's own folder where it lies in none. */
+/** Where the folder of that name is, or would be: `web1.log` goes with `web1/`. */
 function placeOf(source: string, name: string): string {
-  const parts = folderOf(source).split('/');
+  const parts = folderOf(source)
+    .split('/')
+    .filter((part) => part !== '');
   const at = parts.indexOf(name);
-  return at < 0 ? parts.join('/') : parts.slice(0, at + 1).join('/');
+  return [...(at < 0 ? parts : parts.slice(0, at)), name].join('/');
 }
 
 /** What one process writes into several files: `web1-access.log` and `web1-error.log` are one node. */

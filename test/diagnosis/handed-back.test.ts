@@ -25,14 +25,14 @@ describeRule('work handed back', {
     },
   ],
   quiet: [
-    {
-      name: 'two that both speak again and again of the same partitions',
+    ...['partition', 'node'].map((part) => ({
+      name: `two that both speak again and again of the same ${part}s`,
       logs: {
-        'desk.log': agent('desk', assigned(1, 100).replaceAll('"ticket":', '"partition":')),
-        'agent-1.log': agent('agent-1', passes(50, 70, 'agent-2').replaceAll('"ticket":', '"partition":')),
-        'agent-2.log': agent('agent-2', passes(50.2, 70, 'agent-1').replaceAll('"ticket":', '"partition":')),
+        'desk.log': agent('desk', assigned(1, 100).replaceAll('"ticket":', `"${part}":`)),
+        'agent-1.log': agent('agent-1', passes(50, 70, 'agent-2').replaceAll('"ticket":', `"${part}":`)),
+        'agent-2.log': agent('agent-2', passes(50.2, 70, 'agent-1').replaceAll('"ticket":', `"${part}":`)),
       },
-    },
+    })),
     {
       name: 'two that pass each ticket on once',
       logs: {

@@ -35,6 +35,10 @@ describe('names of nodes by their files', () => {
     expect(namesOf('shop/catalog.log', 'shop/blog.log')).toEqual(['catalog', 'blog']);
   });
 
+  it('are one for a log and the folder of its name beside it', () => {
+    expect(namesOf('web1.log', 'web1/agent.log', 'web2/agent.log')).toEqual(['web1', 'web1', 'web2']);
+  });
+
   it('are both where several nodes stand in each folder', () => {
     const names = namesOf('good/db-1.log', 'good/db-2.log', 'bad/db-1.log', 'bad/db-2.log');
     expect(names).toEqual(['good/db-1', 'good/db-2', 'bad/db-1', 'bad/db-2']);
