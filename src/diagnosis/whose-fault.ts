@@ -1,6 +1,6 @@
 import type { Node } from '../nodes/node-directory.ts';
 import { groupBy } from '../statistics/group-by.ts';
-import { type Observation, observationsAbout, observationsOf } from './case.ts';
+import { type Case, type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { type ClusterModel, distinct } from './hypothesis.ts';
 import { quotesStatus } from './server-error.ts';
@@ -148,7 +148,7 @@ function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Obs
   const families = new Set(tellers.map(({ family }) => family));
   if (families.size < 2 || tellers.some(({ kind }) => kind !== undefined)) return undefined;
   if (observationsOf(input, OWN, near).some(({ observer }) => tellers.includes(observer))) return undefined;
-  return onlyServer({ input });
+  return onlyServer(input);
 }
 
 /** The primary of the time, or the only server, where a client that names nobody was refused a write in the words of a server. */
@@ -157,7 +157,7 @@ function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefi
   return (
     model.leadership.reigns.findLast(({ startMs }) => startMs <= seen.timeMs)?.leader ??
     followedByMost(model, seen.timeMs) ??
-    onlyServer(model)
+    onlyServer(model.input)
   );
 }
 
@@ -170,7 +170,7 @@ export function quotesUnnamedServer(
   return answers.length > 0 && subjects.length === 0 && isMereClient(model, observer);
 }
 
-function onlyServer({ input }: Pick<ClusterModel, 'input'>): Node | undefined {
+function onlyServer(input: Case): Node | undefined {
   const [server, ...others] = input.nodes.filter(({ kind }) => kind !== undefined);
   return others.length === 0 ? server : undefined;
 }

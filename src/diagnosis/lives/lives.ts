@@ -57,10 +57,10 @@ const STOP_BEFORE_END_MS = 30_000;
 export function livesOf(input: Case, node: Node): Life[] {
   const activity = input.activity.get(node);
   if (!activity) return [];
-  const own = withoutJobLogs(withoutMereReturns(input, node), activity.lastMs - activity.firstMs);
   const complaints = observationsAbout(input, node).filter(
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
+  const own = withoutJobLogs(withoutMereReturns(input, node), activity.lastMs - activity.firstMs, complaints);
   const wasAway = (cluster: readonly Observation[]): boolean =>
     isAfterLoss(input, node, activity, cluster) || isAfterGoodbye(own, activity, cluster);
   const worded = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));

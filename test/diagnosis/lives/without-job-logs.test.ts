@@ -8,11 +8,15 @@ const runs = (...seconds: number[]): string[] =>
 
 /** How many lives a machine has whose daemon runs on, and whose second log is so. */
 function livesWith(...second: string[]): number | undefined {
+  return livesBeside('', second);
+}
+
+function livesBeside(ofCaller: string, second: string[]): number | undefined {
   const daemon = log4j(`0 ${BANNER}`, every(2, 1, 120, 'INFO slots counted #'));
   const { lives, input } = modelOf({
     'render1/daemon.log': daemon,
     'render1/job.log': log4j(...second),
-    'render2/daemon.log': daemon,
+    'render2/daemon.log': daemon + log4j(ofCaller),
     'render2/job.log': log4j(...runs(1)),
   });
   return lives.get(nodeNamed(input, 'render1'))?.length;
@@ -27,6 +31,14 @@ describe('a program that is started many times beside one that runs on', () => {
 
   it('ends lives where it begins amid a calm, one start after the other', () =>
     expect(livesWith(...runs(60, 70, 80, 90, 100, 110))).toBeGreaterThan(1));
+
+  it('ends lives where it starts only every ten minutes', () =>
+    expect(livesWith(...runs(1, 600, 1_200, 1_800, 2_400, 3_000, 3_500))).toBeGreaterThan(1));
+
+  it('ends lives where the machine refuses its callers all the while', () => {
+    const refused = every(10, 10, 110, 'ERROR render1: connection refused');
+    expect(livesBeside(refused, runs(1, 20, 40, 60, 80, 100, 115))).toBeGreaterThan(1);
+  });
 
   it('ends lives where it tells of a bad end', () =>
     expect(livesWith(...runs(1, 20, 40, 60, 80, 100, 115), '116 FATAL Segmentation fault')).toBeGreaterThan(
