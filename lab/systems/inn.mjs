@@ -1,4 +1,5 @@
 // INN: three news servers that feed each other with innfeed, by password; articles are posted steadily on each.
+// Debian's `inn2` installs only on a machine with a fully qualified host name.
 import {
   crash,
   crashLoop,
