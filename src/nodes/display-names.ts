@@ -85,6 +85,7 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     foldersOf.set(stem, (foldersOf.get(stem) ?? new Set<string>()).add(folder));
     stemsIn.set(folder, (stemsIn.get(folder) ?? new Set<string>()).add(stem));
   }
+  const isCommonLog = (stem: string): boolean => OF_LOG.test(stem) && (foldersOf.get(stem)?.size ?? 0) > 1;
   const names = new Map<string, string>();
   /** Folders by which files of one name in several were told apart, and how many such files each holds. */
   const machines = new Map<string, number>();
@@ -92,7 +93,9 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     const stem = stems.get(source) ?? source;
     const folders = [...(foldersOf.get(stem) ?? [])].map((folder) => folder.split('/'));
     const own = folderOf(source).split('/');
-    if (folders.length < 2 && !((GENERIC.test(stem) || OF_LOG.test(stem)) && own[0] !== '')) {
+    // `node1_log` may be named after its node: only a log that other folders hold too shows that this one is a machine's.
+    const isOfMachine = OF_LOG.test(stem) && [...(stemsIn.get(folderOf(source)) ?? [])].some(isCommonLog);
+    if (folders.length < 2 && !((GENERIC.test(stem) || isOfMachine) && own[0] !== '')) {
       names.set(source, stem);
       continue;
     }

@@ -26,9 +26,13 @@ describe('names of nodes by their files', () => {
   it('are the folders where the files are named as logs, numbered or not', () => {
     const slots = ['StartLog', 'StarterLog.slot1_1', 'StarterLog.slot1_2'];
     const sources = ['exec1', 'exec2'].flatMap((host) => slots.map((log) => `${host}/${log}`));
-    expect(new Set(namesOf(...sources, 'web/error_log', 'web/access_log'))).toEqual(
-      new Set(['exec1', 'exec2', 'web']),
+    expect(new Set(namesOf(...sources, 'hub/StartLog', 'hub/CollectorLog'))).toEqual(
+      new Set(['exec1', 'exec2', 'hub']),
     );
+  });
+
+  it('are the stems where the logs of one folder are named after their nodes', () => {
+    expect(namesOf('logs/node1_log.txt', 'logs/node2_log.txt')).toEqual(['node1_log', 'node2_log']);
   });
 
   it('are the stems where these only end in log', () => {

@@ -6,7 +6,7 @@ export const WEAKER_BY = 0.2;
 const LEAST = 0.5;
 const LIKELY = 0.6;
 /** Nodes notice the same thing so much apart. */
-const CLEARLY_MS = 3_000;
+export const CLEARLY_MS = 3_000;
 
 /**
  * Whether one is sure enough to have the other hung on it. A node that is away is told of in few records, and those who try

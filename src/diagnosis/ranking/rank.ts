@@ -4,7 +4,7 @@ import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { bringsAbout, DAMAGE, SYMPTOMS } from './brings-about.ts';
 import { dropWeaker } from './drop-weaker.ts';
 import { isRushAfter } from './is-rush-after.ts';
-import { isSureEnough, WEAKER_BY } from './is-sure-enough.ts';
+import { CLEARLY_MS, isSureEnough, WEAKER_BY } from './is-sure-enough.ts';
 import type { Traits } from './traits.ts';
 
 /** A hypothesis in its place: a root cause, or the consequence of another. */
@@ -33,8 +33,6 @@ const SAID_AT_ONCE = new Set(['tls-auth-failure', 'dns-failure']);
 const AFTER_MS = 45_000;
 /** Another node that stops once a trouble is over has a reason of its own. */
 const STOPS = new Set(['node-crash', 'crash-loop', 'process-pause', 'network-partition']);
-/** Nodes notice the same thing so much apart. */
-const CLEARLY_MS = 3_000;
 const RECOVERY_MS = 10_000;
 const COVERED_SHARE = 0.4;
 /** It tells how failures climb from a node, and explains nothing that ails this node itself. */
