@@ -74,6 +74,7 @@ function ofUnnamedServer(
   const move = `find which server ${client.name} calls (its settings tell), and add that server's log: the fault is there`;
   return {
     ...found,
+    culprits: [],
     title: title(`a server that ${client.name} calls`, episode),
     summary: `${found.summary} They pass on the answers of a server, and do not name it.`,
     firstMove: { lasting: move, over: move },

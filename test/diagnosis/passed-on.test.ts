@@ -43,6 +43,7 @@ describe('a full disk', () => {
   it('is told as that of an unnamed server, where the logs have none', () => {
     const [found] = diagnoseLogs({ 'loader.log': app('loader', refused) });
     expect(found?.title).toBe('a server that loader calls ran out of disk space');
+    expect(found?.culprits ?? []).toEqual([]);
     expect(found?.recommendations?.[0]).toContain('find which server loader calls');
   });
   it('is the fault of a service where no server says so, and it quotes none', () => {
