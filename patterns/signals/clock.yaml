@@ -115,7 +115,6 @@
     elasticsearch:
       - 'absolute clock went backwards by [<ms>] while timer thread was sleeping'
   unless:
-    - 'clock skew: 0'
     - 'max clock skew'
     - 'max clock offset'
     - 'max_clock_skew'

@@ -1702,7 +1702,6 @@
   unless:
     - 'partition handling'
     - 'no network partition'
-    - 'network partitions: none'
     - '(none)'
   cases:
     says:
@@ -2010,8 +2009,7 @@
   unless:
     - 'being disconnected (elapsed time since creation'
     - 'waiting for reply of binlog'
-    - 'timeouts: 0'
-    - '{"timeouts":0|RoundStepNewHeight|RoundStepNewRound|RoundStepCommit}'
+    - '{RoundStepNewHeight|RoundStepNewRound|RoundStepCommit}'
     - 'connection timed out'
     - 'election timed out'
     - 'session timeout exceeded'
@@ -2176,7 +2174,6 @@
   unless:
     - 'returned {500|502|503|504} {rows|records|results|items|entries|bytes|characters|tokens|documents}'
     - 'Resource temporarily unavailable'
-    - 'failed: 0'
   cases:
     says:
       - '{"level":"error","err":{"message":"inventory answered 503: database connection failed"},"msg":"request failed"}'

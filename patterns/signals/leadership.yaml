@@ -1073,7 +1073,6 @@
       - 'canceling wait for synchronous replication'
   unless:
     - 'elect leader for partition'
-    - 'quorum lost: 0'
     - 'primary = yes'
     - 'in non-primary configuration'
     - 'space of <bytes>'

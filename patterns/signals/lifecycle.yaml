@@ -1232,7 +1232,6 @@
     - '{possible|likely|potential} {reasons|causes}'
     - '{setting|set} oom_score_adj'
     - 'oom-killer disabled'
-    - 'OOMKilled{=|: |":|": }false'
   cases:
     says:
       - 'kernel: Out of memory: Killed process 812 (java) total-vm:8123456kB, anon-rss:4123456kB'

@@ -139,7 +139,6 @@
   unless:
     - '{disk|i/o|io|write} stall'
     - 'long_gc,false'
-    - 'event loop lag: 0'
     - 'slow ops, oldest one blocked'
   cases:
     says:

@@ -186,7 +186,6 @@
     - 'no space {allowed|permitted|between}'
     - 'low disk watermark {is|set to} <n>'
     - 'low disk {usage|activity}'
-    - 'disk_full{=|: |":|": }false'
   cases:
     says:
       - 'SMTP error from remote mail server after end of data: 452 Space shortage, please try later'
@@ -725,7 +724,7 @@
     - 'with memory limit'
     - 'memory limit='
     - 'no memory pressure'
-    - 'memory pressure{: |=}{none|false|normal}'
+    - 'memory pressure{: |=}normal'
     - 'memory pressure {monitor|check} {started|passed}'
     - 'low memory {usage|footprint}'
   cases:
@@ -921,7 +920,6 @@
     - '{bind|binding|listen|listening} ... cannot assign requested address'
     - 'BindException: Cannot assign requested address'
     - 'max file descriptors [4096] for elasticsearch process is too low'
-    - 'too many open connections: 0'
     - 'file descriptor limit alarm cleared'
     - 'accept failed: {timeout|keepalive timeout}'
     - 'accept connection ... {closed|shutdown|shutting down}'

@@ -210,7 +210,6 @@
     # A client that went away before it had to say who it is.
     - 'closed normally without authentication'
     - 'authentication required: no'
-    - 'authentication failures: 0'
     # It did not come to a login.
     - '{login|authentication} failed ... {ConnectionError|ConnectionRefusedError|ConnectTimeout|ECONNREFUSED|ECONNRESET|ETIMEDOUT|connection refused|connection reset|timed out|no route to host|internal server error|InternalServerError|service unavailable|bad gateway}'
     - 'I> failed to authenticate'
@@ -429,9 +428,7 @@
     - 'failed to send closeNotify alert'
     - 'SSL_ERROR_NONE'
     - 'TLS handshake error ... EOF'
-    - 'certificate required: false'
     - 'certificate required: no'
-    - 'certificate required=false'
     - 'certificate required=no'
     - 'authentication handshake failed: {context canceled|context deadline exceeded|EOF|read tcp|write tcp}'
     - '{gift|training|medical|birth|insurance|exemption} certificate'

@@ -67,7 +67,6 @@
       - 'requeuing'
   unless:
     - 'Client was shutdown before response was read'
-    - 'retries: 0'
     - 'no retry'
     - 'not retrying'
     - 'retry.backoff'
@@ -235,11 +234,6 @@
       - 'dup=1'
   unless:
     - '{requeued|requeued:} 0'
-    - 'requeued=0'
-    - 'active, 0 requeued'
-    - '{"redelivered":false|"redelivered":0|redelivered=false|redelivered=0}'
-    - 'redelivered: 0'
-    - 'redelivered: false'
     - 'sessions requeued'
   cases:
     says:
@@ -286,9 +280,6 @@
     nats:
       - 'duplicate msg id'
   unless:
-    - '"duplicates":0'
-    - 'duplicates=0'
-    - 'duplicates: 0'
     - 'idempotency key:'
     - 'no duplicate'
     - 'at most once'
@@ -391,11 +382,6 @@
       - 'closed for overcoming of output buffer limits'
   unless:
     - 'flags=S {db|capa}='
-    - 'dropped: 0'
-    - 'lost: 0'
-    - 'missed: 0'
-    - 'dropped=0'
-    - '"dropped":0'
     - 'Dropped 0 requests'
     - 'no messages lost'
     - 'dropped 0 messages'
@@ -587,9 +573,6 @@
       - 'transaction deadlock detected'
   unless:
     - 'deadlock_timeout'
-    - 'deadlocks=0'
-    - '"deadlocks":0'
-    - 'deadlocks: 0'
     - 'deadlock detection enabled'
     - 'deadlock detector started'
     - 'no deadlock'
@@ -601,9 +584,8 @@
     - '{might|may|could|can} {lead to|cause|result in|end in|run into} {a deadlock|deadlock|deadlocks}'
     - '{better than|to avoid|to prevent|avoids|avoiding|preventing|prevents|instead of} {deadlock|deadlocks|deadlocking}'
     - '{to avoid|to prevent|avoids|prevents} a deadlock'
-    - '{found|detected|,} 0 deadlocks'
+    - '{found|detected} 0 deadlocks'
     - 'no deadlocks'
-    - '"deadlocks": 0'
     - 'deadlock {monitor|watchdog|scan} {started|enabled}'
     - 'deadlock timeout {is|set to} <ms>'
   cases:
@@ -700,8 +682,6 @@
       - 'BadVersionException'
       - 'BadVersion for'
   unless:
-    - 'conflicts: 0'
-    - 'conflicts=0'
     - '"writeConflicts":0'
     - 'no conflict'
   cases:
@@ -961,11 +941,7 @@
     - 'failed to send out heartbeat'
     - 'message send to peer failed'
     - 'failed to update leader lock'
-    - 'failed: 0'
-    - 'failed=0'
-    - '"failed":0'
     - 'feature_flags'
-    - 'update failed: 0'
   cases:
     says:
       - '[ERR] JetStream out of resources, will be DISABLED'
@@ -1061,14 +1037,9 @@
     - 'down, quorum'
     - 'Client was shutdown before response was read'
     - 'loopyWriter.run returning. connection error: desc = ...transport is closing'
-    - 'failed: 0'
-    - 'failed=0'
-    - '"failed":0'
     - 'code = OK'
     - 'code = Canceled'
     - 'code = NotFound'
-    - 'finished with errors: 0'
-    - 'completed with errors: 0'
     - 'operation was canceled'
     - 'authentication handshake failed: context canceled'
   cases:
@@ -1120,7 +1091,6 @@
       - 'OUT_OF_ORDER_SEQUENCE_NUMBER'
   unless:
     - 'out of order book'
-    - 'out of order: 0'
   cases:
     says:
       - '{"level":"warn","expected":4,"got":5,"msg":"unexpected event number"}'
@@ -1161,7 +1131,6 @@
       - 'Slow Consumer Detected'
       - 'Readloop processing time'
   unless:
-    - 'consumer lag: 0'
     - 'consumer lag 0'
   cases:
     says:

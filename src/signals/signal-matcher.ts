@@ -6,6 +6,7 @@ import { CanonicalLine } from './canonical-line.ts';
 import { anchorOf } from './compiled-phrase.ts';
 import { isFunctionWord } from './function-words.ts';
 import { inPlainWords } from './in-plain-words.ts';
+import { denyingZeros, isDenied } from './is-denied.ts';
 import { PhraseFinder } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
@@ -35,6 +36,7 @@ export class SignalMatcher {
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
   readonly #onFound = (rule: Rule) => this.#take(rule);
+  #text = '';
   #lineOffset = 0;
   #matches: SignalMatch[] = [];
   #found: Rule[] | undefined;
@@ -49,6 +51,7 @@ export class SignalMatcher {
       const phrase = parsePhrase(source);
       uses.push({ source, signal, cancels, anchor: anchorOf(phrase) });
       addSignificantTokens(phrase, tokens);
+      if (!cancels && this.#bad.has(signal)) for (const zero of denyingZeros(phrase)) tokens.add(zero);
       if (!cancels && phrase.segments.some(({ parts }) => parts.some(isAttribute))) capturing.add(signal);
     };
     for (const { signal, tone, phrases, unless } of catalogue.signals.values()) {
@@ -111,6 +114,7 @@ export class SignalMatcher {
   }
 
   #matchLine(text: string, lineOffset: number, rules: readonly Rule[] | undefined): void {
+    this.#text = text;
     this.#lineOffset = lineOffset;
     this.#line.fill(text);
     if (rules === undefined) {
@@ -131,9 +135,10 @@ export class SignalMatcher {
       return;
     }
     const start = this.#line.indexOf(this.#finder.start);
+    const end = this.#line.indexOf(this.#finder.end);
+    if (this.#bad.has(rule.signal) && isDenied(this.#text, start, end)) return;
     const known = this.#known(rule.signal);
     if (known === undefined) {
-      const end = this.#line.indexOf(this.#finder.end);
       const match = { signal: rule.signal, lineOffset: this.#lineOffset, start, end, attrs: {} };
       this.#fillAttrs(match.attrs);
       this.#matches.push(match);
@@ -141,7 +146,7 @@ export class SignalMatcher {
       this.#fillAttrs(known.attrs);
       if (start < known.start) {
         known.start = start;
-        known.end = this.#line.indexOf(this.#finder.end);
+        known.end = end;
       }
     }
   }

@@ -149,8 +149,9 @@ describe('rematch', () => {
   });
 });
 
-it('names the words with digits that its phrases hold, and no others', () => {
-  expect([...matcher.significantTokens].sort()).toEqual(['1062', 'e11000', 'status 503']);
+it('names the words with digits that its phrases hold, the zeros that deny them, and no others', () => {
+  const { significantTokens } = matcherOf({ trouble: ['E11000 duplicate', 'code 503', 'frames dropped'] });
+  expect([...significantTokens].sort()).toEqual(['0 frames', 'code 503', 'dropped 0', 'e11000']);
 });
 
 it('finds exactly the words that a plain search finds', () => {
