@@ -17,6 +17,7 @@ const EACH = {
   docker: ({ text, time }) => goJson({ log: `${painted(text)}\n`, stream: 'stderr', time }),
   cri: ({ text, time }) => `${time} stderr F ${text}`,
   journal: ({ text, time, host }) => `${time.replace('001Z', '+00:00')} ${host} server[1]: ${text}`,
+  rsyslog: (line) => EACH.journal({ ...line, text: inOctal(painted(line.text)) }),
 };
 
 /** The same where the lines of all logs stand in one file, in order of time. */
@@ -40,6 +41,11 @@ function painted(text) {
   return text
     .replace(LEVEL, '$1\u001b[33m$2\u001b[0m$3\u001b[1m$4\u001b[0m')
     .replace(KEY, ' \u001b[36m$1=\u001b[0m');
+}
+
+/** As rsyslog spells control characters. */
+function inOctal(text) {
+  return text.replaceAll('\u001b', '#033').replaceAll('\t', '#011');
 }
 
 /** What a shipper in Kubernetes says of a pod. */

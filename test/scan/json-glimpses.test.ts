@@ -31,7 +31,7 @@ const ENOUGH: Record<string, (i: number) => unknown> = {
   }),
   'escapes and letters of several bytes': (i) => ({
     ...plain(i),
-    msg: pick(i, 'größe "7"\\', 'a\nconnection refused', '\u001b[0m'),
+    msg: pick(i, 'größe "7"\\', 'a\nconnection refused', '\u0007'),
   }),
   'an error that a member tells late': (i) => ({
     ...plain(i),
@@ -69,6 +69,7 @@ const NOT_ENOUGH: Record<string, (i: number) => unknown> = {
     msg: `85e911e1606da1d${i % 3} voted`,
   }),
   'a time in two members': (i) => ({ ...plain(i), date: at(i).slice(0, 10), time: at(i).slice(11, 19) }),
+  'a message in colours': (i) => ({ ...plain(i), msg: '\u001b[31mconnection refused\u001b[0m' }),
   'a record without a time': (i) => ({ ...plain(i), time: undefined }),
   'a record without a message': (i) => ({ ...plain(i), msg: undefined, method: 'GET', path: '/' }),
 };

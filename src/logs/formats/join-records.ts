@@ -10,7 +10,7 @@ import { levelOfMessage } from './levels.ts';
 import { finishRecord, goesOnByItself, isOfSpeaker, isSaidAgain, isWhole, takesLine } from './open-record.ts';
 import { CLOSE_BRACE, EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
 import { isContinuation } from './unwrap.ts';
-import { withoutColours } from './without-colours.ts';
+import { withoutEscapes } from './without-escapes.ts';
 
 /** Lines that a record may hold beside its first. */
 const MAX_REST = 200;
@@ -51,7 +51,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   return joiner;
 
   function push(raw: string, line: number): boolean {
-    const text = trimEnd(withoutColours(raw));
+    const text = trimEnd(withoutEscapes(raw));
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw, line);
     if (text.length < MAX_INDENT && text.endsWith('{') && text.trim() === '{') {
@@ -143,7 +143,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     event.line = line;
     event.raw = raw;
     isInEnvelope = event.own !== undefined;
-    const plain = isInEnvelope ? raw : withoutColours(raw);
+    const plain = isInEnvelope ? raw : withoutEscapes(raw);
     if (plain !== raw) event.own = { raw: plain, rest: undefined, lacksFields: false };
     event.node ??= context.heading;
     current = event;
@@ -156,7 +156,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return !stopped;
   }
 
-  function append(raw: string, line: number, own = withoutColours(raw)): boolean {
+  function append(raw: string, line: number, own = withoutEscapes(raw)): boolean {
     if (current === undefined) return true;
     if (line < current.line) current.isTurned = true;
     if (own !== raw) current.own ??= { raw: current.raw, rest: current.rest?.slice(), lacksFields: false };
@@ -174,7 +174,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
       !(trace !== undefined && isWhole(current, text)) &&
       (isSpace(codeAt(text, 0)) ||
         isContinuation(text) ||
-        (headersKnown && !full && !isSaidAgain(current, withoutColours(raw))) ||
+        (headersKnown && !full && !isSaidAgain(current, withoutEscapes(raw))) ||
         current.format === 'crash');
     if (joins) return append(raw, line);
     flush();

@@ -6,7 +6,7 @@ import { readLine } from './index.ts';
 import { levelInside } from './level-search.ts';
 import { levelOfMessage } from './levels.ts';
 import { isDigit, isLower, isSpace, isUpper, trimEnd } from './text.ts';
-import { withoutColours } from './without-colours.ts';
+import { withoutEscapes } from './without-escapes.ts';
 
 const MAX_DEPTH = 4;
 const MAX_WRITERS = 1_000;
@@ -18,7 +18,7 @@ const HALF_DAY_MS = 43_200_000;
  * The inner record's own time and level win; the envelope fills what is missing, and its node wins, since it names the machine.
  */
 export function unwrap(inner: string, format: string, outer: EventParts, context: FormatContext): LogEvent {
-  const text = trimEnd(withoutColours(inner));
+  const text = trimEnd(withoutEscapes(inner));
   // Syslog's header is a program's own, unless that writes one itself: then it was its output that syslog took.
   const writer = outer.component ?? format;
   let isCollected = format !== 'syslog' || context.selfTimed?.has(writer) === true;

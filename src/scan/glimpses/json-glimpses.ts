@@ -94,6 +94,8 @@ export class JsonGlimpses<K> implements LineGlimpser {
   learn(event: LogEvent, kind: K): void {
     const look = event.line === this.#latest.event.line ? this.#latest : this.#previous;
     if (event.line !== look.event.line || event.rest !== undefined || this.#context === undefined) return;
+    // In colours: its bytes are not what it says.
+    if (event.own !== undefined) return;
     if (look.lacks === 'labels' && this.#lessons++ < MAX_LESSONS) this.#learnLabels(event, this.#context);
     // Another format than that of its like: its message was a record of its own.
     if (look.lacks !== 'kind' || event.format !== look.event.format) return;

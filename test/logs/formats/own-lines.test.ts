@@ -20,6 +20,7 @@ describe('what a program wrote itself', () => {
     ["Docker's JSON, in colours", docker(PAINTED)],
     ['two envelopes', `[pod/shop-0/app] ${stamp(45)} ${RECORD}`],
     ['syslog, which took its output', syslog(RECORD)],
+    ['colours as rsyslog spells them', syslog(PAINTED.replaceAll('\u001b', '#033'))],
     ['a stamp of `ts`', `2026-01-15 10:30:45 ${RECORD}`],
   ])('is kept beside a line with %s', (_, line) => {
     const [event] = eventsOf(line);
@@ -71,10 +72,34 @@ describe('a line without a header inside an envelope', () => {
   });
 });
 
+describe('spelled control characters', () => {
+  it('are no part of the level and the message of a JSON record', () => {
+    const line = JSON.stringify({
+      level: '\u001b[31merror\u001b[39m',
+      message: '\u001b[1mfull',
+      time: stamp(45),
+    });
+    expect(eventsOf(line)).toMatchObject([{ raw: line, level: 'error', message: 'full' }]);
+  });
+
+  it('part the words of a message that rsyslog put on one line', () => {
+    expect(eventsOf(syslog('it broke:#012OSError: full#015'))[0]?.message).toBe('it broke: OSError: full');
+  });
+
+  it('indent a frame, which goes on with its record', () => {
+    expect(eventsOf(syslog('it broke'), syslog('#011at shop.Cart.add(Cart.java:7)'))).toHaveLength(1);
+  });
+
+  it.each(['order #012 is paid', 'paid order #012', 'paid order#0123', 'ticket #033 [new]'])(
+    'are not seen in "%s"',
+    (message) => expect(eventsOf(syslog(message))[0]?.message).toBe(message),
+  );
+});
+
 describe('a finding', () => {
   const FULL = '2026-01-15 10:30:45,123 ERROR \u001b[1mno space left\u001b[0m on device "data"';
 
-  it.each([FULL, docker(FULL), cri(FULL)])(
+  it.each([FULL, docker(FULL), cri(FULL), syslog(FULL.replaceAll('\u001b', '#033'))])(
     'is made of words that colours part, and quotes its file: %j',
     (line) => {
       const [finding] = diagnoseLogs({ 'shop.log': `${line}\n` });

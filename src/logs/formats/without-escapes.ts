@@ -1,0 +1,21 @@
+const ESCAPE = '\u001b';
+const ESCAPE_IN_JSON = '\\u001b';
+const COLOURS = /\u001b\[[0-9;?]*[A-Za-z]/g;
+const COLOURS_IN_JSON = /(?<!\\)\\u001b\[[0-9;?]*[A-Za-z]/g;
+
+/** rsyslog writes a control character as `#` and three octal digits. */
+const OCTAL = '#0';
+const COLOURS_IN_OCTAL = /#033\[[0-9;?]*[A-Za-z]/g;
+/** A tab or a line break, where text follows at once or it ends a word and the line; `order #012 paid` has none. */
+const SPACE_IN_OCTAL = /#01[125](?=[A-Za-z#{[<]| {2})|(?<=\S)#01[25]$/g;
+
+/**
+ * A line without the codes that colour a terminal (ECMA-48), also as JSON and rsyslog spell them, and with white space
+ * for rsyslog's `#011` and `#012`: all these hide where words begin.
+ */
+export function withoutEscapes(line: string): string {
+  let text = line.includes(ESCAPE) ? line.replace(COLOURS, '') : line;
+  if (text.includes(ESCAPE_IN_JSON)) text = text.replace(COLOURS_IN_JSON, '');
+  if (!text.includes(OCTAL)) return text;
+  return text.replace(COLOURS_IN_OCTAL, '').replace(SPACE_IN_OCTAL, (code) => (code === '#011' ? '\t' : ' '));
+}
