@@ -8,6 +8,8 @@ import type { SignalSighting } from '../scan/sighting-log.ts';
 export interface Observation extends SignalSighting {
   /** Its place on the time line. */
   timeMs: number;
+  /** Its place in its log, in lines: greater for what was written later, also in a file that stands newest first. */
+  position: number;
   /** The time that the record bears, where its clock is known to have been wrong. */
   writtenMs?: number;
   /** The record bears no time: its place is where its log stood then, and is not to be told as a time. */
@@ -85,11 +87,16 @@ export interface Case {
   templateText: (id: number) => string;
 }
 
+/** Orders records as they were written; of two that a coarse clock gives one time, the place in their log tells. */
+export function byTime(a: Observation, b: Observation): number {
+  return a.timeMs - b.timeMs || a.position - b.position;
+}
+
 /** A case with more observations, all in order of time. */
 export function caseWith(input: Case, more: readonly Observation[]): Case {
   if (more.length === 0) return input;
   const observations = [...input.observations, ...more];
-  return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
+  return { ...input, observations: observations.sort(byTime) };
 }
 
 /** Where a record stands: one record may state several things. */
@@ -133,7 +140,7 @@ export function observationsOf(
     }
     if (found.length > before) lists++;
   }
-  return lists > 1 ? found.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) : found;
+  return lists > 1 ? found.sort(byTime) : found;
 }
 
 const byObserver = new WeakMap<readonly Observation[], Map<Node, Observation[]>>();
@@ -213,5 +220,5 @@ export function factsOf<K extends Fact['kind']>(
 /** Whether one record comes after another; of two that a coarse clock gives one time, the place in their log tells. */
 export function isAfter(seen: Observation, other: Observation): boolean {
   if (seen.timeMs !== other.timeMs) return seen.timeMs > other.timeMs;
-  return seen.file === other.file && seen.line > other.line;
+  return seen.file === other.file && seen.position > other.position;
 }

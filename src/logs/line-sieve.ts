@@ -22,10 +22,11 @@ export class LineSieve implements LineTaker {
 
   take(bytes: Buffer, start: number, end: number, line: number): boolean {
     const joiner = this.#joiner;
-    const { heading, columns } = this.#context;
+    const { heading, columns, margin } = this.#context;
     if (
       heading !== undefined ||
       columns !== undefined ||
+      margin !== undefined ||
       !this.#glimpser.knows(bytes, start, end, line, this.#context) ||
       !joiner.endsHere()
     ) {

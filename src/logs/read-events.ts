@@ -4,6 +4,7 @@ import { type LinesReport, type ReadLinesOptions, readLines } from './files/read
 import { headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/join-records.ts';
+import { marginOf } from './formats/margin-of.ts';
 import { settleYear } from './formats/settle-year.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 import { LineSieve } from './line-sieve.ts';
@@ -37,7 +38,7 @@ export async function readEvents(
   const newest = Math.min(file.modifiedMs, options.nowMs ?? Date.now());
   const context = createContext(options.timezone ?? file.timezone ?? DEFAULT_ZONE, newest);
   if (isDocument(file)) context.isDocument = true;
-  settleYear(tailOf(file), context);
+  learnFromEnd(tailOf(file), context);
   const joiner = createRecordJoiner(context, putRight(onEvent, file.clockAheadMs));
   const newestFirst = file.newestFirst === true;
   const texts = new RecordLines(context, joiner.push, newestFirst);
@@ -90,7 +91,7 @@ export function eventsOfText(
 ): { events: LogEvent[]; report: FileReport } {
   const events: LogEvent[] = [];
   const context = createContext(options.timezone ?? DEFAULT_ZONE, options.nowMs ?? Date.now());
-  settleYear(text, context);
+  learnFromEnd(text, context);
   const joiner = createRecordJoiner(context, (event) => {
     events.push(event);
   });
@@ -109,6 +110,12 @@ export function eventsOfText(
 function createContext(timezone: string, newestMs: number): FormatContext {
   const time = new TimestampParser({ timezone, latestMs: newestMs + DAY_MS });
   return { time, writtenMs: newestMs, depth: 0, continues: false };
+}
+
+/** What has to be known of a log before its first line is read. */
+function learnFromEnd(tail: string, context: FormatContext): void {
+  context.margin = marginOf(tail, context);
+  settleYear(context.margin === undefined ? tail : tail.replace(context.margin, ''), context);
 }
 
 function reportOf(joiner: RecordJoiner, lines: number, bytes: number): FileReport {

@@ -7,7 +7,7 @@ type TextReceiver = (text: string, line: number) => boolean;
 const MOST_LINES = 2_000;
 
 /**
- * Puts a file's lines in the order in which they were logged: the rows of an export may hold several lines, and those of a
+ * Puts a file's lines in the order in which they were logged, without a margin: the rows of an export may hold several lines, and those of a
  * file that stands newest first are handed on from its end.
  */
 export class RecordLines {
@@ -23,7 +23,9 @@ export class RecordLines {
   }
 
   /** Takes the next line; false when no more are wanted. */
-  push(text: string, line: number): boolean {
+  push(written: string, line: number): boolean {
+    const { margin } = this.#context;
+    const text = margin === undefined ? written : written.replace(margin, '');
     if (line === 1) {
       const columns = columnsOf(text);
       if (columns !== undefined) {

@@ -216,13 +216,13 @@ function stemsOf(sources: readonly string[]): Map<string, string> {
   );
 }
 
-/** Folders of days (`2026-11-21/db-1.log`) say when, not where. */
-const DAY = /(?:^|\/)(?:19|20)\d\d([-_.]?)\d\d\1\d\d(?=\/|$)/g;
+/** `sosreport-HOST-CASE-DATE-RANDOM`: the support bundle of a machine. */
+const BUNDLE_OF = /(?<=^|\/)sosreport-([^/]{1,120}?)(?:-\d{5,12})?-20\d\d-\d\d-\d\d-[a-z]{7}(?=\/|$)/;
 
 function folderOf(source: string): string {
   return source
     .slice(0, Math.max(0, source.lastIndexOf('/')))
-    .replace(DAY, '')
+    .replace(BUNDLE_OF, '$1')
     .replace(/^\//, '');
 }
 

@@ -1,5 +1,6 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { isAddress } from './address.ts';
+import { addCoreNames } from './core-names.ts';
 import { displayNames } from './display-names.ts';
 import { familyOf, workloadOf } from './family-of.ts';
 import { findFamilies, type KindsOf } from './find-families.ts';
@@ -33,6 +34,7 @@ export function resolveNodes(
   addOwnNames(directory, members);
   nameJoinedLogs(directory, members);
   addServiceNames(directory);
+  addCoreNames(directory);
   addPairs(directory, speakers);
   addWordsBefore(directory, speakers);
   addNamedFellows(directory, speakers);

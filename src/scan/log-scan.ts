@@ -85,6 +85,8 @@ export class LogScan {
   readonly #speakers: SpeakerTable;
   readonly speakers: ReadonlyMap<string, SpeakerScan>;
   readonly origins = new Map<number, TemplateOrigin>();
+  /** Names of the files that stand newest first: their records come from the last line to the first. */
+  readonly turnedFiles = new Set<string>();
   readonly #vocabulary: ScanVocabulary;
   readonly #isLong: boolean;
   #kinds = new KindTable<Kind>();
@@ -154,6 +156,7 @@ export class LogScan {
     const ids = this.miner.merge(other.miner);
     const idOf = (id: number): number => ids.get(id) ?? id;
     for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
+    for (const file of other.turnedFiles) this.turnedFiles.add(file);
     for (const theirs of other.speakers.values()) {
       theirs.facts.remap(idOf);
       this.#speakers.put(mergeSpeakerScans(this.speakers.get(theirs.key), theirs, idOf));

@@ -51,7 +51,8 @@ function saidGoodbye(speaker: SpeakerScan, endMs: number): boolean {
   const { facts, records, returnsOfFirst, lastRare, previousLine = 0, previousPlain } = speaker;
   if (lastRare === undefined || records < TALKATIVE || facts.kinds.size * RECORDS_A_KIND > records)
     return false;
-  const isLast = previousLine - lastRare.line <= FINISHING && endMs - lastRare.timeMs <= FINISHING_MS;
+  const isLast =
+    Math.abs(previousLine - lastRare.line) <= FINISHING && endMs - lastRare.timeMs <= FINISHING_MS;
   const begins = returnsOfFirst[0] ?? 0;
   // A log that begins amid everyday talk does not tell how often it began anew.
   const ends = begins > MOST_LIVES ? 1 : Math.max(1, begins);

@@ -26,6 +26,7 @@ export function says(
     file: `${observer.name}.log`,
     line,
     timeMs: atSecond(second),
+    position: more.line ?? line,
     untimed: false,
     placedMs: atSecond(second),
     text: `${signal} ${subjects.map((node) => node.name).join(' ')}`,

@@ -18,6 +18,11 @@ describe('names of nodes by their files', () => {
     expect(namesOf(one ?? '', other ?? '')).toEqual(['0a0a0a0a0a0a', '1b1b1b1b1b1b']);
   });
 
+  it('are the hosts that support bundles are of', () => {
+    const bundles = ['db-1-2026-11-21-abcdefg', 'db-2-03412345-2026-11-21-hijklmn'];
+    expect(namesOf(...bundles.map((name) => `sosreport-${name}/var/log/messages`))).toEqual(['db-1', 'db-2']);
+  });
+
   it('are the folders where each node has one', () => {
     expect(namesOf('a/server.log', 'a/gc.log', 'b/server.log')).toEqual(['a', 'a', 'b']);
     expect(namesOf('n1/patroni.log', 'n1/postgresql.log', 'n2/patroni.log')).toEqual(['n1', 'n1', 'n2']);
@@ -83,11 +88,5 @@ describe('names of nodes by their files', () => {
     ];
     expect(namesOf(...sources)).toEqual(['n1', 'n1', 'n2', 'n2', 'n2']);
     expect(namesOf('data/7000/server.log', 'data/7001/server.log')).toEqual(['7000', '7001']);
-  });
-
-  it('are the same on each day', () => {
-    const names = namesOf('2026-11-21/db-1.log', '2026-11-21/db-2.log', '2026-11-22/db-1.log');
-    expect(names).toEqual(['db-1', 'db-2', 'db-1']);
-    expect(namesOf('a/20261121/server.log', 'b/20261121/server.log')).toEqual(['a', 'b']);
   });
 });

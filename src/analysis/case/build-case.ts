@@ -128,6 +128,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
     ofKind,
     upstreamOf: upstreamResolver(directory, speakersOf),
     startMs,
+    turnedFiles: scan.turnedFiles,
     finalId: (id) => scan.miner.resolve(id),
   };
   const heard = observe(context, told.standing);

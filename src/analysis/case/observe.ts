@@ -1,4 +1,4 @@
-import type { Observation } from '../../diagnosis/case.ts';
+import { byTime, type Observation } from '../../diagnosis/case.ts';
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { addressesIn } from '../../nodes/address.ts';
 import { clientIn, withoutWord } from '../../nodes/client-in.ts';
@@ -25,6 +25,8 @@ export interface Telling {
   /** The leader that a node follows at a time. */
   upstreamOf: (node: Node, timeMs: number | undefined) => Node | undefined;
   startMs: number;
+  /** Names of the files that stand newest first. */
+  turnedFiles: ReadonlySet<string>;
   finalId: (templateId: number) => number;
 }
 
@@ -42,6 +44,7 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
         ...sighting,
         templateId: context.finalId(sighting.templateId),
         timeMs: sighting.placedMs ?? firstMs ?? context.startMs,
+        position: context.turnedFiles.has(sighting.file) ? -sighting.line : sighting.line,
         untimed: sighting.timeMs === undefined,
         tone: context.catalogue.signals.get(sighting.signal)?.tone ?? 'neutral',
         subjects: named.filter((node) => node !== observer),
@@ -50,7 +53,7 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
       });
     }
   }
-  return observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line);
+  return observations.sort(byTime);
 }
 
 /** `nats3:4222`: a host name with a port is a node, if only by name. */

@@ -111,6 +111,7 @@ async function scanFile(
   scan: LogScan,
 ): Promise<FilePass> {
   const isKnown = file.joins !== undefined || file.newestFirst === true;
+  if (file.newestFirst === true) scan.turnedFiles.add(file.name);
   const order = new TimeOrder();
   const joined = new JoinedLogs();
   const index = new TimeIndex();

@@ -7,16 +7,13 @@ const BACK_MS = 10_000;
 /** Fewer steps back are a clock that was set, or logs put one behind the other. */
 const MIN_STEPS_BACK = 5;
 const MIN_SHARE = 0.01;
-/** Fewer records do not tell that a file runs backwards. */
-const MIN_DOWN = 10;
-/** So many steps, all of them back, do. */
-const ALL_DOWN = 3;
 /** Fewer records without a time may be anything but a log. */
 const MIN_UNTIMED = 3;
 
 /** Watches the times of one file's records as they stream by, for what a reader should know about them. */
 export class TimeOrder {
   readonly #latestMs: number;
+  #first = Number.NEGATIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
   #timed = 0;
   #untimed = 0;
@@ -36,7 +33,7 @@ export class TimeOrder {
       this.#untimed += 1;
       return;
     }
-    this.#timed += 1;
+    if (this.#timed++ === 0) this.#first = timeMs;
     if (timeMs < this.#last - BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
     if (timeMs < this.#last) this.#down += 1;
@@ -44,9 +41,9 @@ export class TimeOrder {
     this.#last = timeMs;
   }
 
-  /** Whether the latest record stands first, the earliest last. */
+  /** Whether the latest record stands first, the earliest last. Threads and a clock that is set make fewer steps back than forth. */
   get isNewestFirst(): boolean {
-    return this.#up === 0 ? this.#down >= ALL_DOWN : this.#down >= MIN_DOWN && this.#down > this.#up * 4;
+    return this.#down > this.#up && this.#last < this.#first;
   }
 
   /** Each begins with the file's name. */

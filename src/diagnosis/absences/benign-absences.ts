@@ -98,7 +98,7 @@ function missesOneForLong(input: Pick<Case, 'observations'>, trouble: readonly O
 
 function troubleBefore(
   input: Pick<Case, 'observations'>,
-  { observer, timeMs, file, line }: Observation,
+  { observer, timeMs, file, position }: Observation,
 ): Observation[] {
   return observationsOf(input, [...OWN_TROUBLE, ...LOSSES], {
     observer,
@@ -107,7 +107,7 @@ function troubleBefore(
   }).filter(
     (seen) =>
       seen.timeMs <= timeMs - 50 ||
-      (GIVES_UP.includes(seen.signal) && (seen.file !== file || seen.line <= line)),
+      (GIVES_UP.includes(seen.signal) && (seen.file !== file || seen.position <= position)),
   );
 }
 
@@ -120,7 +120,7 @@ export function benignWithoutTimes(
   node: Node,
 ): { fromMs: number; toMs: number }[] {
   const turns = observationsOf(input, ['process-started', 'process-stopping'], { observer: node }).sort(
-    (a, b) => (a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1),
+    (a, b) => (a.file === b.file ? a.position - b.position : a.file < b.file ? -1 : 1),
   );
   const stops = turns.filter(({ signal }) => signal === 'process-stopping');
   const unexplained = turns.filter(

@@ -214,7 +214,7 @@ function stopBeside(
   const after = { fromMs: endMs, toMs: next.timeMs };
   const latestMs = Math.min(endMs + UNMISSED_MS, next.timeMs - OVERTAKEN_MS);
   return observationsOf({ observations: own }, ['process-stopping'], after).find(
-    ({ timeMs, file, line }) => timeMs <= latestMs || (file === next.file && line < next.line),
+    ({ timeMs, file, position }) => timeMs <= latestMs || (file === next.file && position < next.position),
   );
 }
 

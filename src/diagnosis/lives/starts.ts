@@ -145,7 +145,7 @@ function clustersOf(
       ({ signal, templateId }) => signal === FIRST_LINES_AGAIN && again.get(templateId) === 1,
     ) &&
     seen.file === last.file &&
-    seen.line - last.line <= SURE_FIRST &&
+    seen.position - last.position <= SURE_FIRST &&
     seen.timeMs - last.timeMs < CHATTER_MS;
   for (const seen of rare) {
     const last = cluster.at(-1);
@@ -174,7 +174,7 @@ function stoppedBetween(own: readonly Observation[], ready: Observation, banner:
   if (ready.signal !== 'process-ready' || banner.signal !== 'process-started') return false;
   const between = { fromMs: ready.timeMs, toMs: banner.timeMs };
   return observationsOf({ observations: own }, ['process-stopping'], between).some(
-    ({ file, line }) => file === banner.file && line > ready.line && line < banner.line,
+    ({ file, position }) => file === banner.file && position > ready.position && position < banner.position,
   );
 }
 
@@ -188,7 +188,9 @@ function beginAmid(own: readonly Observation[]): Set<string> {
   const isAmid = (seen: Observation): boolean =>
     amid.has(placeOf(seen)) ||
     isRequest(seen) ||
-    [...first.values()].some(({ file, line }) => file === seen.file && line + SURE_FIRST < seen.line);
+    [...first.values()].some(
+      ({ file, position }) => file === seen.file && position + SURE_FIRST < seen.position,
+    );
   return new Set([...first].flatMap(([speaker, seen]) => (isAmid(seen) ? speaker : [])));
 }
 

@@ -69,7 +69,7 @@ function firstWord(
   // Who works on had taken leave of a part of itself.
   if (records > errors.length * FEW_LINES) return undefined;
   const first = errors.find(
-    (seen) => seen.timeMs <= timeMs + STARTED_WITHIN_MS && seen.line <= goodbye.line + FEW_LINES,
+    (seen) => seen.timeMs <= timeMs + STARTED_WITHIN_MS && seen.position <= goodbye.position + FEW_LINES,
   );
   // A slow stop has its errors too, but once.
   const isAgain = (seen: Observation): boolean =>

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { STARTS } from '../../signals/starts.ts';
-import { type Case, type Observation, observationsOf, placeOf } from '../case.ts';
+import { byTime, type Case, type Observation, observationsOf, placeOf } from '../case.ts';
 
 const LISTED = 'members-listed';
 /** Two lists further apart in size are lists of different things. */
@@ -38,9 +38,7 @@ export function tellListedChanges(input: Case): Case {
     told.push(...changes(seen, now, known));
   }
   if (told.length === 0) return input;
-  const observations = [...input.observations, ...told].sort(
-    (a, b) => a.timeMs - b.timeMs || a.line - b.line,
-  );
+  const observations = [...input.observations, ...told].sort(byTime);
   return { ...input, observations };
 }
 

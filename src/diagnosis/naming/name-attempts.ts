@@ -22,7 +22,7 @@ export function nameAttempts(input: Case): Case {
       (attempt) => isAfter(seen, attempt) && seen.timeMs - attempt.timeMs <= TRIES_FOR_MS,
     );
     const last = near.at(-1);
-    const isNext = last?.file === seen.file && seen.line - last.line === 1;
+    const isNext = last?.file === seen.file && seen.position - last.position === 1;
     const [called, ...others] = new Set((isNext ? [last] : near).flatMap(({ subjects }) => subjects));
     if (called === undefined || others.length > 0) return seen;
     return { ...seen, subjects: [called], named: [seen.observer, called] };

@@ -56,13 +56,13 @@ const NAMED_WITHIN_MS = 30_000;
 /** The source that a replica named when it spoke of its stream, or turned to it, just before: the next lines hardly repeat the name. */
 function namedBefore(
   told: readonly Observation[],
-  { observer, timeMs, line }: Observation,
+  { observer, timeMs, position }: Observation,
 ): Node | undefined {
   return told.findLast(
     (seen) =>
       seen.observer === observer &&
       timeMs - seen.timeMs <= NAMED_WITHIN_MS &&
-      (seen.timeMs < timeMs || (seen.timeMs === timeMs && seen.line < line)),
+      (seen.timeMs < timeMs || (seen.timeMs === timeMs && seen.position < position)),
   )?.subjects[0];
 }
 

@@ -1,6 +1,6 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
-import { type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
+import { byTime, type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
 
 const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
 /** A banner ends so few lines before the first record, unless no line between them has a time. */
@@ -25,7 +25,7 @@ export function withBannerTimes(input: Case): Case {
   }
   if (moved.size === 0) return input;
   const observations = input.observations.map((seen) => moved.get(seen) ?? seen);
-  return { ...input, observations: observations.sort((a, b) => a.timeMs - b.timeMs || a.line - b.line) };
+  return { ...input, observations: observations.sort(byTime) };
 }
 
 function atStart(
@@ -33,10 +33,14 @@ function atStart(
   banner: Observation,
   starts: readonly Observation[],
 ): Observation | undefined {
-  const next = starts.find(({ file, line }) => file === banner.file && line > banner.line);
+  const next = starts.find(({ file, position }) => file === banner.file && position > banner.position);
   if (next === undefined) return undefined;
   const { line, timeMs, previous } = next;
-  if (line - banner.line <= LINES_BEFORE || (previous !== undefined && previous.line <= banner.line))
+  const linesBefore = next.position - banner.position;
+  if (
+    linesBefore <= LINES_BEFORE ||
+    (previous !== undefined && Math.abs(line - previous.line) >= linesBefore)
+  )
     return { ...banner, timeMs, previous };
   // The very first records of a start may differ from those of the last.
   const own = activity.get(banner.observer);
@@ -58,7 +62,7 @@ function atStop(
   const own = activity.get(banner.observer);
   const isCalm = own?.count(banner.timeMs + COUNTED_MS, banner.timeMs + CALM_MS) === 0;
   const nextMs = own?.firstAfter(banner.timeMs + (isCalm ? COUNTED_MS : MOMENT_MS));
-  const start = starts.find(({ file, line }) => file === banner.file && line > banner.line);
+  const start = starts.find(({ file, position }) => file === banner.file && position > banner.position);
   if (nextMs === undefined || start === undefined || nextMs >= start.timeMs - MOMENT_MS) return undefined;
   return { ...banner, timeMs: nextMs, subjects: [], named: [] };
 }

@@ -1,7 +1,7 @@
 import { isPublicAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
+import { byTime, type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { neededIn } from '../excerpt.ts';
 import { isLeftOut } from '../forming/meetings.ts';
@@ -17,9 +17,7 @@ const AT_LEAST = 2;
 export function refusedLogins(model: ClusterModel): Hypothesis[] {
   const refusals = withoutRelayed(
     model,
-    [...observationsOf(model.input, ['tls-failure', 'auth-failure']), ...turnedAway(model)].sort(
-      (a, b) => a.timeMs - b.timeMs || a.line - b.line,
-    ),
+    [...observationsOf(model.input, ['tls-failure', 'auth-failure']), ...turnedAway(model)].sort(byTime),
   );
   const found: Hypothesis[] = [];
   for (const whole of troublesOf(refusals, 45_000)) {

@@ -4,6 +4,8 @@ export type Encoding = 'utf8' | 'utf16le' | 'utf16be' | 'binary';
 
 /** How many bytes of a file's start are looked at. */
 export const HEAD_BYTES = 4096;
+/** So many NULs in a row were never written as text. */
+export const HOLE = Buffer.alloc(16);
 /** At most this share of a text's bytes are control characters that no text editor writes. */
 const CONTROL_SHARE_OF_TEXT = 0.05;
 /** At least this share of one half of the bytes of UTF-16 text in a Western script is NUL. */
@@ -11,7 +13,7 @@ const NUL_SHARE_OF_UTF16 = 0.6;
 
 /**
  * What the first bytes of a file are: text in one of three encodings by byte order mark or by the pattern of NUL bytes,
- * or nothing that a person reads. A few stray NULs, or a run of them at the start (a hole that `copytruncate` leaves), are still text.
+ * or nothing that a person reads. A few stray NULs, or long runs of them (the holes that `copytruncate` and a loss of power leave), are still text.
  */
 export function detectEncoding(head: Buffer): Encoding {
   if (head.length >= 2) {
@@ -19,16 +21,23 @@ export function detectEncoding(head: Buffer): Encoding {
     if (mark === 0xfeff) return 'utf16le';
     if (mark === 0xfffe) return 'utf16be';
   }
-  let start = 0;
-  while (start < head.length && head[start] === 0) start++;
   const nuls = [0, 0];
   let controls = 0;
-  for (let i = start; i < head.length; i++) {
+  let length = 0;
+  for (let i = afterHole(head, 0); i < head.length; i = afterHole(head, i + 1)) {
     const byte = head[i] ?? 0;
+    length++;
     if (byte === 0) nuls[i & 1] = (nuls[i & 1] ?? 0) + 1;
     else if (byte < 32 && !isTextControl(byte)) controls++;
   }
-  return judge(head.length - start, nuls[0] ?? 0, nuls[1] ?? 0, controls);
+  return judge(length, nuls[0] ?? 0, nuls[1] ?? 0, controls);
+}
+
+/** The place behind the hole that begins at `at`; that place itself where none does. */
+function afterHole(bytes: Buffer, at: number): number {
+  let end = at;
+  while (bytes[end] === 0) end++;
+  return end - at >= HOLE.length ? end : at;
 }
 
 /**

@@ -6,6 +6,7 @@ import { type Candidate, type Collected, collectPaths } from './collect-paths.ts
 import { reasonOf } from './file-error.ts';
 import { GroupedWarnings } from './grouped-warnings.ts';
 import { inspectFile } from './inspect-file.ts';
+import { isNoLog } from './is-no-log.ts';
 import { compareRotations, type Rotation, readRotation } from './rotation.ts';
 import { withoutCopies } from './without-copies.ts';
 
@@ -33,8 +34,8 @@ export interface FoundFiles {
 }
 
 /**
- * Finds the logs under paths: files, folders (with all below them) and globs. What is no text is passed over, archives that
- * cannot be read and links out of the allowed folders with a warning; a file reached in two ways is one, and so
+ * Finds the logs under paths: files, folders (with all below them) and globs. What is no text is passed over; settings and notes,
+ * archives that cannot be read and links out of the allowed folders with a warning; a file reached in two ways is one, and so
  * are copies of it.
  * @throws UserError where a path is missing or outside the allowed folders, or nothing at all can be read
  */
@@ -45,7 +46,10 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const collected = await collectPaths(paths, { baseFolder, mayRead, signal, maxFiles, problems });
   const candidates = [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1));
   const found = await inspectAll(candidates, problems, signal);
-  const texts = withoutCopies(found, (path) => problems.add('a copy of another file, left out', path));
+  const logs = withoutOthers(found, collected, problems);
+  const texts = withoutCopies(logs, (path) =>
+    problems.add('a copy of another file or of its beginning, left out', path),
+  );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
 
   const root = commonFolder(texts.map((file) => file.path));
@@ -61,6 +65,21 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
 }
 
 type TextFile = Pick<LogFile, 'path' | 'bytes' | 'modifiedMs'>;
+
+/** Leaves out the texts that are no logs, unless the caller named them. */
+function withoutOthers(
+  texts: readonly TextFile[],
+  { candidates }: Collected,
+  problems: GroupedWarnings,
+): TextFile[] {
+  const named = new Set([...candidates.values()].flatMap(({ path, named }) => (named ? path : [])));
+  const root = commonFolder(texts.map(({ path }) => path));
+  return texts.filter((file) => {
+    const isOther = !named.has(file.path) && isNoLog(file, nameUnder(root, file.path));
+    if (isOther) problems.add('no log (settings, notes, code or metrics), left out unless named', file.path);
+    return !isOther;
+  });
+}
 
 async function inspectAll(
   candidates: readonly Candidate[],
@@ -93,7 +112,7 @@ function inReadingOrder(root: string, texts: readonly TextFile[]): LogFile[] {
   const files = texts.map((text) => ({ ...text, name: nameUnder(root, text.path) }));
   const names = new Set(files.map((file) => file.name));
   const ranked: { file: LogFile; rotation: Rotation }[] = files.map((file) => {
-    const rotation = readRotation(file.name, (name) => names.has(name));
+    const rotation = readRotation(file.name, (name) => names.has(name), root.replaceAll(sep, '/'));
     return { file: { ...file, source: rotation.source }, rotation };
   });
   ranked.sort((a, b) => compareRotations(a.rotation, b.rotation));

@@ -1,4 +1,5 @@
 import { isAscii, isUtf8 } from 'node:buffer';
+import { HOLE } from './encoding.ts';
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
@@ -32,7 +33,7 @@ export interface LineNote {
 /**
  * Cuts a stream of UTF-8 bytes into lines, each decoded into a string of its own (not a slice of a large one,
  * which would hold all of it in memory). Lines end at LF; carriage returns before it are dropped, and so are a
- * byte order mark at the start of line 1 and NULs at the start of any. Holds at most `maxLineBytes` of an unfinished line.
+ * byte order mark at the start of line 1 and NULs at the start of any; of a line with a hole, what stands behind it is the line. Holds at most `maxLineBytes` of an unfinished line.
  */
 export class LineSplitter {
   /** Lines handed on so far. */
@@ -41,6 +42,8 @@ export class LineSplitter {
   offsets: LineOffset[] = [];
   readonly cutLines: LineNote = { count: 0, first: 0 };
   readonly badLines: LineNote = { count: 0, first: 0 };
+  /** Lines with a hole, but for one at the very beginning. */
+  readonly holedLines: LineNote = { count: 0, first: 0 };
   readonly #onLine: LineReceiver;
   readonly #firstLine: number;
   readonly #maxLineBytes: number;
@@ -50,6 +53,8 @@ export class LineSplitter {
   #linesBetweenOffsets = LINES_BETWEEN_OFFSETS;
   #carry: Buffer;
   #carried = 0;
+  /** Whether the bytes at hand hold a NUL; most never do, and are not searched line by line. */
+  #hasNul = false;
 
   constructor(
     onLine: LineReceiver,
@@ -67,6 +72,7 @@ export class LineSplitter {
   push(chunk: Buffer): boolean {
     const base = this.#position;
     this.#position += chunk.length;
+    this.#hasNul = chunk.includes(0) || this.#carry.subarray(0, this.#carried).includes(0);
     let start = 0;
     if (this.#carried > 0) {
       const first = chunk.indexOf(LINE_FEED);
@@ -106,7 +112,7 @@ export class LineSplitter {
     while (end > first && bytes[end - 1] === CARRIAGE_RETURN) end--;
     const line = this.#firstLine + this.lines++;
     let start = line === 1 && startsWithMark(bytes, first) ? first + 3 : first;
-    if (bytes[start] === 0) start = afterNuls(bytes, start, end);
+    if (this.#hasNul) start = this.#afterHoles(bytes, start, end, line);
     if (end - start > this.#maxLineBytes) {
       end = characterBoundary(bytes, start, start + this.#maxLineBytes);
       note(this.cutLines, line);
@@ -117,6 +123,13 @@ export class LineSplitter {
     if (isUtf8(text)) return this.#onLine(text.toString('utf8'), line) !== false;
     note(this.badLines, line);
     return this.#onLine(decodeLossy(text), line) !== false;
+  }
+
+  /** A machine that loses power leaves half a record, a hole, and the first record of the next start in one line. */
+  #afterHoles(bytes: Buffer, start: number, end: number, line: number): number {
+    const hole = bytes.subarray(start, end).lastIndexOf(HOLE);
+    if (hole >= 0 && line > 1) note(this.holedLines, line);
+    return afterNuls(bytes, start + Math.max(0, hole), end);
   }
 
   /** Emits the unfinished line. */

@@ -36,7 +36,7 @@ export interface LinesReport {
 
 /**
  * Reads a log line by line in bounded memory: UTF-8 (invalid bytes kept readable), UTF-16 by mark or pattern, gzip and
- * zstd by their first bytes. Line ends, a byte order mark and NULs at a line's start (holes) are dropped, other NULs stay; a last line without an end counts.
+ * zstd by their first bytes. Line ends, a byte order mark and holes (with the torn record before one) are dropped, stray NULs stay; a last line without an end counts.
  * Each text is a string of its own, so that holding on to a line holds that line alone.
  * A broken archive, a file that shrinks or cannot be opened gives what was readable and a warning.
  * @param onLine takes the text and its number in the file, from 1; `false` stops reading
@@ -82,11 +82,16 @@ function warningsOf(
 ): string[] {
   const warnings: string[] = [];
   if (problem !== undefined) warnings.push(`${name} ${problem}`);
-  const { cutLines, badLines } = splitter;
+  const { cutLines, badLines, holedLines } = splitter;
   if (cutLines.count > 0) warnings.push(`${name}: ${countLines(cutLines)} cut at ${maxLineBytes} bytes`);
   if (badLines.count > 0) {
     warnings.push(
       `${name}: ${countLines(badLines)} not valid UTF-8; their text may differ from what was written`,
+    );
+  }
+  if (holedLines.count > 0) {
+    warnings.push(
+      `${name}: ${countLines(holedLines)} behind a run of NUL bytes; records are lost there, as when a machine goes down before they reach its disk`,
     );
   }
   return warnings;

@@ -13,6 +13,11 @@ const COMPRESSED = /\.(?:gz|zst|zstd)$/i;
 /** A day, perhaps with a time of day and a running number, set off from the rest of the name: `-2026-11-01T10-20-30.123`, `.20261101`, `_2026-11-01.3`. */
 const DATED =
   /(?:^|[-._@])(20\d\d([-_.]?)[01]\d\2[0-3]\d(?:[T_.-]?[0-2]\d(?:[-_:.]?[0-5]\d(?:[-_:.]?[0-5]\d(?:[.,]\d{1,9})?)?)?Z?)?)(?:[.-](\d{1,3}))?(?=$|[-._@])/;
+/** Folders of days and hours say when, not where: `2026/11/21/10/`, `2026-11-21/`, `2026-11-21T10/`. Behind the second, `10/` may be a node. */
+const WHEN =
+  /(?<=^|\/)20\d\d(?:\/[01]\d\/[0-3]\d(?:\/[0-2]\d)?|([-_.]?)[01]\d\1[0-3]\d(?:[T_-][0-2]\d(?:[-_:]?[0-5]\d){0,2}Z?)?)\//;
+/** The beginning of such folders, where it is all files' and so no part of their names. */
+const WHEN_BEGUN = /(?<=^|\/)20\d\d(?:\/\d\d){0,2}$/;
 const NUMBERED = /\.(\d{1,4})$/;
 const NUMBERED_BEFORE_EXTENSION = /\.(\d{1,4})(\.[a-z]+)$/i;
 const OLD = /\.(?:old|bak|prev|previous)$/i;
@@ -29,8 +34,17 @@ const LIVE = 2;
  * well as pieces: a bare number counts as rotation only after a log's extension or beside the file without it.
  * @param path with forward slashes
  * @param exists whether a path is among the files found
+ * @param root the folder that the path is relative to, with forward slashes
  */
-export function readRotation(path: string, exists: (path: string) => boolean): Rotation {
+export function readRotation(path: string, exists: (path: string) => boolean, root = ''): Rotation {
+  const { source, rank } = readName(path, exists);
+  const whole = posix.join(WHEN_BEGUN.exec(root)?.[0] ?? '', source);
+  const when = WHEN.exec(whole)?.[0];
+  if (when === undefined) return { source, rank };
+  return piece(whole.replace(WHEN, ''), rank[0], when.replace(/\D/g, '') + rank[1], rank[2]);
+}
+
+function readName(path: string, exists: (path: string) => boolean): Rotation {
   const run = readRunFile(path.replace(COMPRESSED, ''));
   if (run !== undefined) return run;
   const folder = posix.dirname(path);

@@ -1,31 +1,32 @@
-import { createHash } from 'node:crypto';
-import { closeSync, openSync, readSync } from 'node:fs';
 import type { LogFile } from '../event.ts';
+import { END_BYTES, partOf } from '../formats/file-ends.ts';
 
-/** Of files of one size, so much is compared at either end: with their times, no two logs are alike there. */
-const END_BYTES = 16_384;
 /** Shorter files may hold the same by chance. */
 const MIN_BYTES = 256;
+/** So may the beginnings of longer ones, where two nodes start within a second. */
+const MIN_BEGINNING = 2_048;
+/** Thousands of logs may begin with one banner: each is held against the nearest in size alone. */
+const MOST_COMPARED = 8;
 
 type Sized = Pick<LogFile, 'path' | 'bytes'>;
 
-/** Leaves out files that hold the same as another: logs that were collected twice. The one with the shortest path stays. */
+/**
+ * Leaves out files that hold the same as another, or as its beginning: logs that were collected twice, perhaps while they
+ * grew. Of equal ones that with the shortest path stays. Both ends are compared: with their times, no two logs are alike there.
+ */
 export function withoutCopies<File extends Sized>(
   files: readonly File[],
   onCopy: (path: string) => void,
 ): File[] {
-  const bySize = new Map<number, File[]>();
-  for (const file of files) bySize.set(file.bytes, [...(bySize.get(file.bytes) ?? []), file]);
   const copies = new Set<File>();
-  for (const [bytes, alike] of bySize) {
-    if (alike.length < 2 || bytes < MIN_BYTES) continue;
-    const seen = new Set<string>();
-    for (const file of alike.toSorted((a, b) => a.path.length - b.path.length)) {
-      const print = fingerprintOf(file);
-      if (print === undefined) continue;
-      if (seen.has(print)) copies.add(file);
-      seen.add(print);
-    }
+  const byBeginning = new Map<string, File[]>();
+  for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {
+    const beginning = partOf(file, 0, MIN_BYTES);
+    if (beginning.length < MIN_BYTES) continue;
+    const kept = byBeginning.get(beginning) ?? [];
+    if (kept.slice(-MOST_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
+    else kept.push(file);
+    byBeginning.set(beginning, kept);
   }
   return files.filter((file) => {
     if (copies.has(file)) onCopy(file.path);
@@ -33,19 +34,8 @@ export function withoutCopies<File extends Sized>(
   });
 }
 
-/** Stands for both ends of a file; undefined where it cannot be read. */
-function fingerprintOf({ path, bytes }: Sized): string | undefined {
-  let handle: number | undefined;
-  try {
-    handle = openSync(path, 'r');
-    const buffer = Buffer.alloc(END_BYTES);
-    const hash = createHash('sha256');
-    for (const from of [0, Math.max(0, bytes - END_BYTES)])
-      hash.update(buffer.subarray(0, readSync(handle, buffer, 0, END_BYTES, from)));
-    return hash.digest('base64');
-  } catch {
-    return undefined;
-  } finally {
-    if (handle !== undefined) closeSync(handle);
-  }
+function isCopy(file: Sized, other: Sized): boolean {
+  if (file.bytes !== other.bytes && file.bytes < MIN_BEGINNING) return false;
+  const length = Math.min(END_BYTES, file.bytes);
+  return [file.bytes - length, 0].every((from) => partOf(file, from, length) === partOf(other, from, length));
 }

@@ -12,6 +12,8 @@ export interface FormatContext {
   depth: number;
   /** Set by a reader of an envelope when the text inside continues the record before (a stack frame). */
   continues: boolean;
+  /** What stands before each line of the file and is no part of it: its number, an indentation. */
+  margin?: RegExp | undefined;
   /** What the rows hold, where the file is a table that a log store exported. */
   columns?: ExportColumns;
   /** Whether the file is one line of JSON with all records in it: their numbers stand for lines. */

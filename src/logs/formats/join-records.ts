@@ -160,8 +160,9 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (current === undefined) return true;
     if (line < current.line) current.isTurned = true;
     if (own !== raw) current.own ??= { raw: current.raw, rest: current.rest?.slice(), lacksFields: false };
-    addLine(current, raw, line - current.line);
-    if (current.own !== undefined) addLine(current.own, own, line - current.line);
+    const offset = Math.abs(line - current.line);
+    addLine(current, raw, offset);
+    if (current.own !== undefined) addLine(current.own, own, offset);
     if (current.message === '') current.message = own.trim();
     return true;
   }

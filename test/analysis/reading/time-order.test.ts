@@ -34,6 +34,10 @@ describe('TimeOrder', () => {
     ]);
   });
 
+  it('takes a short log for one that stands newest first where its time only falls', () => {
+    expect(warningsOf([60, 60, 60, 1, 1])).toEqual([expect.stringMatching(/stand newest first/)]);
+  });
+
   it('warns of a file without any time', () => {
     expect(warningsOf([undefined, undefined, undefined])).toEqual([
       expect.stringMatching(/^app\.log: no record bears a time/),
@@ -56,6 +60,7 @@ describe('TimeOrder', () => {
     ['records in order', upTo(50)],
     ['threads that write a little out of order', [0, 2, 1, 4, 3, 6, 5, 8, 7]],
     ['a clock that was put back once', [...upTo(50), ...upTo(50)]],
+    ['a clock that was put back to before the beginning', [100, 101, 102, 3, 4]],
     ['records without times', [undefined, undefined]],
     ['a clock some hours ahead', [3_600 * 5]],
     ['a few steps back among very many records', [...upTo(400), ...upTo(400), ...upTo(400), ...upTo(400)]],

@@ -48,7 +48,7 @@ describe('findFiles', () => {
     const files = { 'a.log': logOf('a'), 'b.log': logOf('b'), 'old/a.log': logOf('a') };
     const { files: found, warnings } = await findFiles(['.'], { baseFolder: temporaryFolder(files) });
     expect(found.map(({ name }) => name)).toEqual(['a.log', 'b.log']);
-    expect(warnings).toEqual(['old/a.log: a copy of another file, left out']);
+    expect(warnings).toEqual(['old/a.log: a copy of another file or of its beginning, left out']);
   });
 
   it('keeps two short files that hold the same by chance', async () => {
@@ -124,6 +124,41 @@ describe('findFiles', () => {
       'f.log': '\x1b[31mred\x1b[0m ünïcödé 日本語\n',
     });
     expect((await namesFound(folder, ['.'])).length).toBe(6);
+  });
+
+  it('keeps text with a hole amid it, and leaves out binary records that are padded with zeros', async () => {
+    const folder = temporaryFolder({
+      'a.log': `before\n${'\0'.repeat(900)}after\n`,
+      wtmp: `\x07\0\0\0\x12\x04\0\0pts/0${'\0'.repeat(27)}root${'\0'.repeat(300)}`.repeat(8),
+    });
+    expect(await namesFound(folder, ['.'])).toEqual(['a.log']);
+  });
+
+  it('leaves out a log that was fetched again when it had grown, but not a short one that another begins like', async () => {
+    const lines = (count: number) =>
+      Array.from({ length: count }, (_, i) => `10:30:45 order ${i}\n`).join('');
+    const folder = temporaryFolder({ 'a.log': lines(200), 'a (1).log': lines(300), 'b.log': lines(20) });
+    expect(await namesFound(folder, ['.'])).toEqual(['a (1).log', 'b.log']);
+  });
+
+  const BUNDLE = {
+    'db/postgresql.conf': '# when the disk is full\nmax_wal_size = 1GB\n',
+    'db/etc/hosts': '10.0.0.1 db\n',
+    'db/metrics.txt': '# HELP deadlocks Deadlocks detected.\ndeadlocks 0\n',
+    'notes.md': '# Since 10:30:45\nWe suspect\na split brain,\nor clock skew,\nor both.\n',
+    'db/etcd.service': 'Jan 15 10:30:45 db etcd[7]: ready\n',
+    'db/etc/app.log': 'ready\n',
+    'db/stderr': 'panic: out of memory\n',
+  };
+
+  it('leaves out settings, notes and metrics among logs, says so, and keeps logs of any name', async () => {
+    const { files, warnings } = await findFiles(['.'], { baseFolder: temporaryFolder(BUNDLE) });
+    expect(files.map(({ name }) => name).sort()).toEqual(['etc/app.log', 'etcd.service', 'stderr']);
+    expect(warnings).toEqual([expect.stringMatching(/and 1 more: no log .* left out unless named$/)]);
+  });
+
+  it('reads notes that the caller names', async () => {
+    expect(await namesFound(temporaryFolder(BUNDLE), ['notes.md'])).toEqual(['notes.md']);
   });
 
   it('says what to do with archives that are not read', async () => {

@@ -123,6 +123,16 @@ describe('readLines', () => {
     expect(texts).toEqual(['after', 'a\0b']);
   });
 
+  it('reads the record behind a hole that a torn one stands before, and says that some are lost', async () => {
+    const { texts, warnings } = await read(`first\nsecond, torn${'\0'.repeat(900)}started\nlast\n`);
+    expect(texts).toEqual(['first', 'started', 'last']);
+    expect(warnings).toEqual([expect.stringMatching(/^a\.log: line 2 is behind a run of NUL bytes/)]);
+  });
+
+  it('says nothing of the hole with which copytruncate lets a log begin', async () => {
+    expect((await read(`${'\0'.repeat(900)}first\n`)).warnings).toEqual([]);
+  });
+
   it('cuts lines that are too long, between characters, and says so', async () => {
     const { texts, warnings } = await read(`${'ü'.repeat(10)}\n${'x'.repeat(9)}\nshort\n`, {
       maxLineBytes: 9,

@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { graveIn } from './grave-in.ts';
+
+const RECORDINGS = ['etcd-healthy-rolling-restart', 'galera-transfer-denied', 'redis-crash-loop'];
+
+const textOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+const half = (lines: readonly string[]): number => lines.length >> 1;
+
+/** The files in which the log of a node reaches whoever is on call. */
+const WAYS: Record<string, (node: string, lines: string[]) => Record<string, string>> = {
+  'with numbered lines': (node, lines) => ({
+    [`${node}.log`]: textOf(lines.map((line, i) => `${String(i + 1).padStart(6)}\t${line}`)),
+  }),
+  'newest first': (node, lines) => ({ [`${node}.log`]: textOf(lines.toReversed()) }),
+  'with a hole': (node, lines) => ({
+    [`${node}.log`]: `${textOf(lines.slice(0, 2))}${'\0'.repeat(900)}${textOf(lines.slice(2))}`,
+  }),
+  'in folders of hours': (node, lines) => ({
+    [`2026/11/21/10/${node}.log`]: textOf(lines.slice(0, half(lines))),
+    [`2026/11/21/11/${node}.log`]: textOf(lines.slice(half(lines))),
+  }),
+  'beside settings and notes': (node, lines) => ({
+    [`${node}.log`]: textOf(lines),
+    [`${node}.conf`]: '# The server stops on "No space left on device".\nstop = yes\n',
+    'notes.md': 'We suspect a split brain.\nOut of memory was ruled out.\n',
+  }),
+};
+
+describe('logs tell the same however they are handed over', () => {
+  it.each(RECORDINGS.flatMap((name) => Object.keys(WAYS).map((way) => [name, way] as const)))(
+    '%s, %s',
+    async (name, way) => {
+      const logs = fileURLToPath(new URL(`${name}/logs`, import.meta.url));
+      const files = readdirSync(logs).map((file) =>
+        WAYS[way]?.(basename(file, '.log'), readFileSync(join(logs, file), 'utf8').trimEnd().split('\n')),
+      );
+      expect(await graveIn(temporaryFolder(Object.assign({}, ...files)))).toEqual(await graveIn(logs));
+    },
+  );
+});
