@@ -1,5 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
+import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
 import type { Sighting } from './fact.ts';
 import { makeSighting } from './sighting.ts';
 import { isPlausibleTime } from './time-bins.ts';
@@ -78,6 +79,10 @@ export class Strand {
     }
     if (this.#pending !== undefined) this.#settle(timeMs);
     const step = timeMs - this.#last.timeMs;
+    if (isChangeOfSummerTime(this.#last.timeMs, timeMs)) {
+      this.#remember(timeMs, event);
+      return;
+    }
     if (step < 0) {
       if (step <= -MIN_JUMP_MS) this.#stepBack(timeMs, event);
       return;

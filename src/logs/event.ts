@@ -52,6 +52,8 @@ export interface LogFile {
   source?: string;
   /** Whether its latest record stands first. */
   newestFirst?: boolean;
+  /** How many of its first lines stand at the end of the piece before it too: their records are passed over. */
+  repeatedLines?: number;
   /** Lines at which another log begins, where the file holds several, one after the other. */
   joins?: readonly number[];
   /** Zone of its times, where they name none and other logs tell it (`UTC+02:00`). */

@@ -39,7 +39,7 @@ export async function readEvents(
   const context = createContext(options.timezone ?? file.timezone ?? DEFAULT_ZONE, newest);
   if (isDocument(file)) context.isDocument = true;
   learnFromEnd(tailOf(file), context);
-  const joiner = createRecordJoiner(context, putRight(onEvent, file.clockAheadMs));
+  const joiner = createRecordJoiner(context, withoutRepeated(putRight(onEvent, file.clockAheadMs), file));
   const newestFirst = file.newestFirst === true;
   const texts = new RecordLines(context, joiner.push, newestFirst);
   const sieve =
@@ -66,6 +66,11 @@ export async function readEvents(
     ],
     offsets: lines.offsets,
   };
+}
+
+function withoutRepeated(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
+  if (repeatedLines === undefined) return onEvent;
+  return (event) => (event.line > repeatedLines ? onEvent(event) : undefined);
 }
 
 function putRight(onEvent: EventReceiver, aheadMs: number | undefined): EventReceiver {

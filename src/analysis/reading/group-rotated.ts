@@ -1,5 +1,6 @@
 import type { LogFile } from '../../logs/event.ts';
-import { readEvents } from '../../logs/read-events.ts';
+import { tailOf } from '../../logs/formats/file-ends.ts';
+import { eventsOfText, readEvents } from '../../logs/read-events.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 
 /** A piece is searched so far for a time. */
@@ -7,7 +8,8 @@ const FIRST_LINES = 200;
 
 /**
  * The files in their order, the pieces of a rotated log together and oldest first. Names do not always tell the age (ids
- * of containers, numbers that grow), so first records do, where each piece has one with a time.
+ * of containers, numbers that grow), so first records do, where each piece has one with a time. A piece that begins with
+ * the end of the one before, as when a log is fetched twice, says how many of its lines are repeated.
  */
 export async function groupRotated(files: readonly LogFile[]): Promise<LogFile[][]> {
   const bySource = groupBy(files, ({ name, source = name }) => source);
@@ -27,5 +29,30 @@ async function oldestFirst(pieces: LogFile[]): Promise<LogFile[]> {
     if (firstMs === undefined) return pieces;
     dated.push({ file, firstMs });
   }
-  return dated.sort((a, b) => a.firstMs - b.firstMs).map(({ file }) => file);
+  const ordered: LogFile[] = [];
+  for (const { file, firstMs } of dated.sort((a, b) => a.firstMs - b.firstMs)) {
+    const before = ordered.at(-1);
+    const repeatedLines =
+      before && file.repeatedLines === undefined ? await countRepeated(before, file, firstMs) : 0;
+    ordered.push(repeatedLines > 0 ? { ...file, repeatedLines } : file);
+  }
+  return ordered;
+}
+
+/** The line of a piece at which the last record of the piece before it stands again; 0 where it does not. */
+async function countRepeated(before: LogFile, file: LogFile, firstMs: number): Promise<number> {
+  const tail = Buffer.from(tailOf(before), 'latin1').toString('utf8');
+  const { events } = eventsOfText(tail, {
+    nowMs: before.modifiedMs,
+    ...(before.timezone && { timezone: before.timezone }),
+  });
+  const last = events.findLast(({ timeMs }) => timeMs !== undefined);
+  const lastMs = last?.timeMs;
+  if (lastMs === undefined || lastMs <= firstMs) return 0;
+  let lines = 0;
+  await readEvents(file, ({ raw, line, rest, timeMs = lastMs }) => {
+    if (raw === last?.raw) lines = line + (rest?.length ?? 0);
+    return timeMs <= lastMs ? undefined : false;
+  });
+  return lines;
 }

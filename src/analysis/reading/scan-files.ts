@@ -112,6 +112,7 @@ async function scanFile(
 ): Promise<FilePass> {
   const isKnown = file.joins !== undefined || file.newestFirst === true;
   if (file.newestFirst === true) scan.turnedFiles.add(file.name);
+  const { repeatedLines = 0 } = file;
   const order = new TimeOrder();
   const joined = new JoinedLogs();
   const index = new TimeIndex();
@@ -150,7 +151,8 @@ async function scanFile(
   const newestFirst = !isKnown && order.isNewestFirst && report.bytes <= MOST_TURNED_BYTES;
   const again = newestFirst ? { newestFirst } : joins.length > 0 ? { joins } : undefined;
   const inOrder = file.joins === undefined ? order.warnings(file.name) : [tellJoins(file.name, file.joins)];
-  return { file, scan, report, index, warnings: [...report.warnings, ...inOrder], again, cut };
+  const repeated = repeatedLines > 0 ? [tellRepeated(file.name, repeatedLines)] : [];
+  return { file, scan, report, index, warnings: [...report.warnings, ...inOrder, ...repeated], again, cut };
 }
 
 /** A file that stands newest first is held in memory to be turned; larger ones are read as they are. */
@@ -160,6 +162,10 @@ const MOST_LINES = 8;
 function tellJoins(name: string, joins: readonly number[]): string {
   const lines = `${joins.slice(0, MOST_LINES).join(', ')}${joins.length > MOST_LINES ? ', ...' : ''}`;
   return `${name}: holds ${joins.length + 1} logs, one after the other (the next from line ${lines} on); each is taken for a node of its own. Separate files tell their names as well.`;
+}
+
+function tellRepeated(name: string, lines: number): string {
+  return `${name}: its first ${lines} lines end the piece before it too, and count once.`;
 }
 
 /** Whether the time budget has ended. */

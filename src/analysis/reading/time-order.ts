@@ -1,4 +1,5 @@
 import type { LogEvent } from '../../logs/event.ts';
+import { isChangeOfSummerTime } from '../../logs/times/summer-time.ts';
 
 /** A record this much later than now comes from a wrong clock or a wrong zone. */
 const FUTURE_MS = 86_400_000;
@@ -23,6 +24,7 @@ export class TimeOrder {
   #up = 0;
   #future = 0;
   #firstFuture = 0;
+  #summerTimeLine: number | undefined;
 
   constructor(nowMs: number = Date.now()) {
     this.#latestMs = nowMs + FUTURE_MS;
@@ -36,7 +38,8 @@ export class TimeOrder {
     if (this.#timed++ === 0) this.#first = timeMs;
     if (timeMs < this.#last - BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
-    if (timeMs < this.#last) this.#down += 1;
+    if (isChangeOfSummerTime(this.#last, timeMs)) this.#summerTimeLine ??= line;
+    else if (timeMs < this.#last) this.#down += 1;
     else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
     this.#last = timeMs;
   }
@@ -57,6 +60,11 @@ export class TimeOrder {
     if (this.#future > 0) {
       found.push(
         `${name}: ${records(this.#future)} in the future, the first in line ${this.#firstFuture}: a clock, a year or "timezone" is wrong; set until to leave them out.`,
+      );
+    }
+    if (this.#summerTimeLine !== undefined) {
+      found.push(
+        `${name}: times jump by an hour in line ${this.#summerTimeLine}, as local ones do when summer time begins or ends; what is found within an hour of that may come of it. Set timezone (such as Europe/Berlin).`,
       );
     }
     if (this.isNewestFirst) {

@@ -23,6 +23,9 @@ const NUMBERED_BEFORE_EXTENSION = /\.(\d{1,4})(\.[a-z]+)$/i;
 const OLD = /\.(?:old|bak|prev|previous)$/i;
 /** `web-0.previous.log`, as `kubectl logs --previous` is saved beside `web-0.log`. */
 const OLD_BEFORE_EXTENSION = /[._-](?:prev|previous)(?=\.[a-z]+$)/i;
+/** `web-0 (1).log`: a browser's number for a name that was taken; beside its namesakes it tells them apart. */
+const SAVED_AGAIN = / \(\d\)(?=\.[a-z]+$)/i;
+const COPIES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const KNOWN_EXTENSION = /\.(?:log|txt|out|err|json|jsonl|ndjson|csv|trace|audit|info|warn|error)$/i;
 
 const PAST = 0;
@@ -65,6 +68,10 @@ function readName(path: string, exists: (path: string) => boolean): Rotation {
     if (exists(at(stem))) return piece(at(stem), PAST, '', -Number(before[1]));
   }
   if (OLD.test(name)) return piece(at(name.replace(OLD, '')), OLDER_COPY, '', 0);
+  const first = name.replace(SAVED_AGAIN, '');
+  const namesakes = [first, ...COPIES.map((copy) => name.replace(SAVED_AGAIN, ` (${copy})`))];
+  if (first !== name && !namesakes.some((other) => other !== name && exists(at(other))))
+    return piece(at(first), LIVE, '', 0);
   const current = name.replace(OLD_BEFORE_EXTENSION, '');
   if (current !== name) return piece(at(current), OLDER_COPY, '', 0);
   return piece(at(name), LIVE, '', 0);

@@ -36,7 +36,7 @@ export class ClockFace {
   /** Learns from the time at `start` of a text, which the parser can read. */
   static of(text: string, start: number, time: TimestampParser): ClockFace | undefined {
     const { sawZoneless, sawYearless, sawDateless } = time;
-    if (!time.readAt(text, start)) return undefined;
+    if (!time.readAt(text, start) || time.local.isInRepeatedHour()) return undefined;
     const { ms, end } = time;
     const face = new ClockFace(end - start);
     for (let at = start; at < end; at++) {
@@ -53,7 +53,7 @@ export class ClockFace {
       const weight = time.readAt(changed, start) && time.end === end ? (time.ms - ms) / (other - digit) : 0;
       if (weight >= 1 && weight <= MOST_MS) face.#weights[i] = Math.round(weight);
     }
-    Object.assign(time, { sawZoneless, sawYearless, sawDateless });
+    Object.assign(time, { ms, sawZoneless, sawYearless, sawDateless });
     face.#setBase(Buffer.from(text.slice(start, end), 'latin1'), 0, ms);
     return face;
   }
@@ -83,7 +83,7 @@ export class ClockFace {
   #readAnew(bytes: Buffer, at: number, time: TimestampParser): number {
     const text = bytes.toString('latin1', at, at + this.#length + BEHIND);
     if (!time.readAt(text, 0) || time.end !== this.#length) return Number.NaN;
-    this.#setBase(bytes, at, time.ms);
+    if (!time.local.isInRepeatedHour()) this.#setBase(bytes, at, time.ms);
     return time.ms;
   }
 

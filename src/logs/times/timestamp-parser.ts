@@ -14,7 +14,7 @@ import { fourDigits, isDigit, isLetter, shortNumber, shortNumberEnd } from './di
 import { epochEnd, epochTextToMs } from './epoch.ts';
 import { MissingDates } from './missing-dates.ts';
 import { NO_ZONE, yearBehindClock, ZoneReader } from './zone-reader.ts';
-import { type LocalToUtc, localToUtc } from './zones.ts';
+import { type LocalClock, localClock } from './zones.ts';
 
 const SPACE = 32;
 const COMMA = 44;
@@ -49,16 +49,16 @@ export class TimestampParser {
   sawZoneless = false;
   sawYearless = false;
   sawDateless = false;
+  readonly local: LocalClock;
   readonly #clock = new ClockReader();
   readonly #zone = new ZoneReader();
-  readonly #toUtc: LocalToUtc;
   readonly #missing: MissingDates;
   #anchored = false;
   #dateKey = -1;
   #dateMs = 0;
 
   constructor(options: TimestampOptions) {
-    this.#toUtc = localToUtc(options.timezone);
+    this.local = localClock(options.timezone);
     this.#missing = new MissingDates(options.latestMs);
   }
 
@@ -73,6 +73,7 @@ export class TimestampParser {
 
   /** Forgets what the lines read so far told, but not the limit. */
   forgetLines(): void {
+    this.ms = 0;
     this.sawZoneless = this.sawYearless = this.sawDateless = false;
     this.#missing.forgetLines();
   }
@@ -315,7 +316,7 @@ export class TimestampParser {
     const offset = this.#zone.read(text, pos);
     if (offset === NO_ZONE) {
       this.sawZoneless = true;
-      this.ms = this.#toUtc(localMs);
+      this.ms = this.local.toUtc(localMs, this.ms);
       this.end = pos;
     } else {
       this.ms = localMs - offset * 60_000;

@@ -1,4 +1,5 @@
 import { UserError } from '../user-error.ts';
+import { DAY_MS } from './calendar.ts';
 
 const MINUTE_MS = 60_000;
 const CACHE_MS = 15 * MINUTE_MS;
@@ -58,8 +59,16 @@ export function zoneMinutes(abbreviation: string): number | undefined {
   return ABBREVIATIONS.get(abbreviation);
 }
 
-/** Turns a wall-clock time, given as if it were UTC, into real UTC milliseconds. */
-export type LocalToUtc = (localMs: number) => number;
+/** The wall clock of a zone. */
+export interface LocalClock {
+  /**
+   * Turns a time, given as if it were UTC, into real UTC milliseconds. One that comes twice is the earlier, unless the
+   * time before it, `previousMs`, is past that.
+   */
+  toUtc(localMs: number, previousMs: number): number;
+  /** Whether the last time is of the hour that comes twice: its digits alone do not tell it. */
+  isInRepeatedHour(): boolean;
+}
 
 /** A fixed distance from UTC as a zone's name: 120 is `UTC+02:00`. */
 export function fixedZone(minutes: number): string {
@@ -68,28 +77,39 @@ export function fixedZone(minutes: number): string {
 }
 
 /**
- * The conversion for an IANA zone or a fixed one. Offsets are asked of Intl once a quarter of an hour of log time.
+ * The clock of an IANA zone or a fixed one. Offsets are asked of Intl once a quarter of an hour of log time.
  * @throws UserError when the zone is not known.
  */
-export function localToUtc(timezone: string): LocalToUtc {
-  if (timezone === 'UTC') return (localMs) => localMs;
-  const fixed = /^UTC([+-])(\d\d):(\d\d)$/.exec(timezone);
+export function localClock(timezone: string): LocalClock {
+  const fixed = /^UTC(?:([+-])(\d\d):(\d\d))?$/.exec(timezone);
   if (fixed) {
-    const offsetMs = (Number(fixed[2]) * 60 + Number(fixed[3])) * MINUTE_MS * (fixed[1] === '-' ? -1 : 1);
-    return (localMs) => localMs - offsetMs;
+    const [, sign, hours = 0, minutes = 0] = fixed;
+    const offsetMs = (Number(hours) * 60 + Number(minutes)) * MINUTE_MS * (sign === '-' ? -1 : 1);
+    return { toUtc: (localMs) => localMs - offsetMs, isInRepeatedHour: () => false };
   }
   const parts = zoneFormat(timezone);
   let cachedFrom = Number.NaN;
-  let cachedOffset = 0;
-  return (localMs) => {
-    const from = Math.floor(localMs / CACHE_MS) * CACHE_MS;
-    if (from !== cachedFrom) {
-      const guess = from - offsetAt(parts, from);
-      cachedOffset = offsetAt(parts, guess);
-      cachedFrom = from;
-    }
-    return localMs - cachedOffset;
+  let [first, second] = [0, 0];
+  return {
+    toUtc(localMs, previousMs) {
+      const from = Math.floor(localMs / CACHE_MS) * CACHE_MS;
+      if (from !== cachedFrom) {
+        [first, second] = offsetsAt(parts, from);
+        cachedFrom = from;
+      }
+      return localMs - (localMs - first < previousMs - MINUTE_MS ? second : first);
+    },
+    isInRepeatedHour: () => first !== second,
   };
+}
+
+/** The offsets at which a clock shows a time first and last: they differ in the hour that comes twice when summer time ends. */
+function offsetsAt(format: Intl.DateTimeFormat, localMs: number): [number, number] {
+  const around = [localMs - DAY_MS, localMs + DAY_MS].map((ms) => offsetAt(format, ms));
+  const [first = around[0] ?? 0, second = first] = around.filter(
+    (ms) => offsetAt(format, localMs - ms) === ms,
+  );
+  return [first, second];
 }
 
 function zoneFormat(timezone: string): Intl.DateTimeFormat {

@@ -103,3 +103,9 @@ describe('compareRotations', () => {
     expect(inOrder(...pieces.toReversed())).toEqual(pieces);
   });
 });
+
+it('takes a name with the number of a second download for the name itself, unless it has namesakes', () => {
+  expect(sourceOf('db (1).log')).toBe('db.log');
+  expect(sourceOf('db (1).log', 'db.log')).toBe('db (1).log');
+  expect(sourceOf('db (1).log', 'db (2).log')).toBe('db (1).log');
+});

@@ -95,6 +95,21 @@ describe('TimestampParser', () => {
     expect(read('2024-01-15 10:30:45Z x', parser('Europe/Berlin'))?.[0]).toBe('2024-01-15T10:30:45.000Z');
   });
 
+  it.each([
+    [
+      'Europe/Berlin',
+      '2024-10-27',
+      ['01:59', '02:30', '02:59', '02:01', '02:30', '03:00'],
+      ['23:59', '00:30', '00:59', '01:01', '01:30', '02:00'],
+    ],
+    ['America/New_York', '2024-11-03', ['01:59', '01:00'], ['05:59', '06:00']],
+    ['Europe/Berlin', '2024-03-31', ['01:59', '03:00'], ['00:59', '01:00']],
+    ['Europe/Berlin', '2024-10-27', ['02:30', '02:29'], ['00:30', '00:29']],
+  ])('follows the clocks of %s through their change on %s: %j', (zone, day, clocks, inUtc) => {
+    const one = parser(zone);
+    expect(clocks.map((clock) => read(`${day} ${clock}:00 x`, one)?.[0]?.slice(11, 16))).toEqual(inUtc);
+  });
+
   it('tells an unknown zone with what was expected', () => {
     expect(() => parser('Mars/Olympus')).toThrow(/Unknown timezone "Mars\/Olympus".*IANA/);
   });
