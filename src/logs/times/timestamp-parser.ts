@@ -36,9 +36,8 @@ export interface TimestampOptions {
 }
 
 /**
- * Reads the timestamps that systems write at the start of a record, at a position of a line.
- * One parser serves one file, since dates that a line leaves out follow from the lines before.
- * After `readAt` returned true, `ms` and `end` hold the time and the position behind it.
+ * Reads the timestamps that systems write at the start of a record; where `readAt` finds one, `ms` and `end` tell of it.
+ * One parser serves one file, since what a line leaves out follows from the lines before.
  */
 export class TimestampParser {
   /** UTC milliseconds of the last timestamp, fractions kept. */

@@ -8,6 +8,6 @@ it('reads off the bytes what the parser does, through the hour that comes twice'
   const face = ClockFace.of(lineAt('01:10'), 0, time);
   const read = (clock: string): string =>
     new Date(face?.read(Buffer.from(lineAt(clock)), 0, time) ?? 0).toISOString().slice(11, 16);
-  const inUtc = ['01:50', '02:00', '02:59', '02:00', '02:59', '03:00'].map(read);
-  expect(inUtc).toEqual(['23:50', '00:00', '00:59', '01:00', '01:59', '02:00']);
+  const inUtc = ['01:50', '02:00', '02:59', '02:00', '02:30', '03:00'].map(read);
+  expect(inUtc).toEqual(['23:50', '00:00', '00:59', '01:00', '01:30', '02:00']);
 });
