@@ -1,8 +1,15 @@
 import { columnsOf, isWholeRow } from './formats/export-rows.ts';
 import type { FormatContext } from './formats/format.ts';
+import { closesBlock, openingIndent, opensList } from './formats/json-block.ts';
+import { skipSpaces } from './formats/text.ts';
 
 /** Takes the lines of one record, or a line of it, and the number of the first. */
 type TextReceiver = (text: string, line: number) => boolean;
+
+interface Line {
+  text: string;
+  line: number;
+}
 
 const MOST_LINES = 2_000;
 
@@ -13,7 +20,7 @@ const MOST_LINES = 2_000;
 export class RecordLines {
   readonly #context: FormatContext;
   readonly #onText: TextReceiver;
-  readonly #kept: { text: string; line: number }[] | undefined;
+  readonly #kept: Line[] | undefined;
   #row: { text: string; line: number; lines: number } | undefined;
 
   constructor(context: FormatContext, onText: TextReceiver, newestFirst: boolean) {
@@ -45,7 +52,7 @@ export class RecordLines {
 
   end(): void {
     this.#giveRow();
-    for (const { text, line } of this.#kept?.reverse() ?? []) if (!this.#onText(text, line)) return;
+    for (const { text, line } of turned(this.#kept ?? [])) if (!this.#onText(text, line)) return;
   }
 
   #giveRow(): boolean {
@@ -59,4 +66,26 @@ export class RecordLines {
     this.#kept.push({ text, line });
     return true;
   }
+}
+
+/** Lines from the last to the first; those of a JSON object that is printed over several stay in their order. */
+function turned(lines: readonly Line[]): Line[] {
+  const records: Line[][] = [];
+  for (let at = 0; at < lines.length; ) {
+    const end = endOfBlock(lines, at) ?? at + 1;
+    records.push(lines.slice(at, end));
+    at = end;
+  }
+  return records.reverse().flat();
+}
+
+/** The place behind the printed object that begins at one; undefined where none does. */
+function endOfBlock(lines: readonly Line[], start: number): number | undefined {
+  const indent = openingIndent(lines[start]?.text ?? '');
+  for (let at = start + 1; indent >= 0 && at < lines.length; at++) {
+    const text = lines[at]?.text ?? '';
+    if (opensList(text, at - start)) return undefined;
+    if (skipSpaces(text, 0) <= indent) return closesBlock(text, indent) ? at + 1 : undefined;
+  }
+  return undefined;
 }

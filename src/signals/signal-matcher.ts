@@ -15,7 +15,7 @@ import { addSignificantTokens } from './significant-tokens.ts';
 /** A row of the table of its settings that a server writes at its start: `query.max-memory   20GB   1GB   What is killed above it`. */
 const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
 
-/** A line of a list of settings that a record goes on with, `deadlock_sleep => 0.5`: its words state nothing. */
+/** A line of a list of settings, `deadlock_sleep => 0.5`: its words state nothing. */
 const SETTING_NAME = /^\s{0,16}[a-z]\w{0,60}[_.][\w.]{1,80} {1,60}=>? /;
 
 /** `"sanitized config":"{\"detect_deadlocks\": ...`: settings that a record holds as one of its members. */
@@ -94,7 +94,7 @@ export class SignalMatcher {
       }
     }
     const matches = this.#matches;
-    if (matches.length > 0 && SETTING_ROW.test(event.message)) return [];
+    if (matches.length > 0 && isSetting(event)) return [];
     if (matches.length > 0 && !isProblem(event.level)) this.#cancelSettings(event.raw);
     if (matches.length > 1) matches.sort(byPosition);
     return this.#cancelled.size === 0
@@ -183,6 +183,11 @@ export class SignalMatcher {
   #fillPeer(attrs: SignalAttrs, name: string): void {
     if (attrs.peer === undefined && !isFunctionWord(name)) attrs.peer = name;
   }
+}
+
+/** A collector makes a record of each line of a list. */
+function isSetting({ message, level, rest }: MatchedRecord): boolean {
+  return SETTING_ROW.test(message) || (rest === undefined && !isProblem(level) && SETTING_NAME.test(message));
 }
 
 function isAttribute(part: { kind: string; capture?: CaptureName }): boolean {

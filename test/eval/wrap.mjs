@@ -35,6 +35,34 @@ const MERGED = {
     JSON.stringify({ __REALTIME_TIMESTAMP: `${timeMs}000`, _HOSTNAME: host, PRIORITY: '6', MESSAGE: text }),
 };
 
+/** The same where a log store prints its answer as one indented document, given all lines. */
+const PRINTED = {
+  gcloud: (lines) =>
+    lines.toReversed().map(({ text, time, host }) => ({
+      resource: { labels: { container_name: 'server', pod_name: host }, type: 'k8s_container' },
+      severity: 'INFO',
+      textPayload: text,
+      timestamp: time,
+    })),
+  cloudwatch: (lines) => ({
+    events: lines.map(({ text, timeMs, host }) => ({
+      logStreamName: host,
+      timestamp: timeMs,
+      message: text,
+      ingestionTime: timeMs + 300,
+    })),
+    searchedLogStreams: [],
+  }),
+  elasticsearch: (lines) => ({
+    took: 3,
+    hits: {
+      hits: lines
+        .toReversed()
+        .map((line) => ({ _index: 'logs', _source: JSON.parse(MERGED.filebeat(line)) })),
+    },
+  }),
+};
+
 /** As zerolog's console and Rust's tracing paint a line. */
 function painted(text) {
   if (text.trimStart().startsWith('{')) return text;
@@ -69,7 +97,7 @@ function goJson(object) {
 }
 
 const [way, out, ...folders] = process.argv.slice(2);
-const ways = Object.keys({ ...EACH, ...MERGED });
+const ways = Object.keys({ ...EACH, ...MERGED, ...PRINTED });
 if (!ways.includes(way) || out === undefined) {
   process.stderr.write(`usage: wrap.mjs ${ways.join('|')} OUT [FOLDER...]\n`);
   process.exit(2);
@@ -88,13 +116,10 @@ function wrap({ logs, files, faults: [fault], long }, target) {
     writeFileSync(path, lines.map((line, i) => `${format(line, i)}\n`).join(''));
     utimesSync(path, mtime, mtime);
   };
+  const merged = all.flat().sort((a, b) => a.timeMs - b.timeMs);
   if (way in EACH) for (const [i, file] of files.entries()) write(file, all[i], EACH[way]);
-  else
-    write(
-      'all.log',
-      all.flat().sort((a, b) => a.timeMs - b.timeMs),
-      MERGED[way],
-    );
+  else if (way in MERGED) write('all.log', merged, MERGED[way]);
+  else write('all.json', [PRINTED[way](merged)], (answer) => JSON.stringify(answer, null, 2));
   copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
 }
 

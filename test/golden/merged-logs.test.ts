@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { eventsOfText } from '../../src/logs/read-events.ts';
+import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 import { type GraveFinding, graveIn } from './grave-in.ts';
 
 const RECORDINGS = [
@@ -54,3 +56,22 @@ describe('logs of several nodes in one file tell what they tell apart', () => {
     },
   );
 });
+
+it.each(RECORDINGS)(
+  '%s tells the same as `gcloud logging read` prints it: indented, newest first',
+  async (name) => {
+    const logs = fileURLToPath(new URL(`${name}/logs`, import.meta.url));
+    const entries = readdirSync(logs).flatMap((file) =>
+      eventsOfText(readFileSync(join(logs, file), 'utf8')).events.flatMap(({ raw, rest = [], timeMs = 0 }) =>
+        [raw, ...rest].map((textPayload) => ({
+          resource: { labels: { pod_name: basename(file, '.log') } },
+          textPayload,
+          timestamp: new Date(timeMs).toISOString(),
+        })),
+      ),
+    );
+    const newestFirst = entries.sort((a, b) => a.timestamp.localeCompare(b.timestamp)).reverse();
+    const folder = temporaryFolder({ 'logs.json': JSON.stringify(newestFirst, null, 2) });
+    expect(await found(folder)).toEqual(await found(logs));
+  },
+);

@@ -27,6 +27,13 @@ describe('match', () => {
   ])('tells a list of settings from a reason where a record goes on with "%s"', (line, signals) => {
     expect(names(matcher.match({ raw: 'so it is:', message: 'so it is:', rest: [line] }))).toEqual(signals);
   });
+  it.each([
+    ['info', []],
+    ['error', ['connection-refused']],
+  ] as const)('takes a record of level %s that reads like a setting for one, or not', (level, signals) => {
+    const message = 'on_econnrefused_sleep => 0.5';
+    expect(names(matcher.match({ raw: message, message, rest: undefined, level }))).toEqual(signals);
+  });
   it('finds nothing in lines that state nothing', () => {
     for (const text of [
       '',

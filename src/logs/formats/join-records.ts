@@ -5,10 +5,17 @@ import { type ExportColumns, recordOfRow } from './export-rows.ts';
 import { createEvent, type FormatContext } from './format.ts';
 import { readHeading } from './gathered.ts';
 import { readLine } from './index.ts';
-import { type JsonBlock, MAX_BLOCK, MAX_INDENT, recordsOfBlock } from './json-block.ts';
+import {
+  closesBlock,
+  type JsonBlock,
+  MAX_BLOCK,
+  openingIndent,
+  opensList,
+  recordsOfBlock,
+} from './json-block.ts';
 import { levelOfMessage } from './levels.ts';
 import { finishRecord, goesOnByItself, isOfSpeaker, isSaidAgain, isWhole, takesLine } from './open-record.ts';
-import { CLOSE_BRACE, EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
+import { EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
 import { isContinuation } from './unwrap.ts';
 import { withoutEscapes } from './without-escapes.ts';
 
@@ -54,11 +61,10 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     const text = trimEnd(withoutEscapes(raw));
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw, line);
-    if (text.length < MAX_INDENT && text.endsWith('{') && text.trim() === '{') {
-      block = { indent: text.length - 1, firstLine: line, lines: [raw] };
-      return true;
-    }
-    return pushText(text, raw, line);
+    const indent = openingIndent(text);
+    if (indent < 0) return pushText(text, raw, line);
+    block = { indent, firstLine: line, lines: [raw] };
+    return true;
   }
 
   function pushText(text: string, raw: string, line: number): boolean {
@@ -116,7 +122,11 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   /** Collects an object that is printed over several lines; one that is no record goes on as the lines it is made of. */
   function pushToBlock(open: JsonBlock, text: string, raw: string, line: number): boolean {
     open.lines.push(raw);
-    const closed = codeAt(text, open.indent) === CLOSE_BRACE && text.length <= open.indent + 2;
+    if (opensList(text, open.lines.length - 1)) {
+      block = undefined;
+      return !stopped;
+    }
+    const closed = closesBlock(text, open.indent);
     if (!closed && open.lines.length < MAX_BLOCK) return !stopped;
     block = undefined;
     const found = closed ? recordsOfBlock(open, context) : undefined;
@@ -124,8 +134,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     headersKnown = true;
     for (const event of found) {
       flush();
-      begin(event, open.lines[0] ?? '', open.firstLine);
-      event.rest ??= open.lines.slice(1, MAX_REST + 1);
+      begin(event, event.raw, event.line);
     }
     return line >= 0 && !stopped;
   }

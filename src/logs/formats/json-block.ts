@@ -1,11 +1,13 @@
 import type { LogEvent } from '../event.ts';
+import { codeAt } from '../times/code-at.ts';
 import type { FormatContext } from './format.ts';
 import { isObject, recordOfObject } from './json.ts';
+import { CLOSE_BRACE } from './text.ts';
 
 /** Lines that a printed object may take. */
 export const MAX_BLOCK = 20_000;
 /** Columns that an opening brace may be indented. */
-export const MAX_INDENT = 16;
+const MAX_INDENT = 16;
 
 /** A JSON object that is printed over several lines, as far as it has been read. */
 export interface JsonBlock {
@@ -15,7 +17,26 @@ export interface JsonBlock {
   lines: string[];
 }
 
-/** The records of a printed object; undefined when it is broken or tells neither time nor level. */
+/** The first member of what CloudWatch and CloudTrail answer, and the hits of Elasticsearch. */
+const FIRST_LIST = /^ {1,16}"(?:events|Records)" ?: \[$/;
+const HITS = /^ {1,16}"hits" ?: \[$/;
+
+/** Whether a line, so many below the opening brace, opens a list of records that the object only carries: each is printed by itself. */
+export function opensList(text: string, offset: number): boolean {
+  return (offset === 1 && FIRST_LIST.test(text)) || HITS.test(text);
+}
+
+/** The column of the brace, where a line is nothing but the beginning of a printed object; else -1. */
+export function openingIndent(text: string): number {
+  return text.length < MAX_INDENT && text.endsWith('{') && text.trim() === '{' ? text.length - 1 : -1;
+}
+
+/** Whether a line ends the printed object whose braces stand in a column. */
+export function closesBlock(text: string, indent: number): boolean {
+  return codeAt(text, indent) === CLOSE_BRACE && text.length <= indent + 2;
+}
+
+/** The records of a printed object, each at the line that holds its message: that is what is quoted. Undefined when it is broken or tells neither time nor level. */
 export function recordsOfBlock(block: JsonBlock, context: FormatContext): LogEvent[] | undefined {
   let value: unknown;
   try {
@@ -24,7 +45,26 @@ export function recordsOfBlock(block: JsonBlock, context: FormatContext): LogEve
     return undefined;
   }
   if (!isObject(value)) return undefined;
-  const found = recordOfObject(value, JSON.stringify(value), context);
+  const whole = JSON.stringify(value);
+  const found = recordOfObject(value, whole, context);
   const events = Array.isArray(found) ? found : [found];
-  return events.some((event) => event.timeMs !== undefined || event.level !== undefined) ? events : undefined;
+  if (!events.some((event) => event.timeMs !== undefined || event.level !== undefined)) return undefined;
+  let offset = 0;
+  for (const event of events) {
+    event.own ??= { raw: event.raw || whole, rest: undefined, lacksFields: false };
+    offset = lineOfMessage(block.lines, event.message, offset);
+    event.line = block.firstLine + offset;
+    event.raw = block.lines[offset] ?? '';
+  }
+  return events;
+}
+
+/** So many characters tell a message from the other members. */
+const FOUND_BY = 40;
+
+/** The next line behind `after` that holds a message, by its first plain words; where none does, the next line. */
+function lineOfMessage(lines: readonly string[], message: string, after: number): number {
+  const words = /[\w .:-]{2,}/.exec(message.slice(0, FOUND_BY))?.[0] ?? '';
+  for (let at = after + 1; at < lines.length; at++) if (lines[at]?.includes(words)) return at;
+  return Math.min(after + 1, lines.length - 1);
 }

@@ -33,6 +33,7 @@ export function readJsonEnvelope(
     );
   if (typeof object.MESSAGE === 'string' && '__REALTIME_TIMESTAMP' in object)
     return wrapped(object, object.MESSAGE, 'journald-json', context);
+  if (hasMessage(object) && 'ingestionTime' in object) return cloudWatch({}, [object], context)[0];
   if (typeof object.message === 'string')
     return isShipped(object, object.message)
       ? wrapped(object, object.message, 'beats-json', context)

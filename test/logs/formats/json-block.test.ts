@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 
 describe('objects printed over several lines', () => {
-  it('are one record each, also inside an array', () => {
+  it('are one record each, at the line of its message, also inside an array', () => {
     const record = (level: string) => ({
       level,
       time: '2024-01-15T10:30:45.123Z',
@@ -12,8 +12,8 @@ describe('objects printed over several lines', () => {
     const text = JSON.stringify([record('error'), record('info')], null, 2);
     const events = eventsOfText(text).events.filter((event) => event.format !== 'unknown');
     expect(events.map((event) => [event.line, event.level, event.message, event.node])).toEqual([
-      [2, 'error', 'error message', 'web1'],
-      [8, 'info', 'info message', 'web1'],
+      [5, 'error', 'error message', 'web1'],
+      [11, 'info', 'info message', 'web1'],
     ]);
   });
 
@@ -25,6 +25,37 @@ describe('objects printed over several lines', () => {
     }));
     const text = JSON.stringify({ resourceLogs: [{ scopeLogs: [{ logRecords }] }] }, null, 2);
     expect(eventsOfText(text).events.map((event) => event.message)).toEqual(['m1', 'm2']);
+  });
+
+  it.each([
+    [
+      'CloudWatch',
+      (message: string) => ({
+        events: [{ logStreamName: 'web1', timestamp: 1705314645000, message, ingestionTime: 1705314646000 }],
+      }),
+    ],
+    [
+      'Elasticsearch',
+      (message: string) => ({
+        took: 3,
+        hits: {
+          hits: [
+            { _source: { '@timestamp': '2024-01-15T10:30:45Z', agent: {}, host: { name: 'web1' }, message } },
+          ],
+        },
+      }),
+    ],
+  ])('are taken out of the answer of %s, however long it is', (_, answerOf) => {
+    const whole = JSON.stringify(answerOf('disk is full'), null, 2);
+    const cut = whole.slice(0, whole.lastIndexOf(']'));
+    expect(eventsOfText(cut).events).toMatchObject([
+      { node: 'web1', message: 'disk is full', raw: expect.stringContaining('"disk is full"') },
+    ]);
+  });
+
+  it('stay whole where a record has events of its own', () => {
+    const record = { time: '2024-01-15T10:30:45Z', msg: 'span ended', events: [{ name: 'retry' }] };
+    expect(eventsOfText(JSON.stringify(record, null, 2)).events).toMatchObject([{ message: 'span ended' }]);
   });
 
   it('stay with the record before when they are no record', () => {
