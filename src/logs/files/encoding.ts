@@ -5,7 +5,7 @@ export type Encoding = 'utf8' | 'utf16le' | 'utf16be' | 'binary';
 /** How many bytes of a file's start are looked at. */
 export const HEAD_BYTES = 4096;
 /** So many NULs in a row were never written as text. */
-export const HOLE = Buffer.alloc(16);
+const HOLE_BYTES = 16;
 /** At most this share of a text's bytes are control characters that no text editor writes. */
 const CONTROL_SHARE_OF_TEXT = 0.05;
 /** At least this share of one half of the bytes of UTF-16 text in a Western script is NUL. */
@@ -37,7 +37,7 @@ export function detectEncoding(head: Buffer): Encoding {
 function afterHole(bytes: Buffer, at: number): number {
   let end = at;
   while (bytes[end] === 0) end++;
-  return end - at >= HOLE.length ? end : at;
+  return end - at >= HOLE_BYTES ? end : at;
 }
 
 /**

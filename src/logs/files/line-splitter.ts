@@ -1,10 +1,11 @@
 import { isAscii, isUtf8 } from 'node:buffer';
-import { HOLE } from './encoding.ts';
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const LINES_BETWEEN_OFFSETS = 4096;
 const MOST_OFFSETS = 4096;
+/** Fewer NULs amid a line may be what a program printed of a buffer. */
+const HOLE = Buffer.alloc(256);
 
 /** Where a line starts, in bytes from the start of the file. */
 export interface LineOffset {
@@ -33,7 +34,7 @@ export interface LineNote {
 /**
  * Cuts a stream of UTF-8 bytes into lines, each decoded into a string of its own (not a slice of a large one,
  * which would hold all of it in memory). Lines end at LF; carriage returns before it are dropped, and so are a
- * byte order mark at the start of line 1 and NULs at the start of any; of a line with a hole, what stands behind it is the line. Holds at most `maxLineBytes` of an unfinished line.
+ * byte order mark at the start of line 1 and NULs at the start of any; of a line with a hole, what stands behind it is the line, if anything does. Holds at most `maxLineBytes` of an unfinished line.
  */
 export class LineSplitter {
   /** Lines handed on so far. */
@@ -112,7 +113,7 @@ export class LineSplitter {
     while (end > first && bytes[end - 1] === CARRIAGE_RETURN) end--;
     const line = this.#firstLine + this.lines++;
     let start = line === 1 && startsWithMark(bytes, first) ? first + 3 : first;
-    if (this.#hasNul) start = this.#afterHoles(bytes, start, end, line);
+    if (this.#hasNul) [start, end] = this.#besideHoles(bytes, start, end, line);
     if (end - start > this.#maxLineBytes) {
       end = characterBoundary(bytes, start, start + this.#maxLineBytes);
       note(this.cutLines, line);
@@ -126,10 +127,12 @@ export class LineSplitter {
   }
 
   /** A machine that loses power leaves half a record, a hole, and the first record of the next start in one line. */
-  #afterHoles(bytes: Buffer, start: number, end: number, line: number): number {
-    const hole = bytes.subarray(start, end).lastIndexOf(HOLE);
+  #besideHoles(bytes: Buffer, start: number, end: number, line: number): [start: number, end: number] {
+    const text = bytes.subarray(start, end);
+    const hole = text.lastIndexOf(HOLE);
     if (hole >= 0 && line > 1) note(this.holedLines, line);
-    return afterNuls(bytes, start + Math.max(0, hole), end);
+    const behind = afterNuls(bytes, start + Math.max(0, hole), end);
+    return hole >= 0 && behind === end ? [start, start + text.indexOf(0)] : [behind, end];
   }
 
   /** Emits the unfinished line. */

@@ -91,7 +91,7 @@ function warningsOf(
   }
   if (holedLines.count > 0) {
     warnings.push(
-      `${name}: ${countLines(holedLines)} behind a run of NUL bytes; records are lost there, as when a machine goes down before they reach its disk`,
+      `${name}: ${countLines(holedLines)} beside a run of NUL bytes; records are lost there, as when a machine goes down before they reach its disk`,
     );
   }
   return warnings;

@@ -126,7 +126,12 @@ describe('readLines', () => {
   it('reads the record behind a hole that a torn one stands before, and says that some are lost', async () => {
     const { texts, warnings } = await read(`first\nsecond, torn${'\0'.repeat(900)}started\nlast\n`);
     expect(texts).toEqual(['first', 'started', 'last']);
-    expect(warnings).toEqual([expect.stringMatching(/^a\.log: line 2 is behind a run of NUL bytes/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^a\.log: line 2 is beside a run of NUL bytes/)]);
+  });
+
+  it('keeps the last words before a hole, and a record that holds a buffer of NULs', async () => {
+    const padded = `got ${'\0'.repeat(64)} from db1`;
+    expect((await read(`${padded}\nlast wor${'\0'.repeat(900)}`)).texts).toEqual([padded, 'last wor']);
   });
 
   it('says nothing of the hole with which copytruncate lets a log begin', async () => {
