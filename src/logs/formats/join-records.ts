@@ -129,13 +129,11 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     const closed = closesBlock(text, open.indent);
     if (!closed && open.lines.length < MAX_BLOCK) return !stopped;
     block = undefined;
+    context.continues = context.isBare = false;
     const found = closed ? recordsOfBlock(open, context) : undefined;
     if (found === undefined) return replay(open);
-    headersKnown = true;
-    for (const event of found) {
-      flush();
-      begin(event, event.raw, event.line);
-    }
+    if (found.length > 1) context.continues = context.isBare = false;
+    for (const event of found) pushFound(event, event.raw, event.line);
     return line >= 0 && !stopped;
   }
 

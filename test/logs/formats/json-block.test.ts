@@ -53,6 +53,14 @@ describe('objects printed over several lines', () => {
     ]);
   });
 
+  it('are joined where each carries a line of one stack trace', () => {
+    const entries = ['ERROR it broke', '\tat shop.Cart.add(Cart.java:7)', 'INFO it goes on'].map(
+      (textPayload) => ({ textPayload, timestamp: '2024-01-15T10:30:45Z' }),
+    );
+    const { events } = eventsOfText(JSON.stringify(entries, null, 2));
+    expect(events.filter(({ timeMs }) => timeMs !== undefined).map(({ line }) => line)).toEqual([3, 11]);
+  });
+
   it('stay whole where a record has events of its own', () => {
     const record = { time: '2024-01-15T10:30:45Z', msg: 'span ended', events: [{ name: 'retry' }] };
     expect(eventsOfText(JSON.stringify(record, null, 2)).events).toMatchObject([{ message: 'span ended' }]);
