@@ -14,6 +14,7 @@ const LABEL = /^(?:logs?|journal(?:ctl)?|syslog|docker|kubectl|dump|export|outpu
 export function addCoreNames(directory: NodeDirectory): void {
   const names = directory.nodes.map(({ name }) => name.toLowerCase().split(PARTS));
   if (names.length < 2) return;
+  const taken = new Set(names.map((parts) => parts.join('')));
   const [before, behind] = [sharedOf(names), sharedOf(names.map((parts) => parts.toReversed()))];
   for (const [i, node] of directory.nodes.entries()) {
     const parts = names[i] ?? [];
@@ -23,7 +24,7 @@ export function addCoreNames(directory: NodeDirectory): void {
         const added = [...parts.slice(0, from), ...parts.slice(to)].filter((part) => !PARTS.test(part));
         const isName =
           OF_A_HOST.test(core) || (/^[a-z]{3}/.test(core) && added.every((part) => LABEL.test(part)));
-        if (isName && directory.resolve(core) === undefined) directory.addAlias(node, core);
+        if (isName && !taken.has(core)) directory.addAlias(node, core);
       }
     }
   }

@@ -28,3 +28,11 @@ describe('what the names of all logs have in common', () => {
     expect(resolve(word, names)).toBeUndefined();
   });
 });
+
+it('makes no node of an address that stands in a name', () => {
+  const directory = new NodeDirectory();
+  for (const name of ['prod-db_10.0.0.1', 'prod-db_10.0.0.2', 'prod-db-10.0.0.3'])
+    directory.add(name, [name]);
+  addCoreNames(directory);
+  expect(directory.nodes).toHaveLength(3);
+});
