@@ -120,7 +120,7 @@ function createContext(timezone: string, newestMs: number): FormatContext {
 /** What has to be known of a log before its first line is read. */
 function learnFromEnd(tail: string, context: FormatContext): void {
   context.margin = marginOf(tail, context);
-  settleYear(context.margin === undefined ? tail : tail.replace(context.margin, ''), context);
+  settleYear(tail, context);
 }
 
 function reportOf(joiner: RecordJoiner, lines: number, bytes: number): FileReport {

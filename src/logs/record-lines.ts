@@ -84,7 +84,7 @@ function endOfBlock(lines: readonly Line[], start: number): number | undefined {
   const indent = openingIndent(lines[start]?.text ?? '');
   for (let at = start + 1; indent >= 0 && at < lines.length; at++) {
     const text = lines[at]?.text ?? '';
-    if (opensList(text, at - start)) return undefined;
+    if (opensList(text, lines[start + 1]?.text)) return undefined;
     if (skipSpaces(text, 0) <= indent) return closesBlock(text, indent) ? at + 1 : undefined;
   }
   return undefined;

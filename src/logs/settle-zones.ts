@@ -1,8 +1,9 @@
 import type { LogFile } from './event.ts';
 import { headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
-import { createRecordJoiner } from './formats/join-records.ts';
+import { marginOf } from './formats/margin-of.ts';
 import { settleYear } from './formats/settle-year.ts';
+import { timesIn } from './formats/times-in.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
 import { fixedZone } from './times/zones.ts';
@@ -50,21 +51,14 @@ function spanOf(file: LogFile): Span | undefined {
     depth: 0,
     continues: false,
   };
+  context.margin = marginOf(tail, context);
   settleYear(tail, context);
-  const times = [...timesIn(headOf(file), context), ...timesIn(tail.slice(tail.indexOf('\n') + 1), context)];
+  const times = [headOf(file), tail.slice(tail.indexOf('\n') + 1)].flatMap((text) =>
+    timesIn(text.split('\n'), context),
+  );
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
   return { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
-}
-
-function timesIn(text: string, context: FormatContext): number[] {
-  const times: number[] = [];
-  const joiner = createRecordJoiner(context, ({ timeMs }) => {
-    if (timeMs !== undefined) times.push(timeMs);
-  });
-  for (const [index, line] of text.split('\n').entries()) joiner.push(line, index + 1);
-  joiner.end();
-  return times;
 }
 
 /** The logs that others are compared with: those that name their zone, else the most that are of one time. */

@@ -60,7 +60,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   function push(raw: string, line: number): boolean {
     const text = trimEnd(withoutEscapes(raw));
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
-    if (block !== undefined) return pushToBlock(block, text, raw, line);
+    if (block !== undefined) return pushToBlock(block, text, raw);
     const indent = openingIndent(text);
     if (indent < 0) return pushText(text, raw, line);
     block = { indent, firstLine: line, lines: [raw] };
@@ -120,9 +120,9 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   /** Collects an object that is printed over several lines; one that is no record goes on as the lines it is made of. */
-  function pushToBlock(open: JsonBlock, text: string, raw: string, line: number): boolean {
+  function pushToBlock(open: JsonBlock, text: string, raw: string): boolean {
     open.lines.push(raw);
-    if (opensList(text, open.lines.length - 1)) {
+    if (opensList(text, open.lines[1])) {
       block = undefined;
       return !stopped;
     }
@@ -134,7 +134,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (found === undefined) return replay(open);
     if (found.length > 1) context.continues = context.isBare = false;
     for (const event of found) pushFound(event, event.raw, event.line);
-    return line >= 0 && !stopped;
+    return !stopped;
   }
 
   function replay(open: JsonBlock): boolean {

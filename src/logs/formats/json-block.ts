@@ -17,13 +17,14 @@ export interface JsonBlock {
   lines: string[];
 }
 
-/** The first member of what CloudWatch and CloudTrail answer, and the hits of Elasticsearch. */
+/** What CloudWatch and CloudTrail answer begins with its list; Elasticsearch's has it further down. */
 const FIRST_LIST = /^ {1,16}"(?:events|Records)" ?: \[$/;
+const SEARCH_ANSWER = /^ {1,16}"(?:took|_scroll_id|pit_id)" ?:/;
 const HITS = /^ {1,16}"hits" ?: \[$/;
 
-/** Whether a line, so many below the opening brace, opens a list of records that the object only carries: each is printed by itself. */
-export function opensList(text: string, offset: number): boolean {
-  return (offset === 1 && FIRST_LIST.test(text)) || HITS.test(text);
+/** Whether a line opens a list of records that an object only carries, as its first member tells: each is printed by itself. */
+export function opensList(text: string, firstMember = ''): boolean {
+  return FIRST_LIST.test(firstMember) || (HITS.test(text) && SEARCH_ANSWER.test(firstMember));
 }
 
 /** The column of the brace, where a line is nothing but the beginning of a printed object; else -1. */

@@ -1,6 +1,6 @@
 import { END_BYTES } from './file-ends.ts';
 import type { FormatContext } from './format.ts';
-import { createRecordJoiner } from './join-records.ts';
+import { timesIn } from './times-in.ts';
 
 /** `12:` and `13-` of `grep -n`; `    12<tab>` of `cat -n` and `nl`; `12→` and `12 | ` of editors. */
 const NUMBER = /^ {0,8}(\d{1,9})(?:[:\t→-]| [|│] ?|$)/;
@@ -13,7 +13,7 @@ const BETWEEN = '--';
 
 /**
  * What stands before every line at the end of a log and is no part of it: numbers that rise, or an indentation. It is a
- * margin where no fewer records have a time without it. The pattern finds it in each line of a text.
+ * margin where no fewer records have a time without it.
  */
 export function marginOf(tail: string, context: FormatContext): RegExp | undefined {
   const lines = tail
@@ -21,11 +21,12 @@ export function marginOf(tail: string, context: FormatContext): RegExp | undefin
     .split('\n')
     .slice(tail.length < END_BYTES ? 0 : 1)
     .filter((line) => line.trim() !== '' && line !== BETWEEN);
-  const found = numbersOf(lines) ?? indentOf(lines);
-  if (found === undefined) return undefined;
-  const margin = new RegExp(found, 'gm');
-  const bare = lines.map((line) => line.replace(margin, ''));
-  return countTimed(bare, context) >= Math.max(1, countTimed(lines, context)) ? margin : undefined;
+  const margin = numbersOf(lines) ?? indentOf(lines);
+  if (margin === undefined) return undefined;
+  const isMargin =
+    timesIn(lines, { ...context, margin }).length >= Math.max(1, timesIn(lines, context).length);
+  context.time.forgetLines();
+  return isMargin ? margin : undefined;
 }
 
 function numbersOf(lines: readonly string[]): RegExp | undefined {
@@ -42,15 +43,4 @@ function indentOf(lines: readonly string[]): RegExp | undefined {
   let common = INDENT.exec(lines[0] ?? '')?.[0] ?? '';
   for (const line of lines) while (!`${line} `.startsWith(common)) common = common.slice(0, -1);
   return common === '' ? undefined : new RegExp(`^${common}`);
-}
-
-function countTimed(lines: readonly string[], context: FormatContext): number {
-  let timed = 0;
-  const joiner = createRecordJoiner({ ...context }, ({ timeMs }) => {
-    if (timeMs !== undefined) timed++;
-  });
-  for (const line of lines) joiner.push(line, 0);
-  joiner.end();
-  context.time.forgetLines();
-  return timed;
 }

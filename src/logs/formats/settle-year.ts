@@ -1,7 +1,7 @@
 import { DAY_MS } from '../times/calendar.ts';
 import { END_BYTES } from './file-ends.ts';
 import type { FormatContext } from './format.ts';
-import { createRecordJoiner } from './join-records.ts';
+import { timesIn } from './times-in.ts';
 
 /** UTC+14, the zone that is farthest ahead. */
 const FARTHEST_ZONE_MS = (14 / 24) * DAY_MS;
@@ -12,14 +12,8 @@ const FARTHEST_ZONE_MS = (14 / 24) * DAY_MS;
  * the log was written last, by its own clock. Changes nothing where the end has a year.
  */
 export function settleYear(tail: string, context: FormatContext): void {
-  let newestMs = Number.NEGATIVE_INFINITY;
   const { time } = context;
-  // What is read here is the end of the log, of which the context of its beginning must not know.
-  const joiner = createRecordJoiner({ ...context }, (event) => {
-    if (event.timeMs !== undefined && event.timeMs > newestMs) newestMs = event.timeMs;
-  });
-  for (const line of tail.slice(-END_BYTES).split('\n').slice(1)) joiner.push(line, 0);
-  joiner.end();
+  const newestMs = Math.max(...timesIn(tail.slice(-END_BYTES).split('\n').slice(1), context));
   if (time.sawYearless && newestMs + DAY_MS < time.latestMs) time.setLatest(newestMs + DAY_MS, false);
   // An end without times leaves what the clocks of the world allow.
   if (newestMs === Number.NEGATIVE_INFINITY) time.setLatest(time.latestMs - DAY_MS + FARTHEST_ZONE_MS, false);

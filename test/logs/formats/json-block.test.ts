@@ -61,8 +61,8 @@ describe('objects printed over several lines', () => {
     expect(events.filter(({ timeMs }) => timeMs !== undefined).map(({ line }) => line)).toEqual([3, 11]);
   });
 
-  it('stay whole where a record has events of its own', () => {
-    const record = { time: '2024-01-15T10:30:45Z', msg: 'span ended', events: [{ name: 'retry' }] };
+  it.each(['events', 'hits'])('stay whole where a record has %s of its own', (key) => {
+    const record = { time: '2024-01-15T10:30:45Z', msg: 'span ended', [key]: [{ name: 'retry' }] };
     expect(eventsOfText(JSON.stringify(record, null, 2)).events).toMatchObject([{ message: 'span ended' }]);
   });
 
