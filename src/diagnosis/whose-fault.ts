@@ -3,7 +3,7 @@ import { groupBy } from '../statistics/group-by.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { type ClusterModel, distinct } from './hypothesis.ts';
-import { quotesStatus } from './server-error.ts';
+import { quotesServerError, quotesStatus } from './server-error.ts';
 
 // Who states a fault need not have it: callers and clients pass on what they were told.
 
@@ -24,11 +24,13 @@ export function isEcho(model: ClusterModel, seen: Observation): boolean {
   });
 }
 
-/** Of two that name each other in the same trouble, the one that said it first quotes nobody. */
+/** Of two that name each other in one trouble, the first to say it quotes nobody; at one time, the one that tells no status. */
 function saidItFirst({ input }: ClusterModel, { signal, observer }: Observation, other: Node): boolean {
   const [own] = observationsOf(input, [signal], { observer });
   const [theirs] = observationsOf(input, [signal], { observer: other });
-  return own !== undefined && theirs !== undefined && own.timeMs < theirs.timeMs;
+  if (own === undefined || theirs === undefined) return false;
+  const quotes = (seen: Observation): boolean => quotesStatus(seen) || quotesServerError(seen);
+  return own.timeMs === theirs.timeMs ? !quotes(own) || quotes(theirs) : own.timeMs < theirs.timeMs;
 }
 
 const PASSED_ON_MS = 30_000;

@@ -158,7 +158,7 @@ export class FactCollector {
     const { speaker } = this;
     const facts: Fact[] = [
       ...noProgressOf(speaker, id, set.columns),
-      ...sameBeforeOf(speaker, id, set.chain),
+      ...sameBeforeOf(speaker, id, set.chain, startMs),
     ];
     let duplicates: DuplicateFact[] = [];
     const idsOf = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);

@@ -144,21 +144,23 @@ export function sequenceHolesOf(
   return facts.slice(0, MAX_EPISODES);
 }
 
-/** Updates that overwrote each other. */
+/** Updates that overwrote each other. Where their records bear no time, they lie at `untimedMs`. */
 export function sameBeforeOf(
   speaker: string,
   templateId: number,
   chain: ValueChain | undefined,
+  untimedMs: number,
 ): SameBeforeFact[] {
   if (chain === undefined || chain.clashes < MIN_IDS || !chain.isSure()) return [];
   if (chain.unbroken < 2 * chain.clashes && chain.unbroken < MIN_SEEN) return [];
+  const isTimed = chain.firstMs <= chain.lastMs;
   return [
     {
       kind: 'same-before',
       speaker,
       templateId,
-      startMs: chain.firstMs,
-      endMs: chain.lastMs,
+      startMs: isTimed ? chain.firstMs : untimedMs,
+      endMs: isTimed ? chain.lastMs : untimedMs,
       sightings: chain.sightings.slice(0, 8),
       keyField: chain.keyField,
       beforeField: chain.beforeField,

@@ -74,8 +74,7 @@ export class ValueChain {
   /** Counts a clash that a record shows by itself. */
   protected note(event: Spot, file: string): void {
     this.clashes++;
-    this.firstMs = Math.min(this.firstMs, event.timeMs ?? this.firstMs);
-    this.lastMs = Math.max(this.lastMs, event.timeMs ?? this.lastMs);
+    this.#span(event.timeMs);
     if (this.sightings.length < 2 * MAX_SIGHTINGS) this.sightings.push(sightingOf(file, event));
   }
 
@@ -89,11 +88,15 @@ export class ValueChain {
       .slice(0, 2 * MAX_SIGHTINGS);
   }
 
+  #span(timeMs: number | undefined): void {
+    this.firstMs = Math.min(this.firstMs, timeMs ?? this.firstMs);
+    this.lastMs = Math.max(this.lastMs, timeMs ?? this.lastMs);
+  }
+
   #clash(link: Link, event: Spot, file: string): void {
     this.clashes++;
-    const timeMs = event.timeMs ?? this.firstMs;
-    this.firstMs = Math.min(this.firstMs, link.timeMs ?? timeMs);
-    this.lastMs = Math.max(this.lastMs, timeMs);
+    this.#span(link.timeMs);
+    this.#span(event.timeMs);
     if (this.sightings.length >= 2 * MAX_SIGHTINGS) return;
     const earlier = makeSighting(file, link.line, link.timeMs, link.raw);
     if (this.sightings.at(-1)?.line !== earlier.line) this.sightings.push(earlier);

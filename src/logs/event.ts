@@ -10,6 +10,8 @@ export interface LogEvent {
   level: Level | undefined;
   /** Who speaks, as the record or its envelope says (host, pod, container, instance, node.name); not yet resolved. */
   node: string | undefined;
+  /** The file or host that it was gathered from, as `grep`, `tail` or `ansible` name it in what they print. */
+  origin?: string | undefined;
   /** Logger, module, subsystem or source location. */
   component: string | undefined;
   pid: number | undefined;
@@ -54,6 +56,8 @@ export interface LogFile {
   newestFirst?: boolean;
   /** How many of its first lines stand at the end of the piece before it too: their records are passed over. */
   repeatedLines?: number;
+  /** Whether it holds its records twice, each directly after itself: the second of two is passed over. */
+  isDoubled?: boolean;
   /** Lines at which another log begins, where the file holds several, one after the other. */
   joins?: readonly number[];
   /** Zone of its times, where they name none and other logs tell it (`UTC+02:00`). */

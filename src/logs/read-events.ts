@@ -39,7 +39,8 @@ export async function readEvents(
   const context = createContext(options.timezone ?? file.timezone ?? DEFAULT_ZONE, newest);
   if (isDocument(file)) context.isDocument = true;
   learnFromEnd(tailOf(file), context);
-  const joiner = createRecordJoiner(context, withoutRepeated(putRight(onEvent, file.clockAheadMs), file));
+  const onTime = putRight(onEvent, file.clockAheadMs);
+  const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
   const newestFirst = file.newestFirst === true;
   const texts = new RecordLines(context, joiner.push, newestFirst);
   const sieve =
@@ -71,6 +72,15 @@ export async function readEvents(
 function withoutRepeated(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
   if (repeatedLines === undefined) return onEvent;
   return (event) => (event.line > repeatedLines ? onEvent(event) : undefined);
+}
+
+function withoutDoubles(onEvent: EventReceiver, { isDoubled }: LogFile): EventReceiver {
+  if (isDoubled !== true) return onEvent;
+  let single: string | undefined;
+  return (event) => {
+    single = event.raw === single ? undefined : event.raw;
+    return single === undefined ? undefined : onEvent(event);
+  };
 }
 
 function putRight(onEvent: EventReceiver, aheadMs: number | undefined): EventReceiver {

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { ipv6In } from './ipv6.ts';
+import { ipv6In, unmapped } from './ipv6.ts';
 import { matchesIn } from './matches-in.ts';
 
 /** An address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
@@ -15,7 +15,7 @@ export interface AddressMention {
  * (`1.0.0.10.in-addr.arpa`), but perhaps behind an escaped line break.
  */
 const IPV4 =
-  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?:(?:[: ]|":"|['"], )(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
+  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?:(?:[: ]|\]:|":"|['"], )(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
 
 /** `tcp://{10, 90, 1, -2}:4000`: the bytes of an address, as Tomcat's cluster writes its members. */
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;
@@ -84,7 +84,9 @@ export function isPublicAddress(host: string): boolean {
 export function hostOf(text: string): string {
   const [address] = ipv6In(text);
   if (address !== undefined) return address.host;
-  let host = text.replace(/^[a-z][a-z0-9+.-]{0,20}:\/\//i, '').replace(/["'[\]()<>]/g, '');
+  let host = unmapped(text)
+    .replace(/^[a-z][a-z0-9+.-]{0,20}:\/\//i, '')
+    .replace(/["'[\]()<>]/g, '');
   const slash = host.indexOf('/');
   if (slash === 0) host = host.slice(1);
   else if (slash > 0) host = host.slice(0, slash);

@@ -1,5 +1,5 @@
 import { type AddressMention, addressesIn, hostOf, isAddress, isNodeAddress } from './address.ts';
-import { withStandIns } from './ipv6.ts';
+import { unmapped, withStandIns } from './ipv6.ts';
 import { matchesIn } from './matches-in.ts';
 import { servedPortsIn } from './served-ports.ts';
 import { peerToldTwice } from './told-endpoints.ts';
@@ -145,7 +145,7 @@ export function newIdentityHints(): IdentityHints {
 export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): boolean {
   const before = namesKnown(hints);
   const plain = withStandIns(line);
-  if (plain === undefined) readLine(hints, line, timeMs);
+  if (plain === undefined) readLine(hints, unmapped(line), timeMs);
   else {
     const told = newIdentityHints();
     readLine(told, plain.text, timeMs);

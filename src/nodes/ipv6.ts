@@ -39,6 +39,14 @@ export function ipv6In(text: string): Ipv6Mention[] {
   });
 }
 
+/** `[::ffff:10.0.0.1]`: how a socket of both families tells an IPv4 peer (RFC 4291, 2.5.5.2). */
+const MAPPED = /\[::ffff:(\d{1,3}(?:\.\d{1,3}){3})\]|::ffff:(?=\d{1,3}\.)/gi;
+
+/** A text with each IPv4 address as itself, where it stands in the form of an IPv6 one. */
+export function unmapped(text: string): string {
+  return text.includes('::') ? text.replace(MAPPED, '$1') : text;
+}
+
 /** Reserved (RFC 1112), and so nobody's. */
 const STAND_IN = /240\.0\.1\.(\d{1,3})/g;
 

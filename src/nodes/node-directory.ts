@@ -246,7 +246,7 @@ export class NodeDirectory {
 
 /** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */
 const UPSTREAM =
-  /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:]{3,39}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
+  /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:.]{3,45}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
 /** Before an address: it is the one who asked, not the one who was asked. */
 const REQUESTER = /(?:client|remote_addr|src|source)(?:_?(?:ip|addr(?:ess)?))?"?[:=] ?"?$/i;
 /** Before a word: it names what a database holds (`database: 'shop'`, `user "shop"`), not a node that may bear the same name. */

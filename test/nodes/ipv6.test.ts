@@ -11,6 +11,7 @@ describe('IPv6 addresses', () => {
     ['+sdown sentinel fd00:1::7 26379 @ cache', 'fd00:1::7', 26379],
     ['peer 2001:DB8::1234: gone', '2001:db8::1234', undefined],
     ['[fe80::1%eth0]:179', 'fe80::1', 179],
+    ['from [::ffff:10.0.0.7]:4711', '10.0.0.7', 4711],
   ])('are found in %s', (text, host, port) => {
     expect(addressesIn(text)).toMatchObject([{ host, port }]);
   });
@@ -37,6 +38,9 @@ describe('a node that others know by its address alone', () => {
     })[0]?.culprits;
   it('is found under another spelling of it', () => {
     expect(culprits('stock', '[fd00:0:0:0:0:0:0:a]', '[fd00::a]')).toEqual(['stock']);
+  });
+  it('is found where it tells its IPv4 address in the form of IPv6', () => {
+    expect(culprits('stock', '[::ffff:10.0.0.7]', '10.0.0.7')).toEqual(['stock']);
   });
   it('is not the one at another', () => {
     expect(culprits('stock', '[fd00::b]', '[fd00::a]')).toEqual(['fd00::a']);

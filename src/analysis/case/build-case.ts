@@ -19,7 +19,7 @@ import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
-import { sourceOf } from '../reading/joined-logs.ts';
+import { sourceOf } from '../reading/source-of.ts';
 import { keptFromMs } from './kept-from.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
@@ -218,7 +218,7 @@ function collect(node: Node, speakers: readonly SpeakerScan[]): FactCollector {
 
 /** The node that wrote a record of a file. */
 export function writerOf(directory: NodeDirectory, file: LogFile, event: LogEvent): Node | undefined {
-  const source = sourceOf(file, event.line);
+  const source = sourceOf(file, event);
   return directory.ofSpeaker(`${source}\0${event.node}`) ?? directory.ofSpeaker(source);
 }
 

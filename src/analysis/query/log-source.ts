@@ -1,5 +1,6 @@
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
+import { speakerOf } from '../../logs/formats/gathered.ts';
 import { settleZones } from '../../logs/settle-zones.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { displayNames } from '../../nodes/display-names.ts';
@@ -18,7 +19,7 @@ export interface LogSource {
 /** The files of an analysis that was made before, under the names it gave its nodes. */
 export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
   const names = fileNames(analysis.files);
-  const resolve = analysis.resolveNode ?? ((file, event) => event.node ?? names.get(file.name));
+  const resolve = analysis.resolveNode ?? ((file, event) => speakerOf(event) ?? names.get(file.name));
   return {
     root: analysis.root,
     files: analysis.files,
@@ -43,7 +44,7 @@ export async function sourceOfPaths(paths: readonly string[], context: RunContex
     files,
     timezone: undefined,
     warnings,
-    nodeOf: (file, event) => event.node ?? names.get(file.name),
+    nodeOf: (file, event) => speakerOf(event) ?? names.get(file.name),
   };
 }
 

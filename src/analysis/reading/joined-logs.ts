@@ -1,4 +1,4 @@
-import type { LogEvent, LogFile } from '../../logs/event.ts';
+import type { LogEvent } from '../../logs/event.ts';
 
 /** A log that begins later than the one before it ends starts no earlier: only a clear step back tells of another. */
 const BACK_MS = 2_000;
@@ -44,8 +44,8 @@ export class JoinedLogs {
   #lastNode: string | undefined;
   #pending: { step: Step; records: number } | undefined;
 
-  see({ timeMs, line, node }: Pick<LogEvent, 'timeMs' | 'line' | 'node'>): void {
-    if (timeMs === undefined) return;
+  see({ timeMs, line, node, origin }: Pick<LogEvent, 'timeMs' | 'line' | 'node' | 'origin'>): void {
+    if (timeMs === undefined || origin !== undefined) return;
     this.#firstMs ??= timeMs;
     const stepMs = timeMs - this.#lastMs;
     const ofOne = node !== undefined && node === this.#lastNode;
@@ -98,11 +98,4 @@ export class JoinedLogs {
       Math.abs(toMs - firstMs) <= Math.max(near.ms, (fromMs - firstMs) * near.share);
     return steps.every(isAnew) ? steps.map(({ line }) => line) : [];
   }
-}
-
-/** The log that a record of a file belongs to: `app.log`, or `app(2).log` for the second one of several in it. */
-export function sourceOf({ name, source = name, joins }: LogFile, line: number): string {
-  if (joins === undefined) return source;
-  const log = 1 + joins.filter((join) => join <= line).length;
-  return source.replace(/(?=\.[^./]*$|$)/, `(${log})`);
 }

@@ -3,9 +3,11 @@ import { readEvents } from '../../logs/read-events.ts';
 import { LogScan, type ScanVocabulary } from '../../scan/log-scan.ts';
 import { TimeIndex } from '../closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../finding.ts';
+import { DoubledRecords } from './doubled-records.ts';
 import { groupRotated } from './group-rotated.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
-import { JoinedLogs, sourceOf } from './joined-logs.ts';
+import { JoinedLogs } from './joined-logs.ts';
+import { sourceOf } from './source-of.ts';
 import { TimeOrder } from './time-order.ts';
 import { withinTime } from './within-time.ts';
 
@@ -25,7 +27,7 @@ export interface Pass {
 
 /**
  * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
- * logs, or stands newest first, is read once more as what it is. `known`: which times stand where, from an earlier pass;
+ * logs, or each record twice, or stands newest first, is read once more as what it is. `known`: which times stand where, from an earlier pass;
  * lines far from the time asked for are then passed over.
  */
 export async function scanFiles(
@@ -91,6 +93,9 @@ async function scanLog(
   return scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan);
 }
 
+/** How the records of a file stand, where that is not one after the other. */
+type Arrangement = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled'>;
+
 /** What the pass over one file gave. */
 interface FilePass {
   file: LogFile;
@@ -99,7 +104,7 @@ interface FilePass {
   index: TimeIndex;
   warnings: string[];
   /** What was found out about the file that it has to be read anew for. */
-  again: Pick<LogFile, 'joins' | 'newestFirst'> | undefined;
+  again: Arrangement | undefined;
   /** Whether the time budget ended before the file did. */
   cut: boolean;
 }
@@ -110,18 +115,20 @@ async function scanFile(
   context: ScanContext,
   scan: LogScan,
 ): Promise<FilePass> {
-  const isKnown = file.joins !== undefined || file.newestFirst === true;
+  const isKnown = file.joins !== undefined || file.newestFirst === true || file.isDoubled === true;
   if (file.newestFirst === true) scan.turnedFiles.add(file.name);
-  const { repeatedLines = 0 } = file;
   const order = new TimeOrder();
   const joined = new JoinedLogs();
+  const doubled = new DoubledRecords();
   const index = new TimeIndex();
   const isWanted = context.known?.get(file)?.linesOf([{ fromMs: sinceMs, toMs: untilMs }]);
-  let source = sourceOf(file, 1);
+  let source = sourceOf(file, { line: 1 });
+  let origin: string | undefined;
   let events = 0;
   let cut = false;
   const asked = withinTime(sinceMs, untilMs, (event) => {
-    if (file.joins !== undefined) source = sourceOf(file, event.line);
+    if (file.joins !== undefined || event.origin !== origin) source = sourceOf(file, event);
+    origin = event.origin;
     scan.add(file.name, source, event);
   });
   const report = await readEvents(
@@ -134,6 +141,7 @@ async function scanFile(
       }
       order.see(event);
       joined.see(event);
+      doubled.see(event);
       index.see(event);
       asked.see(event);
       return undefined;
@@ -147,12 +155,22 @@ async function scanFile(
     },
   );
   asked.end();
-  const joins = isKnown ? [] : joined.lines();
-  const newestFirst = !isKnown && order.isNewestFirst && report.bytes <= MOST_TURNED_BYTES;
-  const again = newestFirst ? { newestFirst } : joins.length > 0 ? { joins } : undefined;
+  const again = isKnown ? undefined : arrangementOf(order, joined, doubled, report.bytes);
   const inOrder = file.joins === undefined ? order.warnings(file.name) : [tellJoins(file.name, file.joins)];
-  const repeated = repeatedLines > 0 ? [tellRepeated(file.name, repeatedLines)] : [];
-  return { file, scan, report, index, warnings: [...report.warnings, ...inOrder, ...repeated], again, cut };
+  const warnings = [...report.warnings, ...inOrder, ...tellRepeated(file)];
+  return { file, scan, report, index, warnings, again, cut };
+}
+
+function arrangementOf(
+  { isNewestFirst }: TimeOrder,
+  joined: JoinedLogs,
+  { isDoubled }: DoubledRecords,
+  bytes: number,
+): Arrangement | undefined {
+  if (isNewestFirst && bytes <= MOST_TURNED_BYTES) return { newestFirst: true, isDoubled };
+  const joins = joined.lines();
+  if (joins.length > 0) return { joins, isDoubled };
+  return isDoubled ? { isDoubled } : undefined;
 }
 
 /** A file that stands newest first is held in memory to be turned; larger ones are read as they are. */
@@ -164,8 +182,10 @@ function tellJoins(name: string, joins: readonly number[]): string {
   return `${name}: holds ${joins.length + 1} logs, one after the other (the next from line ${lines} on); each is taken for a node of its own. Separate files tell their names as well.`;
 }
 
-function tellRepeated(name: string, lines: number): string {
-  return `${name}: its first ${lines} lines end the piece before it too, and count once.`;
+function tellRepeated({ name, repeatedLines = 0, isDoubled }: LogFile): string[] {
+  const overlap = `${name}: its first ${repeatedLines} lines end the piece before it too, and count once.`;
+  const doubles = `${name}: records stand twice, as of a logger with two handlers, and count once. If the program did each thing twice, that is a fault.`;
+  return [...(repeatedLines > 0 ? [overlap] : []), ...(isDoubled === true ? [doubles] : [])];
 }
 
 /** Whether the time budget has ended. */

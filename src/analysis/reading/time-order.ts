@@ -25,17 +25,21 @@ export class TimeOrder {
   #future = 0;
   #firstFuture = 0;
   #summerTimeLine: number | undefined;
+  #origin: string | undefined;
 
   constructor(nowMs: number = Date.now()) {
     this.#latestMs = nowMs + FUTURE_MS;
   }
 
-  see({ timeMs, line }: Pick<LogEvent, 'timeMs' | 'line'>): void {
+  see({ timeMs, line, origin }: Pick<LogEvent, 'timeMs' | 'line' | 'origin'>): void {
     if (timeMs === undefined) {
       this.#untimed += 1;
       return;
     }
     if (this.#timed++ === 0) this.#first = timeMs;
+    // Each file that was gathered into this one has its own order.
+    if (origin !== this.#origin) this.#last = timeMs;
+    this.#origin = origin;
     if (timeMs < this.#last - BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
     if (isChangeOfSummerTime(this.#last, timeMs)) this.#summerTimeLine ??= line;

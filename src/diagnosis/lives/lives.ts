@@ -190,7 +190,7 @@ function endingOf(
   );
   // One of its processes may die and the node live on.
   const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);
-  if (isFatal && (!stop || panic.timeMs <= stop.timeMs)) return { ending: 'panic', endBy: panic };
+  if (isFatal && (!stop || !isAfter(panic, stop))) return { ending: 'panic', endBy: panic };
   if (failed && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: failed };
   if (stop) return { ending: 'orderly', endBy: stop };
   if (failed) return { ending: 'failed-start', endBy: failed };

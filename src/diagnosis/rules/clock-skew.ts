@@ -129,19 +129,21 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
   const leapt = forwards && backwards && forwards.endMs <= backwards.startMs;
   // A process that is restarted at both steps shortens one of them by as much as it lengthens the other.
   const offMs = forwards && backwards ? (sizeOf(forwards) + sizeOf(backwards)) / 2 : Math.abs(worstMs);
+  const startMs = leapt ? forwards.startMs : (began ?? backwards?.startMs ?? Math.min(...starts));
+  // Processes that share a log may each be put right in their turn.
+  const lastStep = backwards && facts.findLast((fact) => fact.kind === 'time-forwards');
+  const endMs = leapt
+    ? backwards.endMs
+    : began !== undefined && backwards
+      ? backwards.startMs
+      : (lastStep?.endMs ?? Math.max(...facts.map((fact) => fact.endMs)));
   return {
     pattern: 'clock-skew',
     culprits: [node],
     nodes: [node],
-    startMs: leapt ? forwards.startMs : (began ?? backwards?.startMs ?? Math.min(...starts)),
-    endMs: leapt
-      ? backwards.endMs
-      : began !== undefined && backwards
-        ? backwards.startMs
-        : forwards && backwards
-          ? // Processes that share a log may each be put right in their turn.
-            (facts.findLast((fact) => fact.kind === 'time-forwards') ?? forwards).endMs
-          : Math.max(...facts.map((fact) => fact.endMs)),
+    startMs,
+    // A clock that stepped back and was not put right shows no end.
+    endMs: endMs < startMs ? undefined : endMs,
     title: `the clock of ${node.name} was off by about ${duration(offMs)}`,
     summary: `${kinds.has('time-backwards') ? `Times in its log jump ${leapt ? 'ahead' : 'back'} by ${duration(offMs)}` : `Its times differ from the others' by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,
     proofs,

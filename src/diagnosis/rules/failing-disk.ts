@@ -1,5 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { isAfter, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 
@@ -47,7 +47,9 @@ function isSinceStart({ observer, signal, timeMs }: Observation, { input, lives 
     fromMs: stop?.endMs ?? input.startMs,
     toMs: (next?.startMs ?? timeMs) + STARTING_MS,
   };
-  return observationsOf(input, [signal], start).length > 0;
+  const [first] = observationsOf(input, [signal], start);
+  // In one second a node may fail, say goodbye and end.
+  return first !== undefined && (stop?.endBy === undefined || !isAfter(stop.endBy, first));
 }
 
 /** A process that cannot write ends so soon, if it does. */

@@ -18,7 +18,7 @@ export interface FormatContext {
   columns?: ExportColumns;
   /** Whether the file is one line of JSON with all records in it: their numbers stand for lines. */
   isDocument?: boolean;
-  /** Names that stand before each line of a node. */
+  /** Names that stand before each line of a node, or of a file. */
   labels?: Set<string>;
   /** Whether the last line had no header of its own inside a collector's envelope. */
   isBare?: boolean;
@@ -26,7 +26,7 @@ export interface FormatContext {
   selfTimed?: Set<string>;
   /** Whether what was last taken out of an envelope told no time of its own. */
   isTimedByEnvelope?: boolean;
-  /** The node whose lines follow, where the file says it of each part. */
+  /** The file or host whose lines follow, where the file says it of each part. */
   heading?: string;
   /** Whether the file's first structured record says who speaks; undefined before it. */
   isLabelled?: boolean;

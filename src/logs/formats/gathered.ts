@@ -1,17 +1,41 @@
+import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
 import { levelOfWord } from './levels.ts';
 import { unwrap } from './unwrap.ts';
 
 /** `logs/etcd-1.log:120:text`, with `-` for the lines around a match. */
 const FOUND =
-  /^([\w.@+~/-]{0,200}?[\w@+~-]\.(?:log|out|err|txt|jsonl?)(?:\.[\w-]{1,20}){0,2})([:-])(?:\d{1,9}\2)?/;
+  /^([\w.@+~/-]{0,200}?[\w@+~-]\.(?:log|out|err|txt|jsonl?)(?:\.[\w-]{1,20}){0,2})([:-])(\d{1,9}\2)?/;
+/** `/var/log/syslog:text`: any other path, which may as well be of a source file or of what a line tells of. */
+const PERHAPS_FOUND = /^([\w.@+~-]{0,100}\/[\w.@+~/-]{1,200})(:)(\d{1,9}:)?/;
 const MOST = 256;
+const MOST_PATHS = 1_000;
 
-/** Reads what `grep` found in several files: each line behind the name of its file, which tells the node. */
+/**
+ * Reads what `grep` found in several files: each line behind the name of its file. A name that is no log's by its ending
+ * shows itself as one by a record with a time directly behind it.
+ */
 export function readGrep(text: string, context: FormatContext): ReadResult {
-  const match = FOUND.exec(text.slice(0, MOST));
-  if (!match) return undefined;
-  return unwrap(text.slice(match[0].length), 'grep', { node: nodeOfPath(match[1] ?? '') }, context);
+  const head = text.slice(0, MOST);
+  const named = FOUND.exec(head);
+  const [prefix, path = '', , number = ''] = named ?? PERHAPS_FOUND.exec(head) ?? [];
+  if (prefix === undefined) return undefined;
+  const isSure = named !== null || context.labels?.has(path) === true;
+  if (!isSure && (context.depth > 0 || text.startsWith(' ', prefix.length))) return undefined;
+  const event = behindNumber(text.slice(prefix.length), number, context);
+  if (!isSure && event.timeMs === undefined) return undefined;
+  if (!isSure && (context.labels?.size ?? 0) < MOST_PATHS)
+    context.labels = (context.labels ?? new Set<string>()).add(path);
+  event.origin = path;
+  return event;
+}
+
+/** What seems the number of a line is the record's own where that has no time without it: Redis's pid, the hour of a clock. */
+function behindNumber(text: string, number: string, context: FormatContext): LogEvent {
+  const event = unwrap(text, 'grep', {}, context);
+  if (number === '' || event.timeMs !== undefined) return event;
+  const whole = unwrap(number + text, 'grep', {}, context);
+  return whole.timeMs === undefined ? unwrap(text, 'grep', {}, context) : whole;
 }
 
 /** `etcd-1 | CHANGED | rc=0 >>`, as `ansible` writes it. */
@@ -19,7 +43,7 @@ const ANSWERED = /^([\w.-]{1,120}) \| [A-Z]{4,12}!? \| rc=\d{1,3} >>$/;
 
 /** Notes whose lines follow: `tail` and `head` name a file (`==> /var/log/etcd-1.log <==`), `ansible` a host. */
 export function readHeading(text: string, context: FormatContext): boolean {
-  if (text.startsWith('==> ') && text.endsWith(' <==')) context.heading = nodeOfPath(text.slice(4, -4));
+  if (text.startsWith('==> ') && text.endsWith(' <==')) context.heading = text.slice(4, -4);
   else if (text.endsWith(' >>')) {
     const host = ANSWERED.exec(text)?.[1];
     if (host === undefined) return false;
@@ -46,6 +70,11 @@ export function readLabelled(text: string, context: FormatContext): ReadResult {
   if (event.timeMs === undefined || event.format === 'labelled') return undefined;
   context.labels = (context.labels ?? new Set<string>()).add(name);
   return event;
+}
+
+/** Who speaks in a record, as it says itself or as the name of the file that it was gathered from does. */
+export function speakerOf({ node, origin }: LogEvent): string | undefined {
+  return node ?? (origin === undefined ? undefined : nodeOfPath(origin));
 }
 
 const NO_NAME = /^(?:\d+|output|stdout|stderr|std|messages|syslog|current|main|app|server|error|access)$/i;

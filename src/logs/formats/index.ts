@@ -239,8 +239,8 @@ function readSmall(text: string, context: FormatContext): ReadResult {
     readDotnetConsole(text) ??
     readAlb(text, context) ??
     readLabelled(text, context) ??
-    readPrefixed(text, context) ??
     readGrep(text, context) ??
+    readPrefixed(text, context) ??
     readCrash(text) ??
     readLogfmtLine(text, context) ??
     readCompose(text, context) ??

@@ -152,7 +152,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     isInEnvelope = event.own !== undefined;
     const plain = isInEnvelope ? raw : withoutEscapes(raw);
     if (plain !== raw) event.own = { raw: plain, rest: undefined, lacksFields: false };
-    event.node ??= context.heading;
+    if (context.heading !== undefined) event.origin ??= context.heading;
     current = event;
     return !stopped;
   }

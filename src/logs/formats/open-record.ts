@@ -22,7 +22,8 @@ export function isSaidAgain(record: LogEvent, line: string): boolean {
 
 /** Whether a line inside an envelope can be of the speaker of the open record: an envelope that names none tells nothing of it. */
 export function isOfSpeaker(line: LogEvent, record: LogEvent): boolean {
-  return line.node === undefined || line.node === record.node;
+  const isOfFile = line.origin === undefined || line.origin === record.origin;
+  return isOfFile && (line.node === undefined || line.node === record.node);
 }
 
 /** Whether records of a format take further lines by rules of their own. */

@@ -78,7 +78,7 @@ const aws: Layout = (text) => {
 const COMBINED = /^[\d-]{1,12}(?: "[^"]{0,2000}" "[^"]{0,2000}")?/;
 const TRAEFIK = /^ \d{1,12} "([^"]{1,200})" "([^"]{1,200})" (\d{1,9})ms/;
 /** What operators of nginx add, in whatever order: servers (several where one failed), seconds, ingress-nginx's service. */
-const SERVERS = /(?<![\w.:-])([\w.-]{1,100}\w:\d{2,5})(?![\w:.])(, [\w.-])?/;
+const SERVERS = /(?<![\w.:-])((?:[\w.-]{1,100}\w|\[[\da-f:.]{3,45}\]):\d{2,5})(?![\w:.])(, [\w.[-])?/;
 /** Where no server of a group is alive, the name of the group stands in their place. */
 const GROUP = / (?:ua|upstream|upstream_addr)[=:] ?"?([a-z][\w.-]{0,100})/i;
 const SECONDS = /(?<![\w.:])\d{1,5}\.\d{3}(?![\w.])/;

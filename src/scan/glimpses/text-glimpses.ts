@@ -163,6 +163,7 @@ export class TextGlimpses<K> implements LineGlimpser {
 function canBeGlimpsed(event: LogEvent): boolean {
   return (
     event.rest === undefined &&
+    event.origin === undefined &&
     event.timeMs !== undefined &&
     !goesOnByItself(event.format) &&
     !mayTellLevelInDigits(event)

@@ -1,4 +1,5 @@
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
+import { speakerOf } from '../../logs/formats/gathered.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { TemplateMiner } from '../../templates/template-miner.ts';
@@ -64,7 +65,7 @@ export class LogRecords {
       traceId: normalId(ids.traceId),
       writtenId: ids.traceId,
       service: this.#once(serviceOf(event, file)),
-      host: event.node,
+      host: speakerOf(event),
       timeMs: event.timeMs ?? Number.NaN,
       durationMs: durationOf(fields),
       operation: operationOf(fields),
@@ -104,7 +105,7 @@ const HOLDERS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'];
 /** Who writes a record: its service where it names one, else its node, else its file. */
 export function serviceOf(event: LogEvent, file: Pick<LogFile, 'name' | 'source'>): string {
   const fields = event.fields ?? {};
-  return namedService(fields) ?? event.node ?? nameOfFile(file);
+  return namedService(fields) ?? speakerOf(event) ?? nameOfFile(file);
 }
 
 function namedService(fields: Record<string, unknown>): string | undefined {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
-import { JoinedLogs, sourceOf } from '../../../src/analysis/reading/joined-logs.ts';
+import { JoinedLogs } from '../../../src/analysis/reading/joined-logs.ts';
+import { sourceOf } from '../../../src/analysis/reading/source-of.ts';
 import { nodeCrash } from '../../diagnosis/rules/node-crash.ts';
-import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { analyseFiles } from './analyse-files.ts';
 
 /** The lines at which another log begins, of records at these seconds. */
 function joinsAt(...runs: readonly (readonly [fromS: number, toS: number])[]): number[] {
@@ -45,7 +45,7 @@ describe('a file with several logs, one after the other', () => {
 
   it('gives each log a name of its own', () => {
     const file = { path: '/a/pods.log', name: 'pods.log', bytes: 1, modifiedMs: 0, joins: [10, 20] };
-    expect([1, 9, 10, 25].map((line) => sourceOf(file, line))).toEqual([
+    expect([1, 9, 10, 25].map((line) => sourceOf(file, { line }))).toEqual([
       'pods(1).log',
       'pods(1).log',
       'pods(2).log',
@@ -55,11 +55,8 @@ describe('a file with several logs, one after the other', () => {
 
   it('is diagnosed as if each had its file, and said to be one', async () => {
     const logs = nodeCrash.fires[0]?.logs ?? {};
-    const request = { paths: ['.'], maxFindings: 10, detail: 'full' as const, maxBytes: 40_000 };
-    const analyse = async (files: Record<string, string>) =>
-      (await analyzeLogs(request, { baseFolder: temporaryFolder(files) })).analysis;
-    const apart = await analyse(logs);
-    const joined = await analyse({ 'all.log': Object.values(logs).join('') });
+    const apart = await analyseFiles(logs);
+    const joined = await analyseFiles({ 'all.log': Object.values(logs).join('') });
     expect(joined.findings[0]).toMatchObject({
       pattern: apart.findings[0]?.pattern,
       start: apart.findings[0]?.start,

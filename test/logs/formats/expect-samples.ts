@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { speakerOf } from '../../../src/logs/formats/gathered.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 
 /** A sample of a format and what its first record must tell. */
@@ -28,7 +29,11 @@ export function expectSamples(title: string, samples: readonly Sample[]): void {
       const first = found[0];
       const timeMs = first?.timeMs;
       const told = timeMs === undefined ? undefined : new Date(Math.floor(timeMs)).toISOString();
-      expect({ time: told, level: first?.level, node: first?.node }).toEqual({ time, level, node });
+      expect({ time: told, level: first?.level, node: first && speakerOf(first) }).toEqual({
+        time,
+        level,
+        node,
+      });
       if (message !== undefined) expect(first?.message).toBe(message);
       if (component !== undefined) expect(first?.component).toBe(component);
       if (events !== undefined) expect(found).toHaveLength(events);

@@ -26,6 +26,11 @@ describe('what an access log says of a request', () => {
       { service: 'shop-cart-80', upstream: '10.0.0.5:8080', durationMs: 12, failure: undefined },
     ],
     [
+      'servers under IPv6 addresses',
+      `${COMMON} 200 612 "-" "curl/8" 83 3.012 [shop-cart-80] [] [fd00::5]:80, [fd00::6]:80 0, 612 3.000, 0.012 504, 200 5cfc`,
+      { upstream: '[fd00::5]:80', failure: 'timeout' },
+    ],
+    [
       'a first server that timed out before a second answered',
       `${COMMON} 200 612 "-" "curl/8" 83 3.012 [shop-cart-80] [] 10.0.0.5:80, 10.0.0.6:80 0, 612 3.000, 0.012 504, 200 5cfc`,
       { status: 200, upstream: '10.0.0.5:80', failure: 'timeout' },

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import type { Logs } from '../../diagnosis/diagnose-logs.ts';
+import { every, redis, service } from '../../diagnosis/write-log.ts';
+import { analyseFiles } from './analyse-files.ts';
+
+const WAYS = {
+  tail: (logs: Logs) =>
+    Object.entries(logs)
+      .map(([name, text]) => `==> ${name} <==\n${text}\n`)
+      .join(''),
+  grep: (logs: Logs) =>
+    Object.entries(logs)
+      .map(([name, text]) => text.replace(/^(?=.)/gm, `${name}:`))
+      .join(''),
+};
+const work = (fromS: number, toS: number): string => every(1, fromS, toS, 'info "sold" "n":#');
+const namesIn = async (logs: Logs): Promise<string[]> =>
+  (await analyseFiles(logs)).summary.nodes.map(({ node }) => node).sort();
+
+describe.each(Object.entries(WAYS))('logs that %s has gathered', (_, gather) => {
+  it('are a node each, though their records name one service, and raise no alarm', async () => {
+    const logs = { 'web1.log': service('web')(work(30, 120)), 'web2.log': service('web')(work(0, 120)) };
+    const { summary, findings, warnings = [] } = await analyseFiles({ 'all.txt': gather(logs) });
+    expect(summary.nodes.map(({ node }) => node).sort()).toEqual(['web1', 'web2']);
+    expect([findings, warnings]).toEqual([[], []]);
+  });
+
+  it('are quoted by the lines of the file that holds them', async () => {
+    const full = every(4, 50, 90, 'M # Write error saving DB on disk: No space left on device');
+    const calm = every(5, 0, 120, 'M * DB saved on disk');
+    const text = gather({ 'cache1.log': redis(7)(calm), 'cache2.log': redis(8)(calm, full) });
+    const [first] = (await analyseFiles({ 'all.txt': text })).findings;
+    expect(first).toMatchObject({ pattern: 'disk-full', culprits: ['cache2'] });
+    expect(text.split('\n')[(first?.evidence[0]?.line ?? 0) - 1]).toContain('No space left');
+  });
+
+  it('bear the names of their machines where each gave the same paths', async () => {
+    const text = gather({ '/var/log/shop/server.log': service('shop')(work(0, 60)) });
+    expect(await namesIn({ 'oak.txt': text, 'elm.txt': text.replaceAll('sold', 'lent') })).toEqual([
+      'elm',
+      'oak',
+    ]);
+  });
+
+  it('are one node where the second is the older piece of the first, and no clock is wrong', async () => {
+    const logs = { 'web1.log': service('web')(work(60, 120)), 'web1.log.1': service('web')(work(0, 60)) };
+    const { summary, findings } = await analyseFiles({ 'all.txt': gather(logs) });
+    expect([summary.nodes.length, findings]).toEqual([1, []]);
+  });
+});
