@@ -163,7 +163,7 @@ export const system = {
 };
 
 /** Runs a command of the client against the API of one host; undefined when it fails. */
-const kubectl = (lab, command, name = 'control1') =>
+export const kubectl = (lab, command, name = 'control1') =>
   lab.ask(lab.host(name), [
     client,
     '--kubeconfig=/srv/admin.conf',

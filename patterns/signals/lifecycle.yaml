@@ -1114,6 +1114,17 @@
       - 'Exception during pool initialization'
     mosquitto:
       - 'Unable to restore persistent database'
+    glibc:
+      - 'Die Adresse wird bereits verwendet'
+      - 'Adresse déjà utilisée'
+      - 'La dirección ya se está usando'
+      - 'Endereço já em uso'
+      - 'Indirizzo già in uso'
+      - 'Adres jest już w użyciu'
+      - 'Адрес уже используется'
+      - '地址已在使用'
+      - 'アドレスは既に使用中です'
+      - '주소가 이미 사용 중입니다'
   unless:
     - 'WAL streaming'
     - 'failed to start: []'
@@ -1406,6 +1417,48 @@
       - 'job-12 exited with code 0'
       - '10:00:06 super: task exited with return code 0'
       - '10:00:06 super: worker finished'
+
+- signal: node-not-ready
+  summary: Kubernetes says of a machine that it no longer reports, or cannot run pods.
+  tone: bad
+  about: self
+  phrases:
+    kubernetes:
+      - 'status is now: NodeNotReady'
+      - '{Ready=Unknown|Ready=False} {NodeStatusUnknown|KubeletNotReady}'
+  cases:
+    says:
+      - '55s  Normal  NodeNotReady  node/worker3  Node worker3 status is now: NodeNotReady'
+      - 'Ready=Unknown NodeStatusUnknown Kubelet stopped posting node status.'
+    silent:
+      - '2m  Normal  NodeReady  node/worker3  Node worker3 status is now: NodeReady'
+      - 'Ready=True KubeletReady kubelet is posting ready status'
+
+- signal: node-cordoned
+  summary: Kubernetes gives a machine no more pods, since somebody is about to take it away.
+  tone: neutral
+  about: self
+  phrases:
+    kubernetes:
+      - '{NodeNotSchedulable|toBeDeleted/unschedulable}'
+  cases:
+    says:
+      - '4m  Normal  NodeNotSchedulable  node/worker3  Node worker3 status is now: NodeNotSchedulable'
+    silent:
+      - '4m  Normal  NodeSchedulable  node/worker3  Node worker3 status is now: NodeSchedulable'
+
+- signal: killed-by-probe
+  summary: A supervisor restarts a process because it does not answer its check as it should.
+  tone: bad
+  about: self
+  phrases:
+    kubernetes:
+      - 'failed {liveness|startup} probe, will be restarted'
+  cases:
+    says:
+      - 'Normal  Killing  12s (x3 over 70s)  kubelet  Container shop failed liveness probe, will be restarted'
+    silent:
+      - 'Warning  Unhealthy  12s  kubelet  Readiness probe failed: HTTP probe failed with statuscode: 503'
 
 - signal: schema-mismatch
   summary: A program asks its database for a table or a column that is not there, as a release does whose migration was forgotten.

@@ -176,6 +176,17 @@
       - 'spool directory space check failed'
     ray:
       - 'is over {95|96|97|98|99}% full, available space'
+    glibc:
+      - 'Auf dem Gerät ist kein Speicherplatz mehr verfügbar'
+      - 'Aucun espace disponible sur le périphérique'
+      - 'No queda espacio en el dispositivo'
+      - 'Não há espaço disponível no dispositivo'
+      - 'Spazio esaurito sul device'
+      - 'Brak miejsca na urządzeniu'
+      - 'На устройстве не осталось свободного места'
+      - '设备上没有空间'
+      - 'デバイスに空き領域がありません'
+      - '장치에 남은 공간이 없음'
   unless:
     - 'operating system error number {5|30}'
     - 'disk resource limit alarm cleared'
@@ -188,6 +199,7 @@
     - 'low disk {usage|activity}'
   cases:
     says:
+      - 'java.io.IOException: Auf dem Gerät ist kein Speicherplatz mehr verfügbar'
       - 'SMTP error from remote mail server after end of data: 452 Space shortage, please try later'
       - 'write /srv/data/member/snap/db: no space left on device'
       - 'node condition changed: &NodeCondition{Type:DiskPressure,Status:True,Reason:KubeletHasDiskPressure,}'
@@ -253,6 +265,27 @@
       - '{operating system error|operating system error number|os error} {5|30}'
     gluster:
       - 'health-check failed, going down'
+    glibc:
+      - 'Das Dateisystem ist nur lesbar'
+      - 'Système de fichiers accessible en lecture seulement'
+      - 'Sistema de ficheros de sólo lectura'
+      - 'Sistema de arquivos somente para leitura'
+      - 'File system in sola lettura'
+      - 'System plików wyłącznie do odczytu'
+      - 'Файловая система доступна только для чтения'
+      - '只读文件系统'
+      - '読み込み専用ファイルシステムです'
+      - '읽기전용 파일 시스템'
+      - 'Eingabe-/Ausgabefehler'
+      - 'Erreur d''entrée/sortie'
+      - 'Error de entrada/salida'
+      - 'Erro de entrada/saída'
+      - 'Errore di input/output'
+      - 'Błąd wejścia/wyjścia'
+      - 'Ошибка ввода/вывода'
+      - '输入/输出错误'
+      - '入力/出力エラーです'
+      - '입력/출력 오류'
   unless:
     # Sockets, terminals, lookups and file systems in user space fail with the same number.
     - '{socket|readv on|getaddrinfo|tty|pty|fuse|ssl|tls}'
@@ -576,6 +609,17 @@
     kamailio:
       - 'no more shm memory'
       - 'no more pkg memory'
+    glibc:
+      - 'Nicht genügend Hauptspeicher verfügbar'
+      - 'Ne peut allouer de la mémoire'
+      - 'No se pudo asignar memoria'
+      - 'Não foi possível alocar memória'
+      - 'Impossibile allocare memoria'
+      - 'Nie można przydzielić pamięci'
+      - 'Невозможно выделить память'
+      - '无法分配内存'
+      - 'メモリを確保できません'
+      - '메모리를 할당할 수 없습니다'
   unless:
     - 'Unable to lock JVM memory'
     - 'Userspace Out-Of-Memory (OOM) Killer'
@@ -914,6 +958,17 @@
       - 'server reached MaxClients'
     nats:
       - 'maximum subscriptions exceeded'
+    glibc:
+      - 'Zu viele offene Dateien'
+      - 'Trop de fichiers ouverts'
+      - 'Demasiados ficheros abiertos'
+      - 'Muitos arquivos abertos'
+      - 'Troppi file aperti'
+      - 'Za dużo otwartych plików'
+      - 'Слишком много открытых файлов'
+      - '打开的文件过多'
+      - 'ファイルを開きすぎです'
+      - '열린 파일이 너무 많음'
   unless:
     - 'can''t connect to TCP port <n> on'
     # An address to listen at that is not the machine's own.
@@ -934,6 +989,7 @@
     - 'no more {sessions|connections} to {close|clean|expire|drain}'
   cases:
     says:
+      - 'accept4() failed (24: Слишком много открытых файлов)'
       - '10.0.0.4:37876 - cid:16 - maximum subscriptions exceeded'
       - '10:00:04 refused: the connection limit (60) is reached'
       - '2026-11-22 16:47:12 UTC [9454] app@shop FATAL:  remaining connection slots are reserved for non-replication superuser connections'

@@ -482,6 +482,17 @@
       - 'NOPERM'
     consul:
       - 'rpc error: Permission denied'
+    glibc:
+      - 'Keine Berechtigung'
+      - 'Permission non accordée'
+      - 'Permiso denegado'
+      - 'Permissão negada'
+      - 'Permesso negato'
+      - 'Brak dostępu'
+      - 'Отказано в доступе'
+      - '权限不够'
+      - '許可がありません'
+      - '허가 거부'
   unless:
     - 'Access denied for user'
   cases:

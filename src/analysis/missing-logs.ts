@@ -1,5 +1,6 @@
 import type { Case } from '../diagnosis/case.ts';
 import { listNames } from '../diagnosis/hypothesis.ts';
+import { hasOwnLog } from '../nodes/node-directory.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import type { Finding } from './finding.ts';
 import { iso } from './iso.ts';
@@ -24,7 +25,7 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
     if (role !== 'root-cause') continue;
     for (const node of directory.nodes.filter(({ name }) => culprits.includes(name) && !warnings.has(name))) {
       const firstMs = activity.get(node)?.firstMs;
-      if (node.speakers.length === 0)
+      if (!hasOwnLog(node))
         warnings.set(
           node.name,
           `${node.name}: ${id} is put on it by what others say alone; its own log is not among the files. Give it, too: ${ONLY_IT}`,

@@ -99,6 +99,16 @@ export function caseWith(input: Case, more: readonly Observation[]): Case {
   return { ...input, observations: observations.sort(byTime) };
 }
 
+/** Whether what a node wrote up to a time was rotated away or not fetched: its silence then is none. */
+export function isKeptOnlyAfter({ activity, startMs }: Case, node: Node, timeMs: number): boolean {
+  return (activity.get(node)?.keptFromMs ?? startMs) > Math.max(startMs, timeMs);
+}
+
+/** Whether a record is what Kubernetes says of a node, not what that says itself. */
+export function isReported({ observer, speaker }: Observation): boolean {
+  return observer.reports?.includes(speaker) === true;
+}
+
 /** Where a record stands: one record may state several things. */
 export function placeOf({ file, line }: Pick<Observation, 'file' | 'line'>): string {
   return `${file}:${line}`;

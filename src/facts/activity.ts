@@ -24,6 +24,8 @@ export class Activity {
   total = 0;
   /** Records with a time. */
   timed = 0;
+  /** Records that tell no level. */
+  levelless = 0;
   warnings = 0;
   errors = 0;
 
@@ -43,6 +45,7 @@ export class Activity {
     const isError = level === 'error' || level === 'fatal';
     if (isError) this.errors++;
     else if (level === 'warn') this.warnings++;
+    else if (level === undefined) this.levelless++;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
     this.timed++;
     if (this.firstMs === undefined || timeMs < this.firstMs) this.firstMs = timeMs;
@@ -54,6 +57,7 @@ export class Activity {
   merge(other: Activity): void {
     this.total += other.total;
     this.timed += other.timed;
+    this.levelless += other.levelless;
     this.warnings += other.warnings;
     this.errors += other.errors;
     if (other.firstMs !== undefined) this.firstMs = Math.min(this.firstMs ?? other.firstMs, other.firstMs);

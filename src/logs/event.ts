@@ -58,6 +58,8 @@ export interface LogFile {
   repeatedLines?: number;
   /** Whether it holds its records twice, each directly after itself: the second of two is passed over. */
   isDoubled?: boolean;
+  /** Of a status report: what it tells of an earlier time is left out. */
+  sinceMs?: number;
   /** Lines at which another log begins, where the file holds several, one after the other. */
   joins?: readonly number[];
   /** Zone of its times, where they name none and other logs tell it (`UTC+02:00`). */

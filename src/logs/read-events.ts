@@ -9,6 +9,7 @@ import { settleYear } from './formats/settle-year.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 import { LineSieve } from './line-sieve.ts';
 import { RecordLines } from './record-lines.ts';
+import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
 
@@ -23,6 +24,8 @@ export interface ReadEventsOptions extends ReadLinesOptions {
   glimpser?: LineGlimpser;
   /** Other lines are passed over unread. */
   isWanted?: (line: number) => boolean;
+  /** Whether a status report is read as the lines that it consists of, not as what it tells. */
+  asLines?: boolean;
 }
 
 /**
@@ -42,24 +45,30 @@ export async function readEvents(
   const onTime = putRight(onEvent, file.clockAheadMs);
   const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
   const newestFirst = file.newestFirst === true;
-  const texts = new RecordLines(context, joiner.push, newestFirst);
+  const status =
+    options.asLines !== true && isStatusReport(file)
+      ? new StatusReport(file, context, joiner.add)
+      : undefined;
+  const texts = new RecordLines(context, behind(status, joiner), newestFirst);
   const sieve =
-    options.glimpser && !newestFirst && file.clockAheadMs === undefined
+    options.glimpser && status === undefined && !newestFirst && file.clockAheadMs === undefined
       ? new LineSieve(joiner, options.glimpser, context)
       : undefined;
-  const taker = options.isWanted ? passingOver(options.isWanted, sieve) : sieve;
+  const taker = options.isWanted && status === undefined ? passingOver(options.isWanted, sieve) : sieve;
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), {
     ...(context.isDocument && { maxLineBytes: MAX_DOCUMENT_BYTES }),
     ...options,
     ...(taker && { taker }),
   });
   texts.end();
+  status?.end();
   joiner.end();
   const report = reportOf(joiner, lines.lines, lines.bytes);
   return {
     ...report,
     warnings: [
       ...lines.warnings,
+      ...(status?.warnings ?? []),
       ...(context.isDocument
         ? [`${file.name}: is one line of JSON; what stands for lines counts the records in it.`]
         : []),
@@ -67,6 +76,11 @@ export async function readEvents(
     ],
     offsets: lines.offsets,
   };
+}
+
+/** Gives the joiner the lines behind the status report with which a text begins, if it does. */
+function behind(status: StatusReport | undefined, { push }: RecordJoiner): RecordJoiner['push'] {
+  return status === undefined ? push : (text, line) => status.takes(text, line) || push(text, line);
 }
 
 function withoutRepeated(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
@@ -112,10 +126,13 @@ export function eventsOfText(
   });
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
-  const texts = new RecordLines(context, joiner.push, false);
+  const isStatus = options.asLines !== true && beginsWithStatus(text);
+  const status = isStatus ? new StatusReport({ name: 'text' }, context, joiner.add) : undefined;
+  const texts = new RecordLines(context, behind(status, joiner), false);
   for (const [index, line] of lines.entries())
     texts.push(line.endsWith('\r') ? line.slice(0, -1) : line, index + 1);
   texts.end();
+  status?.end();
   joiner.end();
   const report = reportOf(joiner, lines.length, Buffer.byteLength(text));
   report.warnings = timeWarnings('text', context, options);
@@ -159,6 +176,10 @@ function timeWarnings(
   if (sawDateless)
     warnings.push(
       `${name}: times carry no date; the day was inferred from the file's last change and may be wrong.`,
+    );
+  if (context.sawAges === true)
+    warnings.push(
+      `${name}: tells ages in place of times; they were counted from the file's last change, and are wrong if it was copied since. kubectl tells times with -o yaml.`,
     );
   return warnings;
 }

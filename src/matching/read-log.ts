@@ -31,7 +31,7 @@ export function readLog(
   matcher: SignalMatcher,
   isBad: (signal: string) => boolean,
 ): LogReading {
-  const { events } = eventsOfText(withoutEscapes(text));
+  const { events } = eventsOfText(withoutEscapes(text), { asLines: true });
   const statements: Statement[] = [];
   const messages: LogReading['messages'] = [];
   const isLevelled = events.some(({ level }) => level !== undefined);

@@ -10,6 +10,8 @@ export interface Speaker {
   /** What its records call their speaker, if they do. */
   rawNode: string | undefined;
   records: number;
+  /** Whether its records are what Kubernetes says of it: its name is sure, however few they are and whatever file holds them. */
+  isSpokenFor?: boolean;
 }
 
 const GENERIC =
@@ -43,7 +45,8 @@ export function displayNames(speakers: readonly Speaker[]): Map<string, string> 
       const raw = speaker.rawNode;
       const ownRaw = raw !== undefined && rawSources.get(raw)?.size === 1 ? raw : undefined;
       const pathName = pathNames.get(source) ?? source;
-      if (group.length > 1 && raw !== undefined) names.set(speaker.key, ownRaw ?? `${raw}@${pathName}`);
+      if (speaker.isSpokenFor === true && raw !== undefined) names.set(speaker.key, raw);
+      else if (group.length > 1 && raw !== undefined) names.set(speaker.key, ownRaw ?? `${raw}@${pathName}`);
       else if (
         (GENERIC.test(pathName) || JOINED.test(pathName)) &&
         raw !== undefined &&
@@ -236,7 +239,7 @@ function stemOf(source: string): string {
   const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM, '');
   return (
     base
-      .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|gz|zst)(?=\.|$)/gi, '')
+      .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|ya?ml|gz|zst)(?=\.|$)/gi, '')
       .replace(/[._-]?(?:stdout|stderr)$/i, '')
       .replace(CONTAINER, '$1') || base
   );

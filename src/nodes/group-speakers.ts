@@ -13,7 +13,11 @@ export interface HintedSpeaker extends Speaker {
 export function groupSpeakers(
   speakers: readonly HintedSpeaker[],
 ): { lead: HintedSpeaker; members: HintedSpeaker[] }[] {
-  const bySource = groupBy(speakers, ({ source }) => source);
+  const spokenFor = speakers.filter(({ isSpokenFor }) => isSpokenFor === true);
+  const bySource = groupBy(
+    speakers.filter(({ isSpokenFor }) => isSpokenFor !== true),
+    ({ source }) => source,
+  );
   const groups: { lead: HintedSpeaker; members: HintedSpeaker[] }[] = [];
   const stems = new Set([...bySource.keys()].map(stemOf));
   for (const [source, all] of bySource) {
@@ -36,7 +40,7 @@ export function groupSpeakers(
         members: speaker === (nameless ?? lead) ? [speaker, ...rare] : [speaker],
       });
   }
-  return groups;
+  return [...groups, ...spokenFor.map((lead) => ({ lead, members: [lead] }))];
 }
 
 const MEMBER_ID = /^[0-9a-f]{8,16}$/;

@@ -12,6 +12,8 @@ export interface Node {
   service?: string;
   /** Keys of the speakers whose records are its own; none for a node that is only spoken of. */
   speakers: string[];
+  /** Those of them whose records are what Kubernetes says of it. */
+  reports?: string[];
   /** Addresses of its machine. */
   hosts: Set<string>;
   /** Ports it serves, where it says so. */
@@ -26,6 +28,11 @@ export interface Node {
   kind?: string;
   /** Whether it writes a record when a request ends and dates it when it began: its times are out of order. */
   datesByRequest?: boolean;
+}
+
+/** Whether any record is a node's own. */
+export function hasOwnLog({ speakers, reports = [] }: Node): boolean {
+  return speakers.length > reports.length;
 }
 
 /** Which names are one node: the answer of identity resolution. */

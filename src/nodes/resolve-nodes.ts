@@ -77,6 +77,7 @@ function addSpeakers(
     const list = named.flatMap(([, own]) => own);
     const keys = list.map(({ key }) => key);
     const node = directory.add(name, keys);
+    node.reports = list.flatMap(({ key, isSpokenFor }) => (isSpokenFor ? key : []));
     const pods = workloads.get(name);
     if (pods) node.podsBeganMs = pods.map(({ firstMs }) => firstMs);
     for (const pod of pods ?? []) directory.addAlias(node, pod.name.toLowerCase());

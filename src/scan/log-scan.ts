@@ -2,6 +2,7 @@ import { LONG_LOG_BYTES } from '../facts/thinning.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import type { LineGlimpser } from '../logs/line-glimpser.ts';
 import { type RequestReader, requestReaderOf } from '../logs/requests/request-reader.ts';
+import { isSaidOfNode } from '../logs/states/status-report.ts';
 import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
@@ -116,7 +117,7 @@ export class LogScan {
     }
     if (event.timeMs !== undefined) this.#clockMs = event.timeMs;
     const speaker = this.#speakers.of(file, source, event.node);
-    speaker.records++;
+    if (speaker.records++ === 0) speaker.isSpokenFor = event.node !== undefined && isSaidOfNode(event.format);
     this.#records++;
     const kind = this.#kindOf(file, speaker, event);
     const hintsLeft = hintsLeftOf(kind, speaker);

@@ -23,6 +23,8 @@ export interface SpeakerScan {
   source: string;
   rawNode: string | undefined;
   records: number;
+  /** Whether its records are what Kubernetes says of it. */
+  isSpokenFor: boolean;
   /** The file its latest record stands in. */
   file: string;
   files: Set<string>;
@@ -73,6 +75,7 @@ export function newSpeakerScan(
     source,
     rawNode: node,
     records: 0,
+    isSpokenFor: false,
     file,
     files: new Set(),
     hints: newIdentityHints(),

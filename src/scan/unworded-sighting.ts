@@ -1,6 +1,7 @@
 import type { Sighting } from '../facts/fact.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { unhandledIn } from '../logs/formats/crash.ts';
+import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { quotedOf } from './quoted-of.ts';
 import { cut, type SignalSighting } from './sighting-log.ts';
 import type { SpeakerScan } from './speaker-scan.ts';
@@ -27,8 +28,8 @@ export function tellEnd(signals: readonly string[]): boolean {
   return signals.some((signal) => ENDS.has(signal));
 }
 
-/** Formats of glog and its kin, which end the process once they have written a fatal record. */
-const FATAL_ENDS = new Set(['klog', 'cockroach']);
+/** Formats of glog and its kin, which end the process once they have written a fatal record; Kubernetes tells an end as one. */
+const FATAL_ENDS = new Set(['klog', 'cockroach', POD_STATUS]);
 
 /** So do logrus, zap and zerolog; a level that is merely `critical` ends nothing. */
 const FATAL_LEVEL = /level(?:=|":")fatal/;

@@ -39,6 +39,7 @@ import { recurringSilence } from './rules/recurring-silence.ts';
 import { refusedLogins } from './rules/refused-logins.ts';
 import { refusingNode } from './rules/refusing-node.ts';
 import { resources } from './rules/resources.ts';
+import { restartedPods } from './rules/restarted-pods.ts';
 import { restlessGroup } from './rules/restless-group.ts';
 import { resyncLoop } from './rules/resync-loop.ts';
 import { sharedStandstill } from './rules/shared-standstill.ts';
@@ -49,6 +50,8 @@ import { stillAway } from './rules/still-away.ts';
 import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
 import { unnamedLoss } from './rules/unnamed-loss.ts';
+import { unreadyMachines } from './rules/unready-machines.ts';
+import { unstartedPods } from './rules/unstarted-pods.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
 import { untimedDeaths } from './rules/untimed-deaths.ts';
 
@@ -87,6 +90,7 @@ const CASES: Record<string, RuleCases> = {
   'refused-logins': refusedLogins,
   'refusing-node': refusingNode,
   resources,
+  'restarted-pods': restartedPods,
   'restless-group': restlessGroup,
   'resync-loop': resyncLoop,
   'shared-standstill': sharedStandstill,
@@ -101,6 +105,8 @@ const CASES: Record<string, RuleCases> = {
   'unnamed-loss': unnamedLoss,
   throughput,
   'unanswered-requests': unansweredRequests,
+  'unready-machines': unreadyMachines,
+  'unstarted-pods': unstartedPods,
   'unsteady-member': unsteadyMember,
   'untimed-deaths': untimedDeaths,
 };

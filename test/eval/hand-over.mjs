@@ -1,7 +1,7 @@
 // The lab leaves a file a node, named after it; people number, turn, rename, cut and fetch twice what they hand over. Writes
 // copies of recordings in such a form, with the truth and every record unchanged, for misses.mjs to judge.
 //   Run after a build: node test/eval/hand-over.mjs WAY OUT [FOLDER...]
-import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { eventsOfText } from '../../dist/logs/read-events.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
@@ -10,7 +10,22 @@ const SETTINGS =
   '# On connection refused the client retries.\ntimeout = 30\n# No space left on device stops the server.\n';
 const NOTES = '# Incident\nWe suspect a network partition or split brain.\nOut of memory was ruled out.\n';
 
-/** The files of one node's log, by its name and text. */
+/** As the C library tells them; Go has its own, in lower case. */
+const IN_CHINESE = {
+  'Connection refused': '拒绝连接',
+  'Connection timed out': '连接超时',
+  'Connection reset by peer': '连接被对方重设',
+  'Broken pipe': '断开的管道',
+  'No route to host': '没有到主机的路由',
+  'Network is unreachable': '网络不可达',
+  'No space left on device': '设备上没有空间',
+  'Too many open files': '打开的文件过多',
+  'Read-only file system': '只读文件系统',
+  'Input/output error': '输入/输出错误',
+  'Address already in use': '地址已在使用',
+};
+
+/** The files of one node's log, by its name and text; `all.txt` takes those of all nodes. */
 const WAYS = {
   plain: (node, text) => ({ [`${node}.log`]: text }),
   'grep-n': eachLine((line, i) => `${i + 1}:${line}`),
@@ -30,11 +45,36 @@ const WAYS = {
     [`${node}.log.1`]: partOf(text, 0, 0.7),
     [`${node}.log`]: partOf(text, 0.4, 1),
   }),
+  doubled: (node, text) => ({
+    [`${node}.log`]: recordsOf(text)
+      .map((record) => record + record)
+      .join(''),
+  }),
+  /** Their fractions are nought. */
+  seconds: eachLine((line) =>
+    line.replace(/(?<=\d\d:\d\d:\d\d[.,])\d+/g, (digits) => '0'.repeat(digits.length)),
+  ),
+  mapped: eachLine((line) =>
+    line.replace(/(?<![\d.])10(?:\.\d+){3}(?!\.?\d)(?=(:\d)?)/g, (host, port) =>
+      port ? `[::ffff:${host}]` : `::ffff:${host}`,
+    ),
+  ),
+  chinese: eachLine((line) =>
+    Object.entries(IN_CHINESE).reduce((text, words) => text.replaceAll(...words), line),
+  ),
+  tail: (node, text) => ({ 'all.txt': `==> ${node}.log <==\n${text}\n` }),
+  grep: (node, text) => ({ 'all.txt': text.replace(/^(?=.*\n)/gm, `${node}.log:`) }),
   bundle: (node, text) => ({ [`${node}.log`]: text, [`${node}.conf`]: SETTINGS, 'notes.md': NOTES }),
 };
 
 function eachLine(change) {
   return (node, text) => ({ [`${node}.log`]: (text.match(/.*\n/g) ?? []).map(change).join('') });
+}
+
+function recordsOf(text) {
+  const lines = text.match(/.*\n/g) ?? [];
+  const starts = [...new Set([0, ...eventsOfText(text).events.map(({ line }) => line - 1)])];
+  return starts.map((start, i) => lines.slice(start, starts[i + 1]).join(''));
 }
 
 /** The records between two shares of a log's lines. */
@@ -55,13 +95,14 @@ for (const incident of labelledIncidents(folders)) handOver(incident, join(out, 
 /** Left out are long runs, and hosts with several logs. */
 function handOver({ logs, files, long }, target) {
   if (long || !files.every((file) => /^[\w.-]+\.log$/.test(file))) return;
+  rmSync(join(target, 'logs/all.txt'), { force: true });
   for (const file of files) {
     const { mtime } = statSync(join(logs, file));
     const handed = WAYS[way](file.replace(/\.log$/, ''), readFileSync(join(logs, file), 'utf8'));
     for (const [name, text] of Object.entries(handed)) {
       const path = join(target, 'logs', name);
       mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, text);
+      writeFileSync(path, text, { flag: name === 'all.txt' ? 'a' : 'w' });
       utimesSync(path, mtime, mtime);
     }
   }

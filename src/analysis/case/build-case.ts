@@ -106,8 +106,9 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
   const endMs = -(
     least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
   );
+  const written = writtenOf({ speakersOf, collectors });
   const activity = new Map(
-    activities.flatMap(([node, own]) =>
+    [...written].flatMap(([node, { activity: own }]) =>
       activityOf(node, own, startMs, keptFromMs(own, speakersOf.get(node) ?? [], startMs)),
     ),
   );
@@ -144,7 +145,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
     nodes: [...speakersOf.keys()],
     startMs,
     endMs,
-    onlyTrouble: isOnlyTrouble(activities.map(([, own]) => own)),
+    onlyTrouble: isOnlyTrouble([...written.values()].map((own) => own.activity)),
     observations,
     steady: () => {
       steady ??= observe(context, told.steady);
@@ -157,7 +158,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
       );
       return unworded;
     },
-    facts: stateFacts(collectors, startMs, endMs),
+    facts: stateFacts(written, startMs, endMs),
     tasks: taskLedger([...collectors.values()]),
     activity,
     templateText: (id) =>
@@ -167,11 +168,15 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
 
 const FEW_RECORDS = 10;
 
+/** A banner, or what a runtime prints, has no level and stays in a log at any. */
+const LEVELLESS_SHARE = 0.25;
+
 /** Whether there is not one record below a warning among many. */
 function isOnlyTrouble(activities: readonly Activity[]): boolean {
   const records = activities.reduce((sum, { total }) => sum + total, 0);
   const trouble = activities.reduce((sum, { warnings, errors }) => sum + warnings + errors, 0);
-  return records >= FEW_RECORDS && trouble === records;
+  const others = activities.reduce((sum, { levelless }) => sum + levelless, 0);
+  return trouble >= FEW_RECORDS && trouble + others === records && others <= records * LEVELLESS_SHARE;
 }
 
 /** Leaders that change all the time are some software's everyday (a lock, a lease), or noise. */
@@ -208,6 +213,19 @@ function ratesOf(speakers: readonly SpeakerScan[]): Map<string, TimeBins[]> {
     for (const [signal, bins] of speaker.rates) rates.set(signal, [...(rates.get(signal) ?? []), bins]);
   }
   return rates;
+}
+
+/** What each node wrote itself. That Kubernetes says something of it is no sign of life, and that it says nothing no silence. */
+function writtenOf({
+  speakersOf,
+  collectors,
+}: Pick<Reading, 'speakersOf' | 'collectors'>): Map<Node, FactCollector> {
+  return new Map(
+    [...collectors].map(([node, all]) => {
+      const own = speakersOf.get(node)?.filter(({ isSpokenFor }) => !isSpokenFor) ?? [];
+      return [node, own.length === node.speakers.length ? all : collect(node, own)];
+    }),
+  );
 }
 
 function collect(node: Node, speakers: readonly SpeakerScan[]): FactCollector {

@@ -100,9 +100,19 @@ function firstErrors({ node, last }: OwnEnd, records: readonly LogEvent[]): Proo
     errors.set(shapeOf(said), { ...quoted, timeMs: event.timeMs, node, weight });
   }
   const final = records.at(-1);
-  // Some software knows nothing graver than a warning.
-  if (errors.size > 0 || final?.level !== 'warn') return [...errors.values()];
-  return [{ file: last.file, ...quotedOf(final, 0), timeMs: final.timeMs, node, weight: AS_CRY }];
+  // Some software knows nothing graver than a warning, and some only prints a line behind its last record.
+  const printed = final?.rest?.length === 1 ? 1 : 0;
+  if (errors.size > 0 || final === undefined || (final.level !== 'warn' && printed === 0))
+    return [...errors.values()];
+  return [
+    {
+      file: last.file,
+      ...quotedOf(final, final.level === 'warn' ? 0 : printed),
+      timeMs: final.timeMs,
+      node,
+      weight: AS_CRY,
+    },
+  ];
 }
 
 /** What ends in a colon only announces the next line. */

@@ -39,6 +39,7 @@ export async function readAround(
   };
   // What stands around a line is shown as it stands there, be it newest first.
   await readEvents({ ...file, newestFirst: false }, collect, {
+    asLines: true,
     ...(source.timezone !== undefined && { timezone: source.timezone }),
     ...(context.signal && { signal: context.signal }),
     ...(start && { from: start }),

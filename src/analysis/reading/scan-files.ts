@@ -7,6 +7,7 @@ import { DoubledRecords } from './doubled-records.ts';
 import { groupRotated } from './group-rotated.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { JoinedLogs } from './joined-logs.ts';
+import { reportsLast, sinceLogsBegin } from './reports-last.ts';
 import { sourceOf } from './source-of.ts';
 import { TimeOrder } from './time-order.ts';
 import { withinTime } from './within-time.ts';
@@ -37,7 +38,7 @@ export async function scanFiles(
   words: ScanVocabulary,
   known?: Pass['indexes'],
 ): Promise<Pass> {
-  const logs = await groupRotated(files);
+  const logs = reportsLast(await groupRotated(files));
   const pass: Pass = {
     scan: new LogScan(words),
     files: logs.flat(),
@@ -57,7 +58,12 @@ export async function scanFiles(
   for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
     const newScan = (): LogScan => new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes);
-    const reads = await scanLog(pieces, request, { ...context, onBytes, known }, newScan);
+    const reads = await scanLog(
+      sinceLogsBegin(pieces, pass.scan),
+      request,
+      { ...context, onBytes, known },
+      newScan,
+    );
     for (const read of reads) {
       pass.files[index] = read.file;
       pass.reports.push(read.report);

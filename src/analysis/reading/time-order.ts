@@ -1,4 +1,5 @@
 import type { LogEvent } from '../../logs/event.ts';
+import { POD_STATUS } from '../../logs/states/pod-records.ts';
 import { isChangeOfSummerTime } from '../../logs/times/summer-time.ts';
 
 /** A record this much later than now comes from a wrong clock or a wrong zone. */
@@ -31,9 +32,14 @@ export class TimeOrder {
     this.#latestMs = nowMs + FUTURE_MS;
   }
 
-  see({ timeMs, line, origin }: Pick<LogEvent, 'timeMs' | 'line' | 'origin'>): void {
+  see({
+    timeMs,
+    line,
+    origin,
+    format,
+  }: Pick<LogEvent, 'timeMs' | 'line' | 'origin'> & { format?: string }): void {
     if (timeMs === undefined) {
-      this.#untimed += 1;
+      if (format !== POD_STATUS) this.#untimed += 1;
       return;
     }
     if (this.#timed++ === 0) this.#first = timeMs;

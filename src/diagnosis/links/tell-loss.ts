@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { routesLost } from '../absences/silent-nodes.ts';
-import type { Case } from '../case.ts';
+import { type Case, isKeptOnlyAfter } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
@@ -44,7 +44,7 @@ export function tellLoss(input: Case, loss: Loss): Told {
   if (silent.length > 0) return tellUnanswered(who, listNames(silent), what);
   if (!isMissed || cut.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
-  const hasLog = cut.some((node) => input.activity.has(node));
+  const hasLog = cut.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
     ? `${who} wrote nothing for most of that time`
     : 'no log of its own tells whether it went on running';

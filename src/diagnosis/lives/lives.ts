@@ -26,6 +26,7 @@ import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
 import { withStartAfterGoodbye } from './with-start-after-goodbye.ts';
 import { withoutJobLogs } from './without-job-logs.ts';
+import { withoutReportedStarts } from './without-reported-starts.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -60,7 +61,11 @@ export function livesOf(input: Case, node: Node): Life[] {
   const complaints = observationsAbout(input, node).filter(
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
-  const own = withoutJobLogs(withoutMereReturns(input, node), activity.lastMs - activity.firstMs, complaints);
+  const own = withoutJobLogs(
+    withoutReportedStarts(withoutMereReturns(input, node)),
+    activity.lastMs - activity.firstMs,
+    complaints,
+  );
   const wasAway = (cluster: readonly Observation[]): boolean =>
     isAfterLoss(input, node, activity, cluster) || isAfterGoodbye(own, activity, cluster);
   const worded = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));

@@ -1,5 +1,7 @@
 import type { Sighting } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { CRASH_REPORT, FIRST_LINES } from '../../scan/unworded-sighting.ts';
+import { isReported, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import type { Life } from './lives.ts';
 
@@ -28,14 +30,26 @@ export function ownEnd(model: ClusterModel, fault: Hypothesis): OwnEnd | undefin
       ? life
       : [],
   );
-  if (fault.pattern === 'crash-loop') return lastMoment(model, lives[1] ?? lives[0]);
+  if (fault.pattern === 'crash-loop')
+    return lastMoment(model, lives[1] ?? lives[0] ?? reportedLife(model, fault));
   const cried = lives.find(({ ending }) => ending === 'panic' || ending === 'failed-start');
   return fault.pattern === 'node-crash' ? lastMoment(model, cried) : undefined;
 }
 
+/** Of a loop that Kubernetes tells of, the pod's own log mostly holds one life alone: the last, if it ended when that tells. */
+function reportedLife({ input, lives }: ClusterModel, { culprits: [pod] }: Hypothesis): Life | undefined {
+  const life = pod && lives.get(pod)?.at(-1);
+  if (life === undefined) return undefined;
+  const then = { observer: life.node, fromMs: life.endMs - SAME_MS, toMs: life.endMs + LAST_WORDS_MS };
+  if (!observationsOf(input, [CRASH_REPORT], then).some(isReported)) return undefined;
+  const opening = observationsOf(input, [FIRST_LINES], { observer: life.node });
+  return { ...life, lastLine: opening.findLast((seen) => !isReported(seen)) };
+}
+
 function lastMoment({ lives }: ClusterModel, life: Life | undefined): OwnEnd | undefined {
   if (life === undefined) return undefined;
-  const { node, startBy, endBy, lastLine, startMs, endMs } = life;
+  const { node, startBy, lastLine, startMs, endMs } = life;
+  const endBy = life.endBy && !isReported(life.endBy) ? life.endBy : undefined;
   const last = endBy ?? lastLine ?? startBy;
   const cryMs = endBy?.timeMs ?? endMs;
   // Where only its cry tells of a start, what stands well before that is of the life before.

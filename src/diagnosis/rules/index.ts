@@ -36,6 +36,7 @@ import { recurringSilence } from './recurring-silence.ts';
 import { refusedLogins } from './refused-logins.ts';
 import { refusingNode } from './refusing-node.ts';
 import { resources } from './resources.ts';
+import { restartedPods } from './restarted-pods.ts';
 import { restlessGroup } from './restless-group.ts';
 import { resyncLoop } from './resync-loop.ts';
 import { sharedStandstill } from './shared-standstill.ts';
@@ -46,6 +47,8 @@ import { stillAway } from './still-away.ts';
 import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { unnamedLoss } from './unnamed-loss.ts';
+import { unreadyMachines } from './unready-machines.ts';
+import { unstartedPods } from './unstarted-pods.ts';
 import { unsteadyMember } from './unsteady-member.ts';
 import { untimedDeaths } from './untimed-deaths.ts';
 
@@ -88,6 +91,7 @@ export const RULES: readonly Rule[] = [
   refusedLogins,
   refusingNode,
   resources,
+  restartedPods,
   restlessGroup,
   resyncLoop,
   sharedStandstill,
@@ -98,6 +102,8 @@ export const RULES: readonly Rule[] = [
   throughput,
   unansweredRequests,
   unnamedLoss,
+  unreadyMachines,
+  unstartedPods,
   unsteadyMember,
   untimedDeaths,
 ];

@@ -1,5 +1,5 @@
 import { toldMs } from '../absences/told-duration.ts';
-import type { Observation } from '../case.ts';
+import { isReported, type Observation } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
 import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
@@ -147,6 +147,7 @@ const FAULTS: readonly StatedFault[] = [
     strength: [0.5, 0.85],
     title: (who, episode) => `${diesUnder(who, episode)} crashes at every start`,
     calmMs: LONGEST_BACK_OFF_MS,
+    unless: isReported,
   },
   {
     pattern: 'version-skew',

@@ -1,8 +1,8 @@
-import type { Node } from '../../nodes/node-directory.ts';
+import { hasOwnLog, type Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { goneSilent, isGoneSince } from '../absences/gone-silent.ts';
 import { refusalsOfLiving } from '../absences/refusals-of-living.ts';
-import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { isKeptOnlyAfter, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
@@ -249,18 +249,22 @@ function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesi
     ({ untimed }) => untimed,
   );
   const isLoop = failed.length >= FAILED_STARTS;
+  const startMs = about[0]?.timeMs ?? outage.startMs;
+  const lacksLastWords = isKeptOnlyAfter(model.input, node, startMs);
+  const silence = lacksLastWords ? '; its own log begins only later' : silenceOf(model, node);
   return {
     pattern: isLoop ? 'crash-loop' : 'node-crash',
     culprits: [node],
     nodes: distinct([node], witnesses),
-    startMs: about[0]?.timeMs ?? outage.startMs,
+    startMs,
     endMs: endOfTrouble(model.input, outage.edges),
     title: isLoop ? `${node.name} failed to start ${failed.length} times` : `${node.name} was down`,
     summary:
       refused.length > 0
-        ? `${listNames(witnesses)} found nothing listening at ${node.name}${silenceOf(model, node)}.`
-        : `${listNames(witnesses)} had their connections to ${node.name} closed at one blow, as when a process ends or is stopped${silenceOf(model, node)}.`,
+        ? `${listNames(witnesses)} found nothing listening at ${node.name}${silence}.`
+        : `${listNames(witnesses)} had their connections to ${node.name} closed at one blow, as when a process ends or is stopped${silence}.`,
     ...(refused.length === 0 && { undecided: true }),
+    lacksLastWords,
     proofs: [
       ...failed.slice(0, 2).map((seen) => proofOf(seen, 4)),
       ...[...refused, ...about].slice(0, 6).map((edge) => proofOf(edge.seen, 3)),
@@ -278,5 +282,5 @@ function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesi
 
 function silenceOf({ input }: ClusterModel, node: Node): string {
   if (input.activity.has(node)) return ', which wrote nothing meanwhile';
-  return `; its own log ${input.nodes.includes(node) ? 'tells no times' : 'is not among the files'}`;
+  return `; its own log ${hasOwnLog(node) ? 'tells no times' : 'is not among the files'}`;
 }

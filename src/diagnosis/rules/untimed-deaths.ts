@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { isReported, type Observation, observationsOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 
@@ -16,10 +16,11 @@ export function untimedDeaths({ input, outages }: ClusterModel): Hypothesis[] {
   // Where others miss a node that cannot start, their records tell when.
   const missed = new Set(outages.flatMap(({ edges }) => edges.map(({ subject }) => subject)));
   const reports = onePerRecord(observationsOf(input, [CRASH_REPORT, 'startup-failed'])).filter(
-    ({ observer, level, signal }) =>
-      level === 'fatal' &&
-      !input.activity.has(observer) &&
-      (signal === CRASH_REPORT || !missed.has(observer)),
+    (seen) =>
+      seen.level === 'fatal' &&
+      !input.activity.has(seen.observer) &&
+      !isReported(seen) &&
+      (seen.signal === CRASH_REPORT || !missed.has(seen.observer)),
   );
   return [...groupBy(reports, ({ observer }) => observer)].map(([node, own]) => deathsOf(node, own));
 }

@@ -1,5 +1,6 @@
 import type { LogFile } from '../event.ts';
 import { headOf } from '../formats/file-ends.ts';
+import { isStatusReport } from '../states/status-report.ts';
 
 /** Settings, notes, code and keys, by their ending or by the folder of a support bundle that they are in. */
 const OTHER =
@@ -16,7 +17,7 @@ const TIMED_SHARE = 0.25;
  * @param name its path below the folder that holds all files
  */
 export function isNoLog(file: Pick<LogFile, 'path' | 'bytes'>, name: string): boolean {
-  if (/\.log$/.test(name)) return false;
+  if (/\.log$/.test(name) || isStatusReport(file)) return false;
   const head = headOf(file);
   if (!OTHER.test(name)) return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');

@@ -18,6 +18,8 @@ export interface FormatContext {
   columns?: ExportColumns;
   /** Whether the file is one line of JSON with all records in it: their numbers stand for lines. */
   isDocument?: boolean;
+  /** Whether a time was told as an age. */
+  sawAges?: boolean;
   /** Names that stand before each line of a node, or of a file. */
   labels?: Set<string>;
   /** Whether the last line had no header of its own inside a collector's envelope. */

@@ -1,0 +1,25 @@
+import type { RuleCases } from '../describe-rule.ts';
+import { eventsOf } from './kubernetes-events.ts';
+
+// The cases are written for this test, in the words of Kubernetes.
+
+const pod = (...events: string[]) => ({ 'events.yaml': eventsOf('Pod', 'mill-0', ...events) });
+
+export const unstartedPods: RuleCases = {
+  patterns: ['crash-loop'],
+  fires: [
+    {
+      name: 'an image that cannot be had',
+      pattern: 'crash-loop',
+      culprits: ['mill-0'],
+      startS: 50,
+      logs: pod('50 Error: ErrImagePull', '90 Error: ImagePullBackOff'),
+    },
+  ],
+  quiet: [
+    {
+      name: 'an image that comes at the second try',
+      logs: pod('50 Error: ErrImagePull', '65 Started container mill'),
+    },
+  ],
+};

@@ -1,0 +1,85 @@
+// What kubectl printed of a real cluster (lab/systems/kubernetes-managed.mjs), each kind of report alone.
+
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { analyseFiles } from '../analysis/reading/analyse-files.ts';
+import { REQUEST } from '../diagnosis/diagnose-logs.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'status-'));
+const archive = fileURLToPath(new URL('../recordings/kubernetes-managed.tar.gz', import.meta.url));
+execFileSync('tar', ['-xzf', archive, '-C', folder]);
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const logsOf = (scenario: string): string => join(folder, `kubernetes-managed-${scenario}`, 'logs');
+const textOf = (scenario: string, file: string): string => readFileSync(join(logsOf(scenario), file), 'utf8');
+const analyse = async (scenario: string, file: string) =>
+  (await analyzeLogs({ ...REQUEST, paths: [file] }, { baseFolder: logsOf(scenario) })).analysis;
+
+describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
+  it.each([
+    ['memory-limit', 'memory-exhaustion', /^payments-/, 'OOMKilled'],
+    ['memory-loop', 'memory-exhaustion', /^permits-/, 'OOMKilled'],
+    ['killed', 'node-crash', /^permits-/, '137'],
+    ['wrong-port', 'crash-loop', /^gates/, /Back-?off/i],
+    ['missing-image', 'crash-loop', /^gates/, /ImagePull/],
+  ])('names the pod of %s, and quotes the line', async (scenario, pattern, pod, words) => {
+    const [first] = (await analyse(scenario, file)).findings;
+    expect(first).toMatchObject({ pattern, culprits: [expect.stringMatching(pod)] });
+    const lines = textOf(scenario, file).split('\n');
+    for (const { line, text } of first?.evidence ?? [])
+      expect(lines[line - 1]).toContain(text.replace(/…$/, ''));
+    expect(first?.evidence.map(({ text }) => text).join()).toMatch(words);
+  });
+
+  it.each(['healthy-steady', 'healthy-release'])('finds nothing in %s', async (scenario) => {
+    const { findings, warnings = [] } = await analyse(scenario, file);
+    expect(findings).toEqual([]);
+    expect(warnings).toEqual(file.endsWith('.txt') ? [expect.stringContaining('tells ages')] : []);
+  });
+});
+
+it.each([
+  ['pods.txt', 'memory-loop', /^permits-.* ends again and again/],
+  ['events.txt', 'failing-probe', /^payments-.* for its liveness probe again and again/],
+  ['events.yaml', 'worker-crash', /worker3 was not ready/],
+  ['describe-nodes.txt', 'worker-crash', /worker3 was not ready/],
+])('%s tells of %s', async (file, scenario, title) => {
+  expect((await analyse(scenario, file)).findings[0]?.title).toMatch(title);
+});
+
+describe('an end that a status has kept', () => {
+  const status = textOf('memory-limit', 'pods.yaml');
+  const diedMs = Date.parse(/finishedAt: "(.*)"/.exec(status)?.[1] ?? '');
+  const logAfter = (ms: number): string => `${new Date(diedMs + ms).toISOString()} INFO sold\n`.repeat(3);
+
+  it('counts where the logs begin soon after it', async () => {
+    const { findings } = await analyseFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
+    expect(findings[0]?.pattern).toBe('memory-exhaustion');
+  });
+  it('is left out, and said to be, where they begin hours later', async () => {
+    const { findings, warnings } = await analyseFiles({
+      'pods.yaml': status,
+      'shop.log': logAfter(7_200_000),
+    });
+    expect(findings).toEqual([]);
+    expect(warnings?.join()).toContain('ended long before the logs begin');
+  });
+});
+
+it('reads the log that follows a status in one file', async () => {
+  const log = '2026-11-20T10:00:00Z ERROR write /data/7.seg: no space left on device\n';
+  const { findings } = await analyseFiles({
+    'mill.txt': textOf('healthy-steady', 'describe-pods.txt') + log,
+  });
+  expect(findings[0]?.pattern).toBe('disk-full');
+});
+
+it('quotes the last words of a pod that ends at every start', async () => {
+  const [first] = (await analyse('wrong-port', '.')).findings;
+  expect(first?.evidence.map(({ text }) => text)).toContain("httpd: bad address 'http'");
+});
