@@ -104,7 +104,7 @@ export function isKeptOnlyAfter({ activity, startMs }: Case, node: Node, timeMs:
   return (activity.get(node)?.keptFromMs ?? startMs) > Math.max(startMs, timeMs);
 }
 
-/** Whether a record is what Kubernetes says of a node, not what that says itself. */
+/** Whether a record is what Kubernetes or Docker says of a node, not what that says itself. */
 export function isReported({ observer, speaker }: Observation): boolean {
   return observer.reports?.includes(speaker) === true;
 }

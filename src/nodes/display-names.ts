@@ -10,7 +10,7 @@ export interface Speaker {
   /** What its records call their speaker, if they do. */
   rawNode: string | undefined;
   records: number;
-  /** Whether its records are what Kubernetes says of it: its name is sure, however few they are and whatever file holds them. */
+  /** Whether its records are what Kubernetes or Docker says of it: its name is sure, however few they are and whatever file holds them. */
   isSpokenFor?: boolean;
 }
 

@@ -12,7 +12,7 @@ export interface Node {
   service?: string;
   /** Keys of the speakers whose records are its own; none for a node that is only spoken of. */
   speakers: string[];
-  /** Those of them whose records are what Kubernetes says of it. */
+  /** Those of them whose records are what Kubernetes or Docker says of it. */
   reports?: string[];
   /** Addresses of its machine. */
   hosts: Set<string>;

@@ -23,7 +23,7 @@ export interface SpeakerScan {
   source: string;
   rawNode: string | undefined;
   records: number;
-  /** Whether its records are what Kubernetes says of it. */
+  /** Whether its records are what Kubernetes or Docker says of it. */
   isSpokenFor: boolean;
   /** The file its latest record stands in. */
   file: string;

@@ -16,11 +16,12 @@ const BACKS_OFF: StatedFault = {
   calmMs: LONGEST_BACK_OFF_MS,
   place: ({ observer }) => observer,
   unless: (seen) => !isReported(seen),
-  move: (who) => `read the last lines of ${who} before it ended (kubectl logs --previous): they tell why`,
+  move: (who) =>
+    `read the last lines of ${who} before it ended (of a pod: kubectl logs --previous): they tell why`,
   title: (who) => `${who} ends again and again`,
 };
 
-/** What Kubernetes tells of containers that ended: in a loop, or once. */
+/** What Kubernetes or Docker tells of containers that ended: in a loop, or once. */
 export function restartedPods(model: ClusterModel): Hypothesis[] {
   const loops = loopsOf(model);
   const isInLoop = (end: Hypothesis): boolean =>
@@ -47,7 +48,7 @@ function endsOf({ input }: ClusterModel): Hypothesis[] {
         startMs: exit.timeMs,
         endMs: back?.timeMs,
         title: `${pod.name} ${isProbed ? 'was restarted for its liveness probe' : 'crashed'}`,
-        summary: `Kubernetes tells of ${pod.name} at ${clock(exit.timeMs)}: ${exit.text}.`,
+        summary: `The platform tells of ${pod.name} at ${clock(exit.timeMs)}: ${exit.text}.`,
         proofs: told.slice(0, 3).map((seen) => proofOf(seen, 6)),
         support: told.length,
         strength: 0.8,
@@ -65,7 +66,7 @@ function loopsOf(model: ClusterModel): Hypothesis[] {
         fromMs: found.startMs - LONGEST_BACK_OFF_MS,
         toMs: (found.endMs ?? model.input.endMs) + LONGEST_BACK_OFF_MS,
       }).filter((seen) => seen.observer === pod && isReported(seen));
-    const summary = `Kubernetes has been holding back the restarts of ${pod?.name} since ${clock(found.startMs)} or earlier.`;
+    const summary = `${pod?.name} is restarted after ever longer waits, since ${clock(found.startMs)} or earlier.`;
     const loop = { ...found, summary };
     const [outOfMemory] = told('oom-killed');
     const [probed] = told('killed-by-probe');
@@ -75,7 +76,7 @@ function loopsOf(model: ClusterModel): Hypothesis[] {
 
 function forMemory(loop: Hypothesis, killed: Observation): Hypothesis {
   const { name } = killed.observer;
-  const move = `compare the memory limit of ${name} with what it needs; \`kubectl logs --previous\` shows what it was doing`;
+  const move = `compare the memory limit of ${name} with what it needs; its last lines (of a pod: kubectl logs --previous) show what it was doing`;
   return {
     ...loop,
     pattern: 'memory-exhaustion',

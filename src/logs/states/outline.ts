@@ -14,7 +14,7 @@ const QUOTED = /^(["'])(.*)\1$/;
 const ITEM = '- ';
 
 /**
- * Reads what `kubectl` prints of objects, be it by `describe`, as YAML or as indented JSON, and keeps the line of each value.
+ * Reads what `kubectl` prints of objects, be it by `describe`, as YAML or as indented JSON (as `docker` does), and keeps the line of each value.
  * It is no parser of either language: it relies on one member a line, as these programs write them.
  */
 export class Outline {
@@ -46,7 +46,7 @@ export class Outline {
 
 /** Whether a line can be a part of an outline. */
 export function fitsOutline(text: string): boolean {
-  return /^(?:\s|$|[{}]$|- |---$)/.test(text) || MEMBER.test(text);
+  return /^(?:\s|$|[[\]{}]$|- |---$)/.test(text) || MEMBER.test(text);
 }
 
 /** The entry at the end of a path of keys. */

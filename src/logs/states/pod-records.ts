@@ -20,7 +20,7 @@ interface ContainerStatus {
 /** One that has not begun has only a reason for that. */
 export type Run = Record<'reason' | 'exitCode' | 'startedAt' | 'finishedAt', Entry | undefined>;
 
-export const POD_STATUS = 'kubernetes-status';
+export const POD_STATUS = 'container-status';
 /** Codes of a process that is done, or was told to stop (128 and SIGINT or SIGTERM). */
 const IN_ORDER = new Set(['0', '130', '143']);
 /** Reasons that say no more than the code beside them. */

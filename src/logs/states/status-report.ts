@@ -4,6 +4,7 @@ import type { FormatContext } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
 import { apiObjects } from './api-objects.ts';
 import { describedObjects } from './described-objects.ts';
+import { inspectedContainers } from './inspected-containers.ts';
 import { fitsOutline, Outline } from './outline.ts';
 import { POD_STATUS } from './pod-records.ts';
 import { POD_ROW, POD_TABLE, podTable } from './pod-table.ts';
@@ -11,20 +12,21 @@ import { POD_ROW, POD_TABLE, podTable } from './pod-table.ts';
 const DESCRIBED = /^Name: {1,40}\S{1,260}\r?\n(?:Namespace|Roles): /;
 const AS_YAML = /^apiVersion: v1\r?\n(?:items:|kind: Pod)\r?\n/;
 const AS_JSON = /^\{\r?\n(?: {1,8}"kind": "\w{1,60}",\r?\n)? {1,8}"apiVersion": "v1",/;
+const INSPECTED = /^\[\r?\n {1,8}\{\r?\n {1,16}"Id": "[0-9a-f]{64}",\r?\n {1,16}"Created"/;
 /** It is held in memory as a whole. */
 const MOST_BYTES = 64 * 2 ** 20;
 
-/** Whether a file begins with what `kubectl` prints of objects. That is no log, and tells what no log does: why a container ended. */
+/** Whether a file begins with what `kubectl` or `docker inspect` print of objects. That is no log, and tells what no log does: why a container ended. */
 export function isStatusReport(file: Pick<LogFile, 'path' | 'bytes'>): boolean {
   return file.bytes <= MOST_BYTES && beginsWithStatus(headOf(file));
 }
 
 /** The same of a text. */
 export function beginsWithStatus(text: string): boolean {
-  return [DESCRIBED, AS_YAML, AS_JSON, POD_TABLE].some((begins) => begins.test(text));
+  return [DESCRIBED, AS_YAML, AS_JSON, POD_TABLE, INSPECTED].some((begins) => begins.test(text));
 }
 
-/** Whether records of a format are not their node's own, but what Kubernetes says of it. */
+/** Whether records of a format are not their node's own, but what Kubernetes or Docker says of it. */
 export function isSaidOfNode(format: string): boolean {
   return format === POD_STATUS || format === KUBERNETES_EVENT;
 }
@@ -60,7 +62,9 @@ export class StatusReport {
     const root = this.#outline?.root;
     if (root === undefined) return;
     this.#outline = undefined;
-    const records = [describedObjects, apiObjects, podTable].flatMap((read) => read(root, this.#context));
+    const records = [describedObjects, apiObjects, podTable, inspectedContainers].flatMap((read) =>
+      read(root, this.#context),
+    );
     const { name, sinceMs = 0 } = this.#file;
     const recent = records.filter(({ timeMs = sinceMs }) => timeMs >= sinceMs);
     for (const record of recent.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0))) this.#onRecord(record);

@@ -1,4 +1,4 @@
-// What kubectl printed of a real cluster (lab/systems/kubernetes-managed.mjs), each kind of report alone.
+// What kubectl and docker printed of real containers (kubernetes-managed and docker-host in the lab), each kind of report alone.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -11,8 +11,13 @@ import { analyseFiles } from '../analysis/reading/analyse-files.ts';
 import { REQUEST } from '../diagnosis/diagnose-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
-const archive = fileURLToPath(new URL('../recordings/kubernetes-managed.tar.gz', import.meta.url));
-execFileSync('tar', ['-xzf', archive, '-C', folder]);
+for (const system of ['kubernetes-managed', 'docker-host'])
+  execFileSync('tar', [
+    '-xzf',
+    fileURLToPath(new URL(`../recordings/${system}.tar.gz`, import.meta.url)),
+    '-C',
+    folder,
+  ]);
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const logsOf = (scenario: string): string => join(folder, `kubernetes-managed-${scenario}`, 'logs');
@@ -82,4 +87,14 @@ it('reads the log that follows a status in one file', async () => {
 it('quotes the last words of a pod that ends at every start', async () => {
   const [first] = (await analyse('wrong-port', '.')).findings;
   expect(first?.evidence.map(({ text }) => text)).toContain("httpd: bad address 'http'");
+});
+
+it.each([
+  ['memory-limit', ['memory-exhaustion on payments']],
+  ['wrong-port', ['crash-loop on gates']],
+  ['healthy-restart', []],
+])('docker inspect tells of %s', async (scenario, expected) => {
+  const baseFolder = join(folder, `docker-host-${scenario}`, 'logs');
+  const { findings } = (await analyzeLogs({ ...REQUEST, paths: ['inspect.json'] }, { baseFolder })).analysis;
+  expect(findings.slice(0, 1).map(({ pattern, culprits }) => `${pattern} on ${culprits}`)).toEqual(expected);
 });
