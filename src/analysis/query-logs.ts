@@ -180,6 +180,7 @@ async function scanFiles(
       return late ? false : undefined;
     };
     const report = await readEvents(file, onEvent, {
+      asLines: isOfTextAlone(request),
       ...(source.timezone !== undefined && { timezone: source.timezone }),
       ...(context.signal && { signal: context.signal }),
       onBytes: (bytes) => {
@@ -195,6 +196,11 @@ async function scanFiles(
     }
   }
   return { warnings: groupWarnings(noted) };
+}
+
+/** Who looks for a text means every line of a status report, not only those that tell of an event. */
+function isOfTextAlone({ text, nodes, levels, sinceMs, untilMs }: RecordFilters): boolean {
+  return text !== undefined && [nodes, levels, sinceMs, untilMs].every((filter) => filter === undefined);
 }
 
 /** How far the scan came, and the call that reads the rest. */

@@ -37,6 +37,11 @@ interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
   lacksFields: boolean;
 }
 
+/** What two records have in common that are one, written twice. The lines of a printed object may be alike at other times. */
+export function sameness({ timeMs, raw }: Pick<LogEvent, 'timeMs' | 'raw'>): string {
+  return `${timeMs} ${raw}`;
+}
+
 /** Line number of a physical line of a record: 0 for the first. */
 export function lineIn({ line, isTurned }: LogEvent, offset: number): number {
   return isTurned === true ? line - offset : line + offset;

@@ -1,4 +1,4 @@
-import type { EventReceiver, FileReport, LogEvent, LogFile } from './event.ts';
+import { type EventReceiver, type FileReport, type LogEvent, type LogFile, sameness } from './event.ts';
 import type { LineTaker } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { headOf, tailOf } from './formats/file-ends.ts';
@@ -92,7 +92,8 @@ function withoutDoubles(onEvent: EventReceiver, { isDoubled }: LogFile): EventRe
   if (isDoubled !== true) return onEvent;
   let single: string | undefined;
   return (event) => {
-    single = event.raw === single ? undefined : event.raw;
+    const record = sameness(event);
+    single = record === single ? undefined : record;
     return single === undefined ? undefined : onEvent(event);
   };
 }

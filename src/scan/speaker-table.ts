@@ -1,6 +1,6 @@
 import { newSpeakerScan, type SpeakerScan } from './speaker-scan.ts';
 
-/** Further nodes of a file are taken for the file itself. */
+/** Further nodes of a file, and further logs that were gathered into it, are taken for the file itself. */
 const MAX_SPEAKERS = 2_000;
 
 /** The speakers of a pass. Those of one file take turns, so that the last file's are found without making a key. */
@@ -44,8 +44,8 @@ export class SpeakerTable {
   #open(file: string, source: string, node: string | undefined): SpeakerScan {
     const key = node === undefined ? source : `${source}\0${node}`;
     let speaker = this.byKey.get(key);
-    if (speaker === undefined && node !== undefined && this.byKey.size >= MAX_SPEAKERS)
-      return this.#open(file, source, undefined);
+    if (speaker === undefined && key !== file && this.byKey.size >= MAX_SPEAKERS)
+      return this.#open(file, node === undefined ? file : source, undefined);
     if (speaker === undefined) {
       speaker = newSpeakerScan(key, file, source, node, this.#isLong);
       this.byKey.set(key, speaker);

@@ -35,6 +35,30 @@ describe('a log that begins late', () => {
   it('tells of none where nobody did', () => expect(withStartAt80('')).toEqual([]));
 });
 
+describe('a node that refused its callers', () => {
+  const summaryWith = (own: string): string | undefined => {
+    const caller = (name: string): string =>
+      service(name)(
+        every(1, 0, 200, 'info "sold" "n":#'),
+        every(0.5, 50, 56, 'error "dial stock1:80: connection refused"'),
+      );
+    const logs = {
+      'shop1.log': caller('shop1'),
+      'shop2.log': caller('shop2'),
+      'stock1.log': service('stock1')(own),
+    };
+    return diagnoseLogs(logs)[0]?.summary;
+  };
+
+  it('is not said to have written nothing where its log begins later', () =>
+    expect(summaryWith(every(1, 57, 200, 'info "counted" "n":#'))).toContain(
+      'its own log begins only later',
+    ));
+
+  it('is said to where its log covers that time', () =>
+    expect(summaryWith('0 info "counted"\n57 info "weighed"')).toContain('wrote nothing meanwhile'));
+});
+
 describe('the last record before a start', () => {
   const endingAfter = (last: string): string | undefined => {
     const log = service('shop')(

@@ -15,13 +15,13 @@ describe('logs of which someone kept the warnings and errors alone', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   /** The analysis of a recording's lines that match. */
-  async function analyse(recording: string, kept: RegExp) {
+  async function analyse(recording: string, kept: RegExp, banner = '') {
     const logs = fileURLToPath(new URL(`${recording}/logs`, import.meta.url));
     const out = mkdtempSync(join(folder, 'case-'));
     mkdirSync(out, { recursive: true });
     for (const file of readdirSync(logs)) {
       const lines = readFileSync(join(logs, file), 'utf8').split('\n');
-      writeFileSync(join(out, file), `${lines.filter((line) => kept.test(line)).join('\n')}\n`);
+      writeFileSync(join(out, file), `${banner}${lines.filter((line) => kept.test(line)).join('\n')}\n`);
     }
     const request = { paths: [out], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
     return (await analyzeLogs(request, { baseFolder: tmpdir() })).analysis;
@@ -32,6 +32,11 @@ describe('logs of which someone kept the warnings and errors alone', () => {
   it('raise no alarm over a planned restart, and say what is missing', async () => {
     const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE);
     expect(findings.filter(isGrave)).toEqual([]);
+    expect(warnings?.join()).toContain('warnings and errors alone');
+  });
+
+  it('are known as such behind a banner that has no level', async () => {
+    const { warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE, 'Welcome to the store\n');
     expect(warnings?.join()).toContain('warnings and errors alone');
   });
 

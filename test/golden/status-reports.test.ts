@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { queryLogs } from '../../src/analysis/query-logs.ts';
 import { analyseFiles } from '../analysis/reading/analyse-files.ts';
 import { REQUEST } from '../diagnosis/diagnose-logs.ts';
 
@@ -97,4 +98,15 @@ it.each([
   const baseFolder = join(folder, `docker-host-${scenario}`, 'logs');
   const { findings } = (await analyzeLogs({ ...REQUEST, paths: ['inspect.json'] }, { baseFolder })).analysis;
   expect(findings.slice(0, 1).map(({ pattern, culprits }) => `${pattern} on ${culprits}`)).toEqual(expected);
+});
+
+it('finds any line of a status by its text', async () => {
+  const request = {
+    from: { paths: ['describe-pods.txt'] },
+    text: 'QoS Class',
+    limit: 50,
+    maxBytes: 16_384,
+    call: {},
+  };
+  expect((await queryLogs(request, { baseFolder: logsOf('killed') })).total).toBe(6);
 });

@@ -37,8 +37,8 @@ export async function readAround(
     }
     return undefined;
   };
-  // What stands around a line is shown as it stands there, be it newest first.
-  await readEvents({ ...file, newestFirst: false }, collect, {
+  // What stands around a line is shown as it stands there, be it newest first or twice.
+  await readEvents({ ...file, newestFirst: false, isDoubled: false }, collect, {
     asLines: true,
     ...(source.timezone !== undefined && { timezone: source.timezone }),
     ...(context.signal && { signal: context.signal }),

@@ -1,4 +1,4 @@
-import type { LogEvent } from '../../logs/event.ts';
+import { type LogEvent, sameness } from '../../logs/event.ts';
 
 /** So many records from the top of a file decide. */
 const LOOKED_AT = 400;
@@ -11,20 +11,24 @@ const LEAST_PAIRS = 5;
 export class DoubledRecords {
   #records = 0;
   #last = '';
+  /** Records that share a line are no copies of each other. */
+  #line = 0;
   /** How often the last record has come in a row. */
   #times = 0;
   #even = 0;
   #odd = 0;
 
-  see(event: Pick<LogEvent, 'raw' | 'timeMs'>): void {
-    if (this.#records >= LOOKED_AT || event.timeMs === undefined) return;
+  see(event: Pick<LogEvent, 'raw' | 'timeMs' | 'line'>): void {
+    if (this.#records >= LOOKED_AT || event.timeMs === undefined || event.line === this.#line) return;
     this.#records++;
-    if (event.raw !== this.#last && this.#times > 0) {
+    this.#line = event.line;
+    const record = sameness(event);
+    if (record !== this.#last && this.#times > 0) {
       if (this.#times % 2 === 0) this.#even++;
       else this.#odd++;
       this.#times = 0;
     }
-    this.#last = event.raw;
+    this.#last = record;
     this.#times++;
   }
 

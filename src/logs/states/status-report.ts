@@ -6,7 +6,7 @@ import { apiObjects } from './api-objects.ts';
 import { describedObjects } from './described-objects.ts';
 import { inspectedContainers } from './inspected-containers.ts';
 import { fitsOutline, Outline } from './outline.ts';
-import { POD_STATUS } from './pod-records.ts';
+import { POD_STATUS, toldAt } from './pod-records.ts';
 import { POD_ROW, POD_TABLE, podTable } from './pod-table.ts';
 
 const DESCRIBED = /^Name: {1,40}\S{1,260}\r?\n(?:Namespace|Roles): /;
@@ -68,6 +68,9 @@ export class StatusReport {
     const { name, sinceMs = 0 } = this.#file;
     const recent = records.filter(({ timeMs = sinceMs }) => timeMs >= sinceMs);
     for (const record of recent.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0))) this.#onRecord(record);
+    const [top] = root.entries;
+    if (records.length === 0 && top)
+      this.#onRecord(toldAt(top, 'a status in which no container has ended or waits', {}));
     if (records.some(({ level, timeMs = sinceMs }) => level === 'fatal' && timeMs < sinceMs))
       this.warnings.push(
         `${name}: tells of containers that ended long before the logs begin; give it alone to see those.`,

@@ -32,3 +32,14 @@ describe('records that stand twice', () => {
     expect((await analyseFiles({ 'shop.log': text })).summary.events).toBe(events);
   });
 });
+
+it('does not take the first and the last time of an event for a record that stands twice', async () => {
+  const rows = Array.from(
+    { length: 9 },
+    (_, i) => `  Normal  Pulled  ${20 - 2 * i}m (x2 over ${21 - 2 * i}m)  kubelet  image ${i}\n`,
+  );
+  const { summary } = await analyseFiles({
+    'pod.txt': `Name:  mill\nNamespace:  shop\nEvents:\n${rows.join('')}`,
+  });
+  expect(summary.events).toBe(18);
+});

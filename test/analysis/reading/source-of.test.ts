@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Logs } from '../../diagnosis/diagnose-logs.ts';
+import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { LogScan } from '../../../src/scan/log-scan.ts';
+import { type Logs, realVocabulary } from '../../diagnosis/diagnose-logs.ts';
 import { every, redis, service } from '../../diagnosis/write-log.ts';
 import { analyseFiles } from './analyse-files.ts';
 
@@ -47,4 +49,13 @@ describe.each(Object.entries(WAYS))('logs that %s has gathered', (_, gather) => 
     const { summary, findings } = await analyseFiles({ 'all.txt': gather(logs) });
     expect([summary.nodes.length, findings]).toEqual([1, []]);
   });
+});
+
+it('makes no node of each of thousands of names before the lines of a file', () => {
+  const text = Array.from({ length: 2_100 }, (_, i) => `job${i}.log:2026-11-20T10:00:00Z INFO done\n`).join(
+    '',
+  );
+  const scan = new LogScan(realVocabulary());
+  for (const event of eventsOfText(text).events) scan.add('all.txt', `all/${event.origin}`, event);
+  expect(scan.speakers.size).toBe(2_001);
 });
