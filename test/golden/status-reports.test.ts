@@ -110,3 +110,12 @@ it('finds any line of a status by its text', async () => {
   };
   expect((await queryLogs(request, { baseFolder: logsOf('killed') })).total).toBe(6);
 });
+
+it('names the one pod in trouble among thousands', async () => {
+  const rows = Array.from(
+    { length: 2_100 },
+    (_, i) => `shop-${i}  1/1  Running  0  2d  10.244.${i >> 8}.${i & 255}\n`,
+  );
+  const table = `NAME  READY  STATUS  RESTARTS  AGE  IP\n${rows.join('')}mill-0  0/1  CrashLoopBackOff  5 (9s ago)  2d  10.244.9.9\n`;
+  expect((await analyseFiles({ 'pods.txt': table })).findings[0]?.culprits).toEqual(['mill-0']);
+});

@@ -2,6 +2,7 @@ import type { LogEvent, LogFile } from '../event.ts';
 import { headOf } from '../formats/file-ends.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
+import { isProblem } from '../is-problem.ts';
 import { apiObjects } from './api-objects.ts';
 import { describedObjects } from './described-objects.ts';
 import { inspectedContainers } from './inspected-containers.ts';
@@ -67,7 +68,7 @@ export class StatusReport {
     );
     const { name, sinceMs = 0 } = this.#file;
     const recent = records.filter(({ timeMs = sinceMs }) => timeMs >= sinceMs);
-    for (const record of recent.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0))) this.#onRecord(record);
+    for (const record of inOrder(recent)) this.#onRecord(record);
     const [top] = root.entries;
     if (records.length === 0 && top)
       this.#onRecord(toldAt(top, 'a status in which no container has ended or waits', {}));
@@ -76,4 +77,11 @@ export class StatusReport {
         `${name}: tells of containers that ended long before the logs begin; give it alone to see those.`,
       );
   }
+}
+
+/** By time, those without one first; of these first what is said of pods in trouble, since only so many names are told apart. */
+function inOrder(records: readonly LogEvent[]): LogEvent[] {
+  const troubled = new Set(records.flatMap(({ level, node }) => (isProblem(level) ? node : [])));
+  const placeOf = ({ timeMs, node }: LogEvent): number => timeMs ?? (troubled.has(node) ? -1 : 0);
+  return records.toSorted((a, b) => placeOf(a) - placeOf(b));
 }
