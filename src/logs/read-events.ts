@@ -46,10 +46,8 @@ export async function readEvents(
   const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
   const newestFirst = file.newestFirst === true;
   const status =
-    options.asLines !== true && isStatusReport(file)
-      ? new StatusReport(file, context, joiner.add)
-      : undefined;
-  const texts = new RecordLines(context, behind(status, joiner), newestFirst);
+    options.asLines !== true && isStatusReport(file) ? new StatusReport(file, context, joiner) : undefined;
+  const texts = new RecordLines(context, (status ?? joiner).push, newestFirst);
   const sieve =
     options.glimpser && status === undefined && !newestFirst && file.clockAheadMs === undefined
       ? new LineSieve(joiner, options.glimpser, context)
@@ -76,11 +74,6 @@ export async function readEvents(
     ],
     offsets: lines.offsets,
   };
-}
-
-/** Gives the joiner the lines behind the status report with which a text begins, if it does. */
-function behind(status: StatusReport | undefined, { push }: RecordJoiner): RecordJoiner['push'] {
-  return status === undefined ? push : (text, line) => status.takes(text, line) || push(text, line);
 }
 
 function withoutRepeated(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
@@ -128,8 +121,8 @@ export function eventsOfText(
   const lines = text.split('\n');
   if (lines.at(-1) === '') lines.pop();
   const isStatus = options.asLines !== true && beginsWithStatus(text);
-  const status = isStatus ? new StatusReport({ name: 'text' }, context, joiner.add) : undefined;
-  const texts = new RecordLines(context, behind(status, joiner), false);
+  const status = isStatus ? new StatusReport({ name: 'text' }, context, joiner) : undefined;
+  const texts = new RecordLines(context, (status ?? joiner).push, false);
   for (const [index, line] of lines.entries())
     texts.push(line.endsWith('\r') ? line.slice(0, -1) : line, index + 1);
   texts.end();

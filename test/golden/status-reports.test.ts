@@ -119,3 +119,14 @@ it('names the one pod in trouble among thousands', async () => {
   const table = `NAME  READY  STATUS  RESTARTS  AGE  IP\n${rows.join('')}mill-0  0/1  CrashLoopBackOff  5 (9s ago)  2d  10.244.9.9\n`;
   expect((await analyseFiles({ 'pods.txt': table })).findings[0]?.culprits).toEqual(['mill-0']);
 });
+
+it('reads on behind the last words of a container, which describe prints at the margin', async () => {
+  const words =
+    '      Message:      starting\n2026-11-20T10:00:00Z INFO making the report\n\tat Report.make\n\n';
+  const text = textOf('memory-limit', 'describe-pods.txt').replace(/(?<=OOMKilled\n)/, words);
+  const [first] = (await analyseFiles({ 'pods.txt': text })).findings;
+  expect(first).toMatchObject({
+    pattern: 'memory-exhaustion',
+    culprits: [expect.stringMatching(/^payments-/)],
+  });
+});

@@ -1,12 +1,13 @@
 import type { LogEvent, LogFile } from '../event.ts';
 import { headOf } from '../formats/file-ends.ts';
 import type { FormatContext } from '../formats/format.ts';
+import type { RecordJoiner } from '../formats/join-records.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
 import { isProblem } from '../is-problem.ts';
 import { apiObjects } from './api-objects.ts';
 import { describedObjects } from './described-objects.ts';
 import { inspectedContainers } from './inspected-containers.ts';
-import { fitsOutline, Outline } from './outline.ts';
+import { type Entry, fitsOutline, Outline } from './outline.ts';
 import { POD_STATUS, toldAt } from './pod-records.ts';
 import { POD_ROW, POD_TABLE, podTable } from './pod-table.ts';
 
@@ -34,44 +35,58 @@ export function isSaidOfNode(format: string): boolean {
 
 type Reported = Pick<LogFile, 'name' | 'sinceMs'>;
 
-/** Takes the lines of a status report from the top of a file, and gives its records, in order of time, where it ends. */
+/** `describe` prints a message of several lines as it is, at the margin; one of these follows it. */
+const BEHIND_MESSAGE = /^(?: {2,12}(?:Exit Code:|Normal|Warning)|Name:) {2}/;
+/** A container's last words have at most 80 lines. */
+const MESSAGE_LINES = 200;
+
+/** Takes the lines of a file that begins with a status report: gives its records, and hands on the lines of logs behind it. */
 export class StatusReport {
   readonly #context: FormatContext;
   readonly #file: Reported;
-  readonly #onRecord: (event: LogEvent) => void;
+  readonly #joiner: Pick<RecordJoiner, 'add' | 'push'>;
   #outline: Outline | undefined = new Outline();
+  /** Lines that are no part of an outline: a message within the report, or the beginning of a log. */
+  #held: [text: string, line: number][] = [];
   /** What was left out; known at its end. */
   readonly warnings: string[] = [];
 
-  constructor(file: Reported, context: FormatContext, onRecord: (event: LogEvent) => void) {
+  constructor(file: Reported, context: FormatContext, joiner: Pick<RecordJoiner, 'add' | 'push'>) {
     this.#file = file;
     this.#context = context;
-    this.#onRecord = onRecord;
+    this.#joiner = joiner;
   }
 
-  /** False for a line behind the report: logs may follow it. */
-  takes(text: string, line: number): boolean {
-    const outline = this.#outline;
-    if (outline === undefined) return false;
-    const fits = fitsOutline(text) || POD_TABLE.test(text) || POD_ROW.test(text);
-    if (fits) outline.push(text, line);
-    else this.end();
-    return fits;
-  }
+  /** Takes the next line; false when no more are wanted. */
+  readonly push = (text: string, line: number): boolean => {
+    if (this.#outline === undefined) return this.#joiner.push(text, line);
+    const fits =
+      this.#held.length > 0
+        ? BEHIND_MESSAGE.test(text)
+        : fitsOutline(text) || POD_TABLE.test(text) || POD_ROW.test(text);
+    if (fits) {
+      this.#held = [];
+      this.#outline.push(text, line);
+    } else if (this.#held.push([text, line]) > MESSAGE_LINES) this.end();
+    return true;
+  };
 
   end(): void {
-    const root = this.#outline?.root;
-    if (root === undefined) return;
+    if (this.#outline !== undefined) this.#tell(this.#outline.root);
     this.#outline = undefined;
+    for (const [text, line] of this.#held.splice(0)) this.#joiner.push(text, line);
+  }
+
+  #tell(root: Entry): void {
     const records = [describedObjects, apiObjects, podTable, inspectedContainers].flatMap((read) =>
       read(root, this.#context),
     );
     const { name, sinceMs = 0 } = this.#file;
     const recent = records.filter(({ timeMs = sinceMs }) => timeMs >= sinceMs);
-    for (const record of inOrder(recent)) this.#onRecord(record);
+    for (const record of inOrder(recent)) this.#joiner.add(record);
     const [top] = root.entries;
     if (records.length === 0 && top)
-      this.#onRecord(toldAt(top, 'a status in which no container has ended or waits', {}));
+      this.#joiner.add(toldAt(top, 'a status in which no container has ended or waits', {}));
     if (records.some(({ level, timeMs = sinceMs }) => level === 'fatal' && timeMs < sinceMs))
       this.warnings.push(
         `${name}: tells of containers that ended long before the logs begin; give it alone to see those.`,
