@@ -11,7 +11,9 @@ export function unstartedPods({ input }: ClusterModel): Hypothesis[] {
     if (first === undefined || last === undefined) return [];
     // A status without a time tells of the present.
     const later = observationsOf(input, ['process-started'], { observer: pod, fromMs: last.timeMs });
-    if (later.length > 0 && own.every(({ untimed }) => !untimed)) return [];
+    // Of events people often fetch the warnings alone.
+    const hasRun = later.length > 0 || (input.activity.get(pod)?.lastMs ?? 0) > last.timeMs;
+    if (hasRun && own.every(({ untimed }) => !untimed)) return [];
     const move = `mend what the events of ${pod.name} name (kubectl describe pod), or undo the last release`;
     return {
       pattern: 'crash-loop',
@@ -20,7 +22,7 @@ export function unstartedPods({ input }: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: undefined,
       title: `${pod.name} cannot be started`,
-      summary: `Kubernetes tries again and again to start a container of ${pod.name}: its program never ran, and so wrote no log.`,
+      summary: `Kubernetes tries again and again to start a container of ${pod.name}: it fails before the program runs, so the program's log does not tell why.`,
       firstMove: { lasting: move, over: move },
       proofs: [first, ...own.filter((seen) => seen !== first).slice(-2)].map((seen) => proofOf(seen, 6)),
       support: own.length,

@@ -1,4 +1,5 @@
 import type { RuleCases } from '../describe-rule.ts';
+import { every, service } from '../write-log.ts';
 import { eventsOf } from './kubernetes-events.ts';
 
 // The cases are written for this test, in the words of Kubernetes.
@@ -17,6 +18,13 @@ export const unstartedPods: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'a pod that writes its log afterwards, where only the warnings were fetched',
+      logs: {
+        ...pod('50 Error: ErrImagePull'),
+        'mill-0.log': service('mill-0')(every(1, 65, 120, 'info "sold" "n":#')),
+      },
+    },
     {
       name: 'an image that comes at the second try',
       logs: pod('50 Error: ErrImagePull', '65 Started container mill'),
