@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { analyseFiles } from '../analysis/reading/analyse-files.ts';
 
 const TROUBLE = /"level":"(?:warn|error|fatal)"/;
 
@@ -38,6 +39,24 @@ describe('logs of which someone kept the warnings and errors alone', () => {
   it('are known as such behind a banner that has no level', async () => {
     const { warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE, 'Welcome to the store\n');
     expect(warnings?.join()).toContain('warnings and errors alone');
+  });
+
+  it('are known as such where they were chosen by their words', async () => {
+    const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', /error|warn|fail/i);
+    expect(findings.filter(isGrave)).toEqual([]);
+    expect(warnings?.join()).toContain('warnings and errors alone');
+  });
+
+  it.each([
+    ['each record counts its failures', (i: number) => `shop: INFO ok=${i} failed=0`],
+    [
+      'a failure is in the name of the program',
+      (i: number) => `failover[7]: ${['looked', 'all is well', 'the next look is due soon'][i % 3]}`,
+    ],
+  ])('are not taken for such where %s', async (_, text) => {
+    const lines = Array.from({ length: 30 }, (_, i) => `Nov 20 10:00:${10 + i} mill ${text(i)}\n`);
+    const { warnings } = await analyseFiles({ 'mill.log': lines.join('') });
+    expect(warnings?.join() ?? '').not.toContain('warnings and errors alone');
   });
 
   it('still name what failed, less surely', async () => {

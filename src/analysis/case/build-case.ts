@@ -1,6 +1,5 @@
 import { partSteady } from '../../diagnosis/background/steady.ts';
 import type { Case, NodeFact, Observation } from '../../diagnosis/case.ts';
-import type { Activity } from '../../facts/activity.ts';
 import { WARM_UP } from '../../facts/column-set.ts';
 import { crossSpeakerFacts } from '../../facts/compare-speakers.ts';
 import { dropSharedCounts } from '../../facts/drop-shared-counts.ts';
@@ -20,6 +19,7 @@ import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { sourceOf } from '../reading/source-of.ts';
+import { isOnlyTrouble } from './is-only-trouble.ts';
 import { keptFromMs } from './kept-from.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
@@ -145,7 +145,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
     nodes: [...speakersOf.keys()],
     startMs,
     endMs,
-    onlyTrouble: isOnlyTrouble([...written.values()].map((own) => own.activity)),
+    onlyTrouble: isOnlyTrouble([...written.values()]),
     observations,
     steady: () => {
       steady ??= observe(context, told.steady);
@@ -164,19 +164,6 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
     templateText: (id) =>
       scan.miner.templates().find((template) => template.id === scan.miner.resolve(id))?.text ?? '',
   };
-}
-
-const FEW_RECORDS = 10;
-
-/** A banner, or what a runtime prints, has no level and stays in a log at any. */
-const LEVELLESS_SHARE = 0.25;
-
-/** Whether there is not one record below a warning among many. */
-function isOnlyTrouble(activities: readonly Activity[]): boolean {
-  const records = activities.reduce((sum, { total }) => sum + total, 0);
-  const trouble = activities.reduce((sum, { warnings, errors }) => sum + warnings + errors, 0);
-  const others = activities.reduce((sum, { levelless }) => sum + levelless, 0);
-  return trouble >= FEW_RECORDS && trouble + others === records && others <= records * LEVELLESS_SHARE;
 }
 
 /** Leaders that change all the time are some software's everyday (a lock, a lease), or noise. */
