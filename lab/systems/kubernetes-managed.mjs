@@ -80,6 +80,33 @@ export const system = {
       },
       (lab) => kubectl(lab, 'set image deployment/gates gates=registry.parking.example/places:1.6'),
     ),
+    'no-room': fetchedAfter(
+      '{culprits} is replaced by a pod that asks for more memory than any machine has',
+      'gates',
+      {
+        pattern: 'crash-loop',
+        also: ['node-crash', 'memory-exhaustion'],
+        notes: 'the new pod is never placed',
+      },
+      (lab) => kubectl(lab, 'set resources deployment/gates --requests=memory=500Gi --limits=memory=500Gi'),
+    ),
+    'missing-volume': fetchedAfter(
+      'a release of {culprits} that mounts a secret which is not there',
+      'permits',
+      { pattern: 'crash-loop', also: ['node-crash'], notes: 'the new pod never starts' },
+      (lab) =>
+        patch(lab, 'permits', '/spec/template/spec/volumes/0', {
+          name: 'data',
+          secret: { secretName: 'permits' },
+        }),
+    ),
+    evicted: fetchedAfter(
+      '{culprits} writes more into its volume than that may hold, and is evicted',
+      'payments',
+      { pattern: 'disk-full', also: ['node-crash'], seconds: 110 },
+      (lab) =>
+        kubectl(lab, 'exec deployment/payments -- busybox dd if=/dev/zero of=/data/receipts bs=1M count=8'),
+    ),
     'worker-crash': {
       ...fetchedAfter(
         'the machine of {culprits} killed',
@@ -112,13 +139,20 @@ function withService(list, name) {
     dnsPolicy: 'Default',
     nodeSelector: { 'kubernetes.io/hostname': WORKERS[name] },
     containers: [container],
-    volumes: [{ name: 'data', emptyDir: {} }],
+    volumes: [{ name: 'data', emptyDir: { sizeLimit: '4Mi' } }],
   };
   const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: pod } };
   return {
     ...list,
     items: [...list.items, { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec }],
   };
+}
+
+function patch(lab, deployment, path, value) {
+  kubectl(
+    lab,
+    `patch deployment/${deployment} --type=json -p ${JSON.stringify([{ op: 'replace', path, value }])}`,
+  );
 }
 
 function fetchedAfter(fault, service, truth, inject) {

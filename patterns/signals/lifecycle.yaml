@@ -1447,6 +1447,19 @@
     silent:
       - '4m  Normal  NodeSchedulable  node/worker3  Node worker3 status is now: NodeSchedulable'
 
+- signal: pod-unplaced
+  summary: The scheduler of Kubernetes finds no machine for a pod.
+  tone: neutral
+  about: self
+  phrases:
+    kubernetes:
+      - '{FailedScheduling|pod is Unschedulable}'
+  cases:
+    says:
+      - '75s  Warning  FailedScheduling  pod/gates-1  0/3 nodes are available: 3 Insufficient cpu.'
+    silent:
+      - '75s  Normal  Scheduled  pod/gates-1  Successfully assigned default/gates-1 to worker1'
+
 - signal: killed-by-probe
   summary: A supervisor restarts a process because it does not answer its check as it should.
   tone: bad

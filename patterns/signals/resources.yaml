@@ -148,6 +148,8 @@
       - 'The node had condition: [DiskPressure'
       - '{Type:DiskPressure,Status:True|"type":"DiskPressure","status":"True"|DiskPressure=True}'
       - 'The node was low on resource: ephemeral-storage'
+      - 'Usage of EmptyDir volume <any> exceeds the limit'
+      - '{ephemeral local storage usage exceeds|exceeded its local ephemeral storage limit}'
     ceph:
       - 'OSD_FULL'
       - 'OSD_NEARFULL'
@@ -622,6 +624,7 @@
       - '메모리를 할당할 수 없습니다'
   unless:
     - 'Unable to lock JVM memory'
+    - 'nodes are available:'
     - 'Userspace Out-Of-Memory (OOM) Killer'
     - '{ExitOnOutOfMemoryError|HeapDumpOnOutOfMemoryError|CrashOnOutOfMemoryError|OnOutOfMemoryError=|MaxMetaspaceSize|MetaspaceSize=}'
     - 'memory killer {disabled|enabled|is disabled|is enabled}'

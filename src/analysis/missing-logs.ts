@@ -25,6 +25,8 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
     if (role !== 'root-cause') continue;
     for (const node of directory.nodes.filter(({ name }) => culprits.includes(name) && !warnings.has(name))) {
       const firstMs = activity.get(node)?.firstMs;
+      // Its platform tells whether it ran; one that never did has no log.
+      if (!hasOwnLog(node) && node.speakers.length > 0) continue;
       if (!hasOwnLog(node))
         warnings.set(
           node.name,

@@ -33,6 +33,8 @@ describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
     ['killed', 'node-crash', /^permits-/, '137'],
     ['wrong-port', 'crash-loop', /^gates/, /Back-?off/i],
     ['missing-image', 'crash-loop', /^gates/, /ImagePull/],
+    ['no-room', 'crash-loop', /^gates/, /Insufficient memory/],
+    ['evicted', 'disk-full', /^payments/, /EmptyDir/],
   ])('names the pod of %s, and quotes the line', async (scenario, pattern, pod, words) => {
     const [first] = (await analyse(scenario, file)).findings;
     expect(first).toMatchObject({ pattern, culprits: [expect.stringMatching(pod)] });
@@ -52,10 +54,24 @@ describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
 it.each([
   ['pods.txt', 'memory-loop', /^permits-.* ends again and again/],
   ['events.txt', 'failing-probe', /^payments-.* for its liveness probe again and again/],
+  ['events.txt', 'no-room', /^gates.* finds no machine/],
+  ['describe-pods.txt', 'missing-volume', /^permits.* cannot be started/],
+  ['events.yaml', 'missing-volume', /^permits.* cannot be started/],
   ['events.yaml', 'worker-crash', /worker3 was not ready/],
   ['describe-nodes.txt', 'worker-crash', /worker3 was not ready/],
 ])('%s tells of %s', async (file, scenario, title) => {
   expect((await analyse(scenario, file)).findings[0]?.title).toMatch(title);
+});
+
+it.each(['describe-pods.txt', 'pods.yaml'])(
+  'tells an eviction once, and not as a crash, from %s',
+  async (file) => {
+    expect((await analyse('evicted', file)).findings.map(({ pattern }) => pattern)).toEqual(['disk-full']);
+  },
+);
+
+it('does not ask for the log of a pod that never ran', async () => {
+  expect((await analyse('no-room', 'pods.yaml')).warnings).toBeUndefined();
 });
 
 describe('an end that a status has kept', () => {

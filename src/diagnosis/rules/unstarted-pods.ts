@@ -2,9 +2,9 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { isReported, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 
-/** A pod whose container Kubernetes cannot start (no image, no secret, no volume), and has not started since. */
+/** A pod that Kubernetes cannot place or start (no room, no image, no secret, no volume), and has not started since. */
 export function unstartedPods({ input }: ClusterModel): Hypothesis[] {
-  const failures = observationsOf(input, ['startup-failed']).filter(isReported);
+  const failures = observationsOf(input, ['startup-failed', 'pod-unplaced']).filter(isReported);
   return [...groupBy(failures, ({ observer }) => observer)].flatMap(([pod, own]) => {
     const [first] = own.filter(({ untimed }) => !untimed).concat(own);
     const last = own.at(-1);
@@ -14,15 +14,17 @@ export function unstartedPods({ input }: ClusterModel): Hypothesis[] {
     // Of events people often fetch the warnings alone.
     const hasRun = later.length > 0 || (input.activity.get(pod)?.lastMs ?? 0) > last.timeMs;
     if (hasRun && own.every(({ untimed }) => !untimed)) return [];
-    const move = `mend what the events of ${pod.name} name (kubectl describe pod), or undo the last release`;
+    const { title, summary, move } = (last.signal === 'pod-unplaced' ? tellUnplaced : tellUnstarted)(
+      pod.name,
+    );
     return {
       pattern: 'crash-loop',
       culprits: [pod],
       nodes: [pod],
       startMs: first.timeMs,
       endMs: undefined,
-      title: `${pod.name} cannot be started`,
-      summary: `Kubernetes tries again and again to start a container of ${pod.name}: it fails before the program runs, so the program's log does not tell why.`,
+      title,
+      summary,
       firstMove: { lasting: move, over: move },
       proofs: [first, ...own.filter((seen) => seen !== first).slice(-2)].map((seen) => proofOf(seen, 6)),
       support: own.length,
@@ -30,3 +32,15 @@ export function unstartedPods({ input }: ClusterModel): Hypothesis[] {
     };
   });
 }
+
+const tellUnstarted = (pod: string) => ({
+  title: `${pod} cannot be started`,
+  summary: `Kubernetes tries again and again to start a container of ${pod}: it fails before the program runs, so the program's log does not tell why.`,
+  move: `mend what the events of ${pod} name (kubectl describe pod), or undo the last release`,
+});
+
+const tellUnplaced = (pod: string) => ({
+  title: `${pod} finds no machine to run on`,
+  summary: `The scheduler has found no machine that has what ${pod} asks for, and tells how many lack what. The pod has not run, and has no log.`,
+  move: `compare the requests, selectors, tolerations and volumes of ${pod} with what the machines have left (kubectl describe nodes); if one is being added, wait for it`,
+});

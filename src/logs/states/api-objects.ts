@@ -1,7 +1,7 @@
 import type { LogEvent } from '../event.ts';
-import { isNodeKind, KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
-import { type Entry, entryAt, objectsFrom } from './outline.ts';
-import { type PodStatus, podRecords, type Run, timeOf, toldAt } from './pod-records.ts';
+import { isNodeKind } from '../formats/kubernetes-events.ts';
+import { type Entry, entryAt, objectsFrom, textOf } from './outline.ts';
+import { eventAt, type Halt, type PodStatus, podRecords, type Run, timeOf } from './pod-records.ts';
 
 /** The records in what `kubectl get` prints as YAML or JSON, of one object or a list: the status of pods, and events. */
 export function apiObjects(root: Entry): LogEvent[] {
@@ -25,6 +25,21 @@ function podOf(object: Entry): PodStatus {
       lastRun: runOf(entryAt(container, 'lastState')),
       run: runOf(entryAt(container, 'state')),
     })),
+    halt: haltOf(status),
+  };
+}
+
+/** The status itself has the reason of a pod that was taken away, a condition that of one that is not placed. */
+function haltOf(status: Entry | undefined): Halt {
+  const unmet = (type: string): Entry | undefined =>
+    entryAt(status, 'conditions')?.entries.find(
+      (one) => entryAt(one, 'type')?.value === type && entryAt(one, 'status')?.value === 'False',
+    );
+  const unplaced = unmet('PodScheduled');
+  return {
+    reason: entryAt(unplaced ?? status, 'reason'),
+    message: entryAt(unplaced ?? status, 'message'),
+    since: entryAt(unplaced ?? unmet('Ready'), 'lastTransitionTime'),
   };
 }
 
@@ -43,10 +58,6 @@ function runOf(state: Entry | undefined): Run {
 function eventsOf(object: Entry): LogEvent[] {
   const [message, about] = [entryAt(object, 'message'), entryAt(object, 'involvedObject')];
   if (message === undefined || about === undefined) return [];
-  // YAML folds a long message into further lines.
-  const text = [message.value, ...message.entries.map(({ raw }) => raw.trim())]
-    .join(' ')
-    .replace(/^'|'$/g, '');
   const parts = {
     node: isNodeKind(entryAt(about, 'kind')?.value) ? entryAt(about, 'name')?.value : undefined,
     level: entryAt(object, 'type')?.value === 'Warning' ? 'warn' : 'info',
@@ -55,5 +66,5 @@ function eventsOf(object: Entry): LogEvent[] {
   const times = ['firstTimestamp', 'lastTimestamp', 'eventTime'].flatMap(
     (key) => timeOf(entryAt(object, key)) ?? [],
   );
-  return [...new Set(times)].map((timeMs) => toldAt(message, text, { ...parts, timeMs }, KUBERNETES_EVENT));
+  return [...new Set(times)].map((timeMs) => eventAt(message, textOf(message), { ...parts, timeMs }));
 }

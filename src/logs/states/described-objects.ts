@@ -1,8 +1,8 @@
 import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
-import { KUBERNETES_EVENT, timeAgo } from '../formats/kubernetes-events.ts';
+import { timeAgo } from '../formats/kubernetes-events.ts';
 import { type Entry, entryAt, objectsFrom } from './outline.ts';
-import { type PodStatus, podRecords, type Run, timeOf, toldAt } from './pod-records.ts';
+import { eventAt, type PodStatus, podRecords, type Run, timeOf, toldAt } from './pod-records.ts';
 
 /** Type, reason, how long ago (`11s`, `11s (x8 over 70s)`), who tells it. */
 const EVENT = /^(Normal|Warning) +(\w+) +(\d\w{1,12})(?: \(x\d+ over (\d\w{1,12})\))? +\S+(?:, \S+)? +/;
@@ -12,11 +12,13 @@ export function describedObjects(root: Entry, context: FormatContext): LogEvent[
   return objectsFrom('Name', root).flatMap((object) => {
     const node = ['Containers', 'Roles'].some((key) => entryAt(object, key)) ? object.value : undefined;
     const rows = entryAt(object, 'Events')?.entries ?? [];
-    return [
-      ...podRecords(podOf(object)),
-      ...conditionsOf(object),
-      ...rows.flatMap((row) => eventsOf(row, node, context)),
-    ];
+    const events = rows.flatMap((row) => eventsOf(row, node, context));
+    // What the status tells without a time, an event may tell with one.
+    const status = podRecords(podOf(object)).filter(
+      ({ timeMs, message }) =>
+        timeMs !== undefined || !events.some((event) => message.endsWith(`: ${event.message}`)),
+    );
+    return [...status, ...conditionsOf(object), ...events];
   });
 }
 
@@ -31,6 +33,11 @@ function podOf(object: Entry): PodStatus {
       lastRun: runOf(entryAt(container, 'Last State')),
       run: runOf(entryAt(container, 'State')),
     })),
+    halt: {
+      reason: entryAt(object, 'Reason'),
+      message: entryAt(object, 'Message'),
+      since: entryAt(containers.at(-1), 'State', 'Finished'),
+    },
   };
 }
 
@@ -62,6 +69,6 @@ function eventsOf(row: Entry, node: string | undefined, context: FormatContext):
   const level = type === 'Warning' ? 'warn' : 'info';
   return [first ?? [], last ?? []].flat().map((age) => {
     const parts = { node, level, component, timeMs: timeAgo(age, context) } as const;
-    return toldAt(row, text.slice(header.length), parts, KUBERNETES_EVENT);
+    return eventAt(row, text.slice(header.length), parts);
   });
 }

@@ -54,6 +54,11 @@ export function entryAt(from: Entry | undefined, ...keys: string[]): Entry | und
   return keys.reduce((entry, key) => entry?.entries.find((each) => each.key === key), from);
 }
 
+/** A value with the further lines into which YAML has folded it. */
+export function textOf({ value, entries }: Entry): string {
+  return [value, ...entries.map(({ raw }) => raw.trim())].join(' ').replace(/^'|'$/g, '');
+}
+
 /** Objects whose members stand side by side without brackets, each beginning with a key. */
 export function objectsFrom(key: string, { entries }: Entry): Entry[] {
   const objects: Entry[] = [];

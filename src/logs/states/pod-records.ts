@@ -1,13 +1,18 @@
 import type { LogEvent } from '../event.ts';
 import { createEvent, type EventParts } from '../formats/format.ts';
-import type { Entry } from './outline.ts';
+import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
+import { type Entry, textOf } from './outline.ts';
 
 /** What Kubernetes knows of a pod, each value with its line. */
 export interface PodStatus {
   name: string;
   address: Entry | undefined;
   containers: ContainerStatus[];
+  halt?: Halt;
 }
+
+/** Why a pod as a whole does not run (`Evicted`, `Unschedulable`), and since when. */
+export type Halt = Record<'reason' | 'message' | 'since', Entry | undefined>;
 
 /** `ContainerStatus` of the API: of all runs of a container, the present one and the one before it are kept. */
 interface ContainerStatus {
@@ -30,8 +35,13 @@ const PLAIN = new Set(['Error', 'Completed']);
  * What the status of a pod tells, as records: its address, and the starts and ends of containers that have not simply been
  * running. A status has no sentences: each record has one for reading, and is quoted by the line that tells most.
  */
-export function podRecords({ name, address, containers }: PodStatus): LogEvent[] {
-  return [...addressRecords(address, name), ...containers.flatMap((one) => containerRecords(one, name))];
+export function podRecords({ name, address, containers, halt }: PodStatus): LogEvent[] {
+  const known = addressRecords(address, name);
+  if (halt?.reason === undefined || halt.message === undefined)
+    return [...known, ...containers.flatMap((one) => containerRecords(one, name))];
+  // The containers of a pod that was taken away bear the code of a kill, and have not crashed.
+  const text = `pod is ${halt.reason.value}: ${textOf(halt.message)}`;
+  return [...known, toldAt(halt.message, text, { node: name, timeMs: timeOf(halt.since), level: 'warn' })];
 }
 
 /** Callers know a pod by its address, and its own log seldom tells that. */
@@ -66,6 +76,13 @@ function runRecords(
 export function timeOf(entry: Entry | undefined): number | undefined {
   const ms = /(?:^| )2\d{3}[ -]/.test(entry?.value ?? '') ? Date.parse(entry?.value ?? '') : Number.NaN;
   return Number.isNaN(ms) ? undefined : ms;
+}
+
+/** The record of an event. As in the table of events, its reason (`FailedMount`) is among its words. */
+export function eventAt(entry: Entry, message: string, parts: EventParts): LogEvent {
+  const event = toldAt(entry, message, parts, KUBERNETES_EVENT);
+  event.own = { raw: `${parts.component ?? ''} ${message}`, rest: undefined, lacksFields: true };
+  return event;
 }
 
 /** A record that says `text`, and stands at the line of an entry. */

@@ -4,6 +4,7 @@ import { eventsOf } from './kubernetes-events.ts';
 
 // The cases are written for this test, in the words of Kubernetes.
 
+const NO_ROOM = '50 FailedScheduling 0/3 nodes are available: 3 Insufficient memory.';
 const pod = (...events: string[]) => ({ 'events.yaml': eventsOf('Pod', 'mill-0', ...events) });
 
 export const unstartedPods: RuleCases = {
@@ -16,8 +17,19 @@ export const unstartedPods: RuleCases = {
       startS: 50,
       logs: pod('50 Error: ErrImagePull', '90 Error: ImagePullBackOff'),
     },
+    {
+      name: 'a pod for which no machine has room',
+      pattern: 'crash-loop',
+      culprits: ['mill-0'],
+      startS: 50,
+      logs: pod(NO_ROOM),
+    },
   ],
   quiet: [
+    {
+      name: 'a pod that is placed when a machine has been added',
+      logs: pod(NO_ROOM, '140 Started container mill'),
+    },
     {
       name: 'a pod that writes its log afterwards, where only the warnings were fetched',
       logs: {
