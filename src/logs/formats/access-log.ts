@@ -1,13 +1,14 @@
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { isDigit, requestIn, SPACE } from './text.ts';
+import { COLON, isDigit, requestIn, SPACE } from './text.ts';
 
 const MAX_PREFIX = 200;
 
 /** Reads access logs: anything that begins with an address or an id and has a bracketed time soon (`1.2.3.4 - - [11/Mar/2024:10:15:24 +0000] "GET / HTTP/1.1" 200 5678`). */
 export function readAccessLog(text: string, context: FormatContext): ReadResult {
   const open = text.indexOf(' [');
-  if (open <= 0 || open > MAX_PREFIX) return undefined;
+  // Before a colon stands who writes the line.
+  if (open <= 0 || open > MAX_PREFIX || codeAt(text, open - 1) === COLON) return undefined;
   if (!isDigit(codeAt(text, open + 2)) || !context.time.readAt(text, open + 2)) return undefined;
   const close = context.time.end;
   if (codeAt(text, close) !== 93) return undefined;

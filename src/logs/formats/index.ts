@@ -9,6 +9,7 @@ import { looksLikeJson, readJson } from './json.ts';
 import { readKlog } from './klog.ts';
 import { readKubernetesEvent } from './kubernetes-events.ts';
 import { lettersEnd, levelBetween } from './levels.ts';
+import { readLog15 } from './libraries.ts';
 import { readLogfmt } from './logfmt.ts';
 import { readMinio } from './minio.ts';
 import { readDeviceLine } from './network-device.ts';
@@ -21,6 +22,7 @@ import {
   readWebsphere,
   uptimeEnd,
 } from './products.ts';
+import { readUncommon } from './read-uncommon.ts';
 import { readRedis } from './redis.ts';
 import {
   readAudit,
@@ -59,6 +61,10 @@ const NEWEST_INDENT = 8;
 
 /** Reads a line in whichever known format it is; undefined when it has no header that is known. The line's end must be trimmed. */
 export function readLine(text: string, context: FormatContext): ReadResult {
+  return readCommon(text, context) ?? readUncommon(text, context);
+}
+
+function readCommon(text: string, context: FormatContext): ReadResult {
   const c = codeAt(text, 0);
   if (isDigit(c)) return readDigit(text, context);
   if (c === OPEN_BRACE) return readJson(text, context);
@@ -207,6 +213,8 @@ function readNamedTime(text: string, context: FormatContext): ReadResult {
 /** Lines that begin with a capital: a level, a label, a crash. */
 function readCapital(text: string, second: number, context: FormatContext): ReadResult {
   const shouted = isUpper(second);
+  const dated = shouted || second === OPEN_BRACKET ? readLog15(text, context) : undefined;
+  if (dated) return dated;
   if (shouted) {
     const record =
       readLevelPrefix(text, context) ??
@@ -222,20 +230,21 @@ function readCapital(text: string, second: number, context: FormatContext): Read
   );
 }
 
-/** `WARNING: 2026/11/23 00:46:05 [core] message`: Go's log package with a level for its prefix. */
+/** `WARNING: 2026/11/23 00:46:05 [core] message`, `warn [2026-11-23 00:46:05] message`: a level before the time. */
 function readLevelPrefix(text: string, context: FormatContext): ReadResult {
   const end = lettersEnd(text, 0);
-  if (codeAt(text, end) !== COLON || codeAt(text, end + 1) !== SPACE || !isDigit(codeAt(text, end + 2)))
-    return undefined;
+  const isOpen = isLower(codeAt(text, 0)) && text.startsWith(' [', end);
+  if (!(isOpen || text.startsWith(': ', end)) || !isDigit(codeAt(text, end + 2))) return undefined;
   const level = levelBetween(text, 0, end);
   if (level === undefined || !context.time.readAt(text, end + 2)) return undefined;
-  const event = readTimed(text, context.time.end, false, context);
+  const event = readTimed(text, context.time.end, isOpen, context);
   event.level = level;
   return event;
 }
 
 function readSmall(text: string, context: FormatContext): ReadResult {
   return (
+    readLevelPrefix(text, context) ??
     readDotnetConsole(text) ??
     readAlb(text, context) ??
     readLabelled(text, context) ??
