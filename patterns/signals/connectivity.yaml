@@ -711,6 +711,8 @@
       - 'state:dead'
     hbase:
       - 'RegionServer ephemeral node deleted, processing expiration [<peer>'
+    luigi:
+      - 'is marked as running by disconnected worker'
   unless:
     # Gossip that is passed on: after a cut it is what the lost one thought of all the others.
     - 'reported node ... as not reachable'
@@ -997,6 +999,8 @@
     kafka:
       - 'The request from broker <peer> to unfence has been granted'
       - 'New broker startup callback for <peer>'
+    locust:
+      - 'self-healed with heartbeat'
   unless:
     - '{message|mail|request|call|response|result|letter} ... came back'
     - 'is responding slowly'

@@ -152,6 +152,9 @@
       - 'Starting component bookie-server'
     hbase:
       - 'STARTING executorService HRegionServer'
+    pm2:
+      # Its other processes start beside the first, not in its place.
+      - 'App [<any>:0] starting in -{fork|cluster} mode-'
   unless:
     - '] init - starting'
     - 'Starting up server gossip'
@@ -571,6 +574,9 @@
       - '***** STOPPING region server'
     bucardo:
       - 'Found stopfile'
+    pm2:
+      - 'PM2 log: Stopping app:'
+      - 'PM2 successfully stopped'
   unless:
     - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
@@ -946,6 +952,7 @@
     hbase:
       - 'ABORTING region server'
   unless:
+    - 'Uncaught exception {in \<function|GET /|POST /|PUT /|DELETE /}'
     - 'code=killed, status=15/TERM'
     - 'in scheduled task'
     - '{job|JobId|task} <n>: fatal error'
@@ -967,6 +974,8 @@
       - 'thread ''raftstore-1'' panicked at ''attempt to subtract with overflow'', src/peer.rs:42'
       - '[ERROR] Critical system error detected. Will be handled accordingly to configured handler [hnd=StopNodeOrHaltFailureHandler [tryStop=false, timeout=0]]'
     silent:
+      - '[IPController] ERROR | Uncaught exception in <function Hub.dispatch_query at 0x7f1d8e92e2a0>: list indices must be integers'
+      - 'ERROR:tornado.application:Uncaught exception GET /api/orders (10.0.0.3)'
       - 'systemd[1]: app.service: Main process exited, code=killed, status=15/TERM'
       - 'ERROR Uncaught exception in scheduled task ''isr-expiration'' (kafka.utils.KafkaScheduler)'
       - 'LOG:  background worker "logical replication launcher" (PID 13482) exited with exit code 1'
@@ -980,6 +989,7 @@
   about: self
   phrases:
     any:
+      - 'error loading {config|configuration}'
       - 'failed to {start|initialize|boot|bind|listen|bootstrap}'
       - 'failed to start server'
       - '{could not|unable to|cannot|can''t} start'
@@ -1193,6 +1203,8 @@
       - 'Task restarting in <ms>'
     pacemaker:
       - 'Actions: Recover'
+    pm2:
+      - 'had too many unstable restarts'
   cases:
     says:
       - 'pacemaker-schedulerd[47]:  notice: Actions: Recover    portal-http    (  node2 )'
@@ -1294,6 +1306,7 @@
     spark:
       - 'killed by YARN for exceeding'
   unless:
+    - 'pid=<n> msg=process killed'
     - 'killed at line <n>: {MCP request|Found stopfile|Stop sync request}'
     - 'OnOutOfMemoryError=kill'
     # A list of what may have happened.
@@ -1306,6 +1319,7 @@
       - 'supervisor: payment exited with code 137'
       - '17/11/25 18:23:24 ERROR YarnClusterScheduler: Lost executor 9 on h9: Container killed by YARN for exceeding memory limits. 7.2 GB of 4.2 GB virtual memory used.'
     silent:
+      - '2026-11-22T21:13:51: PM2 log: pid=32 msg=process killed'
       - 'CTL Controller for "sales" was killed at line 1769: MCP request'
       - 'INFO  [main] CassandraDaemon.java:634 - JVM Arguments: [-ea, -XX:OnOutOfMemoryError=kill -9 %p, -Dlogback.configurationFile=logback.xml]'
       - '2026-12-18 10:00:23 8 [Note] Error reading relay log event: slave SQL thread was killed'
@@ -1383,7 +1397,10 @@
       - 'exited with reason:'
     elixir:
       - 'GenServer <any> terminating'
+    pm2:
+      - 'App [<any>] exited with code [<n>]'
   unless:
+    - 'code [0]'
     - 'FINISHING, and exit status: -1000'
     - 'code 0'
     - 'status 0'
@@ -1533,6 +1550,9 @@
       - 'inequivalent arg'
     celery:
       - 'Received unregistered task of type'
+    locust:
+      - 'worker ... running a different version'
+      - 'An old (pre 2.0) worker tried to connect'
   unless:
     - 'tls'
     - 'ssl'

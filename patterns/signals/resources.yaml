@@ -1584,7 +1584,7 @@
       - 'LOG:  restored log file "00000001000000000000000A" from archive'
       - 'archive_command = test ! -f /archive/%f'
 - signal: server-answer
-  summary: What the record tells is the answer of a server that refuses writes, whoever wrote it down.
+  summary: What the record tells is the answer of a server that refuses writes or dies, whoever wrote it down.
   tone: neutral
   about: self
   phrases:
@@ -1597,6 +1597,8 @@
       - 'BUSY {Redis|Valkey} is busy running a script'
     etcd:
       - 'mvcc: database space exceeded'
+    postgres:
+      - 'terminating connection due to unexpected postmaster exit'
   cases:
     says:
       - 'OOM command not allowed when used memory > ''maxmemory''.'

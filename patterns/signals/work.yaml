@@ -168,6 +168,10 @@
     go:
       - 'json: cannot unmarshal'
       - 'invalid character ... looking for beginning of'
+    python:
+      - 'Invalid isoformat string'
+      - 'could not convert string to float'
+      - 'time data ... does not match format'
   unless:
     - '{config|configuration|settings|cookie|header}'
   cases:

@@ -94,7 +94,7 @@ function gotNoSocket({ input }: ClusterModel, seen: Observation): boolean {
 const LASTING = new Set(['no-space']);
 const LASTING_MS = 60_000;
 
-/** The node that a line names, where it says the same of itself about that time. */
+/** The node that a line names, where it says the same about that time, and not as the answer that it got from the speaker. */
 function toldOfOther(
   { input }: ClusterModel,
   { signal, timeMs, observer, subjects, attrs }: Observation,
@@ -106,7 +106,9 @@ function toldOfOther(
   return subjects.find(
     (subject) =>
       (subject.family === observer.family || dependenciesOf(input).dependsOn(observer, subject)) &&
-      observationsOf(input, [signal], { ...near, observer: subject }).length > 0,
+      observationsOf(input, [signal], { ...near, observer: subject }).some(
+        (theirs) => !(theirs.subjects.includes(observer) && quotesServerError(theirs)),
+      ),
   );
 }
 
@@ -150,7 +152,23 @@ function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Obs
   const families = new Set(tellers.map(({ family }) => family));
   if (families.size < 2 || tellers.some(({ kind }) => kind !== undefined)) return undefined;
   if (observationsOf(input, OWN, near).some(({ observer }) => tellers.includes(observer))) return undefined;
-  return onlyServer(input);
+  return tellers.some((teller) => hasUntroubledFellows(input, teller, tellers, timeMs))
+    ? undefined
+    : onlyServer(input);
+}
+
+/** Whether most others of its software work on without that complaint: they call the same server. */
+function hasUntroubledFellows(
+  input: Case,
+  { family }: Node,
+  tellers: readonly Node[],
+  timeMs: number,
+): boolean {
+  const busy = input.nodes.filter(
+    (node) =>
+      node.family === family && (input.activity.get(node)?.count(timeMs, timeMs + PASSED_ON_MS) ?? 0) > 0,
+  );
+  return busy.filter((node) => !tellers.includes(node)).length > busy.length / 2;
 }
 
 /** The primary of the time, or the only server, where a client that names nobody was refused a write in the words of a server. */

@@ -3,6 +3,7 @@ import { type ColumnSet, WARM_UP } from './column-set.ts';
 import type { Sighting } from './fact.ts';
 import { type Pending, pendingOf } from './pending-record.ts';
 import { compareSightings, sightingOf } from './sighting.ts';
+import { thrownIn } from './thrown-in.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';
 import type { VersionMembers } from './version-log.ts';
 
@@ -48,7 +49,8 @@ export class Kind {
   /** Takes in a record; of a long log the numbers of few records are enough (`sparse`), ids and sequences of all are. */
   add(event: LogEvent, sparse = false): void {
     this.count++;
-    this.level ??= event.level;
+    // Where records bear no level, a stack trace tells it.
+    this.level ??= event.level ?? (thrownIn(event) === undefined ? undefined : 'error');
     const timeMs = event.timeMs;
     if (timeMs !== undefined && isPlausibleTime(timeMs)) {
       const inBin = this.rate.add(timeMs);

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../logs/event.ts';
 import type { RepeatedErrorFact, Sighting } from './fact.ts';
 import { compareSightings, sightingOf } from './sighting.ts';
+import { thrownIn } from './thrown-in.ts';
 
 /** What one complaint, word for word, was seen of. */
 interface Complaint {
@@ -12,12 +13,12 @@ interface Complaint {
 
 const MAX_COMPLAINTS = 512;
 const MAX_TEXT = 200;
-/** An error in a stack trace: `ValueError: sheet 17 has no colour`. */
-const THROWN = /^\s{0,8}[\w.:]{0,100}(?:Error|Exception|Failure|Panic|Fault)\w{0,40}: \S/;
-/** The same amid a message: `task 9 failed: ValueError: sheet 17 has no colour`. */
+/** An error amid a message: `task 9 failed: ValueError: sheet 17 has no colour`. */
 const WITHIN = /(?<!\w)\w*(?:Error|Exception|Failure|Panic|Fault|_error|_exception)\w*: \S/;
 const MAX_MESSAGE = 800;
 const ID = /\d{2,}/g;
+/** How long a try took names nothing. */
+const DURATION = /(?<![\w.])\d{1,9}(?:\.\d{1,9})? ?ms(?!\w)/g;
 /** Where in the program it happened: `init/4(line:71)`, `{line,481}`, `Sheet.java:120`, `File "sheet.py", line 17`. */
 const IN_CODE = /(?:line[:, ]{1,2}|\.[a-z]{1,6}:)\d+/gi;
 /** So often a thing fails; of so many things, so often in all, they are many. */
@@ -104,11 +105,11 @@ export class RepeatedErrors {
 }
 
 /** The words of an error that names a thing by a number; what stands before it is of this try alone, unless it alone names one. */
-function complaintOf({ message, rest }: LogEvent, isError: boolean): string | undefined {
-  const thrown = rest?.findLast((line) => THROWN.test(line));
+function complaintOf(event: LogEvent, isError: boolean): string | undefined {
+  const thrown = thrownIn(event);
   if (thrown === undefined && !isError) return undefined;
-  const at =
-    thrown === undefined && message.includes(': ') ? message.slice(0, MAX_MESSAGE).search(WITHIN) : 0;
+  const message = event.message.slice(0, MAX_MESSAGE).replace(DURATION, '#');
+  const at = thrown === undefined && message.includes(': ') ? message.search(WITHIN) : 0;
   const text = (thrown ?? message.slice(Math.max(0, at))).slice(0, MAX_TEXT);
   if (namesThing(text)) return text;
   const whole = message.slice(0, MAX_TEXT);

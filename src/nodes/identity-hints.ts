@@ -53,8 +53,8 @@ const REFUSED_AS =
   /(?:error (?:re)?connecting to|could not connect to) .{0,300}?(?:denied for user '[^']{0,64}'@'|entry for (?:replication connection from )?host ")(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`: a word directly before an address. */
 const WORD_ADDRESS = /(?<![\w.-])([a-z][\w.-]{1,60}):? \(?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
-/** `name=http://host:port`, as in an initial cluster list. */
-const NAME_URL = /(?<![\w.-])([A-Za-z][\w.-]{0,60})=https?:\/\/([\w.-]{1,80}):\d/g;
+/** `name=http://host:port`, as in an initial cluster list; with a path (`url=http://host:port/write`) it is a field. */
+const NAME_URL = /(?<![\w.-])([A-Za-z][\w.-]{0,60})=https?:\/\/([\w.-]{1,80}):\d{1,5}(?![\d/])/g;
 /** `server.3=host:2888:3888`. */
 const SERVER_N = /server\.(\d{1,4})\s{0,2}=\s{0,2}([\w.-]{1,80}):\d/g;
 /** `"name" (10.0.0.1)`, `name (last seen at 10.0.0.1)`, `name/10.0.0.1:2888`: a host name and its address. */

@@ -262,10 +262,10 @@ const STORED = /(?<![\w"'-])(?:database|db|schema|table|user)(?::? |=)["'`]$/i;
 const HOST_NAME =
   /^[^.]*[\d-]|\..+\.|\.(?:local|localdomain|lan|internal|home|com|net|org|io|dev|svc|test|example)$/;
 /** A word of which a part may be a name. */
-const COMPOUND = /[.@-]/;
+const COMPOUND = /[.@-]|_\w{32}$/;
 /** A port at the end of an id. */
 const ENDPOINT_ID = /-\d{4,5}$/;
-const UUID = /-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+const UUID = /[-_](?:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/;
 const NUMBER = /^\d+$/;
 /** `node 3`, `leaderId=3`, `brokerId: 3`: a number is a name only after a word that says so. */
 const NUMBERED = /(?<![a-z])(?:(?:broker|node) |(?:broker|leader|node)Id[=:] ?)(\d{1,4})(?![\w.-])/gi;

@@ -298,3 +298,14 @@ describe('a file whose records name their node only now and then', () => {
     expect(own[0]?.endMs).toBeGreaterThan(own[0]?.startMs ?? 0);
   });
 });
+
+describe('a word before a URL', () => {
+  const owner = (text: string): string | undefined => {
+    const logs = { 'edge.log': service('edge')(start, `1 info "${text}"`), 'hub.log': service('hub')(start) };
+    return modelOf(logs).input.directory.resolve('north')?.name;
+  };
+  it('is a name of its host in a list of members', () =>
+    expect(owner('members north=http://hub:2380')).toBe('hub'));
+  it('is the name of a field where a path follows', () =>
+    expect(owner('sending north=http://hub:9090/api/write')).toBeUndefined());
+});

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { describeRule } from './describe-rule.ts';
 import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
 import { app } from './everyday-logs.ts';
-import { every, mysql, postgres, redis } from './write-log.ts';
+import { every, mysql, postgres, redis, service } from './write-log.ts';
 
 // A server that runs out of disk, and what its clients say meanwhile.
 
@@ -142,4 +142,49 @@ describe('a client that names its server beside a limit', () => {
   it("tells of the server's where that answered so", () => {
     expect(outOfConnections('ERR max number of clients reached')).toEqual(['10.0.0.7']);
   });
+});
+
+describe('a full disk of a server that also calls its clients', () => {
+  const hub = (target: string): string =>
+    app('hub', every(2, 50, 90, `error "cannot store what ${target} sent: no space left on device"`));
+  const edge = (text: string): string =>
+    app('hub2', every(2, 51, 90, `error "${text}: no space left on device"`));
+
+  it('is not theirs, who quote its answer', () =>
+    expect(fullAt({ 'hub.log': hub('hub2'), 'hub2.log': edge('hub:9090 returned status 500') })).toEqual([
+      'hub',
+    ]));
+  it('is theirs where they say it of themselves', () =>
+    expect(fullAt({ 'hub.log': hub('hub2'), 'hub2.log': edge('write /data/7.seg') })).toContain('hub2'));
+});
+
+describe('want of memory that a worker and its caller tell beside a server', () => {
+  const failed = every(1, 51, 70, 'error "job failed: MemoryError"');
+  const worker = (i: number, ...blocks: string[]): Logs => ({
+    [`render${i}.log`]: app(`render${i}`, ...blocks),
+  });
+  const blamed = (...others: string[]): string[] | undefined =>
+    diagnoseLogs({
+      'store.log': store(),
+      'desk.log': app('desk', failed),
+      ...worker(1, failed),
+      ...worker(2, ...others),
+      ...worker(3, ...others),
+    })[0]?.culprits;
+
+  it("is not the server's where the other workers go on", () => expect(blamed()).not.toContain('store'));
+  it("is the server's where all tell it", () => expect(blamed(failed)).toEqual(['store']));
+});
+
+it('takes the last words of a database for its death, and not for that of the client that quotes them', () => {
+  const words = 'terminating connection due to unexpected postmaster exit';
+  const dead = diagnoseLogs({
+    'db.log': postgres(7)('0 LOG:  database system is ready to accept connections', `50 FATAL:  ${words}`),
+    'mailer.log': service('mailer')(
+      every(1, 1, 50, 'info "sent" "n":#'),
+      `50.1 error "listener failed: ${words}"`,
+    ),
+    'shop.log': app('shop'),
+  }).flatMap(({ pattern, culprits }) => (pattern === 'node-crash' ? culprits : []));
+  expect(dead).toEqual(['db']);
 });

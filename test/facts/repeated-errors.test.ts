@@ -55,3 +55,13 @@ describe('errors that say the same of the same things again and again', () => {
     expect(found(failing((i) => `PatternError: no thread for pattern ${700 + (i % 4)}`, 3))).toEqual([]);
   });
 });
+
+describe('how long a try took', () => {
+  const errors = (text: (i: number) => string): LogEvent[] =>
+    every(0.25, 40, 60, (seconds, i) => ({ ...record(seconds, text(i)), level: 'error' }));
+
+  it('is no thing that fails', () =>
+    expect(found(errors((i) => `booking failed after ${5005 + (i % 4)}ms`))).toEqual([]));
+  it('does not hide that the thing is the same', () =>
+    expect(found(errors((i) => `booking 712 failed after ${100 + i}ms`))).toMatchObject([{ things: 1 }]));
+});

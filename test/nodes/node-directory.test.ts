@@ -60,3 +60,10 @@ describe('nodes that a text names', () => {
     expect(named('orders lost redis1')).toEqual(['orders', 'redis1']);
   });
 });
+
+describe('an id that is made of a name and a UUID', () => {
+  it('names that node, also without hyphens', () =>
+    expect(named('Worker redis1_01186fb38da84dc69959f663013e888d is missing')).toEqual(['redis1']));
+  it('is not any word that begins with a name', () =>
+    expect(named('key redis1_connections_that_are_left_open_xx is missing')).toEqual([]));
+});

@@ -1,5 +1,5 @@
 import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 
 /**
  * The first record in a time by which a node says that it dies: in known words, or as its runtime's report of an error that
@@ -11,7 +11,11 @@ export function deathCryIn(
 ): Observation | undefined {
   const stated = (...signals: string[]): Observation[] =>
     observationsOf({ observations: own }, signals, within);
-  const cry = stated('panic', 'oom-killed', 'process-killed').find(({ subjects }) => subjects.length === 0);
+  // A client passes on the last words of its server.
+  const quoted = placesOf(stated('server-answer').filter(({ observer }) => observer.kind === undefined));
+  const cry = stated('panic', 'oom-killed', 'process-killed').find(
+    (seen) => seen.subjects.length === 0 && !quoted.has(placeOf(seen)),
+  );
   const [report, ...more] = stated(CRASH_REPORT).filter(({ level }) => level === 'fatal');
   return cry ?? (more.length === 0 && stated('process-stopping').length === 0 ? report : undefined);
 }

@@ -118,11 +118,12 @@ function failuresInTurn(
   );
   // Where a failure is the last word before a new start, or of the log, each time that it was said was the end of a process.
   const last = all.find(({ file, line }) => file === lastLine?.file && line === lastLine.line);
+  const lastMs = all.every(({ templateId }) => templateId === all[0]?.templateId) ? endMs : activity.lastMs;
   const word =
     last ??
     all.findLast(
       ({ timeMs, untimed, level }) =>
-        !untimed && (level === 'error' || level === 'fatal') && timeMs >= activity.lastMs - APART_MS,
+        !untimed && (level === 'error' || level === 'fatal') && timeMs >= lastMs - APART_MS,
     );
   const told = word ? all.filter(({ templateId }) => templateId === word.templateId) : all;
   // A process that goes on trying says nothing else; another one begins anew.

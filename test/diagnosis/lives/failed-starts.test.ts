@@ -33,6 +33,18 @@ describe('a process that is started in vain', () => {
     const shop = service('shop')('0 info "server starting"', work, ...[54, 60, 66, 72].map(start));
     expect(diagnoseLogs({ 'shop.log': shop })[0]?.pattern).toBe('crash-loop');
   });
+  it('is in a crash loop where the same refusal is all that stands before the start that works', () => {
+    const refusals = every(5, 54, 80, 'error "Error loading config: no such field"');
+    const back = '86 info "no retention was set"\n86.01 info "server starting"';
+    const shop = service('shop')(
+      '0 info "server starting"',
+      work,
+      refusals,
+      back,
+      every(1, 87, 99, 'info "order taken" "n":#'),
+    );
+    expect(diagnoseLogs({ 'shop.log': shop })[0]?.pattern).toBe('crash-loop');
+  });
   it('is in none where one that runs cannot start something else, and tries again', () => {
     const tries = every(4, 54, 74, 'warn "could not start the bridge to depot-2:61616"');
     const shop = service('shop')('0 info "server starting"', work, tries);
