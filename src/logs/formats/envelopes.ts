@@ -12,7 +12,7 @@ import {
   SPACE,
   skipSpaces,
 } from './text.ts';
-import { unwrap } from './unwrap.ts';
+import { noEnvelope, unwrap } from './unwrap.ts';
 
 const AT = 64;
 const MOST_NAME = 128;
@@ -72,7 +72,7 @@ export function readStern(text: string, context: FormatContext): ReadResult {
   if (!match) return undefined;
   const inner = text.slice(match[0].length);
   const event = unwrap(inner, 'stern', { node: match[1], component: match[2] }, context);
-  return event.format === 'stern' ? undefined : event;
+  return event.format === 'stern' ? noEnvelope(context) : event;
 }
 
 /** `2026-10-06T16:13:48.2501552Z`: shorter stamps are a program's own, unless another date follows (as behind `ts`). */
@@ -92,8 +92,7 @@ export function readStamped(text: string, end: number, context: FormatContext): 
   context.time.readAt(text, 0);
   const isPlain = context.isTimedByEnvelope === true && /^(?:stamped|text)$/.test(event.format);
   if (!isPlain || context.continues || (isStamp && context.selfTimed?.has('stamped'))) return event;
-  context.isBare = false;
-  return undefined;
+  return noEnvelope(context);
 }
 
 /** Whether a year and a month stand at a position, in brackets or not. */

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
 import { levelOfWord } from './levels.ts';
-import { unwrap } from './unwrap.ts';
+import { noEnvelope, unwrap } from './unwrap.ts';
 
 /** `logs/etcd-1.log:120:text`, with `-` for the lines around a match. */
 const FOUND =
@@ -23,7 +23,7 @@ export function readGrep(text: string, context: FormatContext): ReadResult {
   const isSure = named !== null || context.labels?.has(path) === true;
   if (!isSure && (context.depth > 0 || text.startsWith(' ', prefix.length))) return undefined;
   const event = behindNumber(text.slice(prefix.length), number, context);
-  if (!isSure && event.timeMs === undefined) return undefined;
+  if (!isSure && event.timeMs === undefined) return noEnvelope(context);
   if (!isSure && (context.labels?.size ?? 0) < MOST_PATHS)
     context.labels = (context.labels ?? new Set<string>()).add(path);
   event.origin = path;
@@ -67,7 +67,7 @@ export function readLabelled(text: string, context: FormatContext): ReadResult {
   if (levelOfWord(name) !== undefined) return undefined;
   if (GO_DATE.test(inner)) return unwrap(inner, 'go-log', { component: name }, context);
   const event = unwrap(inner, 'labelled', { node: name }, context);
-  if (event.timeMs === undefined || event.format === 'labelled') return undefined;
+  if (event.timeMs === undefined || event.format === 'labelled') return noEnvelope(context);
   context.labels = (context.labels ?? new Set<string>()).add(name);
   return event;
 }
@@ -94,7 +94,7 @@ export function readLogStream(text: string, end: number, context: FormatContext)
   if (!match) return undefined;
   const event = unwrap(text.slice(end + match[0].length), 'aws-tail', { node: match[1] }, context);
   context.time.readAt(text, 0);
-  return event.timeMs === undefined ? undefined : event;
+  return event.timeMs === undefined ? noEnvelope(context) : event;
 }
 
 /** Reads a file that Fluentd writes: `TIME<tab>tag<tab>{"log":"text"}`. */

@@ -1,5 +1,5 @@
 import type { EventParts, FormatContext, ReadResult } from './format.ts';
-import { unwrap } from './unwrap.ts';
+import { noEnvelope, unwrap } from './unwrap.ts';
 
 interface Launcher {
   format: string;
@@ -51,7 +51,7 @@ export function readLaunched(text: string, context: FormatContext): ReadResult {
     if (match === null) continue;
     const event = unwrap(text.slice(match[0].length), format, parts(match), context);
     if (!isDoubtful || context.labels?.has(format)) return event;
-    if (event.timeMs === undefined) return undefined;
+    if (event.timeMs === undefined) return noEnvelope(context);
     context.labels = (context.labels ?? new Set<string>()).add(format);
     return event;
   }

@@ -55,6 +55,12 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   return record;
 }
 
+/** Forgets what `unwrap` has noted of a line that has turned out to stand in no envelope. */
+export function noEnvelope(context: FormatContext): undefined {
+  context.continues = context.isBare = false;
+  return undefined;
+}
+
 function readInner(text: string, outerMs: number | undefined, context: FormatContext): LogEvent | undefined {
   const { time } = context;
   const latestMs = time.latestMs;

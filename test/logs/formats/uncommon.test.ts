@@ -118,3 +118,12 @@ expectSamples(
     '%3 of them',
   ].map((line) => ({ name: line, text: `${RECORD}\n${line}`, ...boom, events: 1 })),
 );
+
+expectSamples('a record that begins with the class of an exception', [
+  {
+    name: 'as a record of its own',
+    text: '2024-01-15T10:30:45.123Z ERROR boom\n2024-01-15T10:30:48.123Z ERROR System.Net.SocketException: refused',
+    ...boom,
+    events: 2,
+  },
+]);
