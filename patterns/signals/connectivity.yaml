@@ -1029,6 +1029,9 @@
   about: peer
   phrases:
     any:
+      - '[Errno 111]'
+      - 'TNS:no listener'
+      - 'Connect attempt returned error 111'
       - 'connection refused'
       - 'actively refused'
       - '{ECONNREFUSED|ConnectionRefusedError|WSAECONNREFUSED|ConnectionRefused}'
@@ -1256,6 +1259,7 @@
       - 'failed to submit message'
       - 'not connected (priv->connected'
     rdkafka:
+      - 'Disconnected (after <any> in state UP'
       - 'Receive failed: Disconnected'
       - 'Broker transport failure'
     nats:
@@ -1336,6 +1340,8 @@
     mysql:
       - 'Can''t connect to ... server on ... (110'
       - 'Can''t connect to ... server on ... (timed out)'
+    rdkafka:
+      - 'Connection setup timed out in state CONNECT'
   cases:
     says:
       - '2026-12-18 10:01:35 7 [ERROR] Slave I/O: error reconnecting to master ''copy@db1:3306'' - retry-time: 5 message: Can''t connect to server on ''db1'' (110 "Connection timed out")'
@@ -1542,6 +1548,8 @@
       - '连接超时'
       - '接続がタイムアウトしました'
       - '연결 시간 초과'
+    rdkafka:
+      - 'Connection setup timed out in state'
   unless:
     - 'waiting for reply of binlog'
     - 'timeout has different value'
@@ -1892,6 +1900,8 @@
       - '域名解析暂时失败'
       - '名前解決に一時的に失敗しました'
       - 'name resolution에서 일시적인 실패'
+    java:
+      - 'DnsNameResolverTimeoutException'
   unless:
     - 'unknown host {header|key}'
     # The name of a caller is looked up by its address; most have none.
@@ -2094,6 +2104,10 @@
       - 'wait response on the channel'
     redpanda:
       - 'Request timeout to {host: <peer>'
+    node:
+      - 'Timeout has occurred'
+    rdkafka:
+      - 'Timed out <word> in flight (after <ms>'
   unless:
     - 'being disconnected (elapsed time since creation'
     - 'waiting for reply of binlog'

@@ -189,6 +189,10 @@
       - '设备上没有空间'
       - 'デバイスに空き領域がありません'
       - '장치에 남은 공간이 없음'
+    mssql:
+      - 'The transaction log for database <any> is full'
+    oracle:
+      - 'ORA-00257'
   unless:
     - 'operating system error number {5|30}'
     - 'disk resource limit alarm cleared'
@@ -972,6 +976,10 @@
       - '打开的文件过多'
       - 'ファイルを開きすぎです'
       - '열린 파일이 너무 많음'
+    oracle:
+      - '{ORA-00018|ORA-00020|ORA-12516|ORA-12519|ORA-12520}'
+    php:
+      - 'server reached pm.max_children'
   unless:
     - 'can''t connect to TCP port <n> on'
     # An address to listen at that is not the machine's own.
@@ -992,6 +1000,7 @@
     - 'no more {sessions|connections} to {close|clean|expire|drain}'
   cases:
     says:
+      - 'WARNING: [pool www] server reached pm.max_children setting (5), consider raising it'
       - 'accept4() failed (24: Слишком много открытых файлов)'
       - '10.0.0.4:37876 - cid:16 - maximum subscriptions exceeded'
       - '10:00:04 refused: the connection limit (60) is reached'
@@ -1021,6 +1030,8 @@
   about: self
   phrases:
     any:
+      - '{PoolAcquireTimeoutException|GetConnectionTimeoutException|httpx.PoolTimeout|httpcore.PoolTimeout|SequelizeConnectionAcquireTimeoutError|MongoWaitQueueTimeoutError}'
+      - 'Timed out while checking out a connection'
       - 'timeout waiting for connection from pool'
       - 'timed out waiting for a connection from the pool'
       - 'timeout waiting for idle object'
@@ -1134,6 +1145,8 @@
     - '{out|taken|busy|in use|leased|borrowed}, 0 {waiting|queued|pending}'
   cases:
     says:
+      - 'httpx.PoolTimeout'
+      - 'SequelizeConnectionAcquireTimeoutError: Operation timeout'
       - 'java.sql.SQLTransientConnectionException: HikariPool-1 - Connection is not available, request timed out after 30000ms.'
       - '{"level":"error","err":{"message":"timeout exceeded when trying to connect"},"waitedMs":1502,"poolTotal":8,"poolIdle":0}'
       - '10:00:06 shop: connection not available and request was dropped from queue'

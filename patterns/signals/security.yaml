@@ -195,6 +195,10 @@
       - '{Client|Server} not found in Kerberos database'
     nomad:
       - 'node secret ID does not match'
+    aws:
+      - 'The security token included in the request is {expired|invalid}'
+    oauth:
+      - 'cannot fetch token ... {invalid_grant|invalid_client}'
   unless:
     - '{SSLZeroReturnError|SSLEOFError}'
     - 'Vault is sealed'

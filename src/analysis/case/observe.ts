@@ -2,6 +2,7 @@ import { byTime, type Observation } from '../../diagnosis/case.ts';
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { addressesIn } from '../../nodes/address.ts';
 import { clientIn, withoutWord } from '../../nodes/client-in.ts';
+import { hostInField, hostInWords, serverSpokenOf } from '../../nodes/host-called.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import type { KindSigns } from '../../nodes/node-kinds.ts';
 import { isOpaqueId, OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
@@ -60,10 +61,6 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
 const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
 /** `{host: redpanda-2, port: 33145}`: the same in two members. */
 const HOST_AND_PORT = /(?<![a-z])host"?[:=] ?["']?([a-z][\w.-]{1,80})["']?, ?"?port"?[:=] ?"?\d/i;
-/** `addr=queue:11300`, `"url":"redis://cache:6379"`: whom a record says, beside its words, that it called. */
-const CALLED =
-  /(?<![\w.-])(?:addr|address|server|endpoint|target|broker|peer|url)"?[=:] ?"?(?:[a-z]{2,10}:\/\/)?([a-z][\w.-]{1,80}):\d{2,5}(?!\w)/i;
-const NO_HOST = /^localhost$|\.(?:go|java|py|rs|c|cc|js|ts)$/i;
 /** `rabbit@rmq2`, `node-2`, `f8cb90cb11127542`: a name with more than letters in it. */
 const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
 const NO_NODE =
@@ -120,17 +117,25 @@ function namesIn(
       ? context.upstreamOf(observer, sighting.timeMs)
       : undefined) ?? context.ofKind(text);
   if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
-  const called = isAboutPeer(context, sighting) ? calledIn(context, text) : undefined;
-  return called === undefined || NO_HOST.test(called)
-    ? named
-    : [...named, context.directory.byHostName(called)];
+  const called = calledIn(context, sighting, text);
+  return called === undefined ? named : [...named, context.directory.byHostName(called)];
 }
 
-/** The host that a record called. Among several logs, a client's word for its server may be another name of one of them. */
-function calledIn({ directory }: Telling, text: string): string | undefined {
-  return (CALLED.exec(text) ?? (isLoneSpeaker(directory) ? HOST_AND_PORT.exec(text) : null))?.[1];
+/** The host that a complaint tells of, where it is none of the nodes. */
+function calledIn(context: Telling, sighting: SignalSighting, text: string): string | undefined {
+  const { directory } = context;
+  const isOfPeer = isAboutPeer(context, sighting);
+  const told = serverSpokenOf(text) ?? (isOfPeer ? hostInField(text) : undefined);
+  if (told !== undefined || !(isOfPeer || sighting.signal === 'request-timeout')) return told;
+  // The name of a site is one of its proxy's.
+  const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
+  if (mayBeProxy) return undefined;
+  return (
+    (isOfPeer && isLoneSpeaker(directory) ? HOST_AND_PORT.exec(text)?.[1] : undefined) ?? hostInWords(text)
+  );
 }
 
+const HTTP = /http/i;
 const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;
 
 /** Of several that a record names, the one to which something was sent: `a: message to b failed`. */

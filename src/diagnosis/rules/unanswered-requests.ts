@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, recordOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
@@ -19,6 +20,7 @@ const UNCONNECTED = [
   'pool-exhausted',
   'lock-wait',
 ];
+const SEVERAL = 3;
 const CALM_MS = 15_000;
 const AT_LEAST = 8;
 /** A patient caller gives up seldom: fewer records count where they tell of so much waiting in all. */
@@ -118,7 +120,8 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
       0.4 + 0.08 * Math.log10(count) + (isNamed ? 0.05 : 0) + (callers.length > 1 ? 0.08 : 0),
     ),
   };
-  if (!isNamed || !isStill(model, callee, first.timeMs, last.timeMs)) return slow;
+  if (!isNamed) return ofSharedServer(model, slow, episode, first) ?? slow;
+  if (!isStill(model, callee, first.timeMs, last.timeMs)) return slow;
   return {
     ...slow,
     pattern: 'process-pause',
@@ -126,6 +129,32 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     summary: `${told} and tell of no connection that failed. It wrote nothing meanwhile: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
     undecided: true,
     firstMove: tellApartMove(callee.name),
+  };
+}
+
+/** Several that give up in the same words, none of which calls another, wait for something that they share. */
+function ofSharedServer(
+  { input }: ClusterModel,
+  slow: Hypothesis,
+  episode: readonly Observation[],
+  first: Observation,
+): Hypothesis | undefined {
+  const alike = episode.filter(
+    ({ subjects, templateId }) => subjects.length === 0 && templateId === first.templateId,
+  );
+  const callers = distinct(alike.map(({ observer }) => observer));
+  const { dependsOn } = dependenciesOf(input);
+  if (callers.length < SEVERAL || callers.some((one) => callers.some((other) => dependsOn(one, other))))
+    return undefined;
+  const who = listNames(callers);
+  const move = `find what ${who} all call (their settings tell), and add its log or its metrics of <time>`;
+  return {
+    ...slow,
+    culprits: [],
+    title: `requests of ${who} time out`,
+    summary: `${countOf(alike)} records of ${who} give up waiting in the same words, and do not say for whom. That points to something that they share, not to one of them.`,
+    firstMove: { lasting: move, over: move },
+    proofs: firstOfEach(alike).map((seen) => proofOf(seen, 4)),
   };
 }
 

@@ -19,7 +19,7 @@ const WAYS = [
     how: 'did not come about, as when packets are dropped',
   },
   {
-    signals: ['connection-timeout'],
+    signals: ['connection-timeout', 'request-timeout'],
     pattern: 'process-pause',
     how: 'timed out, as when the other end stands still or is cut off',
   },
@@ -53,7 +53,7 @@ export function unnamedLoss(model: ClusterModel): Hypothesis[] {
     const isTrouble =
       witnesses.length > 1 && placesOf(episode).size >= RECORDS && span.endMs - span.startMs >= LASTING_MS;
     if (!isTrouble || isExplained(model, span)) return [];
-    const [mute, ...more] = model.input.nodes.filter((node) => {
+    const silent = model.input.nodes.filter((node) => {
       const activity = model.input.activity.get(node);
       return (
         activity !== undefined &&
@@ -61,6 +61,10 @@ export function unnamedLoss(model: ClusterModel): Hypothesis[] {
         activity.count(span.startMs, span.endMs - BACK_MS) === 0
       );
     });
+    // Fellows of those who complain may wait for the same server without a word.
+    const waits = (node: Node): boolean => witnesses.some(({ family }) => family === node.family);
+    const isServed = silent.some((node) => node.kind !== undefined && !waits(node));
+    const [mute, ...more] = isServed ? silent.filter((node) => !waits(node)) : silent;
     return mute === undefined || more.length > 0 || witnesses.includes(mute)
       ? []
       : lossOf(model, episode, witnesses, mute);

@@ -15,6 +15,12 @@ const sites = (complaint: string, hub = '', from = 60) => ({
   ),
   'hub.log': service('hub')('0 info "listening on port 7000"', hub),
 });
+/** A third site that waits without a word, and a hub that is known as a server or not. */
+const withWaiter = (banner: string) => ({
+  ...sites('query timed out'),
+  'site3.log': service('site3')(every(1, 0, 55, 'info "reading stored"')),
+  'hub.log': service('hub')(`0 info "${banner}"`, '0.1 info "listening on port 7000"'),
+});
 const ofHub = { culprits: ['hub'], startS: 60 };
 
 export const unnamedLoss: RuleCases = {
@@ -32,8 +38,15 @@ export const unnamedLoss: RuleCases = {
       ...ofHub,
       logs: sites('read: i/o timeout'),
     },
+    {
+      name: 'a database and one of its clients are silent, the others wait in vain',
+      pattern: 'process-pause',
+      ...ofHub,
+      logs: withWaiter('starting PostgreSQL 15.2'),
+    },
   ],
   quiet: [
+    { name: 'two are silent, and neither is known as a server', logs: withWaiter('starting hub 15.2') },
     {
       name: 'the silent one serves nobody',
       logs: { ...sites('connection refused'), 'hub.log': service('hub')('0 info "schedule loaded"') },
