@@ -35,6 +35,7 @@ describe('a server that has no log', () => {
     ['a source file', 'Connection refused at db.pool.go:120'],
     ['a logger', 'shop.services.orders:120 Connection refused'],
     ['the name of a number', 'Connection refused on port:5432'],
+    ['a field with a status', 'Connection refused, gave up at httpStatus:502'],
     ['one of several', 'Connection refused by db1.prod.internal:5432, db2.prod.internal:5432'],
     ['this machine', 'Failed to connect to localhost:5432: Connection refused'],
   ])('is not %s', (_, error) => expect(first(error)?.culprits ?? []).toEqual([]));
