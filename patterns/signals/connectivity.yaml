@@ -2370,3 +2370,16 @@
     silent:
       - 'connected to kv-2:2181'
       - 'clients connecting too fast'
+
+- signal: repeats-suppressed
+  summary: A program no longer writes an error each time that it occurs.
+  tone: neutral
+  about: self
+  phrases:
+    rdkafka:
+      - 'identical error(s) suppressed'
+  cases:
+    says:
+      - 'Connect to ipv4#10.0.0.4:9092 failed: Connection refused (after 0ms in state CONNECT, 1 identical error(s) suppressed)'
+    silent:
+      - 'Connect to ipv4#10.0.0.4:9092 failed: Connection refused (after 0ms in state CONNECT)'

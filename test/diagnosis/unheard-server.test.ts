@@ -59,3 +59,15 @@ describe('clients that time out and name nobody', () => {
     expect(first(TIMED_OUT, { 'shop-b.log': calm, 'mailer.log': calm })?.culprits).toEqual(['shop-a']);
   });
 });
+
+describe('a server that is refused for a moment', () => {
+  const summary = (rest: string): string | undefined => {
+    const refused = every(0.2, 90, 91, `ERROR Connect to 10.0.0.4:9092 failed: Connection refused${rest}`);
+    const log = log4j(every(1, 0, 200, 'INFO order handled'), refused);
+    return diagnoseLogs({ 'shop-a.log': log, 'shop-b.log': log.replaceAll('order', 'cart') })[0]?.summary;
+  };
+
+  it('may have been restarted on purpose', () => expect(summary('')).toContain('as brief'));
+  it('may have been away for long, where its callers hold back repeats', () =>
+    expect(summary(' (1 identical error(s) suppressed)')).toContain('much longer'));
+});

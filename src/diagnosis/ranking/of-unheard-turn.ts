@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { LONG_AWAY_MS } from '../absences/witnesses-of-death.ts';
-import { observationsAbout } from '../case.ts';
+import { observationsAbout, observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 
 const ABSENT = new Set([...AWAY, 'node-crash']);
@@ -42,6 +42,12 @@ export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothe
       ...absence,
       background: true,
       summary: `${summary} The others had just started: most likely it was started later.`,
+    };
+  if (observationsOf(model.input, ['repeats-suppressed'], { fromMs: startMs, toMs: backMs }).length > 0)
+    return {
+      ...absence,
+      endUnconfirmed: true,
+      summary: `${summary} Its callers hold back repeats of this error: it may have been away much longer than they tell.`,
     };
   if (restarted.length > 0)
     return { ...absence, mayBeBenign: true, summary: `${also}: ask whether it had, too.` };
