@@ -49,8 +49,8 @@ export class Kind {
   /** Takes in a record; of a long log the numbers of few records are enough (`sparse`), ids and sequences of all are. */
   add(event: LogEvent, sparse = false): void {
     this.count++;
-    // Where records bear no level, a stack trace tells it.
-    this.level ??= event.level ?? (thrownIn(event) === undefined ? undefined : 'error');
+    // Where records bear no level, a stack trace tells it; behind a later record it may be that of a crash.
+    this.level ??= event.level ?? (this.count === 1 && thrownIn(event) !== undefined ? 'error' : undefined);
     const timeMs = event.timeMs;
     if (timeMs !== undefined && isPlausibleTime(timeMs)) {
       const inBin = this.rate.add(timeMs);

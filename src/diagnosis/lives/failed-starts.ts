@@ -118,6 +118,7 @@ function failuresInTurn(
   );
   // Where a failure is the last word before a new start, or of the log, each time that it was said was the end of a process.
   const last = all.find(({ file, line }) => file === lastLine?.file && line === lastLine.line);
+  // Where all failures are alike, one at the end of the life will do: a few lines may precede the banner of the next.
   const lastMs = all.every(({ templateId }) => templateId === all[0]?.templateId) ? endMs : activity.lastMs;
   const word =
     last ??

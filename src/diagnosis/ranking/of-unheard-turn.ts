@@ -47,7 +47,8 @@ export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothe
     return {
       ...absence,
       endUnconfirmed: true,
-      summary: `${summary} Its callers hold back repeats of this error: it may have been away much longer than they tell.`,
+      mayBeBenign: true,
+      summary: `${summary} Its callers hold back repeats of this error: it may have been away much longer than they tell. Ask whether it was restarted on purpose.`,
     };
   if (restarted.length > 0)
     return { ...absence, mayBeBenign: true, summary: `${also}: ask whether it had, too.` };
