@@ -22,6 +22,10 @@ const SHAPES: readonly RegExp[] = [
 
 /** A line of a PEM body that stands alone. */
 const PEM_LINE = /^[A-Za-z0-9+/]{60,76}={0,2}$/;
+/** The same behind a header or in an envelope, which a collector gives each line: 64 characters (RFC 7468), or OpenSSH's 70. */
+const PEM_LINE_WITHIN = /(?<=[\s"])[A-Za-z0-9+/]{64}(?:[A-Za-z0-9+/]{6})?(?=\s?$|"|\\[rn])/g;
+/** Of so many random characters some 26 are capitals; a path or a class has few. */
+const CAPITALS = 12;
 
 const PRIVATE_KEY =
   /(-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----)(?!\[REDACTED\])[\s\S]*?(?:-----END [A-Z0-9 ]{0,60}-----|$)/g;
@@ -67,6 +71,9 @@ export function maskSecrets(text: string): string {
   out = out.replace(PAIR, maskPair);
   out = out.replace(OPTION, (whole, key: string, value: string) =>
     isTelling(value) ? `${key}${REDACTED}` : whole,
+  );
+  out = out.replace(PEM_LINE_WITHIN, (word) =>
+    word.replace(/[^A-Z]/g, '').length >= CAPITALS && !isId(word) ? REDACTED : word,
   );
   return PEM_LINE.test(out) && /[A-Z]/.test(out) && /[g-z]/.test(out) && /\d/.test(out) ? REDACTED : out;
 }

@@ -60,10 +60,20 @@ const LEAKS: [name: string, line: string, secret: string][] = [
     join('MIIEpAIBAAKCAQEA0Z3VS5JJcds3xfn', '+ygWyF8PbnGy0AHB7MhgwMbRvI0MBZhp'),
     'MIIEpAIB',
   ],
+  ...[
+    ['behind a header', '2026-11-02T10:01:01.000Z WARN $'],
+    ['in an envelope', '{"log":"$\\n","stream":"stdout"}'],
+  ].map(([where, line = '']): [string, string, string] => [
+    `a line of a PEM body ${where}`,
+    line.replace('$', join('MIIEpAIBAAKCAQEA0Z3VS5JJcds3xfn0', '+ygWyF8PbnGy0AHB7MhgwMbRvI0MBZhp')),
+    'MIIEpAIB',
+  ]),
   ['an Erlang cookie', 'erlang_cookie=XUGJTXQ started', 'XUGJTXQ'],
 ];
 
 const HARMLESS: [name: string, line: string][] = [
+  ['a digest in capitals', `layer ${'9F86D081884C7D65'.repeat(4)}`],
+  ['a path as long as a line of a key', `opened /var/lib/Store/${'segments0/'.repeat(4)}journal12`],
   ['a failed login', 'FATAL: password authentication failed for user "app"'],
   ['prose after a colon', 'invalid password: access denied for user app'],
   ['a Cassandra token', 'Node /10.0.0.1 state jump to NORMAL, token: -9223372036854775808'],
