@@ -5,7 +5,7 @@ import { noEnvelope, unwrap } from './unwrap.ts';
 
 /** `logs/etcd-1.log:120:text`, with `-` for the lines around a match. */
 const FOUND =
-  /^([\w.@+~/-]{0,200}?[\w@+~-]\.(?:log|out|err|txt|jsonl?)(?:\.[\w-]{1,20}){0,2})([:-])(\d{1,9}\2)?/;
+  /^([\w.@+~/-]{0,200}?[\w@+~-]\.(?:log|out|err|txt|jsonl?)(?:\.(?:\d[\w-]{0,19}|old|gz|zst|xz|bz2|bak|log|txt)){0,2})([:-])(\d{1,9}\2)?/;
 /** `/var/log/syslog:text`: any other path, which may as well be of a source file or of what a line tells of. */
 const PERHAPS_FOUND = /^([\w.@+~-]{0,100}\/[\w.@+~/-]{1,200})(:)(\d{1,9}:)?/;
 const MOST = 256;

@@ -154,8 +154,13 @@ function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadR
   const spaced = text.indexOf(' ', tagStart) < tag.nameEnd && text.indexOf(' ', tagStart) >= 0;
   const isLevel = levelBetween(text, tagStart, lettersEnd(text, tagStart)) !== undefined;
   if (spaced || isLevel || !isHost(text, pos + 1, hostEnd)) return undefined;
+  if (tag.pid === undefined && isSentence(text.slice(10, tag.nameEnd))) return undefined;
   return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
+
+/** A time without the zone that every syslog writes, or a word with a capital and a plain one: `Requested flags: ...`. */
+const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [a-z]{1,30}$/;
+const isSentence = (header: string): boolean => SENTENCE.test(header) && !header.endsWith(' kernel');
 
 /** `app[web.1]: message`. */
 function readHeroku(text: string, start: number, end: number, context: FormatContext): ReadResult {

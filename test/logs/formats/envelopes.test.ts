@@ -32,6 +32,34 @@ const SAMPLES: Sample[] = [
     node: 'mail-1',
     events: 1,
   },
+  {
+    name: 'grep over a rotated log',
+    text: 'db-1.log.2024-01-15.gz:2024-01-15 10:30:45,123 ERROR boom',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'error',
+    node: 'db-1',
+  },
+  {
+    name: 'an exception of a module that is called like the ending of a log',
+    text: 'pymysql.err.OperationalError: (1045, "Access denied")',
+  },
+  {
+    name: 'a sentence behind a time, which looks like a host and a tag',
+    text: '2024-01-15T10:30:45Z Requested flags: forwardable',
+    time: '2024-01-15T10:30:45.000Z',
+    message: 'Requested flags: forwardable',
+  },
+  {
+    name: 'two words behind a time without a zone',
+    text: '2024-01-15T10:30:45 AS-REQ authtime: unset',
+    time: '2024-01-15T10:30:45.000Z',
+  },
+  {
+    name: 'the kernel of a host with a capital',
+    text: '2024-01-15T10:30:45+00:00 Orion kernel: eth0 is up',
+    time: '2024-01-15T10:30:45.000Z',
+    node: 'Orion',
+  },
   { name: 'a place in a source file', text: 'pkg/store.go:12:3: undefined: x' },
   {
     name: 'grep over the folders of nodes',
