@@ -1,5 +1,6 @@
 import { familyOf } from './family-of.ts';
 import { JOINED } from './name-joined-logs.ts';
+import { isOpaqueId } from './opaque-ids.ts';
 
 /** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
 export interface Speaker {
@@ -104,7 +105,10 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     }
     const depth = depthOfNames(own, folders);
     const folder = own[depth] ?? own.at(-1) ?? '';
-    const ofSeveral = [...(foldersOf.get(stem) ?? [])].some((each) => holdsMembers(each, stemsIn.get(each)));
+    // Below a machine, the folder with an id is that of one process and its children.
+    const isOfProcess = MACHINE.test(folder) && own.slice(depth + 1).some(isOpaqueId);
+    const ofSeveral =
+      !isOfProcess && [...(foldersOf.get(stem) ?? [])].some((each) => holdsMembers(each, stemsIn.get(each)));
     names.set(source, ofSeveral ? `${folder}/${stem}`.replace(/^\//, '') : folder || stem);
     const path = own.slice(0, depth + 1).join('/');
     if (!ofSeveral && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
@@ -114,14 +118,17 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
 
 /**
  * Which part of a folder's path tells it from the others: the last one of those that have most values. Runs of one program
- * (`n1/run-7`, `n2/run-8`) are fewer than the nodes. A mere number (`n1/work/3`) names only what nothing else tells apart.
+ * (`n1/run-7`, `n2/run-8`) are fewer than the nodes. A mere number or an id (`n1/work/3`) names only what nothing else tells
+ * apart, and what is called a machine (`node1/block-0`) is one.
  */
 function depthOfNames(own: readonly string[], folders: readonly string[][]): number {
   let best = -1;
   let most = 1;
   own.forEach((part, i) => {
     const values = new Set(folders.map((folder) => folder[i])).size;
-    const isWorse = best >= 0 && (NUMBER.test(part) || values < most) && !NUMBER.test(own[best] ?? '');
+    const held = own[best] ?? '';
+    const isFewer = values < most || (values === most && MACHINE.test(held) && !MACHINE.test(part));
+    const isWorse = best >= 0 && (isNoName(part) || isFewer) && !isNoName(held);
     if (part === '' || values < 2 || isWorse) return;
     best = i;
     most = values;
@@ -129,7 +136,8 @@ function depthOfNames(own: readonly string[], folders: readonly string[][]): num
   return best;
 }
 
-const NUMBER = /^\d+$/;
+const MACHINE = /^(?:node|host|server|machine|vm|ip)[-_]?\d/i;
+const isNoName = (part: string): boolean => /^\d+$/.test(part) || isOpaqueId(part);
 const SEVERAL = 2;
 
 /** Where folders beside it are machines, so is one with a single log, whatever the log is called: `web1/`, `web2/`, `pool1/pgbouncer.log`. */

@@ -10,9 +10,9 @@ const SPOKEN_OF = /(?<![\w.-])([a-z][\w.-]{1,120}):\d{2,5}\/(?:\d{1,6}|bootstrap
 /** What is asked: `Get "http://orders/api"`, `to amqp://app@queue:5672`; not `see https://...`, which many errors end with. */
 const ASKED =
   /(?<![a-z])(?:get|post|put|patch|delete|head|to|for|url|uri|endpoint)[:=]? ?["'(]?[a-z][a-z+-]{1,15}:\/\/(?:[^\s/@]{0,80}@)?([a-z][\w.-]{1,120})/gi;
-/** `to db:5432`, `host='db', port=5432`, `to db port 5432`. */
+/** `to db:5432`, `host='db', port=5432`, `{host: db, port: 5432}`, `to db port 5432`. */
 const WITH_PORT =
-  /(?<![a-z])(?:to|from|at|on|host|server|endpoint|master|primary|broker)[:=]? ?["'`]?([a-z][\w.-]{1,120})["']?(?::|,? port[ =])(?:\d{4,5}|80|443)(?!\w|\.\d)/gi;
+  /(?<![a-z])(?:to|from|at|on|host"?|server|endpoint|master|primary|broker)[:=]? ?["'`]?([a-z][\w.-]{1,120})["']?(?::|[, ] ?"?port"?[ =:] ?"?)(?:\d{4,5}|80|443)(?!\w|\.\d)/gi;
 /** A full name in quotes, or with its port and an end that no logger's has: `on 'db.shop.lab'`, `db.shop.internal:5432`. */
 const FULL =
   /(?<![\w.-])(?:[a-z][a-z\d-]{0,62}\.){2,8}(?:local|localdomain|lan|internal|corp|svc|cloud|com|net|org|io|example)(?=:\d{2,5}(?!\w))|(?<=(?:on|to|at) ['"])(?:[a-z][a-z\d-]{0,62}\.){2,8}[a-z]{2,12}(?=['"])/g;

@@ -1,6 +1,10 @@
 /** Whether a word, in lower case, stands at a place of a text for what it means and not for a node that is called so. */
 export function isCommonWord(text: string, at: number, word: string): boolean {
-  return (ROLES.has(word) && !isUsedAsName(text, at, word.length)) || isCounted(text, at, word);
+  return (
+    (ROLES.has(word) && !isUsedAsName(text, at, word.length)) ||
+    isCounted(text, at, word) ||
+    isLogger(text, at, word)
+  );
 }
 
 /** Words for what something is in a sentence; a node of that name is meant only where the word stands as a name. */
@@ -48,4 +52,13 @@ function isCounted(text: string, at: number, word: string): boolean {
     MANY.test(text.slice(Math.max(0, at - 12), at)) &&
     !SERVICE.test(text.slice(at + word.length, at + word.length + 12))
   );
+}
+
+/** What follows a logger in a header: its line and function, it may be, and the level. */
+const LEVEL_FOLLOWS =
+  /^(?::\d{1,5})?(?: [\w<>]{1,60})?[ :|-]{1,3}(?:DEBUG|INFO|WARN|WARNING|ERROR|CRITICAL)\b/;
+
+/** Whether a word is the module that writes the record (`parsl.dataflow.dflow:99 launch INFO:`), though a log bears the name of its package. */
+function isLogger(text: string, at: number, word: string): boolean {
+  return word.includes('.') && LEVEL_FOLLOWS.test(text.slice(at + word.length, at + word.length + 80));
 }

@@ -4,6 +4,7 @@ import { addCoreNames } from './core-names.ts';
 import { displayNames } from './display-names.ts';
 import { familyOf, workloadOf } from './family-of.ts';
 import { findFamilies, type KindsOf } from './find-families.ts';
+import { addFolderIds } from './folder-ids.ts';
 import { groupSpeakers, type HintedSpeaker } from './group-speakers.ts';
 import { nameJoinedLogs } from './name-joined-logs.ts';
 import { type Node, NodeDirectory } from './node-directory.ts';
@@ -35,6 +36,7 @@ export function resolveNodes(
   nameJoinedLogs(directory, members);
   addServiceNames(directory);
   addCoreNames(directory);
+  addFolderIds(directory, members);
   addPairs(directory, speakers);
   addWordsBefore(directory, speakers);
   addNamedFellows(directory, speakers);

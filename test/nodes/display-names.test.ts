@@ -67,6 +67,22 @@ describe('names of nodes by their files', () => {
     expect(names.slice(9)).toEqual(['m1', 'm2', 'shop']);
   });
 
+  it('are the machines below which each process has a folder with its id', () => {
+    const process = (folder: string): string[] =>
+      ['manager', 'worker_0', 'worker_1'].map((stem) => `${folder}/${stem}.log`);
+    const folders = [
+      'node1/block-0/45dadf3c9a44',
+      'node2/block-1/832405f0bf85',
+      'node2/block-1/e55fd981b036',
+    ];
+    expect(new Set(namesOf(...folders.flatMap(process)))).toEqual(new Set(['node1', 'node2']));
+  });
+
+  it('stay those of the members in the folders of runs with ids', () => {
+    const runs = ['45dadf3c9a44', '832405f0bf85'].flatMap((run) => [`${run}/db-1.log`, `${run}/db-2.log`]);
+    expect(new Set(namesOf(...runs)).size).toBe(4);
+  });
+
   it('are the folders of logs that are kept a piece of work each, beside the log of who does it', () => {
     const names = namesOf(
       'w1/worker.log',

@@ -59,8 +59,6 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
 
 /** `nats3:4222`: a host name with a port is a node, if only by name. */
 const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
-/** `{host: redpanda-2, port: 33145}`: the same in two members. */
-const HOST_AND_PORT = /(?<![a-z])host"?[:=] ?["']?([a-z][\w.-]{1,80})["']?, ?"?port"?[:=] ?"?\d/i;
 /** `rabbit@rmq2`, `node-2`, `f8cb90cb11127542`: a name with more than letters in it. */
 const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
 const NO_NODE =
@@ -94,7 +92,7 @@ function namesIn(
     if (named && (named !== observer || !text.includes(`${address}: `))) return [named];
     if (
       HOST_PORT.test(peer) ||
-      HOST_AND_PORT.exec(text)?.[1] === peer ||
+      hostInWords(text) === peer.toLowerCase() ||
       (isAboutPeer(context, sighting) && NODE_NAME.test(peer) && !NO_NODE.test(peer))
     )
       return [context.directory.byHostName(peer)];
@@ -129,10 +127,7 @@ function calledIn(context: Telling, sighting: SignalSighting, text: string): str
   if (told !== undefined || !(isOfPeer || sighting.signal === 'request-timeout')) return told;
   // The name of a site is one of its proxy's.
   const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
-  if (mayBeProxy) return undefined;
-  return (
-    (isOfPeer && isLoneSpeaker(directory) ? HOST_AND_PORT.exec(text)?.[1] : undefined) ?? hostInWords(text)
-  );
+  return mayBeProxy ? undefined : hostInWords(text);
 }
 
 const HTTP = /http/i;
