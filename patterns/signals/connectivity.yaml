@@ -1324,6 +1324,8 @@
   about: peer
   phrases:
     any:
+      - 'dial tcp <any> i/o timeout'
+      - 'timeout connecting to server'
       - 'connect to ...: connection timed out'
       - 'connection attempt timed out'
       - 'keepalive timeout'
@@ -1344,12 +1346,15 @@
       - 'Connection setup timed out in state CONNECT'
   cases:
     says:
+      - 'dial tcp 10.0.0.3:2380: i/o timeout'
+      - 'TimeoutError: Timeout connecting to server'
       - '2026-12-18 10:01:35 7 [ERROR] Slave I/O: error reconnecting to master ''copy@db1:3306'' - retry-time: 5 message: Can''t connect to server on ''db1'' (110 "Connection timed out")'
       - 'OperationalError(2003, "Can''t connect to MySQL server on ''db1'' (timed out)")'
       - '<urlopen error timed out>'
       - 'Nov  2 10:00:27 mx1 postfix/smtp[439]: D5005: status=deferred (connect to hub[10.0.0.3]:25: Connection timed out)'
       - 'Error: connect ETIMEDOUT 10.0.0.3:8080'
     silent:
+      - 'dial tcp: lookup db.internal: i/o timeout'
       - '(2013, ''Lost connection to MySQL server during query (timed out)'')'
       - 'Can''t connect to MySQL server on ''db1'' ([Errno 111] Connection refused)'
       - 'read tcp 10.0.0.1:5000->10.0.0.3:2380: i/o timeout'

@@ -369,6 +369,7 @@
       - 'slapd shutdown'
       - 'slapd {stopped|shutting down}'
     any:
+      - '{chronyd|ntpd|crond|sshd|dhcpd|snmpd} exiting'
       - '{daemon|server|service|node|broker|instance|agent} stopped'
       - '{got|received|caught} signal ... SIGTERM'
       - 'daemon terminating'

@@ -15,8 +15,9 @@ import { buildFindings } from './build-findings.ts';
 import { type BuiltCase, writerOf } from './case/build-case.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
 import { quoteLastErrors } from './closer-look/quote-last-errors.ts';
-import { emptyLogs } from './empty-logs.ts';
+import { emptyLogs, tellEmpty } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
+import { hasSureCause } from './has-sure-cause.ts';
 import { lineKinds } from './line-kinds.ts';
 import { missingLogs } from './missing-logs.ts';
 import { newComplaint } from './new-complaint.ts';
@@ -73,10 +74,15 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
         `Give logs that are not empty, or widen the time.${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`,
     );
   }
-  const diagnosis = diagnose(await lookCloser(judged, around ?? pass, request, context), {
-    fromMs: request.sinceMs ?? -Infinity,
-    toMs: request.untilMs ?? Infinity,
-  });
+  const empty = emptyLogs(found.files);
+  const systems = await lookCloser(judged, around ?? pass, request, context);
+  const diagnosis = diagnose(
+    systems.map((system) => ({ ...system, emptyLogs: empty })),
+    {
+      fromMs: request.sinceMs ?? -Infinity,
+      toMs: request.untilMs ?? Infinity,
+    },
+  );
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
   if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
   diagnosis.ranked = condense(diagnosis.ranked);
@@ -105,7 +111,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   }
   warnings.unshift(
     ...missingLogs(findings, judged.input),
-    ...emptyLogs(found.files),
+    ...tellEmpty(empty),
     ...tellOutside(diagnosis, findings),
   );
   if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
@@ -114,7 +120,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     ...rival,
     would_tell: wouldTell,
   }));
-  const summary = summarize(built, pass.reports);
+  const summary = summarize(built, pass.reports, hasSureCause(findings));
   const kinds = lineKinds(pass.scan, built, diagnosis.models);
   const isQuiet = !all.some(isInVerdict);
   const unexplained =

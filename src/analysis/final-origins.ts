@@ -1,9 +1,13 @@
+import type { TimeBins } from '../facts/time-bins.ts';
 import { isProblem } from '../logs/is-problem.ts';
-import type { LogScan, TemplateOrigin } from '../scan/log-scan.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import type { TemplateOrigin } from '../scan/template-origin.ts';
 
 /** Where a template was first seen, and the keys of all speakers that wrote it. */
 export interface FinalOrigin extends TemplateOrigin {
   speakers: Set<string>;
+  /** When each of them wrote it. */
+  rates: TimeBins[];
   /** Whether any of them wrote it as a warning or an error. */
   isProblem: boolean;
 }
@@ -15,13 +19,14 @@ export function finalOrigins({ origins, miner, speakers }: LogScan): Map<number,
     const key = miner.resolve(id);
     const known = final.get(key);
     if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
-      final.set(key, { speakers: new Set(), isProblem: false, ...origin });
+      final.set(key, { speakers: new Set(), rates: [], isProblem: false, ...origin });
   }
   for (const { key, facts } of speakers.values())
-    for (const [id, { level }] of facts.kinds) {
+    for (const [id, { level, rate }] of facts.kinds) {
       const origin = final.get(miner.resolve(id));
       if (origin === undefined) continue;
       origin.speakers.add(key);
+      origin.rates.push(rate);
       origin.isProblem ||= isProblem(level);
     }
   return final;

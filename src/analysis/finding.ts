@@ -87,12 +87,22 @@ export interface TimelineEntry {
   line?: number;
 }
 
+/** A time in which a kind of line was written without a long pause, to the second or coarser. */
+export interface Spell {
+  start: string;
+  end: string;
+  count: number;
+}
+
 export interface TemplateRow {
   template: string;
   count: number;
-  first: { file: string; line: number };
+  /** Where no cause is sure: `text`, the line with the names and numbers that the template leaves out; `error`, that of its stack trace. */
+  first: { file: string; line: number; text?: string; error?: string };
   /** Time of the first. */
   start?: string;
+  /** When it was written, where no cause is sure and there are several. */
+  spells?: Spell[];
   nodes: string[];
 }
 
@@ -142,6 +152,14 @@ export interface NodeSummary {
   warnings: number;
   start?: string;
   end?: string;
+  /** Its longest unusual silence, where no cause is sure; `others`: how many more there were. */
+  silence?: {
+    start: string;
+    end: string;
+    lines_expected: number;
+    lines_in_next_second: number;
+    others?: number;
+  };
 }
 
 /** What was left out of an answer and how to see it. */

@@ -4,7 +4,7 @@ import type { ClusterModel } from '../diagnosis/hypothesis.ts';
 import type { Kind } from '../facts/kind.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
-import { finalOrigins } from './final-origins.ts';
+import { type FinalOrigin, finalOrigins } from './final-origins.ts';
 import type { TemplateRow } from './finding.ts';
 import { iso } from './iso.ts';
 import { planTest } from './plan-test.ts';
@@ -13,6 +13,10 @@ import { planTest } from './plan-test.ts';
 export interface LineKind {
   row: TemplateRow;
   firstMs: number | undefined;
+  /** Its first record, its level, and when each node wrote the kind. */
+  origin: FinalOrigin;
+  /** Whether nobody wrote it in the calm at the beginning of the logs. */
+  isNew: boolean;
   /** Records of its burst; 0 where it had none, or one within a start or a planned stop. */
   surge: number;
   /** Its words tell of trouble, or it is a warning or an error other than those of a start or stop. */
@@ -57,6 +61,8 @@ export function lineKinds(
     return {
       row: { template: text, count, first: { file, line }, ...timed, nodes: nodes.map(({ name }) => name) },
       firstMs: timeMs,
+      origin,
+      isNew: timeMs !== undefined && timeMs >= calmMs,
       surge: surges.get(id) ?? 0,
       complains: complaints.has(id) || (isProblem && unplanned !== 'never'),
       unplanned,

@@ -4,9 +4,14 @@ import type { SpeakerScan } from '../scan/speaker-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
 import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
+import { silenceOf } from './silence-of.ts';
 
-/** Counts over all files and nodes. */
-export function summarize(built: BuiltCase, reports: readonly FileReport[]): Analysis['summary'] {
+/** Counts over all files and nodes; where no cause is sure, their unusual silences too. */
+export function summarize(
+  built: BuiltCase,
+  reports: readonly FileReport[],
+  isSure: boolean,
+): Analysis['summary'] {
   const formats = new Map<string, { files: number; lines: number }>();
   const total = { lines: 0, bytes: 0, unparsed: 0 };
   for (const report of reports) {
@@ -29,7 +34,10 @@ export function summarize(built: BuiltCase, reports: readonly FileReport[]): Ana
     formats: [...formats]
       .map(([format, counts]) => ({ format, ...counts }))
       .sort((a, b) => b.lines - a.lines),
-    nodes: [...built.speakersOf].map(([node, speakers]) => nodeSummary(node, speakers)),
+    nodes: [...built.speakersOf].map(([node, speakers]) => {
+      const silence = isSure ? undefined : silenceOf(built.input, node);
+      return { ...nodeSummary(node, speakers), ...(silence && { silence }) };
+    }),
   };
 }
 

@@ -35,6 +35,7 @@ export function unexplainedBurst({ models, asked }: Diagnosis): Unexplained | un
     count: first.count,
     file: seen.file,
     line: seen.line,
+    ...(first.kind === 'bad-requests' && { words: seen.text.slice(Math.max(0, seen.text.indexOf('"'))) }),
   };
 }
 

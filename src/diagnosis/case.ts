@@ -58,6 +58,12 @@ export interface WrongClock {
   moments: SharedMoment[];
 }
 
+/** A file without a byte, and whose log it would be by its name. */
+export interface EmptyLog {
+  file: string;
+  owner: string;
+}
+
 /** A structural fact with the node it is about. */
 export type NodeFact = Fact & { node: Node };
 
@@ -71,6 +77,8 @@ export interface Case {
   endMs: number;
   /** Whether the logs hold nothing but warnings and errors: what else was written was left out. */
   onlyTrouble?: boolean;
+  /** Logs that were handed over empty. */
+  emptyLogs?: readonly EmptyLog[];
   /** In order of time; without what is always there. */
   observations: readonly Observation[];
   /** What belongs to the calm of this system: bad signals that a node states all the time at an even rate. */

@@ -54,6 +54,8 @@ export interface Hypothesis {
   occurrences?: Pick<Hypothesis, 'startMs' | 'endMs'>[];
   /** Hypotheses it tells the whole of: they are not told again. */
   absorbs?: readonly Hypothesis[];
+  /** The node that the last words of a process which died could not reach. */
+  wanted?: Node;
   /** Some members still reach all: a partition that cuts nobody off wholly. */
   partial?: boolean;
   /** The groups that a partition left, the largest first. */

@@ -26,6 +26,7 @@ import {
 } from './speaker-scan.ts';
 import { SpeakerTable } from './speaker-table.ts';
 import { isNextSighted, newTally, noteTime, strideOf, type Tally } from './tally.ts';
+import { type TemplateOrigin, templateOrigin } from './template-origin.ts';
 import {
   CRASH_REPORT,
   endsProcess,
@@ -36,13 +37,6 @@ import {
   unwordedSighting,
 } from './unworded-sighting.ts';
 import { wordsBefore } from './words-before.ts';
-
-/** Where a kind of record was first seen. */
-export interface TemplateOrigin {
-  file: string;
-  line: number;
-  timeMs: number | undefined;
-}
 
 /** What is known of a kind of line after its first sighting. */
 interface Kind {
@@ -198,25 +192,14 @@ export class LogScan {
     const kind = { template, signals, capturing, plain, hintsLeft: new Map(), ends, tally, readRequest };
     if (this.#kinds.size >= MAX_KINDS) this.#kinds = new KindTable();
     this.#kinds.add(shape, kind);
-    this.#addOrigin(template.id, {
-      file,
-      line: event.line,
-      timeMs: event.timeMs,
-    });
+    this.#addOrigin(template.id, templateOrigin(file, event));
     return kind;
   }
 
   #addOrigin(id: number, origin: TemplateOrigin): void {
     const known = this.origins.get(id);
-    if (!known) {
+    if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
       this.origins.set(id, origin);
-      return;
-    }
-    if ((origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY)) {
-      known.file = origin.file;
-      known.line = origin.line;
-      known.timeMs = origin.timeMs;
-    }
   }
 
   /** Notes the kinds of a log's first records, and where they come again. */

@@ -95,7 +95,9 @@ describe('an analysis', () => {
     const odd = `${calm['api.log']}${service('api')('60 info "licence file changed hands" "by":"ann"')}`;
     const healthy = temporaryFolder(calm);
     const { templates } = await analyze({ ...calm, 'api.log': odd }, { baselinePaths: [healthy] });
-    expect(templates.rare?.map((row) => row.first)).toContainEqual({ file: 'api.log', line: 61 });
+    expect(templates.rare?.map((row) => row.first)).toContainEqual(
+      expect.objectContaining({ file: 'api.log', line: 61 }),
+    );
     expect(templates.new_since_baseline?.map((row) => row.nodes)).toEqual([['api']]);
     expect((await analyze(calm)).templates.new_since_baseline).toBeUndefined();
   });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { emptyLogs } from '../../src/analysis/empty-logs.ts';
+import { emptyLogs, tellEmpty } from '../../src/analysis/empty-logs.ts';
 
 const warned = (sizes: Record<string, number>): string | undefined =>
-  emptyLogs(Object.entries(sizes).map(([name, bytes]) => ({ name, bytes })))[0]?.split(':')[0];
+  tellEmpty(emptyLogs(Object.entries(sizes).map(([name, bytes]) => ({ name, bytes }))))[0]?.split(':')[0];
 
 it.each([
   ['one file a node', { 'db1.log': 0, 'db2.log': 90 }, 'db1.log'],
@@ -15,6 +15,7 @@ it.each([
 it.each([
   ['its other stream is empty', { 'db1.log': 90, 'db1.err': 0 }],
   ['one of the logs in its folder is empty', { 'db1/out.log': 90, 'db1/slow.log': 0 }],
+  ['its logs lie deeper', { 'db1/out.log': 0, 'db1/run-7/server.log': 90 }],
   ['its log has just been rotated', { 'db1.log': 0, 'db1.log.1': 90 }],
 ])('stays quiet where %s', (_, sizes) => {
   expect(warned(sizes)).toBeUndefined();

@@ -42,12 +42,12 @@ describe('the rare kinds of lines, where no failure is found', () => {
     expect(rareOf(analysis)).toEqual(['tariff has no zone']);
   });
 
-  it('hold a complaint that is repeated, but no news that is', async () => {
+  it('hold what is new and repeated, a complaint before news', async () => {
     const analysis = await analyze(
       every(9, 40.5, 100, 'warn "tariff has no zone"'),
       every(9, 41.5, 100, 'info "price list changed hands"'),
     );
-    expect(rareOf(analysis)).toEqual(['tariff has no zone']);
+    expect(rareOf(analysis)).toEqual(['tariff has no zone', 'price list changed hands']);
   });
 
   it('know a complaint by its words where its level says nothing', async () => {
@@ -90,5 +90,50 @@ describe('the next step, where no failure is found', () => {
   it('leads to no line where all complaints are those of a start', async () => {
     const { next_steps } = await analyze();
     expect(next_steps?.map((step) => 'around' in step.arguments)).toEqual([false]);
+  });
+});
+
+describe('where no cause is sure', () => {
+  const ODD = 'warn "tariff looks odd" "zone":"z#"';
+
+  it('a kind has its first line, with what the template leaves out', async () => {
+    const [row] = (await analyze(every(1, 50.5, 53, ODD))).templates.rare ?? [];
+    expect(row?.first.text).toContain('"zone":"z1"');
+  });
+
+  it('a complaint that comes and goes has its spells, and one that lasts has one', async () => {
+    const spellsOf = async (...blocks: string[]) =>
+      (await analyze(...blocks)).templates.rare?.[0]?.spells?.map(({ start, count }) => [
+        start.slice(14, 19),
+        count,
+      ]);
+    expect(await spellsOf(every(1, 30.5, 34, ODD), every(1, 50.5, 53, ODD))).toEqual([
+      ['00:30', 4],
+      ['00:50', 3],
+    ]);
+    expect(await spellsOf(every(8, 30.5, 80, ODD))).toEqual([['00:30', 7]]);
+  });
+
+  it('what is new and often written is shown, though it has no word of trouble', async () => {
+    const { templates } = await analyze(every(0.5, 50.2, 90, 'info "caller sent to the annex"'));
+    expect(templates.surging?.map(({ template }) => template)).toContain('caller sent to the annex');
+  });
+
+  it('a node has its unusual silence and how it went on; one that wrote all the time has none', async () => {
+    const work = (from: number, to: number, stepS = 1): string =>
+      every(stepS, from, to, 'info "request done"');
+    const folder = temporaryFolder({
+      'api.log': service('api')(work(0, 120)),
+      'db.log': service('db')(work(0, 61), work(69, 69.5, 0.1), work(70.5, 120)),
+    });
+    const { summary } = (await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: folder })).analysis;
+    expect(summary.nodes.map(({ silence }) => silence)).toEqual([
+      undefined,
+      expect.objectContaining({
+        start: '2026-11-20T10:01:00.000Z',
+        end: '2026-11-20T10:01:09.000Z',
+        lines_in_next_second: 5,
+      }),
+    ]);
   });
 });

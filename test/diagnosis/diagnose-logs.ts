@@ -1,8 +1,9 @@
 import { buildFindings } from '../../src/analysis/build-findings.ts';
 import { buildCase } from '../../src/analysis/case/build-case.ts';
+import { emptyLogs } from '../../src/analysis/empty-logs.ts';
 import type { Finding } from '../../src/analysis/finding.ts';
 import { buildModel } from '../../src/diagnosis/build-model.ts';
-import type { Case } from '../../src/diagnosis/case.ts';
+import type { Case, EmptyLog } from '../../src/diagnosis/case.ts';
 import { diagnose } from '../../src/diagnosis/diagnose.ts';
 import type { ClusterModel } from '../../src/diagnosis/hypothesis.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
@@ -27,13 +28,16 @@ export function realVocabulary(): ScanVocabulary {
 
 /** The findings of logs in memory, by the way that `analyze_logs` takes. */
 export function diagnoseLogs(logs: Logs): Finding[] {
-  return findingsOf(scanLogs(logs));
+  const files = Object.entries(logs).map(([name, text]) => ({ name, bytes: text.length }));
+  return findingsOf(scanLogs(logs), emptyLogs(files));
 }
 
 /** The findings of a finished scan. */
-export function findingsOf(scan: LogScan): Finding[] {
+export function findingsOf(scan: LogScan, empty: readonly EmptyLog[] = []): Finding[] {
   const catalogue = loadCatalogue();
-  const { ranked } = diagnose(buildCase(scan, catalogue).systems);
+  const { ranked } = diagnose(
+    buildCase(scan, catalogue).systems.map((system) => ({ ...system, emptyLogs: empty })),
+  );
   return buildFindings(ranked, catalogue, REQUEST, 'an-test');
 }
 

@@ -4,6 +4,8 @@ import { expect, it } from 'vitest';
 import { describeRule, type RuleCases } from './describe-rule.ts';
 import { clockSkew } from './rules/clock-skew.ts';
 import { conflicts } from './rules/conflicts.ts';
+import { cutOffAndEnded } from './rules/cut-off-and-ended.ts';
+import { diedOfOneServer } from './rules/died-of-one-server.ts';
 import { dnsFailure } from './rules/dns-failure.ts';
 import { doubleClaims } from './rules/double-claims.ts';
 import { failingDisk } from './rules/failing-disk.ts';
@@ -26,6 +28,7 @@ import { networkPartition } from './rules/network-partition.ts';
 import { neverCame } from './rules/never-came.ts';
 import { neverJoined } from './rules/never-joined.ts';
 import { neverLed } from './rules/never-led.ts';
+import { neverStarted } from './rules/never-started.ts';
 import { nodeCrash } from './rules/node-crash.ts';
 import { noneToSpare } from './rules/none-to-spare.ts';
 import { offlineMember } from './rules/offline-member.ts';
@@ -54,11 +57,13 @@ import { unreadyMachines } from './rules/unready-machines.ts';
 import { unstartedPods } from './rules/unstarted-pods.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
 import { untimedDeaths } from './rules/untimed-deaths.ts';
+import { wokeToBacklog } from './rules/woke-to-backlog.ts';
 
 /** The cases of each rule; one test file runs them all, so that the catalogue is read once. */
 const CASES: Record<string, RuleCases> = {
   'clock-skew': clockSkew,
   conflicts,
+  'died-of-one-server': diedOfOneServer,
   'dns-failure': dnsFailure,
   'double-claims': doubleClaims,
   'failing-disk': failingDisk,
@@ -109,6 +114,9 @@ const CASES: Record<string, RuleCases> = {
   'unstarted-pods': unstartedPods,
   'unsteady-member': unsteadyMember,
   'untimed-deaths': untimedDeaths,
+  'never-started': neverStarted,
+  'cut-off-and-ended': cutOffAndEnded,
+  'woke-to-backlog': wokeToBacklog,
 };
 
 for (const [rule, cases] of Object.entries(CASES)) describeRule(rule, cases);

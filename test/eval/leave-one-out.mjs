@@ -33,9 +33,12 @@ for (const system of systems.filter((name) => values.only === undefined || name 
   const own = ownOf(system);
   const jobs = own.map((incident) => ({ incident, variant: { name: 'all logs', files: incident.files } }));
   const leaveOut = wordingOf(system);
-  const known = await analyse(jobs);
-  const unnamed = await analyse(jobs, leaveOut);
-  const alone = await analyse(jobs, leaveOut, saidAlone(system));
+  // Few jobs take one process each; side by side they fill the cores.
+  const [known, unnamed, alone] = await Promise.all([
+    analyse(jobs),
+    analyse(jobs, leaveOut),
+    analyse(jobs, leaveOut, saidAlone(system)),
+  ]);
   rows.push({
     system,
     known: figures(own, known),

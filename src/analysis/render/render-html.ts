@@ -43,7 +43,7 @@ export function renderHtml(answer: AnalysisAnswer): string {
     (answer.templates[kind] ?? []).map((row) => [
       kind.replaceAll('_', ' '),
       row.count,
-      row.template,
+      row.first.text ?? row.template,
       `${row.first.file}:${row.first.line}`,
       row.nodes.join(', '),
     ]),

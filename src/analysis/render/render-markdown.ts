@@ -1,5 +1,13 @@
 import type { AnalysisAnswer } from '../answer.ts';
-import type { Evidence, Finding, NextStep, TemplateRow, TimelineEntry } from '../finding.ts';
+import type {
+  Evidence,
+  Finding,
+  NextStep,
+  NodeSummary,
+  Spell,
+  TemplateRow,
+  TimelineEntry,
+} from '../finding.ts';
 import { renderBaseline } from './render-baseline.ts';
 import { renderOmissions } from './render-omissions.ts';
 import { timeSpan } from './time-span.ts';
@@ -53,12 +61,19 @@ function overview({ summary, templates }: AnalysisAnswer, day: string | undefine
       ? `, ${clockOf(node.start, day)} to ${node.end ? clockOf(node.end, day) : '?'}`
       : '';
     const files = node.files.length > 0 ? ` (${node.files.join(', ')})` : '';
-    return `${node.node}${files}: ${node.lines} lines, ${node.errors} errors, ${node.warnings} warnings${span}`;
+    return `${node.node}${files}: ${node.lines} lines, ${node.errors} errors, ${node.warnings} warnings${span}${tellSilence(node, day)}`;
   });
   return section('Logs read', [
     `${summary.files} files, ${summary.lines} lines (${summary.unparsed_lines} unparsed), ${summary.bytes} bytes, ${templates.total} templates; formats: ${formats}`,
     ...rows,
   ]);
+}
+
+function tellSilence({ silence }: NodeSummary, day: string | undefined): string {
+  if (silence === undefined) return '';
+  const { start, end, lines_expected: expected, lines_in_next_second: next, others } = silence;
+  const more = others === undefined ? '' : ` (and ${others} shorter ${others > 1 ? 'silences' : 'silence'})`;
+  return `; silent ${clockOf(start, day)} to ${clockOf(end, day)}, where about ${expected} lines were due, then ${next} in a second${more}`;
 }
 
 function renderFinding(finding: Finding, day: string | undefined): string {
@@ -129,13 +144,32 @@ function renderTemplates({ templates }: AnalysisAnswer, day: string | undefined)
   const parts: string[] = [];
   for (const [title, rows] of lists) {
     if (rows === undefined || rows.length === 0) continue;
-    const lines = rows.map(
-      ({ count, template, first, start, nodes }) =>
-        `${count} × ${template} (first ${first.file}:${first.line}${start ? ` ${clockOf(start, day)}` : ''}; ${nodes.join(', ')})`,
+    parts.push(
+      section(
+        title,
+        rows.map((row) => renderKind(row, day)),
+      ),
     );
-    parts.push(section(title, lines));
   }
   return parts;
+}
+
+function renderKind(
+  { count, template, first, start, spells, nodes }: TemplateRow,
+  day: string | undefined,
+): string {
+  const place = `${first.file}:${first.line}`;
+  const began = start && clockOf(start, day);
+  if (first.text === undefined)
+    return `${count} × ${template} (first ${place}${began ? ` ${began}` : ''}; ${nodes.join(', ')})`;
+  const when = spells?.map((spell) => renderSpell(spell, count, day)).join(', ') ?? began;
+  return `${count} × (${nodes.join(', ')}${when ? `; ${when}` : ''}) \`${place}\`: ${first.text}${first.error ? ` (further down: ${first.error})` : ''}`;
+}
+
+/** `10:00:05 to 10:00:12`, with its count where it is one of several. */
+function renderSpell({ start, end, count }: Spell, total: number, day: string | undefined): string {
+  const times = [...new Set([start, end])].map((time) => clockOf(time, day).replace('.000', ''));
+  return `${times.join(' to ')}${count > 1 && count < total ? ` ×${count}` : ''}`;
 }
 
 function section(title: string, rows: readonly string[]): string {

@@ -4,6 +4,8 @@ import type { Finding } from '../finding.ts';
 export function timeSpan({ start, end, end_unconfirmed: isUnconfirmed }: Finding): string {
   if (start === undefined) return '';
   if (end === null) return `, from ${start}, lasting at the end of the logs`;
-  const times = end === undefined || end === start ? `, at ${start}` : `, ${start} to ${end}`;
-  return isUnconfirmed ? `${times}, with no word that it was mended` : times;
+  const isMoment = end === undefined || end === start;
+  if (!isUnconfirmed) return isMoment ? `, at ${start}` : `, ${start} to ${end}`;
+  // The last complaint is no end.
+  return `, from ${start}${isMoment ? '' : `, last told at ${end}`}, with no word that it was mended`;
 }

@@ -1,6 +1,7 @@
 import { cutText, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
+import { hasSureCause } from '../has-sure-cause.ts';
 import { verdictOf } from '../render/verdict.ts';
 import { keepTimeline } from '../timeline/keep-timeline.ts';
 import { capBaseline } from './cap-baseline.ts';
@@ -102,12 +103,11 @@ function keepFindings(findings: readonly Finding[], caps: SizeCaps, cuts: CutLis
   return shown.slice(0, caps.findings);
 }
 
-const SURE = 0.8;
 const DOUBTFUL = 0.25;
 
 /** Beside a sure cause, what explains nothing and is rarely right is nearly always a misreading of that cause's signs. */
 function withoutDoubtful(findings: readonly Finding[]): readonly Finding[] {
-  if (!findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= SURE)) return findings;
+  if (!hasSureCause(findings)) return findings;
   return findings.filter(
     ({ role, severity, confidence }) => role !== 'background' || severity !== 'low' || confidence >= DOUBTFUL,
   );
@@ -151,8 +151,16 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function cutTemplate(row: TemplateRow, caps: SizeCaps): TemplateRow {
-  return { ...row, template: quoteLine(row.template, caps.quote), nodes: row.nodes.slice(0, 6) };
+function cutTemplate(row: TemplateRow, { quote }: SizeCaps): TemplateRow {
+  const { text, error, ...place } = row.first;
+  const first = {
+    ...place,
+    ...(text !== undefined && { text: quoteEvidence(text, quote) }),
+    ...(error !== undefined && { error: quoteEvidence(error, quote) }),
+  };
+  // Beside the line itself, the beginning of its template will do.
+  const template = quoteLine(row.template, text === undefined ? quote : Math.floor(quote / 2));
+  return { ...row, template, first, nodes: row.nodes.slice(0, 6) };
 }
 
 /** Nodes that findings speak of first, then those with most errors; in the order they came. */

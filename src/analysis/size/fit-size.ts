@@ -1,8 +1,9 @@
 import { cutText } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Finding, Omission } from '../finding.ts';
+import { hasSureCause } from '../has-sure-cause.ts';
 import { applyCaps, type Cut } from './apply-caps.ts';
-import { CAP_STEPS, START_CAPS, tightenCaps } from './size-caps.ts';
+import { CAP_STEPS, START_CAPS, tightenCaps, WHERE_UNSURE } from './size-caps.ts';
 
 export interface FitOptions {
   detail: 'concise' | 'full';
@@ -22,7 +23,8 @@ const MARGIN_BYTES = 200;
  * lines, minor findings), and `omissions` says of each what is missing, how much, and which call shows it.
  */
 export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer {
-  let caps = { ...START_CAPS[options.detail] };
+  const isOpen = options.detail === 'concise' && !hasSureCause(analysis.findings);
+  let caps = { ...START_CAPS[options.detail], ...(isOpen && WHERE_UNSURE) };
   for (const step of [{}, ...CAP_STEPS]) {
     const tightened = tightenCaps(caps, step);
     caps = tightened;

@@ -68,6 +68,9 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
   },
 };
 
+/** What a concise answer shows more where no cause is sure. */
+export const WHERE_UNSURE: Readonly<Partial<SizeCaps>> = { templates: 8, lowEvidence: 3 };
+
 /** What is given up, one step after the other, the least valuable first, until an answer fits. */
 export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { templates: 20, nodeFiles: 6 },
@@ -78,6 +81,7 @@ export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { minorEvidence: 6, lowEvidence: 3, ruledOut: 6 },
   { evidence: 10, warnings: 10 },
   { nodes: 40, nextSteps: 3, recommendations: 5 },
+  { templates: 5 },
   { templates: 3 },
   { timeline: 20, minorEvidence: 3 },
   { evidence: 4, nodeFiles: 2 },

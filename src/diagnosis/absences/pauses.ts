@@ -45,6 +45,7 @@ import {
   saidItLostAll,
   sentMeanwhile,
   triedMeanwhile,
+  waitedThrough,
   wasMissedBefore,
 } from './silent-nodes.ts';
 import { isGivenUpLater, isStillApart } from './still-apart.ts';
@@ -251,6 +252,7 @@ function wasCutOff(input: Case, node: Node, span: Span, missed: Observation[]): 
     isGivenUpLater(input, node, span, missed) ||
     isStillAlone(input, node, span.toMs) ||
     triedMeanwhile(input, node, span.toMs) ||
+    waitedThrough(input, node, span) ||
     awaitedConnection(input, node, span) ||
     lostOthersBefore(input, node, span) ||
     gaveUpTogether(input, node, span) ||

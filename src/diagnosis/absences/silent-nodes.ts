@@ -205,3 +205,16 @@ export function isOnlyWaitedFor(input: Case, node: Node, fromMs: number): boolea
 }
 
 const MISSES = new Set([...TIMED_OUT, 'connection-refused', 'connection-reset', 'peer-unreachable']);
+
+/** Whether a node gives up waiting in the same words just before and just after a silence: it ran, and waited that long. */
+export function waitedThrough(input: Case, node: Node, { fromMs, toMs }: Span): boolean {
+  const waitsAt = (timeMs: number): Observation[] =>
+    observationsOf(input, [...TIMED_OUT], {
+      observer: node,
+      fromMs: timeMs - AT_ONCE_MS,
+      toMs: timeMs + AT_ONCE_MS,
+    });
+  return waitsAt(toMs).some((after) =>
+    waitsAt(fromMs).some(({ templateId }) => templateId === after.templateId),
+  );
+}

@@ -1,6 +1,7 @@
 import { BACK } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, type Hypothesis } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
 
@@ -36,6 +37,7 @@ function unreachedSinceRestart({ input, lives }: ClusterModel, cut: Hypothesis):
   const start = lives
     .get(node)
     ?.slice(1)
+    .filter((_, i) => !diedSince(lives.get(node)?.[i], cut.startMs))
     .find(({ startMs }) => startMs <= cut.startMs + BANNER_MS && startMs >= cut.startMs - GIVEN_UP_MS);
   if (start?.startBy === undefined) return cut;
   const between = observationsOf(input, BACK, { fromMs: start.startMs, toMs: cut.startMs });
@@ -50,4 +52,9 @@ function unreachedSinceRestart({ input, lives }: ClusterModel, cut: Hypothesis):
     },
     proofs: [...cut.proofs, ...proofOfStart(start, 3)],
   };
+}
+
+/** One that died when it was cut off already had its old address then. */
+function diedSince(life: Life | undefined, sinceMs: number): boolean {
+  return life !== undefined && life.ending !== 'orderly' && life.endMs >= sinceMs;
 }

@@ -3,6 +3,7 @@ import type { Dependencies } from '../dependencies.ts';
 import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { bringsAbout, DAMAGE, SYMPTOMS } from './brings-about.ts';
 import { dropWeaker } from './drop-weaker.ts';
+import { isDeathForWant } from './is-death-for-want.ts';
 import { isRushAfter } from './is-rush-after.ts';
 import { CLEARLY_MS, isSureEnough, WEAKER_BY } from './is-sure-enough.ts';
 import type { Traits } from './traits.ts';
@@ -117,6 +118,7 @@ function isEarlier(effect: Hypothesis, cause: Hypothesis, links: Links): boolean
 }
 
 function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependencies }: Links): boolean {
+  if (isDeathForWant(cause, effect)) return true;
   if (effect.standsAlone || !isSureEnough(cause, effect)) return false;
   if (cause.isOld || !bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
   if (cause.pattern === CLIMBING && cause.culprits.some((node) => effect.culprits.includes(node)))

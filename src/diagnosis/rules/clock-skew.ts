@@ -218,7 +218,7 @@ function fromWords(model: ClusterModel, known: readonly Hypothesis[]): Hypothesi
         startMs: first.timeMs,
         endMs: last.timeMs,
         title: `the clock of ${node.name} differs from the others'`,
-        summary: `${list.length} records say so.`,
+        summary: `${list.length === 1 ? 'One record says' : `${list.length} records say`} so.`,
         proofs: list.slice(0, 6).map((seen) => proofOf(seen, 4)),
         support: list.length,
         strength: Math.min(0.9, 0.6 + 0.05 * list.length),

@@ -1,6 +1,8 @@
 import type { Rule } from '../hypothesis.ts';
 import { clockSkew } from './clock-skew.ts';
 import { conflicts } from './conflicts.ts';
+import { cutOffAndEnded } from './cut-off-and-ended.ts';
+import { diedOfOneServer } from './died-of-one-server.ts';
 import { dnsFailure } from './dns-failure.ts';
 import { doubleClaims } from './double-claims.ts';
 import { failingDisk } from './failing-disk.ts';
@@ -23,6 +25,7 @@ import { networkPartition } from './network-partition.ts';
 import { neverCame } from './never-came.ts';
 import { neverJoined } from './never-joined.ts';
 import { neverLed } from './never-led.ts';
+import { neverStarted } from './never-started.ts';
 import { nodeCrash } from './node-crash.ts';
 import { noneToSpare } from './none-to-spare.ts';
 import { offlineMember } from './offline-member.ts';
@@ -51,11 +54,14 @@ import { unreadyMachines } from './unready-machines.ts';
 import { unstartedPods } from './unstarted-pods.ts';
 import { unsteadyMember } from './unsteady-member.ts';
 import { untimedDeaths } from './untimed-deaths.ts';
+import { wokeToBacklog } from './woke-to-backlog.ts';
 
 /** All rules; their order does not matter. */
 export const RULES: readonly Rule[] = [
   clockSkew,
   conflicts,
+  cutOffAndEnded,
+  diedOfOneServer,
   dnsFailure,
   doubleClaims,
   failingDisk,
@@ -78,6 +84,7 @@ export const RULES: readonly Rule[] = [
   neverCame,
   neverJoined,
   neverLed,
+  neverStarted,
   nodeCrash,
   noneToSpare,
   offlineMember,
@@ -106,4 +113,5 @@ export const RULES: readonly Rule[] = [
   unstartedPods,
   unsteadyMember,
   untimedDeaths,
+  wokeToBacklog,
 ];

@@ -1,5 +1,6 @@
 import { isOfDeployment } from '../../nodes/family-of.ts';
 import { type Absence, CLOSED } from '../absences/absences.ts';
+import { lastCall } from '../absences/last-call.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
 import { type TimeOfDeath, timeOfDeath } from '../absences/time-of-death.ts';
 import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
@@ -31,11 +32,28 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const series of seriesOf(model)) {
     const [first] = series;
-    if (first)
-      found.push(series.length >= LOOP_STARTS ? crashLoop(model, series) : crashOrLoop(model, first));
-    if (series.length < LOOP_STARTS) for (const other of series.slice(1)) found.push(crash(model, other));
+    if (first === undefined) continue;
+    if (series.length >= LOOP_STARTS) found.push(withLastCall(model, crashLoop(model, series), series));
+    else
+      for (const one of series)
+        found.push(withLastCall(model, one === first ? crashOrLoop(model, one) : crash(model, one), [one]));
   }
   return found;
+}
+
+/** A death, or a loop of them, with the call that failed at (most of) its ends. */
+function withLastCall({ input }: ClusterModel, death: Hypothesis, ends: readonly Absence[]): Hypothesis {
+  const calls = ends.flatMap((end) => lastCall(input, end) ?? []);
+  const [call] = calls;
+  const wanted = call?.subjects[0];
+  if (!call || !wanted || calls.length * 2 < ends.length) return death;
+  return {
+    ...death,
+    wanted,
+    nodes: distinct(death.nodes, [wanted]),
+    summary: `${death.summary} Its last words are of a call to ${wanted.name} that failed.`,
+    proofs: [...death.proofs, proofOf(call, 5.5)],
+  };
 }
 
 /** Deaths that follow each other closely: of one node, or of pods that took each other's place. */

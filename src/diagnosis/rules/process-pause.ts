@@ -24,7 +24,7 @@ const DEPOSED = ['higher-term-seen', 'leader-stepped-down', 'leader-lost'];
 const BROKEN = ['connection-reset', ...DEPOSED];
 /** Words of lost time, or of work that went to others in it. */
 const TELLS_PAUSE = new Set([...PAUSE_WORDS, 'claim-lost']);
-const REPEATED_WITHIN_MS = 30_000;
+const REPEATED_WITHIN_MS = 60_000;
 /** One refused connection may be another process's. */
 const REFUSALS = 3;
 /** Others notice a pause some seconds after it began; a node that logs little may have been silent long before it. */

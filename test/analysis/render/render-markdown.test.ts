@@ -15,7 +15,9 @@ describe('renderMarkdown', () => {
       const findings = [sampleFinding('F1', 1, { end: '2026-11-02T10:00:40.000Z', ...changes })];
       return verdictOf(sampleAnalysis(1, { findings }));
     };
-    expect(verdictWith({ end_unconfirmed: true })).toContain('with no word that it was mended');
+    expect(verdictWith({ end_unconfirmed: true })).toContain(
+      'last told at 2026-11-02T10:00:40.000Z, with no word that it was mended',
+    );
     expect(verdictWith({})).not.toContain('mended');
   });
 

@@ -10,7 +10,7 @@ const misses = (from: number, to: number, i: number, why: string): string =>
     3,
     from,
     to,
-    `warn "prober detected unhealthy status" "remote-peer-name":"etcd${i}","error":"dial tcp etcd${i}:2380: ${why}"`,
+    `warn "prober detected unhealthy status" "remote-peer-name":"etcd${i}","error":"${why === 'i/o timeout' ? 'read' : 'dial'} tcp etcd${i}:2380: ${why}"`,
   );
 /** etcd1 as given, etcd2 and etcd3 whole, with what etcd2 says besides. */
 const cluster = (first: string, second = ''): Record<string, string> => ({
@@ -103,6 +103,18 @@ describe('absences', () => {
     const missing = misses(64, 80, 1, 'i/o timeout');
     expect(absences(cluster(back('failed 3 consecutive checks, request timed out'), missing))).toEqual([]);
     expect(absences(cluster(back('request timed out'), missing))).toEqual(['pause etcd1 59-80']);
+  });
+  it('are none where a silent node gives up waiting in the same words before and after', () => {
+    const waits = (before: string): string =>
+      etcd(
+        start(0, 1),
+        work(1, 60),
+        `60 ${before}\n80 warn "lost leader"\n80 warn "request timed out"`,
+        work(81, 150),
+      );
+    const missing = misses(64, 80, 1, 'i/o timeout');
+    expect(absences(cluster(waits('warn "request timed out"'), missing))).toEqual([]);
+    expect(absences(cluster(waits('info "compacted"'), missing))).toEqual(['pause etcd1 60-80']);
   });
   it('are none where a silence begins with an attempt to connect and ends as that times out', () => {
     const back = (last: string): string =>

@@ -1,0 +1,24 @@
+import { type Case, type Observation, observationsOf } from '../case.ts';
+import type { Absence } from './absences.ts';
+
+const IN_VAIN = ['connection-refused', 'no-route', 'connect-unanswered', 'connection-timeout'];
+/** A stack trace follows the error at once. */
+const AT_ONCE_MS = 1_000;
+/** A start that ends so soon was not ended from outside. */
+const SHORT_MS = 10_000;
+
+/**
+ * The call to another node of which a process died: many a program ends with the first that fails. One that is killed
+ * may have been complaining too, so the call counts where it cries, or has only just started.
+ */
+export function lastCall(input: Case, { node, life }: Absence): Observation | undefined {
+  if (life === undefined || life.ending === 'running') return undefined;
+  const endMs = life.endBy?.timeMs ?? life.endMs;
+  const calls = observationsOf(input, IN_VAIN, {
+    observer: node,
+    fromMs: endMs - AT_ONCE_MS,
+    toMs: endMs + AT_ONCE_MS,
+  });
+  const isOwnEnd = life.ending === 'panic' || (life.startBy !== undefined && endMs - life.startMs < SHORT_MS);
+  return calls.find(({ subjects, level }) => subjects.length === 1 && (isOwnEnd || level === 'fatal'));
+}

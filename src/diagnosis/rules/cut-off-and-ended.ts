@@ -1,0 +1,89 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { CLOSED } from '../absences/absences.ts';
+import { type Observation, observationsOf, placesOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
+import { proofOfEnd } from '../plain-proofs.ts';
+import { clock } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+
+const UNANSWERED = ['no-route', 'connect-unanswered', 'connection-timeout', 'peer-unreachable'];
+const BEARS_FOR_MS = 60_000;
+/** One that ends so soon after its last complaint ends of it. */
+const GIVES_UP_MS = 3_000;
+/** Without a word of the network, it must have missed its server so often and so long. */
+const MISSED = { times: 3, forMs: 5_000 };
+/** Fellows that had lost the server too would have said so by then. */
+const AROUND_MS = 15_000;
+const STRENGTH = 0.7;
+
+/**
+ * A worker that gets no answer from its server and ends, as many do to be started anew, while its fellows miss nothing: it was
+ * cut off, and its end is only what came of that.
+ */
+export function cutOffAndEnded(model: ClusterModel): Hypothesis[] {
+  return [...model.lives.values()].flatMap((lives) =>
+    lives.flatMap((life, i) => {
+      const said = lastComplaints(model, life);
+      const fellows = contentFellows(model, life, said);
+      if (fellows.length === 0) return [];
+      const found = cutOff(life, lives.slice(i + 1), said, fellows);
+      const isTold = networkPartition(model).some(
+        (loss) => loss.culprits.includes(life.node) && overlap(loss, found, AROUND_MS),
+      );
+      return isTold ? [] : found;
+    }),
+  );
+}
+
+/** What a process said of one that does not answer, up to its end; nothing where it was refused, or ended long after. */
+function lastComplaints({ input }: ClusterModel, { node, ending, startMs, endMs }: Life): Observation[] {
+  if (ending === 'running') return [];
+  const span = { observer: node, fromMs: Math.max(startMs, endMs - BEARS_FOR_MS), toMs: endMs };
+  const said = observationsOf(input, UNANSWERED, span);
+  const [first, last] = [said[0], said.at(-1)];
+  if (!first || !last || endMs - last.timeMs > GIVES_UP_MS) return [];
+  if (observationsOf(input, CLOSED, span).length > 0) return [];
+  const isLasting = placesOf(said).size >= MISSED.times && last.timeMs - first.timeMs >= MISSED.forMs;
+  return isLasting || said.some(({ signal }) => signal === 'no-route') ? said : [];
+}
+
+/** Its fellows, where these worked on and none of them missed anybody. */
+function contentFellows(
+  { input }: ClusterModel,
+  { node, endMs }: Life,
+  said: readonly Observation[],
+): Node[] {
+  const [first] = said;
+  if (first === undefined) return [];
+  const span = { fromMs: first.timeMs - AROUND_MS, toMs: endMs + AROUND_MS };
+  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  if (said.some(({ subjects }) => subjects.some((other) => fellows.includes(other)))) return [];
+  if (observationsOf(input, UNANSWERED, span).some(({ observer }) => fellows.includes(observer))) return [];
+  return fellows.filter((other) => input.activity.get(other)?.count(first.timeMs, span.toMs));
+}
+
+function cutOff(
+  life: Life,
+  later: readonly Life[],
+  said: readonly Observation[],
+  fellows: readonly Node[],
+): Hypothesis {
+  const { node } = life;
+  const servers = distinct(said.flatMap(({ subjects }) => subjects));
+  const startMs = said[0]?.timeMs ?? life.endMs;
+  const back = later.find(({ ending }) => ending === 'running');
+  return {
+    pattern: 'network-partition',
+    culprits: [node],
+    nodes: [node, ...servers],
+    startMs,
+    endMs: back && (back.readyMs ?? back.startMs),
+    title: `${node.name} was cut off and ended`,
+    summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(servers) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} worked on and missed nothing.`,
+    proofs: [...firstOfEach(said).map((seen) => proofOf(seen, 5)), ...proofOfEnd(life, 4)],
+    support: said.length,
+    strength: STRENGTH,
+  };
+}

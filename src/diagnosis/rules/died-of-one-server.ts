@@ -1,0 +1,63 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import { lastCall } from '../absences/last-call.ts';
+import type { Observation } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { episodesOf } from '../stated-fault.ts';
+import { clock } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+
+const CALLERS = 2;
+/** What dies at once is started anew ever later. */
+const CALM_MS = 310_000;
+const STRENGTH = 0.8;
+/** Where those who live on tell so surely of the server, their word stands. */
+const TOLD = 0.6;
+
+/**
+ * Several processes die of calls to one server that has no log here: it is that server which is gone, however much louder
+ * their crashes are.
+ */
+export function diedOfOneServer(model: ClusterModel): Hypothesis[] {
+  const calls = model.crashes
+    .flatMap((crash) => lastCall(model.input, crash) ?? [])
+    .sort((a, b) => a.timeMs - b.timeMs);
+  const isTold = (found: Hypothesis): boolean =>
+    networkPartition(model).some(
+      (loss) => loss.strength >= TOLD && loss.culprits[0] === found.culprits[0] && overlap(loss, found, 0),
+    );
+  return [...groupBy(calls, ({ subjects }) => subjects[0])]
+    .flatMap(([server, own]) =>
+      server?.speakers.length === 0
+        ? episodesOf(own, CALM_MS).flatMap((episode) => gone(model, server, episode))
+        : [],
+    )
+    .filter((found) => !isTold(found));
+}
+
+function gone({ crashes, lives }: ClusterModel, server: Node, calls: readonly Observation[]): Hypothesis[] {
+  const callers = distinct(calls.map(({ observer }) => observer));
+  const [first, last] = [calls[0], calls.at(-1)];
+  if (!first || !last || callers.length < CALLERS) return [];
+  const isRefused = calls.some(({ signal }) => signal === 'connection-refused');
+  const endMs = crashes.findLast(
+    ({ node, fromMs }) => node === last.observer && fromMs <= last.timeMs + 1_000,
+  )?.toMs;
+  const runsAgain = lives.get(last.observer)?.at(-1)?.ending === 'running';
+  return [
+    {
+      pattern: isRefused ? 'node-crash' : 'network-partition',
+      culprits: [server],
+      nodes: [server, ...callers],
+      startMs: first.timeMs,
+      endMs: runsAgain ? endMs : undefined,
+      title: `${server.name} ${isRefused ? 'was down' : 'did not answer'}, and its callers died of that`,
+      summary: `From ${clock(first.timeMs)} on ${listNames(callers)} ended, each as a call to ${server.name} ${isRefused ? 'was refused' : 'got no answer'}. Its own log is not among the files.`,
+      undecided: !isRefused,
+      proofs: firstOfEach(calls).map((seen) => proofOf(seen, 5)),
+      support: calls.length,
+      strength: STRENGTH,
+    },
+  ];
+}

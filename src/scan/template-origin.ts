@@ -1,0 +1,16 @@
+import type { Sighting } from '../facts/fact.ts';
+import { sightingOf } from '../facts/sighting.ts';
+import { thrownIn } from '../facts/thrown-in.ts';
+import type { LogEvent } from '../logs/event.ts';
+
+/** The first record of a kind. */
+export interface TemplateOrigin extends Sighting {
+  /** The line of its stack trace that names the error. */
+  thrown: string | undefined;
+}
+
+/** What is kept of the record with which a kind begins. */
+export function templateOrigin(file: string, event: LogEvent): TemplateOrigin {
+  const raw = thrownIn(event);
+  return { ...sightingOf(file, event), thrown: raw && sightingOf(file, { ...event, raw }).text };
+}
