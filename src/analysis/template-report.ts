@@ -3,7 +3,7 @@ import type { Analysis, Finding, TemplateRow } from './finding.ts';
 import { hasSureCause } from './has-sure-cause.ts';
 import type { LineKind } from './line-kinds.ts';
 import { withoutHeader } from './render/without-header.ts';
-import { spellsOf } from './spells-of.ts';
+import { whenWritten } from './when-written.ts';
 
 const MAX_ROWS = 12;
 /** The times of so many kinds are worked out at the most. */
@@ -87,7 +87,7 @@ function mostSurging(kinds: readonly LineKind[]): LineKind[] {
 function inFull(kinds: readonly LineKind[]): TemplateRow[] {
   const told = new Set<string>();
   return kinds.slice(0, MAX_WEIGHED).flatMap(({ row, origin: { text, thrown, rates }, complains }) => {
-    const spells = row.count > 1 ? spellsOf(rates) : [];
+    const spells = row.count > 1 ? whenWritten(rates) : [];
     const together = [...row.nodes, ...spells.flatMap(({ start, end }) => [start, end])].join();
     if (!complains && row.count > FEW && told.has(together)) return [];
     told.add(together);

@@ -4,7 +4,7 @@ import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
-import { proofOfEnd } from '../plain-proofs.ts';
+import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 
@@ -82,7 +82,11 @@ function cutOff(
     endMs: back && (back.readyMs ?? back.startMs),
     title: `${node.name} was cut off and ended`,
     summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(servers) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} worked on and missed nothing.`,
-    proofs: [...firstOfEach(said).map((seen) => proofOf(seen, 5)), ...proofOfEnd(life, 4)],
+    proofs: [
+      ...proofOfStart(back, 2),
+      ...firstOfEach(said).map((seen) => proofOf(seen, 5)),
+      ...proofOfEnd(life, 4),
+    ],
     support: said.length,
     strength: STRENGTH,
   };

@@ -11,7 +11,7 @@ const MOST_SPELLS = 5;
  * When a kind of record was written, by all nodes together and to the precision of their histograms: one long trouble
  * and one that comes and goes have the same count. Of more spells than are told, the nearest are joined.
  */
-export function spellsOf(rates: readonly TimeBins[]): Spell[] {
+export function whenWritten(rates: readonly TimeBins[]): Spell[] {
   const bins = rates.flatMap((rate) =>
     Array.from({ length: rate.length }, (_, i) => ({ timeMs: rate.startOf(i), count: rate.count(i) })),
   );
