@@ -27,14 +27,7 @@ export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothe
   const [node, ...others] = culprits;
   if (!ABSENT.has(pattern) || node === undefined || others.length > 0 || node.speakers.length > 0)
     return absence;
-  // One that has been started writes into its log.
-  if (
-    model.input.emptyLogs?.some(({ owner }) => model.input.directory.resolve(owner) === node) &&
-    endMs === undefined &&
-    pattern === 'node-crash'
-  )
-    return absence;
-  const backMs = endMs ?? lastMissedMs(model, node);
+  const backMs = endMs ?? absence.lastToldMs ?? lastMissedMs(model, node);
   const isOver = endMs !== undefined || backMs <= model.input.endMs - CALM_MS;
   const fellows = fellowsOf(model, node, absence.nodes);
   const restarted = fellows.filter((fellow) => hadItsTurn(model, fellow, startMs, backMs));

@@ -3,7 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { UNREACHABLE } from '../absences/absences.ts';
 import { caseWith, observationsAbout, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { FORMED_MS } from '../forming/meetings.ts';
+import { FORMED_MS, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { clock } from '../wording.ts';
@@ -12,8 +12,8 @@ import { networkPartition } from './network-partition.ts';
 const STRENGTH = 0.8;
 
 /**
- * A member whose log is empty, where those of its fellows begin with their start, and that others try in vain and never
- * reach: one that is cut off would have logged its start all the same.
+ * A member whose log is empty, where those of its fellows begin with their start, and that others try in vain from then to the end:
+ * one that is cut off would have logged its start all the same.
  */
 export function neverStarted(model: ClusterModel): Hypothesis[] {
   const { directory, emptyLogs = [] } = model.input;
@@ -32,7 +32,10 @@ function absent(model: ClusterModel, node: Node, family: string, file: string): 
   const missed = told.filter(({ signal }) => UNREACHABLE.includes(signal));
   const [first] = missed;
   if (first === undefined || told.some(({ tone }) => tone === 'good')) return [];
-  if (input.endMs - first.timeMs < FORMED_MS) return [];
+  // A log may also have been fetched empty: of one that is missed only for a while, it tells nothing.
+  const lastToldMs = toldUntilEnd(input, missed);
+  const formedMs = Math.max(...starts.map(({ timeMs = input.startMs }) => timeMs)) + FORMED_MS;
+  if (lastToldMs === undefined || first.timeMs > formedMs || lastToldMs - first.timeMs < FORMED_MS) return [];
   const callers = distinct(missed.map(({ observer }) => observer));
   return [
     {
@@ -41,6 +44,7 @@ function absent(model: ClusterModel, node: Node, family: string, file: string): 
       nodes: [node, ...callers],
       startMs: first.timeMs,
       endMs: undefined,
+      lastToldMs,
       title: `${node.name} seems never to have started`,
       summary: `${file} is empty, while the logs of ${listNames(fellows)} begin with their start. ${listNames(callers)} tried ${node.name} in vain from ${clock(first.timeMs)} on, and nobody says that it came.`,
       firstMove: {

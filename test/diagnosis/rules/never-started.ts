@@ -23,6 +23,14 @@ export const neverStarted: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'it is missed only at the start, and nobody tells when one has come',
+      logs: members(every(3, 1, 12, 'error "ldap://ldap-3:389 is not responding"')),
+    },
+    {
+      name: 'it is missed only from a later time on',
+      logs: members(every(3, 31, 60, 'error "ldap://ldap-3:389 is not responding"')),
+    },
     { name: 'nobody misses it: its log was lost', logs: members(''), healthy: true },
     {
       name: 'it comes',
