@@ -51,7 +51,7 @@ describe('labels of the project’s recordings', () => {
 });
 
 describe('the recordings of the lab', () => {
-  it('are diagnosed rightly, but for the known misses', { timeout: 600_000 }, async () => {
+  it('are diagnosed rightly, but for the known misses', { timeout: 900_000 }, async () => {
     const script = [join(ROOT, 'test/eval/misses.mjs'), join(ROOT, 'test/recordings')];
     const { stdout } = await promisify(execFile)(process.execPath, script);
     await expect(stdout).toMatchFileSnapshot('../recordings/misses.txt');
