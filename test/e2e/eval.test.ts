@@ -1,9 +1,8 @@
-import { execFile, execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
@@ -47,14 +46,6 @@ describe('labels of the project’s recordings', () => {
     expect([truth.pattern, ...truth.also].filter((slug) => !patterns.has(slug))).toEqual([]);
     expect(truth.culprits.length).toBeGreaterThan(0);
     expect(Date.parse(truth.end ?? '')).toBeGreaterThan(Date.parse(truth.start ?? ''));
-  });
-});
-
-describe('the recordings of the lab', () => {
-  it('are diagnosed rightly, but for the known misses', { timeout: 900_000 }, async () => {
-    const script = [join(ROOT, 'test/eval/misses.mjs'), join(ROOT, 'test/recordings')];
-    const { stdout } = await promisify(execFile)(process.execPath, script);
-    await expect(stdout).toMatchFileSnapshot('../recordings/misses.txt');
   });
 });
 

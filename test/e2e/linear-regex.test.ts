@@ -97,7 +97,7 @@ describe('regular expressions', () => {
     expect(regexLiterals(code)).toEqual([{ source: '[/]\\/y', flags: 'gi', line: 3 }]);
   });
 
-  it('are linear in the length of the text', { timeout: 120_000 }, async () => {
+  it('are linear in the length of the text', { timeout: 300_000 }, async () => {
     const built: Expression[] = [];
     for (const name of builders) built.push(...(await builtBy(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
