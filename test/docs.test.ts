@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { CATEGORIES } from '../src/analysis/finding.ts';
+import { CATEGORIES } from '../src/patterns/categories.ts';
 import { TOOLS } from '../src/tools/index.ts';
 import { parseInput } from '../src/tools/parse-input.ts';
 import { fencedBlocks, prose } from './fenced-blocks.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { CATEGORIES } from '../src/analysis/finding.ts';
+import { CATEGORIES } from '../src/patterns/categories.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const LAB = join(ROOT, 'lab');

@@ -1,14 +1,4 @@
-/** The areas that `check` names; each pattern of the catalogue belongs to one. */
-export const CATEGORIES = [
-  'consensus',
-  'message-ordering',
-  'state-sync',
-  'network-partition',
-  'performance',
-  'liveness',
-  'node',
-] as const;
-export type Category = (typeof CATEGORIES)[number];
+import type { Category } from '../patterns/categories.ts';
 
 /** How grave a finding is, gravest first. */
 export const SEVERITIES = ['critical', 'high', 'medium', 'low', 'info'] as const;

@@ -1,5 +1,6 @@
 import type { LogEvent, LogFile } from '../logs/event.ts';
 import { readEvents } from '../logs/read-events.ts';
+import { jsonBytes } from '../safety/json-bytes.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import type { Omission, RunContext } from './finding.ts';
 import { DataProfile } from './query/explain-empty.ts';
@@ -261,8 +262,4 @@ function fitGroups(answer: QueryAnswer, rows: readonly GroupRow[], request: Quer
     if (excess <= 0 || count <= 1) return;
     count = Math.max(1, count - Math.max(1, Math.floor(excess / 400)));
   }
-}
-
-function jsonBytes(value: unknown): number {
-  return Buffer.byteLength(JSON.stringify(value));
 }

@@ -35,7 +35,7 @@ export function unexplainedBurst({ models, asked }: Diagnosis): Unexplained | un
     count: first.count,
     file: seen.file,
     line: seen.line,
-    ...(first.kind === 'bad-requests' && { words: seen.text.slice(Math.max(0, seen.text.indexOf('"'))) }),
+    ...(first.kind === 'bad-requests' && { words: requestIn(seen.text) }),
   };
 }
 
@@ -44,4 +44,9 @@ function serverErrorsOf(input: Case) {
   return factsOf(input, 'bad-requests')
     .filter(({ trouble }) => trouble !== 'slow')
     .map((fact) => ({ ...fact, level: 'error' as const }));
+}
+
+/** A line of an access log from its request on, without the marks: the verdict quotes it. */
+function requestIn(line: string): string {
+  return line.slice(Math.max(0, line.indexOf('"'))).replaceAll('"', '');
 }

@@ -1,5 +1,5 @@
 import type { Node } from '../nodes/node-directory.ts';
-import { type Absence, BACK } from './absences/absences.ts';
+import type { Absence } from './absences/absences.ts';
 import { benignAbsences, benignWithoutTimes, silentAfterGoodbye } from './absences/benign-absences.ts';
 import { crashesOf } from './absences/crashes.ts';
 import { pauseToEnd } from './absences/missed-to-end.ts';
@@ -45,6 +45,7 @@ import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withBannerTimes } from './naming/with-banner-times.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
 import { withoutFailedLookups } from './naming/without-failed-lookups.ts';
+import { BACK } from './signal-groups.ts';
 
 /** Testimonies of a dead or paused node come a little before and long after its absence. */
 const BEFORE_MS = 2_000;

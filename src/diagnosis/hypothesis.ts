@@ -39,6 +39,8 @@ export interface Hypothesis {
   endMs: number | undefined;
   /** `endMs` is only when it was last told of: it is of a kind that stays, and nothing says that it was mended. */
   endUnconfirmed?: boolean;
+  /** `endMs` is an event that its rule has seen, whatever its pattern. */
+  isSeenToEnd?: boolean;
   /** When it was last told of, where that is too near the end of the logs to be its `endMs`. */
   lastToldMs?: number;
   title: string;

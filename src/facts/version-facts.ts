@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import type { Fact, StaleVersionFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { isIdName, isSpreadName } from './field-role.ts';
@@ -41,13 +42,8 @@ export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
 }
 
 function factsUnder({ field, things, all }: { field: string; things: Sight[][]; all: Judged[] }): Fact[] {
-  const kinds = new Map<string, Judged[]>();
-  for (const judged of all.sort((a, b) => compareSightings(a.sight.seen, b.sight.seen))) {
-    const key = `${judged.sight.speaker} ${judged.sight.templateId}`;
-    const known = kinds.get(key);
-    if (known === undefined) kinds.set(key, [judged]);
-    else known.push(judged);
-  }
+  all.sort((a, b) => compareSightings(a.sight.seen, b.sight.seen));
+  const kinds = groupBy(all, ({ sight }) => `${sight.speaker} ${sight.templateId}`);
   return [...kinds.values()].flatMap<Fact>(
     (judged) =>
       versionStream(

@@ -1,3 +1,4 @@
+import { jsonBytes } from '../safety/json-bytes.ts';
 import type { AnomalyRow, HistoryAnswer, Omission } from './answer.ts';
 
 /** No answer is larger. */
@@ -16,15 +17,15 @@ export function fitHistoryAnswer(
   maxBytes: number,
   call: Record<string, unknown>,
 ): HistoryAnswer {
-  const room = maxBytes - OMISSION_BYTES - (maxBytes < MOST_BYTES ? bytesOf(call) : 0);
+  const room = maxBytes - OMISSION_BYTES - (maxBytes < MOST_BYTES ? jsonBytes(call) : 0);
   let fitted = whole;
   for (const most of MOST_OPERATIONS) {
     fitted = withOperations(whole, most);
-    if (bytesOf(fitted) <= room) return withOmissions(fitted, whole, maxBytes, call);
+    if (jsonBytes(fitted) <= room) return withOmissions(fitted, whole, maxBytes, call);
   }
   delete fitted.visualization;
   const anomalies = [...(fitted.anomalies ?? [])];
-  while (anomalies.length > 1 && bytesOf({ ...fitted, anomalies }) > room) anomalies.pop();
+  while (anomalies.length > 1 && jsonBytes({ ...fitted, anomalies }) > room) anomalies.pop();
   return withOmissions({ ...fitted, anomalies }, whole, maxBytes, call);
 }
 
@@ -61,8 +62,4 @@ function withOmissions(
 /** Of the anomalies that both answers have. */
 function operationsOf({ anomalies = [], smallest_counterexample: smallest = [] }: HistoryAnswer): number {
   return anomalies.reduce((sum: number, row: AnomalyRow) => sum + row.operations.length, smallest.length);
-}
-
-function bytesOf(value: unknown): number {
-  return Buffer.byteLength(JSON.stringify(value));
 }

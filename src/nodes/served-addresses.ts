@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import { hostOf, networkOf } from './address.ts';
 import type { IdentityHints } from './identity-hints.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
@@ -71,9 +72,8 @@ function isCommon(members: ReadonlyMap<Node, unknown>, servers: readonly Node[])
 /** The members without an address of the only family that has so many of them; none where there is no such family or several. */
 function onlyFamilyOf(nodes: Iterable<Node>, size: number): Node[] {
   if (size < FAMILY) return [];
-  const families = new Map<string, Node[]>();
-  for (const node of nodes)
-    if (node.hosts.size === 0) families.set(node.family, [...(families.get(node.family) ?? []), node]);
+  const lacking = [...nodes].filter(({ hosts }) => hosts.size === 0);
+  const families = groupBy(lacking, ({ family }) => family);
   const [only, ...others] = [...families.values()].filter((family) => family.length === size);
   return only !== undefined && others.length === 0 ? only : [];
 }

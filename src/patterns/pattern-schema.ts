@@ -1,16 +1,6 @@
 import * as z from 'zod';
+import { CATEGORIES } from './categories.ts';
 import { slug } from './signal-schema.ts';
-
-/** The folders of the catalogue; each holds the failure patterns of one area. */
-export const PATTERN_CATEGORIES = [
-  'consensus',
-  'message-ordering',
-  'state-sync',
-  'network-partition',
-  'performance',
-  'liveness',
-  'node',
-] as const;
 
 const text = z.string().trim().min(1, 'must not be empty');
 const texts = z.array(text).default([]);
@@ -107,6 +97,6 @@ export const patternFile = z
   .describe('A failure pattern');
 
 /** A failure pattern with the category that its folder gives it. */
-const patternEntry = patternFile.extend({ category: z.enum(PATTERN_CATEGORIES) });
+const patternEntry = patternFile.extend({ category: z.enum(CATEGORIES) });
 
 export type PatternEntry = z.infer<typeof patternEntry>;

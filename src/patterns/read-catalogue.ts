@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import type * as z from 'zod';
 import { calibrationFile } from './calibration-schema.ts';
 import type { Catalogue } from './catalogue.ts';
+import { CATEGORIES } from './categories.ts';
 import { hintsFile } from './hint-schema.ts';
-import { PATTERN_CATEGORIES, type PatternEntry, patternFile } from './pattern-schema.ts';
+import { type PatternEntry, patternFile } from './pattern-schema.ts';
 import { readYaml } from './read-yaml.ts';
 import { type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
@@ -29,8 +30,8 @@ export class CatalogueError extends Error {
 export function readCatalogue(folder: string): Catalogue {
   const problems: string[] = [];
   for (const name of foldersIn(folder)) {
-    if (name === 'signals' || PATTERN_CATEGORIES.some((category) => category === name)) continue;
-    problems.push(`${name}/: is no category; known are ${PATTERN_CATEGORIES.join(', ')}`);
+    if (name === 'signals' || CATEGORIES.some((category) => category === name)) continue;
+    problems.push(`${name}/: is no category; known are ${CATEGORIES.join(', ')}`);
   }
   const signals = readSignals(folder, problems);
   const patterns = readPatterns(folder, problems);
@@ -77,7 +78,7 @@ function readSignals(folder: string, problems: string[]): Map<string, SignalEntr
 
 function readPatterns(folder: string, problems: string[]): Map<string, PatternEntry> {
   const patterns = new Map<string, PatternEntry>();
-  for (const category of PATTERN_CATEGORIES) {
+  for (const category of CATEGORIES) {
     for (const file of yamlFiles(join(folder, category))) {
       const name = `${category}/${file}`;
       const pattern = readYaml(patternFile, name, readFileSync(join(folder, name), 'utf8'), problems);

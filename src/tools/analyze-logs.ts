@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { CATEGORIES, type Category, type Finding } from '../analysis/finding.ts';
+import type { Finding } from '../analysis/finding.ts';
 import type { RecalledMemory } from '../memory/recall.ts';
+import { CATEGORIES, type Category } from '../patterns/categories.ts';
 import { defineTool } from './define-tool.ts';
 import {
   checkTimezone,

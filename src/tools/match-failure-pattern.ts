@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { CATEGORIES } from '../analysis/finding.ts';
 import { UserError } from '../logs/user-error.ts';
+import { CATEGORIES } from '../patterns/categories.ts';
 import { defineTool } from './define-tool.ts';
 import { clampMaxBytes, maxBytesParam } from './schema.ts';
 

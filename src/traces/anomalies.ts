@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import { isHandOver, type PathSection } from './critical-path.ts';
 import { callOf, type Profile } from './profile.ts';
 import { quantile, sorted, spread } from './statistics.ts';
@@ -232,14 +233,10 @@ function repeats(tree: TraceTree): Anomaly[] {
   for (const at of tree.order) {
     const from = tree.childFrom[at] ?? 0;
     if ((tree.childFrom[at + 1] ?? 0) - from < 2) continue;
-    const groups = new Map<string, number[]>();
-    for (const child of children(tree, at)) {
+    const groups = groupBy(children(tree, at), (child) => {
       const span = tree.spans[child];
-      const key = `${span?.service}\n${span?.operation}`;
-      const group = groups.get(key);
-      if (group === undefined) groups.set(key, [child]);
-      else group.push(child);
-    }
+      return `${span?.service}\n${span?.operation}`;
+    });
     for (const group of groups.values()) {
       const anomaly = judgeGroup(tree, at, group);
       if (anomaly !== undefined) found.push(anomaly);

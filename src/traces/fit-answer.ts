@@ -1,6 +1,7 @@
+import { jsonBytes } from '../safety/json-bytes.ts';
 import type { Omission, TraceAnswer } from './answer.ts';
 import type { ExecutionAnswer } from './causality/answer.ts';
-import { bytesOf, type FittedList, fitLists } from './fit-lists.ts';
+import { type FittedList, fitLists } from './fit-lists.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
 
 /** Room for the words of omissions. */
@@ -51,12 +52,12 @@ export function fitAnswer(
     add(`gaps ${i}`, execution.gaps, 2);
   }
   const bare = withLists(answer, new Map(lists.map(({ name }) => [name, []])));
-  const margin = lists.length * OMISSION_BYTES + bytesOf(call) * 2;
-  let room = maxBytes - bytesOf(bare) - margin;
+  const margin = lists.length * OMISSION_BYTES + jsonBytes(call) * 2;
+  let room = maxBytes - jsonBytes(bare) - margin;
   for (;;) {
     const chosen = fitLists(lists, Math.max(room, 1));
     const fitted = withOmissions(withLists(answer, chosen), lists, chosen, answer, maxBytes, call);
-    const excess = bytesOf(fitted) - maxBytes;
+    const excess = jsonBytes(fitted) - maxBytes;
     if (excess <= 0 || room <= 1) return fitted;
     room = Math.max(1, room - excess - 50);
   }

@@ -1,3 +1,5 @@
+import { jsonBytes } from '../safety/json-bytes.ts';
+
 /** A list that may be shortened. */
 export interface FittedList {
   name: string;
@@ -15,7 +17,7 @@ export interface FittedList {
  * weight; what one does not need goes to the others. At least one item of each list stays.
  */
 export function fitLists(lists: readonly FittedList[], maxBytes: number): Map<string, number[]> {
-  const needs = lists.map((list) => list.items.reduce((sum: number, item) => sum + bytesOf(item) + 1, 0));
+  const needs = lists.map((list) => list.items.reduce((sum: number, item) => sum + jsonBytes(item) + 1, 0));
   const shares = share(
     needs,
     lists.map((list) => list.weight),
@@ -50,7 +52,7 @@ function choose(list: FittedList, room: number, need: number): number[] {
   const chosen: number[] = [];
   let left = room;
   for (const i of list.priority ?? all) {
-    const bytes = bytesOf(list.items[i]) + 1;
+    const bytes = jsonBytes(list.items[i]) + 1;
     if (bytes > left && chosen.length > 0) {
       if (left < 80) break;
       continue;
@@ -59,9 +61,4 @@ function choose(list: FittedList, room: number, need: number): number[] {
     left -= bytes;
   }
   return chosen.sort((a, b) => a - b);
-}
-
-/** Size of a value as JSON. */
-export function bytesOf(value: unknown): number {
-  return Buffer.byteLength(JSON.stringify(value) ?? '');
 }

@@ -1,6 +1,7 @@
 import type { LogFile } from '../logs/event.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
 import { LogMessages } from './readers/log-messages.ts';
 import { LogRecords } from './readers/log-records.ts';
@@ -150,13 +151,8 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
 function addLogSpans(loaded: LoadedTraces): void {
   const { store, logs } = loaded;
   const exported = new Set([...store.traceIds(), ...store.keptIds()].map(normalId));
-  const byTrace = new Map<string, typeof logs.records>();
-  for (const record of logs.records) {
-    if (exported.has(record.traceId)) continue;
-    const records = byTrace.get(record.traceId);
-    if (records === undefined) byTrace.set(record.traceId, [record]);
-    else records.push(record);
-  }
+  const ofLogsAlone = logs.records.filter(({ traceId }) => !exported.has(traceId));
+  const byTrace = groupBy(ofLogsAlone, ({ traceId }) => traceId);
   let spans = 0;
   for (const records of byTrace.values()) {
     const found: { spans: Span[]; guessed: boolean } = spansOfRecords(records);

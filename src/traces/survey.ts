@@ -1,3 +1,4 @@
+import { groupBy } from '../statistics/group-by.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
@@ -134,14 +135,9 @@ const SLOW_TIME = 1.5;
  * by eights; eights whose median is half as much again as that of the calm quarter of them are affected as a whole.
  */
 function markSlowTimes(outlines: readonly Outline[]): void {
-  const byKind = new Map<string, Outline[]>();
-  for (const outline of outlines) {
-    // What fails at once is fast, and no measure of calm.
-    if (outline.errors > 0) continue;
-    const list = byKind.get(outline.kind);
-    if (list === undefined) byKind.set(outline.kind, [outline]);
-    else list.push(outline);
-  }
+  // What fails at once is fast, and no measure of calm.
+  const sound = outlines.filter(({ errors }) => errors === 0);
+  const byKind = groupBy(sound, ({ kind }) => kind);
   for (const list of byKind.values()) {
     if (list.length < BIN_TRACES * MIN_BINS) continue;
     list.sort((a, b) => a.startUs - b.startUs);

@@ -17,6 +17,7 @@ import { idleWorker } from './rules/idle-worker.ts';
 import { lateMessages } from './rules/late-messages.ts';
 import { leaderElectionChurn } from './rules/leader-election-churn.ts';
 import { leftBehind } from './rules/left-behind.ts';
+import { leftEmptyLog } from './rules/left-empty-log.ts';
 import { linkDown } from './rules/link-down.ts';
 import { loneCaller } from './rules/lone-caller.ts';
 import { loneSilence } from './rules/lone-silence.ts';
@@ -28,7 +29,6 @@ import { networkPartition } from './rules/network-partition.ts';
 import { neverCame } from './rules/never-came.ts';
 import { neverJoined } from './rules/never-joined.ts';
 import { neverLed } from './rules/never-led.ts';
-import { neverStarted } from './rules/never-started.ts';
 import { nodeCrash } from './rules/node-crash.ts';
 import { noneToSpare } from './rules/none-to-spare.ts';
 import { offlineMember } from './rules/offline-member.ts';
@@ -114,7 +114,7 @@ const CASES: Record<string, RuleCases> = {
   'unstarted-pods': unstartedPods,
   'unsteady-member': unsteadyMember,
   'untimed-deaths': untimedDeaths,
-  'never-started': neverStarted,
+  'left-empty-log': leftEmptyLog,
   'cut-off-and-ended': cutOffAndEnded,
   'woke-to-backlog': wokeToBacklog,
 };

@@ -1,8 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { CATEGORIES } from '../../src/analysis/finding.ts';
 import { checkReferences } from '../../src/patterns/check-references.ts';
-import { PATTERN_CATEGORIES } from '../../src/patterns/pattern-schema.ts';
 import { readCatalogue } from '../../src/patterns/read-catalogue.ts';
 import { explainMiss } from '../../src/signals/explain-miss.ts';
 import type { Rule } from '../../src/signals/phrase-index.ts';
@@ -11,10 +9,6 @@ import { recordOf } from '../signals/signals-fixture.ts';
 
 const catalogue = readCatalogue(fileURLToPath(new URL('../../patterns', import.meta.url)));
 const matcher = new SignalMatcher(catalogue);
-
-it('has the categories that callers can check for', () => {
-  expect([...PATTERN_CATEGORIES]).toEqual([...CATEGORIES]);
-});
 
 it('names no signal and no pattern that it does not have', () => {
   expect(checkReferences(catalogue)).toEqual([]);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { jsonBytes } from '../../src/safety/json-bytes.ts';
 import { fitAnswer } from '../../src/traces/fit-answer.ts';
-import { bytesOf, fitLists } from '../../src/traces/fit-lists.ts';
+import { fitLists } from '../../src/traces/fit-lists.ts';
 import { reconstruct } from './load-files.ts';
 
 const START_US = 1_700_000_000_000_000;
@@ -26,7 +27,7 @@ describe('an answer cut to size', () => {
   it.each([2000, 6000, 16_000, 40_000])('is at most %d bytes and says what is missing', async (maxBytes) => {
     const found = await reconstruct({ 'a.json': wide(5000) }, { traceId: 'f1', analyzeFlow: true });
     const answer = fitAnswer(found, maxBytes, { paths: ['a.json'], trace_id: 'f1' });
-    expect(bytesOf(answer)).toBeLessThanOrEqual(maxBytes);
+    expect(jsonBytes(answer)).toBeLessThanOrEqual(maxBytes);
     const shown = answer.trace?.spans.length ?? 0;
     expect(shown).toBeGreaterThan(0);
     expect(answer.omissions?.find(({ what }) => what === 'spans')?.count).toBe(5000 - shown);

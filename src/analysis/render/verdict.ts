@@ -1,4 +1,5 @@
 import { cutText, quoteLine } from '../../safety/quote-line.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Analysis, Finding, Unexplained } from '../finding.ts';
 import { ORDERLY_STOP } from '../timeline/turns-of.ts';
 import { timeSpan } from './time-span.ts';
@@ -161,12 +162,7 @@ function isTogether(a: Finding, b: Finding): boolean {
 
 /** Findings of one pattern in one place are told once, with how often and when first. */
 function alike(findings: readonly Finding[]): string[] {
-  const groups = new Map<string, Finding[]>();
-  for (const finding of findings) {
-    const group = groups.get(placeOf(finding));
-    if (group === undefined) groups.set(placeOf(finding), [finding]);
-    else group.push(finding);
-  }
+  const groups = groupBy(findings, placeOf);
   return [...groups].map(([place, group]) => {
     const start = group.map((finding) => finding.start ?? '').sort()[0];
     const often = group.length > 1 ? ` ${group.length} times` : '';

@@ -1,3 +1,4 @@
+import { jsonBytes } from '../../safety/json-bytes.ts';
 import { cutText } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Finding, Omission } from '../finding.ts';
@@ -98,8 +99,4 @@ function fullCall({ call, detail, maxBytes }: FitOptions): NonNullable<Omission[
   const largest = detail === 'full' && maxBytes >= MOST_BYTES;
   const room = largest ? { report_path: 'dsdebug-report.md' } : { detail: 'full', max_bytes: MOST_BYTES };
   return { tool: 'analyze_logs', arguments: { ...call, ...room } };
-}
-
-function jsonBytes(value: unknown): number {
-  return Buffer.byteLength(JSON.stringify(value));
 }

@@ -17,21 +17,6 @@ export interface Absence {
   waking: Observation[];
 }
 
-/** Signals that others give of a node that does not answer. */
-export const UNREACHABLE = [
-  'peer-unreachable',
-  'connection-refused',
-  'connection-reset',
-  'connection-timeout',
-  'no-route',
-  'request-timeout',
-  'member-suspected',
-  'member-removed',
-];
-/** What a machine answers for a process that has ended. */
-export const CLOSED = ['connection-refused', 'connection-reset'];
-/** What is said of one that gives no answer at all. */
-export const WAITED = ['connection-timeout', 'request-timeout'];
 /** Signals of a node that still works but has lost its peers: what a cut-off node says and a paused one cannot. */
 const CUT_OFF = [
   'peer-unreachable',
@@ -48,6 +33,3 @@ const CUT_OFF = [
 export function cutOffWords(input: Case, node: Node, fromMs: number, toMs: number): Observation[] {
   return observationsOf(input, CUT_OFF, { observer: node, fromMs, toMs });
 }
-
-/** What says that another is reached again. */
-export const BACK = ['peer-reachable', 'connection-established', 'replication-resumed', 'member-joined'];

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
-import { BACK } from './absences.ts';
+import { BACK } from '../signal-groups.ts';
 
 const SETTLING_MS = 12_000;
 /** By the clock of another machine a node may be missed so long before it says goodbye. */

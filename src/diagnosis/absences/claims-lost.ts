@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placesOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
-import { UNREACHABLE } from './absences.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from './silent-nodes.ts';
 
 const LEAST_SILENCE_MS = 5_000;

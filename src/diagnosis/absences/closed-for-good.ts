@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, isAfter, type Observation, observationsAbout } from '../case.ts';
-import { CLOSED, cutOffWords, WAITED } from './absences.ts';
+import { CLOSED, WAITED } from '../signal-groups.ts';
+import { cutOffWords } from './absences.ts';
 
 const AFTER_MS = 60_000;
 const CLOCKS_MS = 500;

@@ -10,9 +10,9 @@ import {
 import { firstOfEach } from '../complaints.ts';
 import { distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import { CLOSED, WAITED } from '../signal-groups.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock } from '../wording.ts';
-import { CLOSED, WAITED } from './absences.ts';
 
 /** What is known of a node that has written nothing since others began to miss it (`missed`): it died, or it does not answer. */
 export function goneSilent(

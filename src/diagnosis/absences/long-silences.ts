@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, observationsAbout, observationsOf } from '../case.ts';
-import { UNREACHABLE } from './absences.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from './silent-nodes.ts';
 import { toldMs } from './told-duration.ts';
 

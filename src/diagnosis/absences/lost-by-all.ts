@@ -1,10 +1,10 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import { LINKED } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import type { Span } from './silent-nodes.ts';
 
 const SAME_TROUBLE_MS = 15_000;
-const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
 const BACK_WITHIN_MS = 60_000;
 
 /**
@@ -18,7 +18,7 @@ export function lostByAll(input: Case, server: Node): Span[] {
     const last = episode.at(-1);
     if (first === undefined || last === undefined) return [];
     const clients = new Set(episode.map(({ observer }) => observer));
-    const [back] = observationsOf(input, BACK, {
+    const [back] = observationsOf(input, LINKED, {
       fromMs: last.timeMs,
       toMs: last.timeMs + BACK_WITHIN_MS,
     }).filter(({ observer }) => clients.has(observer));

@@ -2,11 +2,11 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { lostMinority } from '../links/lost-minority.ts';
 import { quotesServerError } from '../server-error.ts';
+import { LINKED } from '../signal-groups.ts';
 import { AT_ONCE_MS, BORDER_MS, HEALED_MS, type Span } from './silent-nodes.ts';
 
 // A silent node that a single fellow misses: the trouble may be that of their link, or of the fellow.
 
-const LINKED = ['connection-established', 'peer-reachable', 'member-joined'];
 const BROKEN = ['connection-timeout', 'connection-reset', 'peer-unreachable', 'request-timeout'];
 const WAKING_MS = 300;
 const COMPLAINS_MS = 1_500;

@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { GIVEN_UP } from '../signal-groups.ts';
 import { BORDER_MS, type Span } from './silent-nodes.ts';
 
 const LASTING_MS = 10_000;
@@ -31,13 +32,12 @@ export function isMissedByOne(
   );
 }
 
-/** What a failure detector says; a request that times out may have waited for the same server. */
-const GIVEN_UP = new Set(['peer-unreachable', 'member-suspected', 'member-removed']);
-
 /** Whether a caller is given up both by the server that it misses and by a third. */
 function isGivenUp(input: Case, caller: Node, server: Node, { fromMs, toMs }: Span): boolean {
   const judges = observationsAbout(input, caller)
-    .filter(({ signal, timeMs }) => GIVEN_UP.has(signal) && timeMs >= fromMs && timeMs <= toMs + BORDER_MS)
+    .filter(
+      ({ signal, timeMs }) => GIVEN_UP.includes(signal) && timeMs >= fromMs && timeMs <= toMs + BORDER_MS,
+    )
     .map(({ observer }) => observer);
   return judges.includes(server) && judges.some((judge) => judge !== server && judge !== caller);
 }

@@ -2,7 +2,8 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsBy } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import { quotesServerError } from '../server-error.ts';
-import { type Absence, BACK, UNREACHABLE } from './absences.ts';
+import { BACK, UNREACHABLE } from '../signal-groups.ts';
+import type { Absence } from './absences.ts';
 
 /** Who complained so shortly before its last record was still running when the trouble came. */
 const TROUBLED_MS = 10_000;

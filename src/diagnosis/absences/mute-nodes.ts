@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
+import { BACK } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
-import { BACK } from './absences.ts';
 import type { Span } from './silent-nodes.ts';
 import { toldMs } from './told-duration.ts';
 

@@ -137,7 +137,10 @@ function pauseIn(
   const isOfOwnStart = (seen: Observation): boolean => isOfStart(lives.get(node) ?? [], seen);
   // A process that starts is busy with itself for a moment, and some tell of that.
   if (missed.every(isOfOwnStart) && waking.length > 0 && waking.every(isOfOwnStart)) return undefined;
-  if (!hasWords && missed.length > 0 && missed.every(isOfOwnStart)) return undefined;
+  // And it doubts others before it has heard from them.
+  const isOfAStart = (seen: Observation): boolean =>
+    isOfOwnStart(seen) || isOfStart(lives.get(seen.observer) ?? [], seen);
+  if (!hasWords && missed.length > 0 && missed.every(isOfAStart)) return undefined;
   if (!hasWords && !isMute && isBeforeItsLog(input, node, span, missed)) return undefined;
   if (!hasWords && wasCutOff(input, node, span, missed)) return undefined;
   if (!hasWords && !isMute && restedWithFellow(input, node, span, missed)) return undefined;
@@ -151,7 +154,7 @@ function pauseIn(
     (silence !== undefined &&
       silence.surprise >= 2 &&
       missed.some((seen) => seen.timeMs > fromMs + LEAST_PAUSE_MS) &&
-      workedOffMuch(input, node, toMs, silence));
+      workedOffMuch(input, node, toMs, silence.expected / silence.gapMs));
   if (!convincing) return undefined;
   return { node, kind: 'pause', fromMs, toMs, life: undefined, silence, waking };
 }

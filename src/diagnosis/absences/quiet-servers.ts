@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsAbout } from '../case.ts';
 import { episodesOf } from '../stated-fault.ts';
 import type { Span } from './silent-nodes.ts';
@@ -30,7 +31,7 @@ export function standstillsOf(input: Case, server: Node): Span[] {
   );
   const waits = told.filter(({ signal }) => signal === 'request-timeout');
   return episodesOf(waits, SAME_TROUBLE_MS).flatMap((episode) => {
-    const callers = callersOf(episode);
+    const callers = groupBy(episode, ({ observer }) => observer);
     const steady = [...callers.values()].filter((own) => own.length >= TIMES_EACH);
     const first = episode[0];
     const last = episode.at(-1);
@@ -42,17 +43,6 @@ export function standstillsOf(input: Case, server: Node): Span[] {
     const spoke = (input.activity.get(server)?.count(span.fromMs, span.toMs) ?? 1) > 0;
     return isUnconnected || spoke || !doNothingElse(input, callers) ? [] : [span];
   });
-}
-
-/** The complaints of each caller. */
-function callersOf(episode: readonly Observation[]): Map<Node, Observation[]> {
-  const callers = new Map<Node, Observation[]>();
-  for (const seen of episode) {
-    const own = callers.get(seen.observer);
-    if (own === undefined) callers.set(seen.observer, [seen]);
-    else own.push(seen);
-  }
-  return callers;
 }
 
 /** How long the callers wait before they give up: the least time between two complaints of one of them. */

@@ -9,6 +9,7 @@ import {
   observationsOf,
 } from '../case.ts';
 import { quotesServerError } from '../server-error.ts';
+import { WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import { toldMs } from './told-duration.ts';
 
 // What tells a process that stood still from one that nobody could reach: both are silent and missed.
@@ -154,7 +155,7 @@ export function isStillMissed(input: Case, node: Node, toMs: number): boolean {
   const later = observationsAbout(input, node).filter(
     (seen) =>
       seen.observer !== node &&
-      TIMED_OUT.has(seen.signal) &&
+      WAITED_OR_UNROUTED.includes(seen.signal) &&
       seen.timeMs >= fromMs &&
       seen.timeMs <= fromMs + STILL_MISSED_MS &&
       !quotesServerError(seen),
@@ -183,8 +184,6 @@ export function triedMeanwhile(input: Case, node: Node, toMs: number): boolean {
   return observationsOf(input, ['retries-exhausted'], span).length > 0;
 }
 
-const TIMED_OUT = new Set(['request-timeout', 'connection-timeout', 'no-route']);
-
 const WAITED_TIMES = 5;
 const WAITED_FOR_MS = 10_000;
 
@@ -204,12 +203,12 @@ export function isOnlyWaitedFor(input: Case, node: Node, fromMs: number): boolea
   );
 }
 
-const MISSES = new Set([...TIMED_OUT, 'connection-refused', 'connection-reset', 'peer-unreachable']);
+const MISSES = new Set([...WAITED_OR_UNROUTED, 'connection-refused', 'connection-reset', 'peer-unreachable']);
 
 /** Whether a node gives up waiting in the same words just before and just after a silence: it ran, and waited that long. */
 export function waitedThrough(input: Case, node: Node, { fromMs, toMs }: Span): boolean {
   const waitsAt = (timeMs: number): Observation[] =>
-    observationsOf(input, [...TIMED_OUT], {
+    observationsOf(input, [...WAITED_OR_UNROUTED], {
       observer: node,
       fromMs: timeMs - AT_ONCE_MS,
       toMs: timeMs + AT_ONCE_MS,

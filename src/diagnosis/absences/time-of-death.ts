@@ -1,6 +1,7 @@
 import { factsOf, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, isDead, type Onset } from '../hypothesis.ts';
-import { type Absence, UNREACHABLE } from './absences.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
+import type { Absence } from './absences.ts';
 import { settledWithFellows } from './settled-with-fellows.ts';
 import { stallsOf } from './stalls.ts';
 import { nextLife } from './witnesses-of-death.ts';

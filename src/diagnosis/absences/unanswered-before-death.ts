@@ -1,6 +1,7 @@
 import type { Observation } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
-import { type Absence, CLOSED, WAITED } from './absences.ts';
+import { CLOSED, WAITED } from '../signal-groups.ts';
+import type { Absence } from './absences.ts';
 import { LONG_AWAY_MS, nextLife, SAME_MOMENT_MS, testimonies } from './witnesses-of-death.ts';
 
 /** The time in which others waited for a node that was later found to have ended. */

@@ -2,8 +2,9 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
+import { BACK, CLOSED, UNREACHABLE } from '../signal-groups.ts';
 import { isNotice } from '../stated-fault.ts';
-import { type Absence, BACK, CLOSED, UNREACHABLE } from './absences.ts';
+import type { Absence } from './absences.ts';
 
 // What the logs of others tell of a death.
 

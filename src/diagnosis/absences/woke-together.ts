@@ -1,8 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
+import { WAITED } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
-import { type Absence, WAITED } from './absences.ts';
+import type { Absence } from './absences.ts';
 import { PAUSE_WORDS } from './long-silences.ts';
 import type { Span } from './silent-nodes.ts';
 

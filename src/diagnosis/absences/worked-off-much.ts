@@ -1,4 +1,3 @@
-import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Case } from '../case.ts';
 
@@ -8,10 +7,10 @@ const FLOODS = [
   { withinMs: 2_000, least: 8 },
 ];
 
-/** Whether a node writes at once far more than its usual rate when it speaks again. */
-export function workedOffMuch(input: Case, node: Node, toMs: number, silence: SilenceFact): boolean {
+/** Whether a node writes at once far more than its usual rate (records a millisecond) when it speaks again. */
+export function workedOffMuch(input: Case, node: Node, toMs: number, usualPerMs: number): boolean {
   return FLOODS.some(({ withinMs, least }) => {
     const burst = input.activity.get(node)?.count(toMs - 50, toMs + withinMs) ?? 0;
-    return burst >= least && burst >= (silence.expected / silence.gapMs) * withinMs * 3;
+    return burst >= least && burst >= usualPerMs * withinMs * 3;
   });
 }

@@ -1,7 +1,7 @@
-import { BACK, WAITED } from '../absences/absences.ts';
 import { isAfter, type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { statedMeanwhile } from '../ranking/stated-meanwhile.ts';
+import { BACK, WAITED } from '../signal-groups.ts';
 
 /** What is said while a fault lasts, and what cannot be said until it is over. */
 interface Cure {

@@ -43,7 +43,7 @@ const STEADY = { records: 5, lastsMs: 10_000 };
  * quoted; and a symptom is that ceased with its `cause`.
  */
 export function untilMended(model: ClusterModel, fault: Hypothesis, cause?: Hypothesis): Hypothesis {
-  if (SEEN_TO_END.has(fault.pattern)) return fault;
+  if (SEEN_TO_END.has(fault.pattern) || fault.isSeenToEnd) return fault;
   const calmed = untilCalm(model, fault);
   // An alarm is raised once and cleared once: only the second tells how long it stood.
   if (isOver(calmed) && !EXHAUSTED.has(fault.pattern)) return calmed;

@@ -1,10 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
+import { MET } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 
-/** What is said of one whose answer has come. Members are also said to join whom only the settings name. */
-export const MET = ['peer-reachable', 'connection-established', 'replication-resumed'];
 /** After a start a first try is made and given up so soon. */
 export const FIRST_TRY_MS = 12_000;
 /** Any cluster may take so long to form. */

@@ -6,7 +6,8 @@ import { coverOf } from '../links/cover.ts';
 import type { Edge } from '../links/reachability.ts';
 import type { Life } from '../lives/lives.ts';
 import { quotesServerError } from '../server-error.ts';
-import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET, toldUntilEnd } from './meetings.ts';
+import { ANSWERED, MET } from '../signal-groups.ts';
+import { FIRST_TRY_MS, FORMED_MS, isLeftOut, toldUntilEnd } from './meetings.ts';
 
 /** A node that has been out of reach ever since it, or those who try it, started. */
 export interface NeverReached {
@@ -20,8 +21,6 @@ export interface NeverReached {
 type Lives = ReadonlyMap<Node, readonly Life[]>;
 
 const IN_VAIN = ['connection-timeout', 'no-route', 'request-timeout', 'peer-unreachable', 'member-suspected'];
-/** What says that the other end answers, or that the trouble has another name. */
-const OTHER_TROUBLE = ['connection-refused', 'auth-failure', 'tls-failure', 'dns-failure'];
 const SETTLED_MS = 5_000;
 const TRIES = 4;
 
@@ -61,7 +60,7 @@ function triesIn(input: Case, lives: Lives): Edge[] {
     lives.get(node)?.length === 1 && lives.get(node)?.[0]?.ending === 'running';
   const hasStarted = (node: Node): boolean => lives.get(node)?.[0]?.startBy !== undefined;
   if (!input.nodes.some(hasStarted)) return [];
-  const otherwise = new Set(observationsOf(input, OTHER_TROUBLE).map(recordOf));
+  const otherwise = new Set(observationsOf(input, ANSWERED).map(recordOf));
   const said = observationsOf(input, IN_VAIN).filter(
     (seen) => !seen.untimed && !otherwise.has(recordOf(seen)) && !quotesServerError(seen),
   );
@@ -94,8 +93,7 @@ function isDeaf(input: Case, lives: Lives, link: readonly Edge[]): boolean {
   const isAnswered = observationsBy(input, observer).some(
     ({ signal, subjects, timeMs }) =>
       subjects.includes(subject) &&
-      ((OTHER_TROUBLE.includes(signal) && timeMs >= fromMs) ||
-        (MET.includes(signal) && timeMs >= first.timeMs)),
+      ((ANSWERED.includes(signal) && timeMs >= fromMs) || (MET.includes(signal) && timeMs >= first.timeMs)),
   );
   if (isAnswered) return false;
   return (

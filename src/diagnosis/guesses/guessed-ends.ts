@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { WAITED } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
+import { WAITED } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { spellsOf } from './spells.ts';
 import { unplannedTest } from './unplanned-test.ts';

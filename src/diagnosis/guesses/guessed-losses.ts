@@ -1,11 +1,11 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { isRequest } from '../../logs/is-request.ts';
 import { PROBLEM } from '../../scan/unworded-sighting.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { quotesStatus } from '../server-error.ts';
+import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
 import { unplannedTest } from './unplanned-test.ts';
 
@@ -33,8 +33,6 @@ export function guessedLosses(model: ClusterModel, unworded: readonly Observatio
     ])
     .filter(isUnplanned);
 }
-
-const BACK = ['peer-reachable', 'connection-established', 'member-joined', 'replication-resumed'];
 
 /** The complaints of one node about one other. */
 interface Loss extends Spell {

@@ -1,7 +1,7 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { isLasting, type Spell, spellsOf } from './spells.ts';
 
 /**

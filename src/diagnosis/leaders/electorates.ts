@@ -3,8 +3,6 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 
-/** What members say that lack a leader, or a majority. */
-export const UNREST = ['quorum-lost', 'leader-stepped-down', 'leader-lost', 'election-started'];
 /** What only those say who have a vote. */
 const BALLOTS = ['election-started', 'vote-granted', 'vote-refused'];
 export const VOTING = [...BALLOTS, 'role-primary', 'role-replica'];

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { BACK, UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import type { Leadership, Reign } from './leadership.ts';
 
 /** A change of leader that nobody's loss came before: planned, or asked for. */

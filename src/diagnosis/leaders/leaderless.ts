@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { UNREST } from '../signal-groups.ts';
 
-const COMPLAINS = ['leader-lost', 'election-started', 'quorum-lost', 'leader-stepped-down'];
 const CHOSEN = ['leader-elected', 'role-primary', 'role-replica', 'quorum-regained'];
 const AROUND_MS = 5_000;
 const NOTICED_MS = 15_000;
@@ -27,7 +27,7 @@ export function leaderlessAfter(
 ): Leaderless | undefined {
   const isMember = ({ observer, untimed }: Observation): boolean => !untimed && members.includes(observer);
   const near = { fromMs: loss.startMs - AROUND_MS, toMs: loss.startMs + NOTICED_MS };
-  const seen = observationsOf(input, COMPLAINS, near).filter(isMember);
+  const seen = observationsOf(input, UNREST, near).filter(isMember);
   const [first] = seen;
   if (first === undefined || distinct(seen.map(({ observer }) => observer)).length < members.length)
     return undefined;

@@ -26,7 +26,7 @@ export function unseatedLeaders(model: ClusterModel): Hypothesis[] {
     const promoted = reign.seen.find(({ signal }) => signal === 'role-primary');
     // Who wins a term was elected, and has unseated all before it.
     if (!isFirst || promoted === undefined || reign.term !== undefined) return [];
-    if (!followedBefore(model, reign)) return [];
+    if (model.isForming(reign.leader, reign.startMs) || !followedBefore(model, reign)) return [];
     const old = soleUnfollowing(model, reign.leader);
     if (old === undefined) return [];
     const again = lifeAfter(model, old, reign.startMs);

@@ -1,9 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { WAITED } from '../absences/absences.ts';
 import { isOnlyWaitedFor, lostMessages } from '../absences/silent-nodes.ts';
 import { factsOf, observationsBy } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
+import { WAITED } from '../signal-groups.ts';
 import type { Edge } from './reachability.ts';
 import { isSlow } from './usual-rate.ts';
 

@@ -2,11 +2,10 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
+import { NO_ANSWER } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
-/** What is said of a connection or a request that gets no answer. */
-const UNANSWERED = ['connection-timeout', 'request-timeout', 'no-route', 'peer-unreachable'];
 /** Programs keep their connections and the answers of the resolver for about so long. */
 const BEFORE_MS = 45_000;
 const CLEARLY_MS = 1_000;
@@ -61,7 +60,7 @@ function signsBefore(model: ClusterModel, node: Node, lookupMs: number): Observa
     fromMs: Math.max(before.fromMs, startedMs + SETTLED_MS),
     toMs: lookupMs - CLEARLY_MS,
   };
-  const signs = observationsOf(input, UNANSWERED, span).filter((seen) => {
+  const signs = observationsOf(input, NO_ANSWER, span).filter((seen) => {
     const ends = [seen.observer, ...seen.subjects];
     const isPlanned = ends.some((end) => isExcused(end, seen.timeMs) || isForming(end, seen.timeMs));
     return ends.includes(node) && !isPlanned;

@@ -1,13 +1,13 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead } from '../hypothesis.ts';
+import { LINKED, UNREACHABLE } from '../signal-groups.ts';
 import { type BrokenLink, endsOf, HEARD, isBetween, isMember, LEARNS, UNHEARD_MS } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
 import { unroutedEnd } from './unrouted-end.ts';
 
 /** What says that two have a connection, or had a message through it. */
-const LINKED = [
+const IN_TOUCH = [
   'connection-established',
   'peer-reachable',
   'members-listed',
@@ -121,7 +121,7 @@ function isTroubled({ input }: ClusterModel, node: Node, { fromMs, toMs }: Span)
 
 /** The record by a node or one of some others that says they are linked. */
 function linkOf({ input }: ClusterModel, node: Node, others: readonly Node[]): Observation | undefined {
-  return observationsOf(input, LINKED).find((seen) => others.some((other) => isBetween(seen, node, other)));
+  return observationsOf(input, IN_TOUCH).find((seen) => others.some((other) => isBetween(seen, node, other)));
 }
 
 /** Whether a member asks for a leader, and for long neither learns of one nor is heard by anybody: it lost them all. */
@@ -134,13 +134,12 @@ function isUnheard({ input }: ClusterModel, end: Node, { fromMs, toMs }: Span): 
   return !answers.some(({ observer, subjects }) => observer === end || subjects.includes(end));
 }
 
-const FOUND_AGAIN = ['connection-established', 'peer-reachable', 'member-joined'];
 const AT_ONCE_MS = 3_000;
 const LASTING_MS = 10_000;
 
 /** Two that stay apart while all others who lost each other with them find each other again at once. */
 export function pairLeftApart(model: ClusterModel, links: readonly Edge[]): BrokenLink | undefined {
-  const found = observationsOf(model.input, FOUND_AGAIN, { fromMs: links[0]?.timeMs ?? 0 });
+  const found = observationsOf(model.input, LINKED, { fromMs: links[0]?.timeMs ?? 0 });
   const ends = endsOf(links);
   const apart: Node[][] = [];
   const shown: Observation[] = [];

@@ -1,8 +1,8 @@
-import { UNREACHABLE } from '../absences/absences.ts';
 import { stallsOf } from '../absences/stalls.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { factsOf, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
+import { UNREACHABLE, WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 
 /** Something that went wrong before the members said that they had lost each other. */
@@ -19,7 +19,6 @@ export interface Sign {
 const DETECTION_MS = 75_000;
 /** Less is within what nodes differ by. */
 const SOONER_MS = 3_000;
-const WAITS = ['request-timeout', 'connection-timeout', 'no-route'];
 const SAME_TROUBLE_MS = 15_000;
 const MOMENT_MS = 1_000;
 
@@ -35,7 +34,7 @@ export function firstSigns(model: ClusterModel, cut: Hypothesis): Sign[] {
 /** The first of the timeouts that lead up to it, of its culprits or of nobody in particular. */
 function timeouts({ input }: ClusterModel, { startMs, culprits }: Hypothesis): Sign[] {
   const before = { fromMs: startMs - DETECTION_MS - SAME_TROUBLE_MS, toMs: startMs };
-  const waits = observationsOf(input, WAITS, before).filter(
+  const waits = observationsOf(input, WAITED_OR_UNROUTED, before).filter(
     ({ untimed, observer, subjects }) =>
       !untimed && (subjects.length === 0 || [observer, ...subjects].some((node) => culprits.includes(node))),
   );

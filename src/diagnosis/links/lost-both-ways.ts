@@ -1,10 +1,10 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { placeOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
+import { NO_ANSWER } from '../signal-groups.ts';
 import type { Edge } from './reachability.ts';
 import { isSlow, shareOfUsual } from './usual-rate.ts';
 
-const WAITED = new Set(['request-timeout', 'connection-timeout', 'no-route', 'peer-unreachable']);
 const TIMES = 3;
 const LEAST_MS = 3_000;
 const WORKS_ON = 0.5;
@@ -16,7 +16,7 @@ const ALL_IT_WRITES = 0.5;
  * vain for callees that work on as fast as usual and that nobody else misses. It is cut off, whomever it blames.
  */
 export function lostBothWays(model: ClusterModel, edges: readonly Edge[]): Node | undefined {
-  const waits = edges.filter(({ seen }) => WAITED.has(seen.signal));
+  const waits = edges.filter(({ seen }) => NO_ANSWER.includes(seen.signal));
   return distinct(waits.map(({ observer }) => observer)).find((node) => {
     const misses = waits.filter(({ observer }) => observer === node);
     const missed = waits.filter(({ subject }) => subject === node);

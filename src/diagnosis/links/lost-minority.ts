@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 
 /** What a member says that has lost the cluster. */
 export const OUTCAST_WORDS = [

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
+import { LINKED, UNREACHABLE } from '../signal-groups.ts';
 import { lostMinority, OUTCAST_WORDS } from './lost-minority.ts';
 import type { Outage } from './reachability.ts';
 import { strandedIn } from './stranded-node.ts';
@@ -40,8 +40,6 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
   const unrouted = unroutedEnd(model.input, cover, span);
   return unrouted ? [unrouted] : cover;
 }
-
-const LINKED = ['connection-established', 'peer-reachable', 'member-joined'];
 
 /**
  * Of a pair that lost each other, the one whose fellows kept the other: a server or coordinator that its further

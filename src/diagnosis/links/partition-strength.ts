@@ -1,8 +1,8 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { WAITED } from '../absences/absences.ts';
 import type { Observation } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { WAITED } from '../signal-groups.ts';
 import type { Edge } from './reachability.ts';
 
 /** One that loses so many others at once, which nobody else misses, has lost itself. */

@@ -1,9 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf, recordOf } from '../case.ts';
 import { joinPaced, sayingOf } from '../join-paced.ts';
 import { quotesServerError } from '../server-error.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 
 /** One testimony that a node could not be reached. */

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { BACK } from '../absences/absences.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
+import { BACK } from '../signal-groups.ts';
 import { heardBothWays } from './heard-both-ways.ts';
 import { isBetween } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';

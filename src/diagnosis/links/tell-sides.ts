@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { observationsAbout } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 
 const NAMED = 8;
 

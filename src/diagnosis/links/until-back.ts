@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { BACK } from '../absences/absences.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
+import { BACK } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 import type { Edge } from './reachability.ts';
 

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { CLOSED, WAITED } from '../absences/absences.ts';
 import { isGoneSince } from '../absences/gone-silent.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
+import { CLOSED, GIVEN_UP, WAITED } from '../signal-groups.ts';
 import type { Edge, Outage } from './reachability.ts';
 
 /** Who writes so many records meanwhile does its work. */
@@ -53,7 +53,7 @@ function wasClosedForAll(about: readonly Edge[]): boolean {
   const within = (ms: number): Edge[] => about.filter(({ timeMs }) => timeMs <= (about[0]?.timeMs ?? 0) + ms);
   const closed = within(ONE_BLOW_MS).filter(({ seen }) => CLOSED.includes(seen.signal));
   const isMember = about.some(
-    ({ observer, subject, seen }) => observer.family === subject.family || OF_MEMBERS.includes(seen.signal),
+    ({ observer, subject, seen }) => observer.family === subject.family || GIVEN_UP.includes(seen.signal),
   );
   return (
     isMember &&
@@ -61,8 +61,6 @@ function wasClosedForAll(about: readonly Edge[]): boolean {
     !within(REDIAL_MS).some(({ seen }) => WAITED.includes(seen.signal) || seen.signal === 'no-route')
   );
 }
-
-const OF_MEMBERS = ['peer-unreachable', 'member-suspected', 'member-removed'];
 
 /** How much a node wrote while others were missed. */
 function recordsOf({ input }: ClusterModel, { startMs, endMs }: Outage, node: Node): number {

@@ -1,4 +1,4 @@
-import { WAITED } from '../absences/absences.ts';
+import { WAITED } from '../signal-groups.ts';
 import type { Edge, Outage } from './reachability.ts';
 
 /**

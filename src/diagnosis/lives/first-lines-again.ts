@@ -1,8 +1,8 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
-import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import type { Observation } from '../case.ts';
+import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
 
 // When the lines that a log began with, come again, tell of a start though no banner is known among them.
 

@@ -1,7 +1,6 @@
 import type { Sighting } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
-import { CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
   isAfter,
@@ -10,6 +9,7 @@ import {
   observationsAbout,
   observationsOf,
 } from '../case.ts';
+import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
 import { deathCryIn } from './death-cry.ts';
 import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
 import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';

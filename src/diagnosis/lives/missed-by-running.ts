@@ -1,7 +1,7 @@
 import { STARTS } from '../../signals/starts.ts';
-import { BACK, CLOSED, UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { joinPaced, sayingOf } from '../join-paced.ts';
+import { BACK, CLOSED, UNREACHABLE } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 import type { Life } from './lives.ts';
 import { beginsLikeFellows } from './opening-start.ts';

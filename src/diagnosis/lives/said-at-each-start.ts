@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf, placeOf } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
 
 const STARTING_MS = 60_000;

@@ -2,8 +2,8 @@ import { isRequest } from '../../logs/is-request.ts';
 import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { CHATTER_MS, leadsUpTo, otherStopped } from './chatter.ts';
 import { earlierTries } from './earlier-tries.ts';
 import {

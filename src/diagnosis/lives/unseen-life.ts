@@ -1,5 +1,4 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import {
   type Case,
   factsOf,
@@ -10,6 +9,7 @@ import {
   placeOf,
   placesOf,
 } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
 import { quietBefore } from './quiet-before.ts';
 

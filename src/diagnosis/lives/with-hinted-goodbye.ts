@@ -1,7 +1,7 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsAbout, observationsBy } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
 
 const MOMENT_MS = 2_000;

@@ -1,6 +1,6 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
 
 const MOMENT_MS = 200;

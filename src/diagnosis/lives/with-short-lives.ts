@@ -1,5 +1,5 @@
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, observationsAbout } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
 
 const SHORT_MS = 10_000;

@@ -2,9 +2,9 @@ import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { isOpaqueId } from '../../nodes/opaque-ids.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 
 const CALM_MS = 30_000;

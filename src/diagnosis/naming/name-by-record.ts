@@ -1,5 +1,5 @@
-import { CLOSED } from '../absences/absences.ts';
 import { type Case, observationsOf, placeOf } from '../case.ts';
+import { CLOSED } from '../signal-groups.ts';
 
 /** A closed connection whose wording names nobody is that to the peer of whom the same record says that it is lost. */
 export function nameByRecord(input: Case): Case {

@@ -1,8 +1,8 @@
 import { isPod, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, factsOf, type Observation, observationsOf, placeOf } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 
 /** Records that a pod would have written at its usual rate: with callers who miss it, so few make a silence. */
 const MISSING = 8;

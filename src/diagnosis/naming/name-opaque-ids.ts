@@ -1,12 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { LINKED, UNREACHABLE } from '../signal-groups.ts';
 
 /** The id of a request is told of by several too, but not for so long. */
 const OUTLASTS_REQUEST_MS = 15_000;
-const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
 
 /**
  * Members that call each other by ids which no line puts beside a name, as where the logs lack their start: an id that all
@@ -14,7 +13,7 @@ const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
  * without a log.
  */
 export function nameOpaqueIds(input: Case): Case {
-  const unnamed = observationsOf(input, [...UNREACHABLE, ...BACK]).filter(
+  const unnamed = observationsOf(input, [...UNREACHABLE, ...LINKED]).filter(
     ({ subjects }) => subjects.length === 0,
   );
   if (!unnamed.some(idIn)) return input;

@@ -1,8 +1,8 @@
 import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE, WAITED } from '../absences/absences.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { UNREACHABLE, WAITED } from '../signal-groups.ts';
 
 const WITNESSES = 2;
 const MOSTLY = 0.5;

@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { sharedServerOf } from '../absences/shared-server.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 
 const SAME_TROUBLE_MS = 15_000;

@@ -1,8 +1,8 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE, WAITED } from '../absences/absences.ts';
 import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
+import { UNREACHABLE, WAITED } from '../signal-groups.ts';
 
 const SURE = 3;
 const LEAST_MS = 5_000;

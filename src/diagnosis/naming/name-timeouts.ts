@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { MET } from '../signal-groups.ts';
 
 /** Two logs of one node may have times of different precision. */
 const TOGETHER_MS = 1_500;
@@ -7,7 +8,6 @@ const TOGETHER_MS = 1_500;
 const LATE_MS = 8_000;
 const LATEST_MS = 3_600_000;
 const WELL_WITHIN_MS = 2_000;
-const WELL = ['replication-resumed', 'peer-reachable', 'connection-established'];
 /** Further timeouts of one node tell nothing new. */
 const MOST_EACH = 20;
 
@@ -125,7 +125,7 @@ function lateTimeouts(input: Case): LateTimeout[] {
       .flatMap(({ timeMs }) => {
         const silentSinceMs = input.activity.get(node)?.silentSince(timeMs - TOGETHER_MS);
         const span = { observer: node, fromMs: timeMs, toMs: timeMs + WELL_WITHIN_MS };
-        const isWell = observationsOf(input, WELL, span).length > 0;
+        const isWell = observationsOf(input, MET, span).length > 0;
         const isLate = silentSinceMs !== undefined && timeMs - silentSinceMs >= LATE_MS;
         return isLate && isWell ? [{ node, timeMs, silentSinceMs }] : [];
       }),

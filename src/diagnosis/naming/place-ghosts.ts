@@ -2,8 +2,8 @@ import { addressesIn } from '../../nodes/address.ts';
 import { isPod } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 
 const AT_LEAST = 2;
 /** One testimony is enough in the very moment in which a process ends. */
@@ -38,7 +38,7 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
       [...byNode].filter(([, spans]) => coincides(spans, testimonies)).map(([each]) => each),
     );
     const [node] = away;
-    if (away.size !== 1 || node === undefined) continue;
+    if (away.size !== 1 || node === undefined || isOfOtherSoftware(input, ghost, node)) continue;
     if (node.hosts.size === 0 || mayHaveAnother(input, node, testimonies)) places.set(ghost, node);
   }
   if (places.size === 0) return input;
@@ -50,6 +50,11 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
       : seen,
   );
   return { ...input, observations };
+}
+
+/** Whether one without a log is named as the members of another software are: their client is restarted with them, and is none. */
+function isOfOtherSoftware({ nodes }: Case, ghost: Node, node: Node): boolean {
+  return ghost.family !== node.family && nodes.some(({ family }) => family === ghost.family);
 }
 
 /** Whether the addresses that a node is known by are named only after a time: a pod comes back with another. */

@@ -1,6 +1,5 @@
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { CLOSED, WAITED } from '../absences/absences.ts';
 import {
   type Case,
   type Observation,
@@ -11,6 +10,7 @@ import {
 } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { type Life, livesOf } from '../lives/lives.ts';
+import { CLOSED, WAITED } from '../signal-groups.ts';
 
 /** The lookups of one name that fail in one stretch of time. */
 export interface Search {

@@ -1,5 +1,5 @@
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, observationsOf, placeOf, placesOf } from '../case.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 
 /** Who finds no address for a peer has not tried to reach it: whatever else such a record says, it is no testimony of that peer. */
 export function withoutFailedLookups(input: Case): Case {

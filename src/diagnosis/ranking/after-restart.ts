@@ -1,8 +1,8 @@
-import { BACK } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, type Hypothesis } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { proofOfStart } from '../plain-proofs.ts';
+import { BACK } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
 /** What comes with a start is seen with the first requests. */

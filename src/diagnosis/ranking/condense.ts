@@ -1,3 +1,4 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 import { type Ranked, rootOf } from './rank.ts';
@@ -127,11 +128,9 @@ function isRetelling(one: Ranked): boolean {
 
 /** Groups of two or more with one key, each in order of time. */
 function groupsOf(ranked: readonly Ranked[], keyOf: (one: Ranked) => string | undefined): Ranked[][] {
-  const groups = new Map<string, Ranked[]>();
-  for (const one of ranked.toSorted((a, b) => a.hypothesis.startMs - b.hypothesis.startMs)) {
-    const key = keyOf(one);
-    if (key !== undefined) groups.set(key, [...(groups.get(key) ?? []), one]);
-  }
+  const inTime = ranked.toSorted((a, b) => a.hypothesis.startMs - b.hypothesis.startMs);
+  const groups = groupBy(inTime, keyOf);
+  groups.delete(undefined);
   return [...groups.values()].filter((group) => group.length > 1);
 }
 

@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { LONG_AWAY_MS } from '../absences/witnesses-of-death.ts';
 import { observationsAbout, observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 
 const ABSENT = new Set([...AWAY, 'node-crash']);
 /** The next members are restarted so soon after one is back. */

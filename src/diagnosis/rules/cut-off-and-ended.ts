@@ -1,10 +1,10 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { CLOSED } from '../absences/absences.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
+import { CLOSED } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 
@@ -28,7 +28,7 @@ export function cutOffAndEnded(model: ClusterModel): Hypothesis[] {
       const said = lastComplaints(model, life);
       const fellows = contentFellows(model, life, said);
       if (fellows.length === 0) return [];
-      const found = cutOff(life, lives.slice(i + 1), said, fellows);
+      const found = cutOff(life, lifeAtPeace(model, lives.slice(i + 1)), said, fellows);
       const isTold = networkPartition(model).some(
         (loss) => loss.culprits.includes(life.node) && overlap(loss, found, AROUND_MS),
       );
@@ -64,22 +64,32 @@ function contentFellows(
   return fellows.filter((other) => input.activity.get(other)?.count(first.timeMs, span.toMs));
 }
 
+/** The life that runs on, writes for longer than it takes to miss a server, and misses none. */
+function lifeAtPeace({ input }: ClusterModel, later: readonly Life[]): Life | undefined {
+  return later.find(
+    ({ node, ending, startMs }) =>
+      ending === 'running' &&
+      (input.activity.get(node)?.lastMs ?? 0) >= startMs + MISSED.forMs &&
+      observationsOf(input, UNANSWERED, { observer: node, fromMs: startMs + MISSED.forMs }).length === 0,
+  );
+}
+
 function cutOff(
   life: Life,
-  later: readonly Life[],
+  back: Life | undefined,
   said: readonly Observation[],
   fellows: readonly Node[],
 ): Hypothesis {
   const { node } = life;
   const servers = distinct(said.flatMap(({ subjects }) => subjects));
   const startMs = said[0]?.timeMs ?? life.endMs;
-  const back = later.find(({ ending }) => ending === 'running');
   return {
     pattern: 'network-partition',
     culprits: [node],
     nodes: [node, ...servers],
     startMs,
     endMs: back && (back.readyMs ?? back.startMs),
+    isSeenToEnd: back !== undefined,
     title: `${node.name} was cut off and ended`,
     summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(servers) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} worked on and missed nothing.`,
     proofs: [

@@ -14,6 +14,7 @@ import { idleWorker } from './idle-worker.ts';
 import { lateMessages } from './late-messages.ts';
 import { leaderElectionChurn } from './leader-election-churn.ts';
 import { leftBehind } from './left-behind.ts';
+import { leftEmptyLog } from './left-empty-log.ts';
 import { linkDown } from './link-down.ts';
 import { loneCaller } from './lone-caller.ts';
 import { loneSilence } from './lone-silence.ts';
@@ -25,7 +26,6 @@ import { networkPartition } from './network-partition.ts';
 import { neverCame } from './never-came.ts';
 import { neverJoined } from './never-joined.ts';
 import { neverLed } from './never-led.ts';
-import { neverStarted } from './never-started.ts';
 import { nodeCrash } from './node-crash.ts';
 import { noneToSpare } from './none-to-spare.ts';
 import { offlineMember } from './offline-member.ts';
@@ -84,7 +84,7 @@ export const RULES: readonly Rule[] = [
   neverCame,
   neverJoined,
   neverLed,
-  neverStarted,
+  leftEmptyLog,
   nodeCrash,
   noneToSpare,
   offlineMember,

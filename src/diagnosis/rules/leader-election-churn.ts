@@ -1,9 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import type { Reign } from '../leaders/leadership.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { processPause } from './process-pause.ts';

@@ -1,13 +1,13 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
+import { UNREST } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
 const TOGETHER_MS = 30_000;
 const EPISODE_MS = 60_000;
 /** Who is not cut off hears of a new leader sooner. */
 const TOO_LONG_MS = 10_000;
-const UNREST = ['leader-lost', 'quorum-lost', 'election-started', 'leader-stepped-down'];
 /** What tells that a member has a leader: to name one, or to copy from one. */
 const HAS_LEADER = [
   'leader-elected',

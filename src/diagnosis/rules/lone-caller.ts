@@ -6,6 +6,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from
 import type { Edge } from '../links/reachability.ts';
 import { isSlow, shareOfUsualWork } from '../links/usual-rate.ts';
 import { quotesServerError } from '../server-error.ts';
+import { WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
 const AT_LEAST = 8;
@@ -14,7 +15,6 @@ const LEAST_MS = 5_000;
 const WORKS_ON = 0.5;
 /** Beside the complaints of the pair, such a share is of everyday timeouts. */
 const STRAY = 0.1;
-const UNANSWERED = new Set(['connection-timeout', 'request-timeout', 'no-route']);
 
 /**
  * One instance of a service gets no answer from a server, and tells its own callers so, while its fellows work on without
@@ -25,7 +25,9 @@ export function loneCaller(model: ClusterModel): Hypothesis[] {
     distinct(edges.map(({ observer }) => observer)).flatMap((caller) => {
       // Its own callers wait because it does.
       const below = edges.filter(({ subject }) => subject !== caller);
-      const own = below.filter(({ observer, seen }) => observer === caller && UNANSWERED.has(seen.signal));
+      const own = below.filter(
+        ({ observer, seen }) => observer === caller && WAITED_OR_UNROUTED.includes(seen.signal),
+      );
       const pair = own.filter(({ subject }) => subject === own[own.length >> 1]?.subject);
       return pair.length >= AT_LEAST && below.length <= pair.length * (1 + STRAY)
         ? brokenWay(model, pair)

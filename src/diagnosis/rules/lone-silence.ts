@@ -59,7 +59,7 @@ function isAwaited({ input }: ClusterModel, { node, startMs, endMs }: Silence): 
 function isMadeUpFor({ input }: ClusterModel, silence: Silence): boolean {
   const { node, endMs, expected } = silence;
   const atOnce = input.activity.get(node)?.count(endMs - 50, endMs + AT_ONCE_MS) ?? 0;
-  return atOnce >= expected / 2 && workedOffMuch(input, node, endMs, silence);
+  return atOnce >= expected / 2 && workedOffMuch(input, node, endMs, expected / silence.gapMs);
 }
 
 function isAlone(silences: readonly Silence[], { node, startMs, endMs, gapMs }: Silence): boolean {

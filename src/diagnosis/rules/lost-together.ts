@@ -1,11 +1,10 @@
-import { UNREACHABLE } from '../absences/absences.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { LINKED, UNREACHABLE } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 const SAME_TROUBLE_MS = 15_000;
-const BACK = ['peer-reachable', 'connection-established', 'member-joined'];
 const BACK_WITHIN_MS = 90_000;
 const STRENGTH = 0.7;
 
@@ -20,7 +19,7 @@ export function lostTogether({ input }: ClusterModel): Hypothesis[] {
     const last = episode.at(-1);
     if (first === undefined || last === undefined) return [];
     const members = distinct(episode.map(({ observer }) => observer));
-    const [back] = observationsOf(input, BACK, {
+    const [back] = observationsOf(input, LINKED, {
       fromMs: last.timeMs,
       toMs: last.timeMs + BACK_WITHIN_MS,
     }).filter(({ observer }) => members.includes(observer));

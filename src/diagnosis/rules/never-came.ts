@@ -1,9 +1,9 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { FORMED_MS, meetingsIn } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { clock, duration } from '../wording.ts';
 
 const NEVER_CAME = 0.58;

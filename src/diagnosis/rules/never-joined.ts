@@ -1,7 +1,7 @@
 import { observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { MET } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { MET } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
 const MANY_TRIES = 8;

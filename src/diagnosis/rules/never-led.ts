@@ -1,9 +1,9 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { FIRST_TRY_MS, FORMED_MS, isLeftOut, MET, toldUntilEnd } from '../forming/meetings.ts';
+import { FIRST_TRY_MS, FORMED_MS, isLeftOut, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { MET, UNREACHABLE } from '../signal-groups.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 

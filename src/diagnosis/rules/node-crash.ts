@@ -1,5 +1,5 @@
 import { isOfDeployment } from '../../nodes/family-of.ts';
-import { type Absence, CLOSED } from '../absences/absences.ts';
+import type { Absence } from '../absences/absences.ts';
 import { lastCall } from '../absences/last-call.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
 import { type TimeOfDeath, timeOfDeath } from '../absences/time-of-death.ts';
@@ -19,6 +19,7 @@ import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
 import { stopsUnannounced } from '../lives/stops-unannounced.ts';
 import { whyNoStart } from '../lives/why-no-start.ts';
 import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
+import { CLOSED } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
 const LOOP_STARTS = 3;

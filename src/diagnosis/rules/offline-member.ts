@@ -2,13 +2,10 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { FIRST_LINES } from '../../scan/unworded-sighting.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { ANSWERED, NO_ANSWER } from '../signal-groups.ts';
 import { isNotice, troublesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
-/** What a client says that gets no answer at all. */
-const NO_ANSWER = ['connection-timeout', 'no-route', 'peer-unreachable', 'request-timeout'];
-/** What tells that somebody answered, or that the trouble is another. */
-const ANSWERED = ['connection-refused', 'tls-failure', 'auth-failure', 'dns-failure'];
 const LEAST_RECORDS = 3;
 const LEAST_FELLOWS = 2;
 const CALM_MS = 30_000;

@@ -1,7 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { PAUSE_WORDS } from '../absences/long-silences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { routesLost } from '../absences/silent-nodes.ts';
@@ -16,6 +15,7 @@ import {
   proofOf,
 } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 

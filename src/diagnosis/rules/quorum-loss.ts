@@ -10,9 +10,10 @@ import {
   type Proof,
   proofOf,
 } from '../hypothesis.ts';
-import { electoratesOf, UNREST, VOTING } from '../leaders/electorates.ts';
+import { electoratesOf, VOTING } from '../leaders/electorates.ts';
 import { leaderlessAfter } from '../leaders/leaderless.ts';
 import { listSides } from '../links/tell-sides.ts';
+import { UNREST } from '../signal-groups.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';

@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { isExcerpt } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 

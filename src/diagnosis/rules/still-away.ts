@@ -1,11 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { WAITED } from '../absences/absences.ts';
 import { SILENT_FOR_GOOD } from '../absences/crashes.ts';
 import { goneSilent, lastSilenceOf } from '../absences/gone-silent.ts';
 import { missedToEnd } from '../absences/missed-to-end.ts';
 import { type Case, type Observation, observationsAbout, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
+import { WAITED } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 import { clock } from '../wording.ts';
 

@@ -1,15 +1,15 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsAbout } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
+import { GIVEN_UP } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
-const LOST = ['peer-unreachable', 'member-removed', 'member-suspected'];
 const BACK = ['peer-reachable', 'member-joined'];
 /** Of one that has a log here, connections tell as much; of others they may be those of any client. */
-const MEMBER_LOST = new Set([...LOST, 'connection-timeout']);
+const MEMBER_LOST = new Set([...GIVEN_UP, 'connection-timeout']);
 const MEMBER_BACK = new Set([...BACK, 'connection-established']);
-const OTHER_LOST = new Set(LOST);
+const OTHER_LOST = new Set(GIVEN_UP);
 const OTHER_BACK = new Set(BACK);
 const LOSSES = 3;
 const CALM_MS = 10_000;

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { type Case, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { clock, duration } from '../wording.ts';
@@ -9,8 +10,6 @@ const LEAST_SILENCE_MS = 8_000;
 const MISSED_FOR_MS = 4_000;
 const USUAL_FOR_MS = 20_000;
 const AT_ONCE_MS = 1_000;
-/** A backlog is so many records at once, and so many times what is usual. */
-const BACKLOG = { records: 6, times: 4 };
 const NEAR_MS = 3_000;
 /** One that falls silent so soon after a start may never have been found at its new address. */
 const STARTING_MS = 10_000;
@@ -57,9 +56,9 @@ function wakingOf(input: Case, node: Node, { startMs }: Hypothesis): Waking | un
   const [fromMs, toMs] = [activity.lastBefore(missedMs), activity.firstAfter(missedMs)];
   if (fromMs === undefined || toMs === undefined) return undefined;
   if (toMs - fromMs < LEAST_SILENCE_MS || toMs - missedMs < MISSED_FOR_MS) return undefined;
-  const usual = (activity.count(fromMs - USUAL_FOR_MS, fromMs) / USUAL_FOR_MS) * AT_ONCE_MS;
+  const usualPerMs = activity.count(fromMs - USUAL_FOR_MS, fromMs) / USUAL_FOR_MS;
   const records = activity.count(toMs - 50, toMs + AT_ONCE_MS);
-  return records >= Math.max(BACKLOG.records, usual * BACKLOG.times) ? { fromMs, toMs, records } : undefined;
+  return workedOffMuch(input, node, toMs, usualPerMs) ? { fromMs, toMs, records } : undefined;
 }
 
 /** Whether its machine did not answer either, or it had begun to miss the others when it fell silent. */

@@ -1,10 +1,10 @@
 import type { RepeatedErrorFact } from '../../facts/fact.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { startsInVain } from '../lives/starts-in-vain.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { countOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 

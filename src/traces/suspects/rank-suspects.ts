@@ -1,3 +1,4 @@
+import { groupBy } from '../../statistics/group-by.ts';
 import type { Profile } from '../profile.ts';
 import { lostMessages, missingCalls } from './absences.ts';
 import { brokenHabits } from './broken-habits.ts';
@@ -32,13 +33,8 @@ export function rankSuspects(input: SuspectInput): Suspect[] {
     ...brokenHabits(input),
     ...input.skewed.map(({ service, words }): Reason => ({ service, weight: 0.4, why: words })),
   ];
-  const byService = new Map<string, Reason[]>();
-  for (const reason of reasons) {
-    if (reason.service === '' || reason.weight <= 0) continue;
-    const known = byService.get(reason.service);
-    if (known === undefined) byService.set(reason.service, [reason]);
-    else known.push(reason);
-  }
+  const telling = reasons.filter(({ service, weight }) => service !== '' && weight > 0);
+  const byService = groupBy(telling, ({ service }) => service);
   const suspects = [...byService].map(([service, list]): Suspect => {
     list.sort((a, b) => b.weight - a.weight);
     let innocent = 1;

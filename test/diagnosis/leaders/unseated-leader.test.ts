@@ -53,6 +53,14 @@ describeRule('an unseated leader', {
   ],
   quiet: [
     {
+      name: 'the first leader of a cluster that forms, beside a node that never follows',
+      logs: {
+        'db1.log': postgres(31)(primary(0), checkpoints(2, 120)),
+        'db2.log': postgres(32)(standby(1), promoted(2), checkpoints(4, 120)),
+        'db3.log': postgres(33)(standby(1), checkpoints(4, 120)),
+      },
+    },
+    {
       name: 'a primary that died and comes back as a standby of the new one',
       logs: {
         'db1.log': postgres(31)(

@@ -78,3 +78,19 @@ describe('an address that no log claims', () => {
     expect(missed(during, [['n1', 50, 65]])).toEqual(['10.0.0.9']);
   });
 });
+
+describe('a member without a log', () => {
+  const missedWhile = (awayName: string): string[] => {
+    const directory = new NodeDirectory();
+    const nodes = ['mq1', awayName].map((name) => directory.add(name, [`${name}.log`])) as [Node, Node];
+    const ghost = directory.byHostName('mq3');
+    for (const node of [...nodes, ghost]) node.family = node.name.replace(/\d/, '');
+    const said = [51, 54, 58].map((s) => says(s, nodes[0], 'connection-refused', [ghost]));
+    const away = { node: nodes[1], fromMs: atSecond(50), toMs: atSecond(65) };
+    const { observations } = placeGhosts({ ...caseWith(nodes, said), directory }, [away]);
+    return [...new Set(observations.flatMap(({ subjects }) => subjects.map(({ name }) => name)))];
+  };
+
+  it('is not the client that was away meanwhile', () => expect(missedWhile('client')).toEqual(['mq3']));
+  it('is the fellow that was, under another name', () => expect(missedWhile('mq2')).toEqual(['mq2']));
+});

@@ -66,6 +66,26 @@ const brokered = (lost: string): Record<string, string> => {
   };
 };
 
+/** A quiet broker, and one that doubts it as it comes back from a planned restart. */
+const betweenRestarts = {
+  'mq1.log': rabbitmq(
+    rabbitStart(0, 'rabbit@mq1'),
+    every(0.5, 3, 39, 'info accepting a connection, # so far'),
+    '20 info rabbit on node rabbit@mq2 down',
+    '39.7 info rabbit on node rabbit@mq2 up',
+    '49.2 info rabbit on node rabbit@mq3 down',
+    '49.25 info node rabbit@mq3 down: connection_closed',
+    every(0.5, 50, 90, 'info accepting a connection, # so far'),
+  ),
+  'mq2.log': rabbitmq(
+    rabbitStart(0, 'rabbit@mq2'),
+    '19.9 notice SIGTERM received - shutting down',
+    rabbitStart(37, 'rabbit@mq2'),
+    "39.75 warning queue 'orders' in vhost '/': await_condition - Leader node rabbit@mq1 might be down. Re-entering follower state.",
+    '49.2 info rabbit on node rabbit@mq3 down',
+  ),
+};
+
 export const processPause: RuleCases = {
   patterns: ['process-pause'],
   fires: [
@@ -225,22 +245,7 @@ export const processPause: RuleCases = {
     {
       name: 'a broker with nothing to say between the planned restarts of two others',
       logs: {
-        'mq1.log': rabbitmq(
-          rabbitStart(0, 'rabbit@mq1'),
-          every(0.5, 3, 39, 'info accepting a connection, # so far'),
-          '20 info rabbit on node rabbit@mq2 down',
-          '39.7 info rabbit on node rabbit@mq2 up',
-          '49.2 info rabbit on node rabbit@mq3 down',
-          '49.25 info node rabbit@mq3 down: connection_closed',
-          every(0.5, 50, 90, 'info accepting a connection, # so far'),
-        ),
-        'mq2.log': rabbitmq(
-          rabbitStart(0, 'rabbit@mq2'),
-          '19.9 notice SIGTERM received - shutting down',
-          rabbitStart(37, 'rabbit@mq2'),
-          "39.75 warning queue 'orders' in vhost '/': await_condition - Leader node rabbit@mq1 might be down. Re-entering follower state.",
-          '49.2 info rabbit on node rabbit@mq3 down',
-        ),
+        ...betweenRestarts,
         'mq3.log': rabbitmq(
           rabbitStart(0, 'rabbit@mq3'),
           '49.1 notice SIGTERM received - shutting down',
@@ -248,6 +253,7 @@ export const processPause: RuleCases = {
         ),
       },
     },
+    { name: 'the same without the log of the second', logs: betweenRestarts },
     {
       name: 'a broker that gives up one client after the other, and has them back later',
       logs: brokered(`

@@ -130,7 +130,12 @@ describe("a server's own access log", () => {
   };
 
   it('says where server errors began that nothing explains', () => {
-    expect(unexplainedIn((n) => n >= 60 && n < 100)).toMatchObject({ node: 'shop', count: 40, line: 61 });
+    expect(unexplainedIn((n) => n >= 60 && n < 100)).toMatchObject({
+      node: 'shop',
+      count: 40,
+      line: 61,
+      words: 'GET / HTTP/1.1 500 16',
+    });
   });
 
   it('says nothing of those that come now and then', () => {

@@ -1,11 +1,11 @@
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { UNREACHABLE } from '../absences/absences.ts';
 import { caseWith, observationsAbout, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { FORMED_MS, toldUntilEnd } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofOfStart } from '../plain-proofs.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 
@@ -15,7 +15,7 @@ const STRENGTH = 0.8;
  * A member whose log is empty, where those of its fellows begin with their start, and that others try in vain from then to the end:
  * one that is cut off would have logged its start all the same.
  */
-export function neverStarted(model: ClusterModel): Hypothesis[] {
+export function leftEmptyLog(model: ClusterModel): Hypothesis[] {
   const { directory, emptyLogs = [] } = model.input;
   return emptyLogs.flatMap(({ owner, file }) => {
     const node = directory.resolve(owner);

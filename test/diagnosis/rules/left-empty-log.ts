@@ -11,7 +11,7 @@ function members(said: string, start = '0 info "starting server"'): Logs {
   return { 'ldap-1.log': member('ldap-1'), 'ldap-2.log': member('ldap-2'), 'ldap-3.log': '' };
 }
 
-export const neverStarted: RuleCases = {
+export const leftEmptyLog: RuleCases = {
   patterns: ['node-crash'],
   fires: [
     {

@@ -1,0 +1,11 @@
+/** The folders of the catalogue, each with the failure patterns of one area; what `check` names. */
+export const CATEGORIES = [
+  'consensus',
+  'message-ordering',
+  'state-sync',
+  'network-partition',
+  'performance',
+  'liveness',
+  'node',
+] as const;
+export type Category = (typeof CATEGORIES)[number];
