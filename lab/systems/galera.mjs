@@ -161,7 +161,7 @@ export const system = {
       after: 40,
     }),
     'other-cluster': failsAgain('maria3', wiped('/srv/db', startedWith(['--wsrep-cluster-name=staging'])), {
-      also: ['node-crash', 'network-partition'],
+      also: ['cluster-id-mismatch', 'node-crash', 'network-partition'],
       times: 21,
       after: 30,
     }),

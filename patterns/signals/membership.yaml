@@ -562,8 +562,11 @@
       - '{unexpected|incorrect} deployment ID'
     zookeeper:
       - 'Leaders epoch, <n> is less than accepted epoch'
+    galera:
+      - 'handshake failed, my group'
   cases:
     says:
+      - '2026-12-30  3:20:46 0 [Note] WSREP: handshake failed, my group: ''shop'', peer group: ''staging'''
       - 'Local replica set configuration document set name differs from command line set name; waiting for reconfig or remote heartbeat'
       - '{"level":"warn","msg":"request cluster ID mismatch","local-member-id":"d3bf1e71df728a88"}'
       - 'FATAL:  database system identifier differs between the primary and standby'

@@ -59,10 +59,12 @@ function isServerOf(one: Node, other: Node): boolean {
   return one.kind !== undefined && other.kind === undefined;
 }
 
-/** Whether nothing says that a node serves anybody: no kind, no port, no other node that speaks of it. */
+/** Whether nothing says that a node serves anybody: no kind, no port, no other node that speaks of it but its server. */
 function isMereClient({ input }: ClusterModel, node: Node): boolean {
   if (node.kind !== undefined || node.ports.size > 0) return false;
-  return !observationsAbout(input, node).some((other) => other.observer !== node);
+  return observationsAbout(input, node).every(
+    ({ observer }) => observer === node || (observer.kind !== undefined && observer.kind !== 'proxy'),
+  );
 }
 
 /** The node a stated fact is about, as the catalogue places it. */

@@ -139,7 +139,7 @@ function pauseIn(
   if (missed.every(isOfOwnStart) && waking.length > 0 && waking.every(isOfOwnStart)) return undefined;
   // And it doubts others before it has heard from them.
   const isOfAStart = (seen: Observation): boolean =>
-    isOfOwnStart(seen) || isOfStart(lives.get(seen.observer) ?? [], seen);
+    isOfOwnStart(seen) || isNotUpYet(lives.get(seen.observer) ?? [], seen);
   if (!hasWords && missed.length > 0 && missed.every(isOfAStart)) return undefined;
   if (!hasWords && !isMute && isBeforeItsLog(input, node, span, missed)) return undefined;
   if (!hasWords && wasCutOff(input, node, span, missed)) return undefined;
@@ -226,6 +226,12 @@ function isOfStart(lives: readonly Life[], { timeMs }: Observation): boolean {
     ({ startBy, startMs }) =>
       startBy !== undefined && timeMs >= startMs && timeMs <= startMs + JUST_STARTED_MS,
   );
+}
+
+/** Whether the one that complains has just started, or is in a start that fails. */
+function isNotUpYet(lives: readonly Life[], seen: Observation): boolean {
+  const life = lives.findLast(({ startMs }) => startMs <= seen.timeMs);
+  return isOfStart(lives, seen) || life?.ending === 'failed-start';
 }
 
 /** Connections that an operator has ended, and idle ones that a server has. */

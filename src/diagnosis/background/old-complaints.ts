@@ -58,8 +58,11 @@ export function oldComplaints(input: Case): Set<Observation> {
   const families = new Set(input.nodes.map(({ family }) => family));
   const isStranger = (node: Node): boolean =>
     node.speakers.length === 0 && !members.has(node) && !families.has(node.family);
+  // A failed lookup is put on the name server, whoever was sought.
+  const isOutward = ({ signal, subjects }: Observation): boolean =>
+    subjects.every((node) => isStranger(node) || (signal === 'dns-failure' && node.kind === 'nameserver'));
   const outward = observationsOf(input, EVERYDAY).filter(
-    (seen) => !seen.untimed && seen.subjects.every(isStranger) && !amongMembers.has(placeOf(seen)),
+    (seen) => !seen.untimed && isOutward(seen) && !amongMembers.has(placeOf(seen)),
   );
   const series = groupBy(outward, ({ signal, templateId, observer, subjects: [stranger] }) =>
     stranger ? `${signal} of ${stranger.name}` : `${signal} ${templateId} ${observer.family}`,

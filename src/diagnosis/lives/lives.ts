@@ -188,9 +188,10 @@ function endingOf(
   const panic = deathCryIn(own, within);
   const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
   const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
-    ({ timeMs, subjects }) =>
+    ({ timeMs, subjects, untimed }) =>
       (subjects.length === 0 || endMs - timeMs <= DIES_WITHIN_MS) &&
-      !wasReady(own, startMs, timeMs) &&
+      // One that listens on its first port may still give up, and says so last.
+      (!wasReady(own, startMs, timeMs) || (restarted && !untimed && timeMs >= endMs)) &&
       !getsReady(own, timeMs, endMs),
   );
   // One of its processes may die and the node live on.

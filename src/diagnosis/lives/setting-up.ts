@@ -1,5 +1,6 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { isAfter, type NodeActivity, type Observation, observationsOf } from '../case.ts';
+import { deathCryIn } from './death-cry.ts';
 import { HAS_RUN } from './has-run.ts';
 
 // A process tells of its settings, its versions and its machine before it serves. On a busy machine that takes its time.
@@ -73,7 +74,7 @@ export function withoutSettingUp(
     const isFirst = begins && kept.length === 1;
     const goesOn =
       last !== undefined &&
-      (isOfOpening(start, activity) ||
+      ((isOfOpening(start, activity) && !diedBetween(own, last, start)) ||
         (isFirst
           ? isSettingUp(own, activity, activity.firstMs, start)
           : isSameStart(own, activity, last, start)));
@@ -89,6 +90,11 @@ export function withoutSettingUp(
 function isOfOpening({ signal, timeMs, previous }: Observation, { firstMs }: NodeActivity): boolean {
   const soonMs = signal === FIRST_LINES_AGAIN ? OPENING_MS : signal === 'process-ready' ? PREAMBLE_MS : 0;
   return timeMs - firstMs < soonMs && timeMs - (previous?.timeMs ?? firstMs) < BACK_AT_ONCE_MS;
+}
+
+/** Whether a process cried out between two starts: however young it was, the second is another. */
+function diedBetween(own: readonly Observation[], last: Observation, next: Observation): boolean {
+  return deathCryIn(own, { fromMs: last.timeMs + 1, toMs: next.timeMs }) !== undefined;
 }
 
 /** Whether a log holds nothing since a time but some plain lines: software that tells of its settings twice begins once. */

@@ -27,7 +27,7 @@ function heldBack(model: ClusterModel, lags: readonly Hypothesis[]): Hypothesis[
   if (first === undefined) return [...lags];
   const span = {
     fromMs: Math.min(...alike.map(({ startMs }) => startMs)),
-    toMs: Math.max(...alike.map(({ endMs, startMs }) => endMs ?? startMs)),
+    toMs: Math.max(...alike.map(({ endMs }) => endMs ?? model.input.endMs)),
   };
   // Of hours of such records a sample is kept.
   const seen =

@@ -21,6 +21,12 @@ describe('a quiet member that misses its quorum', () => {
   it('stood still where its fellows answer in that very moment', () =>
     expect(paused(ALONE, `${ELECTED}\n80.1 info "became leader at term 3"`)).toEqual(['bus1']));
 
+  it('stood still where it learns in that very moment who took its place', () =>
+    expect(paused(`${ALONE}\n80.1 info "new leader is bus2"`, ELECTED)).toEqual(['bus1']));
+
+  it('did not where it learns that only much later', () =>
+    expect(paused(`${ALONE}\n100 info "new leader is bus2"`, ELECTED)).toEqual([]));
+
   it('did not where they answer only much later', () =>
     expect(paused(ALONE, `${ELECTED}\n100 info "became leader at term 3"`)).toEqual([]));
 

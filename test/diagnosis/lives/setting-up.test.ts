@@ -41,6 +41,12 @@ describe('a process that tells of itself twice before it serves', () => {
     expect(left([begins(0, 1), listens(9)], [listens(8)])).toBe(1);
     expect(left([begins(0, 1), listens(40)], [listens(8)])).toBe(2);
   });
+  it('has begun twice where it listens again so soon, having cried between', () => {
+    const listens = says(9, node, 'process-ready', [], { tone: 'neutral', templateId: 1 });
+    const previous = { ...listens, timeMs: atSecond(8.9) };
+    expect(left([begins(0, 1), { ...listens, previous }], [says(8.9, node, 'panic')])).toBe(2);
+    expect(left([begins(0, 1), { ...listens, previous }], [says(8.9, node, 'request-failed')])).toBe(1);
+  });
 });
 
 describe('the banner of a slow first start', () => {
