@@ -63,9 +63,8 @@ export function isUnconnected(
     ({ observer, subjects }) => observer !== node && subjects.includes(node),
   );
   const [call] = calls;
-  return (
-    first !== undefined && call !== undefined && calls.length >= UNANSWERED && call.timeMs <= first.timeMs
-  );
+  const isNoChance = calls.length >= UNANSWERED || calls.some(({ observer }) => observer !== call?.observer);
+  return first !== undefined && call !== undefined && isNoChance && call.timeMs <= first.timeMs;
 }
 
 export const HEALED_MS = 3_000;

@@ -3,6 +3,7 @@ import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { proofOfStart } from '../plain-proofs.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 import type { Reign } from './leadership.ts';
 
@@ -31,23 +32,34 @@ export function unseatedLeaders(model: ClusterModel): Hypothesis[] {
     if (old === undefined) return [];
     const again = lifeAfter(model, old, reign.startMs);
     if (again !== undefined) return [hypothesisOf(model, reign, promoted, old, again)];
-    return servesOn(model, old, reign.startMs) ? [besideEachOther(reign, promoted, old)] : [];
+    if (!staysInOffice(model, old, reign.startMs)) return [];
+    const wroteOn = (model.input.activity.get(old)?.lastMs ?? 0) >= reign.startMs + HANDOVER_MS;
+    return wroteOn || isMissedByNone(model, old, reign.startMs)
+      ? besideEachOther(reign, promoted, old, wroteOn)
+      : [];
   });
 }
 
-/** Whether an old leader lives and writes long after another was promoted, and neither yields nor was ever missed. */
-function servesOn({ input, crashes, pauses }: ClusterModel, old: Node, promotedMs: number): boolean {
-  const settledMs = promotedMs + HANDOVER_MS;
-  const span = { fromMs: promotedMs - HANDOVER_MS, toMs: input.endMs };
-  const wrote = input.activity.get(old)?.count(settledMs, input.endMs) ?? 0;
+/** Whether an old leader neither yields nor was ever away, about and after the promotion of another. */
+function staysInOffice({ input, crashes, pauses }: ClusterModel, old: Node, promotedMs: number): boolean {
+  const since = { observer: old, fromMs: promotedMs - HANDOVER_MS };
   return (
-    wrote > 0 &&
     ![...crashes, ...pauses].some(({ node }) => node === old) &&
-    observationsOf(input, YIELDS, { observer: old, ...span }).length === 0
+    observationsOf(input, YIELDS, since).length === 0
   );
 }
 
-function besideEachOther(reign: Reign, promoted: Observation, old: Node): Hypothesis {
+/** Whether the logs go on long after a promotion and nobody misses the old leader: one that is quiet is there all the same. */
+function isMissedByNone({ input }: ClusterModel, old: Node, promotedMs: number): boolean {
+  return (
+    input.endMs >= promotedMs + HANDOVER_MS &&
+    !observationsOf(input, UNREACHABLE).some(
+      ({ subjects }) => subjects.length === 0 || subjects.includes(old),
+    )
+  );
+}
+
+function besideEachOther(reign: Reign, promoted: Observation, old: Node, wroteOn: boolean): Hypothesis {
   const { leader, startMs, seen } = reign;
   return {
     pattern: 'split-brain',
@@ -56,13 +68,13 @@ function besideEachOther(reign: Reign, promoted: Observation, old: Node): Hypoth
     startMs,
     endMs: undefined,
     title: `${leader.name} was promoted while ${old.name} went on as the leader`,
-    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name}, which follows nobody, wrote on and never says that it gave up: both act as the leader.`,
+    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name}, which follows nobody, ${wroteOn ? 'wrote on' : 'is missed by nobody'} and never says that it gave up: both ${wroteOn ? 'act' : 'seem to act'} as the leader.`,
     proofs: [promoted, ...seen.filter((other) => other !== promoted)]
       .slice(0, 4)
       .map((one) => proofOf(one, 5)),
     support: seen.length,
     standsAlone: true,
-    strength: 0.8,
+    strength: wroteOn ? 0.8 : 0.6,
   };
 }
 

@@ -199,7 +199,8 @@ function endingOf(
   if (isFatal && (!stop || !isAfter(panic, stop))) return { ending: 'panic', endBy: panic };
   if (failed && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: failed };
   if (stop) return { ending: 'orderly', endBy: stop };
-  if (failed) return { ending: 'failed-start', endBy: failed };
+  // What one that has long run and is never started again says of another is not its end.
+  if (failed && (restarted || failed.subjects.length === 0)) return { ending: 'failed-start', endBy: failed };
   const reload = next && reloadBefore(own, next);
   if (reload) return { ending: 'orderly', endBy: reload };
   if (next !== undefined && isFarewell(own, next, endMs) && !servedOn(complaints, endMs, next))

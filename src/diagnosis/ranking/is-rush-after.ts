@@ -11,7 +11,7 @@ const CROWDING = new Set([
   'retry-storm',
 ]);
 /** A weaker fault would hide what is hung on it. */
-const LIKELY = 0.6;
+const LIKELY = 0.55;
 const PILES_UP_MS = 10_000;
 /** A fault's end is known no better. */
 const NEAR_MS = 3_000;

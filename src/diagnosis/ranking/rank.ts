@@ -256,9 +256,25 @@ function scoreOf(one: Ranked, all: readonly Ranked[]): number {
   return (
     root +
     background +
-    one.confidence +
+    one.confidence -
+    (mayBeResponse(one, all) ? MAY_BE_RESPONSE : 0) +
     Math.min(0.15, consequences * 0.03) +
     Math.min(0.05, Math.log10(1 + one.hypothesis.support) * 0.015)
+  );
+}
+
+const MAY_BE_RESPONSE = 0.2;
+
+/** Whether a restart that may have been wanted comes amid an older trouble: people restart things then. */
+function mayBeResponse({ hypothesis: restart }: Ranked, all: readonly Ranked[]): boolean {
+  if (restart.pattern !== 'node-crash' || !restart.mayBeBenign) return false;
+  return all.some(
+    ({ hypothesis: older, causedBy }) =>
+      causedBy === undefined &&
+      !older.background &&
+      older.strength >= SURE &&
+      older.startMs < restart.startMs - CLEARLY_MS &&
+      overlap(older, restart, 0),
   );
 }
 

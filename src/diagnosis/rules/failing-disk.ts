@@ -48,8 +48,9 @@ function isSinceStart({ observer, signal, timeMs }: Observation, { input, lives 
     toMs: (next?.startMs ?? timeMs) + STARTING_MS,
   };
   const [first] = observationsOf(input, [signal], start);
-  // In one second a node may fail, say goodbye and end.
-  return first !== undefined && (stop?.endBy === undefined || !isAfter(stop.endBy, first));
+  if (first === undefined || stop?.endBy === undefined) return first !== undefined;
+  // In one second a node may fail, say goodbye and end; or find only as it stops that it cannot write.
+  return first.untimed ? isAfter(first, stop.endBy) : first.timeMs > stop.endBy.timeMs;
 }
 
 /** A process that cannot write ends so soon, if it does. */

@@ -29,9 +29,22 @@ const recovery = (s: number): string =>
 const fellow = postgres(33)(standby(1), checkpoints(4, 120), gone(50.2, 60));
 const heir = postgres(32)(standby(1), checkpoints(4, 120), gone(50.1, 60), promoted(62));
 
+const besideQuiet = (complaints: string): Record<string, string> => ({
+  'db1.log': postgres(31)(primary(0)),
+  'db2.log': postgres(32)(standby(1), checkpoints(4, 120), promoted(62), complaints),
+  'db3.log': postgres(33)(standby(1), checkpoints(4, 120)),
+});
+
 describeRule('an unseated leader', {
   patterns: ['split-brain'],
   fires: [
+    {
+      name: 'a standby that is promoted beside a quiet primary that nobody misses',
+      pattern: 'split-brain',
+      culprits: ['db2'],
+      startS: 62,
+      logs: besideQuiet(''),
+    },
     {
       name: 'a primary that died and is started again as one, after a standby was promoted',
       pattern: 'split-brain',
@@ -52,6 +65,7 @@ describeRule('an unseated leader', {
     },
   ],
   quiet: [
+    { name: 'a standby that is promoted since a quiet primary is missed', logs: besideQuiet(gone(50, 60)) },
     {
       name: 'the first leader of a cluster that forms, beside a node that never follows',
       logs: {
