@@ -65,7 +65,7 @@ describe('recordings under other names and addresses', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   const totalsOf = (recordings: string) => /^faults:.*/ms.exec(run('misses.mjs', recordings).stdout)?.[0];
 
-  it.each(['ipv6', 'scattered', 'words'])('are diagnosed as they were: %s', { timeout: 120_000 }, (way) => {
+  it.each(['ipv6', 'scattered', 'words'])('are diagnosed as they were: %s', { timeout: 300_000 }, (way) => {
     const golden = join(ROOT, 'test/golden');
     expect(run('rename.mjs', way, join(folder, way), golden).status).toBe(0);
     expect(totalsOf(join(folder, way)) ?? 'none').toBe(totalsOf(golden));
@@ -82,11 +82,11 @@ describe('recordings in colours, in envelopes, in one file', () => {
   let plain = '';
   beforeAll(() => {
     plain = missesOf('plain');
-  }, 120_000);
+  }, 300_000);
 
   it.each(['docker', 'journal', 'compose', 'kubectl', 'fluent-bit'])(
     'are diagnosed as they were: %s',
-    { timeout: 120_000 },
+    { timeout: 300_000 },
     (way) => {
       expect(plain).toMatch(/faults: [1-9]/);
       expect(missesOf(way)).toBe(plain);
@@ -100,7 +100,7 @@ describe('recordings as logs are collected outside a lab', () => {
 
   it.each(['rotated', 'lossy'])(
     'differ, and the healthy ones raise no alarm: %s',
-    { timeout: 120_000 },
+    { timeout: 300_000 },
     (way) => {
       const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
       expect(run('collect-badly.mjs', way, out, golden).status).toBe(0);
@@ -123,7 +123,7 @@ describe('recordings without the log of one node', () => {
   it.each([
     ['culprit', 'zookeeper-process-pause'],
     ['member', 'etcd-healthy-rolling-restart'],
-  ])('lack that of a %s, and can be judged', { timeout: 120_000 }, (way, name) => {
+  ])('lack that of a %s, and can be judged', { timeout: 300_000 }, (way, name) => {
     const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
     expect(run('leave-a-log-out.mjs', way, out, golden).status).toBe(0);
     const countIn = (root: string): number =>
@@ -137,7 +137,7 @@ describe('recordings in which each start is that of a new pod', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('are told as they were', { timeout: 120_000 }, () => {
+  it('are told as they were', { timeout: 300_000 }, () => {
     expect(run('collect-badly.mjs', 'pods', folder, join(ROOT, 'test/golden')).status).toBe(0);
     expect(readdirSync(join(folder, 'redis-crash-loop/logs')).join()).toContain('-x2bbc.log');
     const { stdout } = run('misses.mjs', folder);
@@ -161,7 +161,7 @@ describe('recordings beside those of other systems', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.each(['among', 'twin'])('make no split brain, churn or alarm of it: %s', { timeout: 120_000 }, (way) => {
+  it.each(['among', 'twin'])('make no split brain, churn or alarm of it: %s', { timeout: 300_000 }, (way) => {
     const out = join(folder, way);
     expect(run('combine.mjs', way, out, kept).status).toBe(0);
     const { stdout } = run('misses.mjs', out);

@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { sentMeanwhile } from '../absences/silent-nodes.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { type Case, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -61,9 +62,10 @@ function wakingOf(input: Case, node: Node, { startMs }: Hypothesis): Waking | un
   return workedOffMuch(input, node, toMs, usualPerMs) ? { fromMs, toMs, records } : undefined;
 }
 
-/** Whether its machine did not answer either, or it had begun to miss the others when it fell silent. */
+/** Whether its machine did not answer either, it sent meanwhile, or it had begun to miss the others when it fell silent. */
 function isOfNetwork(input: Case, node: Node, { fromMs, toMs }: Waking): boolean {
   return (
+    sentMeanwhile(input, node, { fromMs, toMs }) ||
     observationsAbout(input, node).some(
       ({ signal, timeMs }) => signal === 'connect-unanswered' && timeMs >= fromMs && timeMs <= toMs,
     ) ||

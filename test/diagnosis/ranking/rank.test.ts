@@ -250,3 +250,14 @@ describe.each(['distributed-deadlock', 'retry-storm'])('a loud %s after a pause'
     expect(after(c, 61)).toContain(pattern);
   });
 });
+
+describe('a restart amid or beside a less sure cut of another node', () => {
+  const cut = guess('network-partition', [a], 50, 120, { strength: 0.7 });
+  const first = (fromS: number, mayBeBenign: boolean): string | undefined =>
+    told(ranked(cut, guess('node-crash', [b], fromS, fromS + 4, { strength: 0.8, mayBeBenign })))[0];
+
+  it('comes second where somebody may have wanted it', () =>
+    expect(first(70, true)).toBe('network-partition'));
+  it('comes first where the process died', () => expect(first(70, false)).toBe('node-crash'));
+  it('comes first where it was before the cut', () => expect(first(20, true)).toBe('node-crash'));
+});

@@ -8,9 +8,28 @@ const START = 'info "starting server"';
 const work = (fromS: number, toS: number): string => every(1, fromS, toS, 'info "request done" "n":#');
 const READ_ONLY = 'fatal "open /data/7.seg: read-only file system"';
 
+/** Stopped at 50 s and started at 60 s; it says once that it cannot write. */
+const restarted = (failsAtS: number): Record<string, string> => ({
+  'mill.log': service('mill')(
+    `0 ${START}`,
+    work(1, 49),
+    '50 info "received signal; shutting down"',
+    `${failsAtS} error "write /data/7.seg: read-only file system"`,
+    `60 ${START}`,
+    work(62, 120),
+  ),
+});
+
 export const failingDisk: RuleCases = {
   patterns: ['disk-failure'],
   fires: [
+    {
+      name: 'a node that finds as it stops that it cannot write',
+      pattern: 'disk-failure',
+      culprits: ['mill'],
+      startS: 50,
+      logs: restarted(50),
+    },
     {
       name: 'syncs that fail without a reason',
       pattern: 'disk-full',
@@ -42,6 +61,7 @@ export const failingDisk: RuleCases = {
     },
   ],
   quiet: [
+    { name: 'a folder that is read-only only after a planned restart', logs: restarted(61) },
     {
       name: 'a path that has been read-only since the first start',
       healthy: true,
