@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs } from './diagnose-logs.ts';
-import { etcd, every, log4j } from './write-log.ts';
+import { etcd, every, log4j, postgres } from './write-log.ts';
 
 const start = (s: number): string =>
   `${s} info "starting an etcd server" "name":"etcd1"\n${s + 0.5} info "ready to serve client requests"`;
@@ -25,6 +25,25 @@ describe('the last record before a crash', () => {
 
   it('is no goodbye where it is a mere error', () => {
     expect(crashAfter('error')?.summary).toMatch(/^etcd1 stopped without a goodbye/);
+  });
+});
+
+describe('a server that recovers from the death of one of its processes', () => {
+  it('has no line of its recovery quoted as the last before its end', () => {
+    const [crash] = diagnoseLogs({
+      'db1.log': postgres(30)(
+        `0 LOG:  starting PostgreSQL 15.4 on x86_64
+         0.3 LOG:  database system is ready to accept connections
+         60 LOG:  server process (PID 58) was terminated by signal 9: Killed
+         60.01 LOG:  terminating any other active server processes
+         60.02 LOG:  all server processes terminated; reinitializing
+         60.05 LOG:  redo done at 0/3000060
+         60.1 LOG:  database system is ready to accept connections`,
+        every(3, 2, 120, 'LOG:  checkpoint complete: wrote # buffers'),
+      ),
+    });
+    expect(crash?.evidence[0]?.text).toContain('signal 9');
+    expect(crash?.evidence.map(({ note }) => note)).not.toContain('last before its end');
   });
 });
 

@@ -207,7 +207,7 @@ const MISSES = new Set([...WAITED_OR_UNROUTED, 'connection-refused', 'connection
 /** Whether a node gives up waiting in the same words just before and just after a silence: it ran, and waited that long. */
 export function waitedThrough(input: Case, node: Node, { fromMs, toMs }: Span): boolean {
   const waitsAt = (timeMs: number): Observation[] =>
-    observationsOf(input, [...WAITED_OR_UNROUTED], {
+    observationsOf(input, WAITED_OR_UNROUTED, {
       observer: node,
       fromMs: timeMs - AT_ONCE_MS,
       toMs: timeMs + AT_ONCE_MS,

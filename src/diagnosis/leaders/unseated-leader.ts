@@ -34,9 +34,8 @@ export function unseatedLeaders(model: ClusterModel): Hypothesis[] {
     if (again !== undefined) return [hypothesisOf(model, reign, promoted, old, again)];
     if (!staysInOffice(model, old, reign.startMs)) return [];
     const wroteOn = (model.input.activity.get(old)?.lastMs ?? 0) >= reign.startMs + HANDOVER_MS;
-    return wroteOn || isMissedByNone(model, old, reign.startMs)
-      ? besideEachOther(reign, promoted, old, wroteOn)
-      : [];
+    if (wroteOn) return besideEachOther(reign, promoted, old);
+    return isMissedByNone(model, old, reign.startMs) ? besideQuietOne(model, reign, promoted, old) : [];
   });
 }
 
@@ -59,7 +58,7 @@ function isMissedByNone({ input }: ClusterModel, old: Node, promotedMs: number):
   );
 }
 
-function besideEachOther(reign: Reign, promoted: Observation, old: Node, wroteOn: boolean): Hypothesis {
+function besideEachOther(reign: Reign, promoted: Observation, old: Node): Hypothesis {
   const { leader, startMs, seen } = reign;
   return {
     pattern: 'split-brain',
@@ -68,13 +67,27 @@ function besideEachOther(reign: Reign, promoted: Observation, old: Node, wroteOn
     startMs,
     endMs: undefined,
     title: `${leader.name} was promoted while ${old.name} went on as the leader`,
-    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name}, which follows nobody, ${wroteOn ? 'wrote on' : 'is missed by nobody'} and never says that it gave up: both ${wroteOn ? 'act' : 'seem to act'} as the leader.`,
+    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name}, which follows nobody, wrote on and never says that it gave up: both act as the leader.`,
     proofs: [promoted, ...seen.filter((other) => other !== promoted)]
       .slice(0, 4)
       .map((one) => proofOf(one, 5)),
     support: seen.length,
     standsAlone: true,
-    strength: wroteOn ? 0.8 : 0.6,
+    strength: 0.8,
+  };
+}
+
+/** An old leader that writes nothing may as well be gone: whether it serves is asked before anything is stopped. */
+function besideQuietOne({ input }: ClusterModel, reign: Reign, promoted: Observation, old: Node): Hypothesis {
+  const both = besideEachOther(reign, promoted, old);
+  const ready = observationsOf(input, ['process-ready'], { observer: old }).slice(-1);
+  return {
+    ...both,
+    title: `${reign.leader.name} was promoted, and ${old.name} may still be the leader too`,
+    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)}. ${old.name}, which follows nobody, is missed by nobody and never says that it gave up. Whether it still takes writes, these logs do not tell.`,
+    firstMove: { lasting: `ask ${old.name} for its role: what follows holds only if it still takes writes` },
+    proofs: [...both.proofs, ...ready.map((seen) => ({ ...proofOf(seen, 4), note: 'never taken back' }))],
+    strength: 0.6,
   };
 }
 

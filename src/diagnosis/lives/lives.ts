@@ -108,6 +108,9 @@ export function livesOf(input: Case, node: Node): Life[] {
         : endingOf(own, startMs, next ? endMs : Math.max(endMs, activity.lastMs), next, complaints);
     const isUntold = told.endBy === undefined && goodbye !== undefined;
     const end = isUntold ? ({ ending: 'orderly', endBy: goodbye } as const) : told;
+    // Between a death cry and the word that it is ready again, a log tells of the recovery.
+    const isRecovery = end.ending === 'panic' && next?.signal === 'process-ready';
+    const isLast = !quiet && !isRecovery && endMs <= (next?.previous?.timeMs ?? endMs) + OVERTAKEN_MS;
     return {
       node,
       startMs,
@@ -115,8 +118,7 @@ export function livesOf(input: Case, node: Node): Life[] {
       readyMs: ready?.timeMs,
       endMs: isPart ? startMs : endMs,
       ...end,
-      lastLine:
-        quiet || endMs > (next?.previous?.timeMs ?? endMs) + OVERTAKEN_MS ? undefined : next?.previous,
+      lastLine: isLast ? next?.previous : undefined,
     };
   });
   const all = withFailedStarts(own, activity, seen)

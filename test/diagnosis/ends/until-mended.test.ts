@@ -50,8 +50,10 @@ describe('the end of a cut of which a worker ended', () => {
   const unrouted = (s: number): string => `${s} error "Error 113: No route to host"`;
   const cut = [works(1, 50), unrouted(55), starts(80)];
 
-  it('is the start after which it works again', () =>
-    expect(endOf('network-partition', ...cut, works(81, 120))).toMatch(/^over at 80/));
+  it('is the start after which it works again, though no line says that it is ready', () =>
+    expect(
+      endOf('network-partition', works(1, 85), unrouted(90), '112 info "service starting"', works(113, 120)),
+    ).toBe('over at 112'));
 
   it('is not a start after which it misses its server as before', () =>
     expect(endOf('network-partition', ...cut, unrouted(95), unrouted(115))).toBe('lasts'));

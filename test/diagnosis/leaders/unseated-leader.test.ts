@@ -1,5 +1,7 @@
 // A leader that comes back beside the one that took its place, and near misses; written for the tests.
+import { describe, expect, it } from 'vitest';
 import { describeRule } from '../describe-rule.ts';
+import { diagnoseLogs } from '../diagnose-logs.ts';
 import { every, postgres } from '../write-log.ts';
 
 const banner = (s: number): string => `${s} LOG:  starting PostgreSQL 15.4 on x86_64`;
@@ -107,4 +109,20 @@ describeRule('an unseated leader', {
       },
     },
   ],
+});
+
+describe('the answer to a promotion beside the old primary', () => {
+  it('asks first whether one that is quiet still takes writes, and quotes its last word of serving', () => {
+    const [found] = diagnoseLogs(besideQuiet(''));
+    expect(found?.recommendations?.[0]).toMatch(/^ask db1 for its role/);
+    expect(found?.evidence).toContainEqual(expect.objectContaining({ file: 'db1.log', line: 2 }));
+  });
+
+  it('stops the writes at once where it writes on', () => {
+    const [found] = diagnoseLogs({
+      ...besideQuiet(''),
+      'db1.log': postgres(31)(primary(0), checkpoints(2, 120)),
+    });
+    expect(found?.recommendations?.[0]).toMatch(/^stop writes/);
+  });
 });
