@@ -303,6 +303,7 @@
       - 'HRegionServer: Serving as'
       - 'Master has completed initialization'
   unless:
+    - 'Failed listening on'
     - 'Not listening'
     - 'Stop listening for'
     - 'server running in degraded mode'
@@ -340,6 +341,7 @@
       - '{"level":"info","service":"payment","port":8080,"msg":"listening"}'
       - '2026-11-02T10:00:01: relayd version 4.2.1 running'
     silent:
+      - '28:X 30 Dec 2026 06:31:17.406 # Failed listening on port 26379 (TCP), aborting.'
       - '{"level":"info","msg":"Not listening for Zipkin HTTP traffic, port not configured"}'
       - 'INFO  [StorageServiceShutdownHook] Server.java:176 - Stop listening for CQL clients'
       - 'WARN  [main] SigarLibrary.java:174 - Cassandra server running in degraded mode. Is swap disabled? : false'

@@ -12,9 +12,16 @@ const MAX_COMPARED = 300;
 export function findFamilies(nodes: readonly Node[], kindsOf: KindsOf): void {
   const kinds = nodes
     .slice(0, MAX_COMPARED)
-    .map((node) => ({ node, ids: new Set(node.speakers.flatMap(kindsOf)) }));
-  kinds.forEach(({ node, ids }, i) => {
-    node.family = kinds.slice(0, i).find((other) => areAlike(ids, other.ids))?.node.family ?? node.family;
+    .map((node) => ({ node, stem: node.family, ids: new Set(node.speakers.flatMap(kindsOf)) }));
+  kinds.forEach(({ node, stem, ids }, i) => {
+    const like = kinds.slice(0, i).find((other) => areAlike(ids, other.ids));
+    if (like === undefined) return;
+    // Services on one framework start and stop in the same words: the one that was restarted stays with its namesakes.
+    const holds = (other: (typeof kinds)[number]): boolean =>
+      other.stem === stem &&
+      !areAlike(other.ids, like.ids) &&
+      likeness(ids, other.ids) > likeness(ids, like.ids);
+    if (!kinds.some((other) => other.node !== node && holds(other))) node.family = like.node.family;
   });
   for (const { node, ids } of kinds) {
     const others = kinds.filter((other) => other.node !== node);
@@ -24,10 +31,14 @@ export function findFamilies(nodes: readonly Node[], kindsOf: KindsOf): void {
 }
 
 function areAlike(own: ReadonlySet<number>, others: ReadonlySet<number>): boolean {
-  const smaller = Math.min(own.size, others.size);
+  return Math.min(own.size, others.size) >= ENOUGH_KINDS && likeness(own, others) >= ALIKE;
+}
+
+/** The share of the smaller set that is in the other as well (overlap coefficient). */
+function likeness(own: ReadonlySet<number>, others: ReadonlySet<number>): number {
   let shared = 0;
   for (const id of own) if (others.has(id)) shared++;
-  return smaller >= ENOUGH_KINDS && shared >= smaller * ALIKE;
+  return shared / Math.max(1, Math.min(own.size, others.size));
 }
 
 /** A primary and its standby have little to say in common but their start. */

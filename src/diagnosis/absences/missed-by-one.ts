@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, type Observation, observationsAbout } from '../case.ts';
+import { type Case, factsOf, type Observation, observationsAbout } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { GIVEN_UP } from '../signal-groups.ts';
 import { BORDER_MS, type Span } from './silent-nodes.ts';
@@ -7,6 +7,7 @@ import { BORDER_MS, type Span } from './silent-nodes.ts';
 const LASTING_MS = 10_000;
 const AT_WORK = 3;
 const FELLOWS = 2;
+const AGAINST_HABIT = 2;
 
 /**
  * Whether of several callers that do the same work one alone misses a server for long, while its fellows work on or a third
@@ -23,6 +24,7 @@ export function isMissedByOne(
   if (caller === undefined || others.length > 0 || toMs - fromMs < LASTING_MS) return false;
   if (node.family === caller.family) return false;
   if (isGivenUp(input, caller, node, { fromMs, toMs })) return true;
+  if (hadNoWork(input, node, toMs)) return false;
   const fellows = input.nodes.filter(
     (other) => other !== caller && other !== node && other.family === caller.family,
   );
@@ -40,4 +42,12 @@ function isGivenUp(input: Case, caller: Node, server: Node, { fromMs, toMs }: Sp
     )
     .map(({ observer }) => observer);
   return judges.includes(server) && judges.some((judge) => judge !== server && judge !== caller);
+}
+
+/** Whether a server that tells of its work was silent against its habit: then those who worked on did so without it. */
+function hadNoWork(input: Case, server: Node, toMs: number): boolean {
+  return factsOf(input, 'silence').some(
+    ({ node, endMs, surprise }) =>
+      node === server && surprise >= AGAINST_HABIT && Math.abs(endMs - toMs) <= BORDER_MS,
+  );
 }

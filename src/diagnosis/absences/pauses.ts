@@ -1,14 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { outsetOf } from '../background/old-complaints.ts';
-import {
-  type Case,
-  factsOf,
-  type Observation,
-  observationsAbout,
-  observationsOf,
-  placeOf,
-  placesOf,
-} from '../case.ts';
+import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import type { Absence } from './absences.ts';
 import { awaitedConnection } from './awaited-connection.ts';
@@ -17,24 +9,20 @@ import { lostClaims } from './claims-lost.ts';
 import { deposedAtWaking } from './deposed-at-waking.ts';
 import { gaveUpTogether, gaveUpWithFellow } from './gave-up-together.ts';
 import { leftItsWork } from './left-work.ts';
-import {
-  LEAST_PAUSE_MS,
-  MISSING,
-  missedSpans,
-  PAUSE_WORDS,
-  silentSpans,
-  wordedSpans,
-} from './long-silences.ts';
+import { LEAST_PAUSE_MS, missedSpans, PAUSE_WORDS, silentSpans, wordedSpans } from './long-silences.ts';
 import { lostAtWaking } from './lost-at-waking.ts';
 import { lostByAll } from './lost-by-all.ts';
 import { lostOthersBefore } from './lost-others-before.ts';
 import { isMissedByOutcast, timedOutEachOther } from './missed-by-fellow.ts';
 import { isMissedByOne } from './missed-by-one.ts';
+import { missedIn } from './missed-in.ts';
 import { muteSpans } from './mute-nodes.ts';
+import { neighbourLostAll } from './neighbour-lost-all.ts';
 import { standstillsOf } from './quiet-servers.ts';
 import { restedWithFellow } from './rested-with-fellow.ts';
 import {
   AT_ONCE_MS,
+  isMissedOnlyAtEnd,
   isStillAlone,
   isStillMissed,
   isUnconnected,
@@ -48,7 +36,7 @@ import {
   waitedThrough,
   wasMissedBefore,
 } from './silent-nodes.ts';
-import { isGivenUpLater, isStillApart } from './still-apart.ts';
+import { isBackOnlyLater, isGivenUpLater, isStillApart } from './still-apart.ts';
 import { toldMs } from './told-duration.ts';
 import { workedOffMuch } from './worked-off-much.ts';
 
@@ -138,22 +126,22 @@ function pauseIn(
   // A process that starts is busy with itself for a moment, and some tell of that.
   if (missed.every(isOfOwnStart) && waking.length > 0 && waking.every(isOfOwnStart)) return undefined;
   // And it doubts others before it has heard from them.
-  const isOfAStart = (seen: Observation): boolean =>
-    isOfOwnStart(seen) || isNotUpYet(lives.get(seen.observer) ?? [], seen);
-  if (!hasWords && missed.length > 0 && missed.every(isOfAStart)) return undefined;
+  const settled = missed.filter((seen) => !isNotUpYet(lives.get(seen.observer) ?? [], seen));
+  if (!hasWords && missed.length > 0 && settled.every(isOfOwnStart)) return undefined;
   if (!hasWords && !isMute && isBeforeItsLog(input, node, span, missed)) return undefined;
-  if (!hasWords && wasCutOff(input, node, span, missed)) return undefined;
+  if (!hasWords && wasCutOff(input, node, span, settled)) return undefined;
   if (!hasWords && !isMute && restedWithFellow(input, node, span, missed)) return undefined;
   const convincing =
     isMute ||
     hasWords ||
-    wokeLate(waking, missed, toMs) ||
+    wokeLate(waking, settled, toMs) ||
     isUnharmed(input, node, span, missed, silence) ||
     leftWork ||
     foundCallersGone(input, node, toMs, missed) ||
     (silence !== undefined &&
       silence.surprise >= 2 &&
       missed.some((seen) => seen.timeMs > fromMs + LEAST_PAUSE_MS) &&
+      !isMissedOnlyAtEnd(span, missed) &&
       workedOffMuch(input, node, toMs, silence.expected / silence.gapMs));
   if (!convincing) return undefined;
   return { node, kind: 'pause', fromMs, toMs, life: undefined, silence, waking };
@@ -234,20 +222,6 @@ function isNotUpYet(lives: readonly Life[], seen: Observation): boolean {
   return isOfStart(lives, seen) || life?.ending === 'failed-start';
 }
 
-/** Connections that an operator has ended, and idle ones that a server has. */
-const NO_LOSS = new Set(['planned-maintenance', 'connection-probe']);
-
-/** What others say of missing a node in its silence. */
-function missedIn(input: Case, node: Node, { fromMs, toMs }: Span): Observation[] {
-  // Who is missed only in the very second in which it speaks again, as some clocks tell, was not missed in its silence.
-  const endMs = toMs % 1_000 === 0 ? toMs - 1 : toMs;
-  const told = observationsAbout(input, node).filter(
-    ({ observer, timeMs }) => observer !== node && timeMs >= fromMs && timeMs <= endMs,
-  );
-  const planned = placesOf(told.filter(({ signal }) => NO_LOSS.has(signal)));
-  return told.filter((seen) => MISSING.has(seen.signal) && !planned.has(placeOf(seen)));
-}
-
 /** Whether what both sides say fits a cut link better than a process that stood still. */
 function wasCutOff(input: Case, node: Node, span: Span, missed: Observation[]): boolean {
   const firstMs = missed[0]?.timeMs;
@@ -256,9 +230,11 @@ function wasCutOff(input: Case, node: Node, span: Span, missed: Observation[]): 
     isMissedByOutcast(input, node, span, missed) ||
     isUnconnected(input, node, span, missed) ||
     isMissedByOne(input, node, span, missed) ||
+    neighbourLostAll(input, node, span, missed) ||
     isStillMissed(input, node, span.toMs) ||
     isStillApart(input, node, span, missed) ||
     isGivenUpLater(input, node, span, missed) ||
+    isBackOnlyLater(input, node, span, missed) ||
     isStillAlone(input, node, span.toMs) ||
     triedMeanwhile(input, node, span.toMs) ||
     waitedThrough(input, node, span) ||

@@ -80,9 +80,7 @@ export function isUnharmed(
 ): boolean {
   if (silence === undefined || silence.surprise < 1) return false;
   if (new Set(missed.map(({ observer }) => observer)).size < 2) return false;
-  // Who is missed only as it speaks again answers to others that have just come back.
-  if (missed.every(({ timeMs }) => timeMs > toMs - BORDER_MS && timeMs > fromMs + MISSED_FOR_MS))
-    return false;
+  if (isMissedOnlyAtEnd({ fromMs, toMs }, missed)) return false;
   return !observationsBy(input, node).some(
     ({ tone, signal, subjects, timeMs }) =>
       tone === 'bad' &&
@@ -90,6 +88,11 @@ export function isUnharmed(
       timeMs >= fromMs - BORDER_MS &&
       timeMs <= toMs + HEALED_MS,
   );
+}
+
+/** Whether one is missed only as it speaks again after long: it had nothing to say, and answers to what has just happened. */
+export function isMissedOnlyAtEnd({ fromMs, toMs }: Span, missed: readonly Observation[]): boolean {
+  return missed.every(({ timeMs }) => timeMs > toMs - BORDER_MS && timeMs > fromMs + MISSED_FOR_MS);
 }
 
 const MISSED_FOR_MS = 15_000;

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
-import { UNREACHABLE } from '../signal-groups.ts';
+import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from './silent-nodes.ts';
 
 const MOMENT_MS = 1_500;
@@ -53,4 +53,25 @@ export function isGivenUpLater(
       !missed.some((seen) => seen.observer === observer),
   );
   return new Set(late.map(({ observer }) => observer)).size > 1;
+}
+
+/**
+ * Whether a node speaks again only to complain of the one fellow that misses it, and that has it back only long after: one that
+ * woke would have been back at once. Its call had waited all the time.
+ */
+export function isBackOnlyLater(
+  input: Case,
+  node: Node,
+  { toMs }: Span,
+  missed: readonly Observation[],
+): boolean {
+  const [fellow, ...more] = new Set(missed.map(({ observer }) => observer));
+  if (fellow === undefined || more.length > 0 || fellow.family !== node.family) return false;
+  const own = observationsOf(input, UNREACHABLE, { observer: node, fromMs: toMs, toMs: toMs + MOMENT_MS });
+  if (own.length === 0 || own.some(({ subjects }) => subjects.length !== 1 || subjects[0] !== fellow))
+    return false;
+  const back = observationsOf(input, BACK, { observer: fellow, fromMs: toMs - MOMENT_MS }).find(
+    ({ subjects }) => subjects.includes(node),
+  );
+  return back !== undefined && back.timeMs > toMs + RECONNECTED_MS;
 }

@@ -50,7 +50,17 @@ export function recoveriesOf(
   // The two that lost each other first may stay apart long after the others have met again.
   const [first] = edges;
   const pairMs = first && since.find((seen) => isBetween(seen, first.observer, first.subject))?.timeMs;
-  const nextMs = model.outages.find((outage) => outage.startMs > backMs)?.startMs ?? Number.POSITIVE_INFINITY;
-  const wholeMs = pairMs !== undefined && pairMs <= nextMs ? pairMs : backMs;
+  const wholeMs = pairMs !== undefined && pairMs <= nextTroubleMs(model, involved, backMs) ? pairMs : backMs;
   return told.filter(({ timeMs }) => timeMs <= wholeMs + REJOINING_MS);
+}
+
+/** When the next outage after a time begins, or the next absence of one of some nodes: who meets afterwards, meets after that. */
+function nextTroubleMs(
+  { outages, crashes, pauses }: ClusterModel,
+  nodes: readonly Node[],
+  afterMs: number,
+): number {
+  const absences = [...crashes, ...pauses].filter(({ node }) => nodes.includes(node));
+  const starts = [...outages.map(({ startMs }) => startMs), ...absences.map(({ fromMs }) => fromMs)];
+  return Math.min(...starts.filter((startMs) => startMs > afterMs));
 }

@@ -48,21 +48,20 @@ function atStart(
     ({ file, signal, timeMs }) =>
       file === banner.file && signal !== FIRST_LINES_AGAIN && Math.abs(banner.timeMs - timeMs) < COUNTED_MS,
   );
-  if (own === undefined || isAmidStart) return undefined;
+  if (own === undefined || isAmidStart || banner.timeMs <= own.firstMs) return undefined;
   const between = [banner.timeMs + COUNTED_MS, timeMs - 2 * COUNTED_MS] as const;
   return between[0] < between[1] && own.count(...between) === 0 ? { ...banner, timeMs } : undefined;
 }
 
-/** A goodbye at the records that follow it, unless these are of the next start. */
-function atStop(
-  { activity }: Case,
-  banner: Observation,
-  starts: readonly Observation[],
-): Observation | undefined {
-  const own = activity.get(banner.observer);
+/** A goodbye at the records that follow it, unless these are of the next start; or where others were first refused before them. */
+function atStop(input: Case, banner: Observation, starts: readonly Observation[]): Observation | undefined {
+  const own = input.activity.get(banner.observer);
   const isCalm = own?.count(banner.timeMs + COUNTED_MS, banner.timeMs + CALM_MS) === 0;
   const nextMs = own?.firstAfter(banner.timeMs + (isCalm ? COUNTED_MS : MOMENT_MS));
   const start = starts.find(({ file, position }) => file === banner.file && position > banner.position);
   if (nextMs === undefined || start === undefined || nextMs >= start.timeMs - MOMENT_MS) return undefined;
-  return { ...banner, timeMs: nextMs, subjects: [], named: [] };
+  const refused = observationsOf(input, ['connection-refused'], { fromMs: banner.timeMs, toMs: nextMs }).find(
+    ({ subjects }) => subjects.includes(banner.observer),
+  );
+  return { ...banner, timeMs: refused?.timeMs ?? nextMs, subjects: [], named: [] };
 }

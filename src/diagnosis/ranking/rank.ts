@@ -4,6 +4,7 @@ import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { bringsAbout, DAMAGE, SYMPTOMS } from './brings-about.ts';
 import { dropWeaker } from './drop-weaker.ts';
 import { isDeathForWant } from './is-death-for-want.ts';
+import { covers, isNear } from './is-near.ts';
 import { isRushAfter } from './is-rush-after.ts';
 import { CLEARLY_MS, isSureEnough, WEAKER_BY } from './is-sure-enough.ts';
 import type { Traits } from './traits.ts';
@@ -26,16 +27,6 @@ interface Links {
 
 const NO_DEPENDENCIES: Dependencies = { dependsOn: () => false };
 
-/** A cause may be noticed a little later than what it brings about: peers time out before a gap is known to be one. */
-const LATER_MS = 15_000;
-/** Who refuses a login says so at once: what began so much earlier has another cause. */
-const SAID_AT_ONCE = new Set(['tls-auth-failure', 'dns-failure']);
-/** What a cause brings about begins while it lasts or soon after. */
-const AFTER_MS = 45_000;
-/** Another node that stops once a trouble is over has a reason of its own. */
-const STOPS = new Set(['node-crash', 'crash-loop', 'process-pause', 'network-partition']);
-const RECOVERY_MS = 10_000;
-const COVERED_SHARE = 0.4;
 /** It tells how failures climb from a node, and explains nothing that ails this node itself. */
 const CLIMBING = 'cascading-failure';
 /** What happens to several nodes in turn is not the doing of one of them, unless that comes and goes. */
@@ -165,20 +156,6 @@ function hasTime({ proofs }: Hypothesis): boolean {
   return proofs.length === 0 || proofs.some(({ timeMs }) => timeMs !== undefined);
 }
 
-/** Whether an effect begins while its cause lasts, or soon after, and is covered by it. */
-function isNear(cause: Hypothesis, effect: Hypothesis): boolean {
-  const laterMs = SAID_AT_ONCE.has(cause.pattern) ? CLEARLY_MS : LATER_MS;
-  const isElsewhere = !effect.culprits.some((node) => cause.culprits.includes(node));
-  // A cut or a pause leaves no damage: a node that stops well after it has a reason of its own too.
-  const afterMs =
-    (isElsewhere || AWAY.has(cause.pattern)) && STOPS.has(effect.pattern) ? RECOVERY_MS : AFTER_MS;
-  return (
-    cause.startMs <= effect.startMs + laterMs &&
-    effect.startMs <= (cause.endMs ?? Number.POSITIVE_INFINITY) + afterMs &&
-    covers(cause, effect)
-  );
-}
-
 /** Whether all that suffer from one call, directly or not, a culprit of the other. */
 function isBelow(callee: Hypothesis, callers: Hypothesis, { dependsOn }: Dependencies): boolean {
   return (
@@ -199,16 +176,6 @@ function isEchoAbove(caller: Hypothesis, callee: Hypothesis): boolean {
   return (
     SYMPTOMS.has(caller.pattern) || (beforeMs !== undefined && callee.startMs <= caller.startMs - beforeMs)
   );
-}
-
-/** Whether a cause, with some time to recover, lasts for a good part of its effect. A death takes no time. */
-function covers(cause: Hypothesis, effect: Hypothesis): boolean {
-  const causeEndMs = (cause.endMs ?? Number.POSITIVE_INFINITY) + RECOVERY_MS;
-  const effectEndMs = effect.pattern === 'node-crash' ? effect.startMs : (effect.endMs ?? effect.startMs);
-  const lengthMs = effectEndMs - effect.startMs;
-  if (lengthMs <= 0) return true;
-  const sharedMs = Math.min(causeEndMs, effectEndMs) - Math.max(cause.startMs, effect.startMs);
-  return sharedMs / lengthMs >= COVERED_SHARE || effect.startMs > causeEndMs - RECOVERY_MS;
 }
 
 /** Two that could each bring about the other: the earlier, then the stronger, is the cause. */

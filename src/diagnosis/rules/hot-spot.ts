@@ -81,6 +81,14 @@ function isSameKey(first: HotKey, other: HotKey): boolean {
   return first.value === other.value && other.startMs <= first.endMs;
 }
 
+/** Records that come more seldom are no load, whatever they have in common: logins, say. */
+const SPARSE_MS = 2_000;
+
+/** Whether the records of a key tell of a crowd themselves, as those of a log of slow queries: they stand for many. */
+function isOfCrowd({ input }: ClusterModel, { templateId }: HotKey): boolean {
+  return observationsOf(input, CROWDED).some((seen) => seen.templateId === templateId);
+}
+
 function crowdAt(model: ClusterModel, group: readonly HotKey[]): Hypothesis[] {
   const [fact] = group;
   if (fact === undefined) return [];
@@ -89,7 +97,8 @@ function crowdAt(model: ClusterModel, group: readonly HotKey[]): Hypothesis[] {
   const slowed = factsOf(model.input, 'latency-shift').filter(
     (slow) => slow.startMs < fact.endMs && slow.endMs > fact.startMs,
   );
-  const suffers = crowd.length >= 3 || slowed.length > 0;
+  const isLoad = fact.endMs - fact.startMs <= fact.count * SPARSE_MS || isOfCrowd(model, fact);
+  const suffers = isLoad && (crowd.length >= 3 || slowed.length > 0);
   const base = factBase(fact, suffers ? 0.7 + Math.min(0.15, fact.share * 0.2 - 0.05) : 0.4);
   const nodes = distinct(group.map(({ node }) => node));
   const suffering = nodes.filter((node) => slowed.some((slow) => slow.node === node));

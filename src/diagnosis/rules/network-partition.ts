@@ -12,6 +12,7 @@ import { coverOf } from '../links/cover.ts';
 import { endOfWaiting } from '../links/end-of-waiting.ts';
 import { bunchesOf, flapsOf } from '../links/flaps.ts';
 import { forebodings } from '../links/forebodings.ts';
+import { isReminder } from '../links/is-reminder.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
 import { outcastOf } from '../links/outcast.ts';
 import { partitionStrength } from '../links/partition-strength.ts';
@@ -46,7 +47,7 @@ const REFUSALS = 2;
  * again and again is flapping; one that refuses connections and says nothing itself is taken to be dead.
  */
 export const networkPartition = oncePerModel((model) =>
-  model.outages.flatMap((outage) => explain(model, outage)),
+  model.outages.flatMap((outage) => (isReminder(model, outage) ? [] : explain(model, outage))),
 );
 
 function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
@@ -193,13 +194,15 @@ function partitionOf(
     ],
     ...(pair && { partial: true }),
     support: edges.length + own.length + named.length,
-    strength:
+    strength: Math.min(
+      1,
       partitionStrength(edges, cut, own, named, flapping) +
-      (cut.every((node) => isUnheardMember(model.input, node)) ? OTHER_SIDE : 0) +
-      (isToldBack(edges, recovered) ? TOLD_BACK : 0) +
-      (cut.length === 1 && cut[0] === lostBothWays(model, edges)
-        ? LOST_BOTH_WAYS
-        : callersTestimony(model, edges, cut)),
+        (cut.every((node) => isUnheardMember(model.input, node)) ? OTHER_SIDE : 0) +
+        (isToldBack(edges, recovered) ? TOLD_BACK : 0) +
+        (cut.length === 1 && cut[0] === lostBothWays(model, edges)
+          ? LOST_BOTH_WAYS
+          : callersTestimony(model, edges, cut)),
+    ),
   };
   return isMoment && model.input.endMs - last.timeMs > OVER_AFTER_MS
     ? { ...partition, strength: Math.min(partition.strength, CLOSED_AT_ONE_BLOW) }

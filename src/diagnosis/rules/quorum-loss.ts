@@ -74,7 +74,7 @@ function sharedMs(a: Absence, b: Absence): number {
 
 /** After the loss of a few, those who should be a majority find no leader: more are gone than the lines tell. */
 function leaderless(model: ClusterModel, loss: Hypothesis): Hypothesis[] {
-  return electoratesOf(model).flatMap((members) => {
+  return electoratesOf(model, loss.endMs).flatMap((members) => {
     if (members.length < 3 || !loss.culprits.some((node) => members.includes(node))) return [];
     const without = leaderlessAfter(model, loss, members);
     if (without === undefined) return [];
@@ -104,7 +104,8 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
     const dead = distinct(
       group.filter((loss) => loss.pattern === 'node-crash').flatMap((loss) => loss.culprits),
     );
-    for (const members of electoratesOf(model)) {
+    const untilMs = Math.max(...group.map(({ endMs }) => endMs ?? model.input.endMs));
+    for (const members of electoratesOf(model, untilMs)) {
       // Where members died, those who only lost them are the survivors.
       const all = members.every((node) => gone.includes(node));
       const goneHere = (all && dead.length > 0 ? dead : gone).filter((node) => members.includes(node));

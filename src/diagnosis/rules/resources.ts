@@ -154,6 +154,7 @@ const MEMORY_FIELD = /heap|rss|mem(?:ory)?|alloc|resident/i;
 function memoryLeak(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'growth')
     .filter((fact) => MEMORY_FIELD.test(fact.field) && fact.to > fact.from * 1.5 && fact.monotone > 0.75)
+    .filter((fact) => !isTrifle(fact))
     .map((fact) => ({
       pattern: 'memory-leak',
       culprits: [fact.node],
@@ -169,6 +170,14 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
 }
 
 type Growth = NodeFact & GrowthFact;
+
+const TRIFLE_MB = 16;
+const IN_MB = /mi?b$/i;
+
+/** Any process comes by some megabytes as its caches fill, however few it began with. */
+function isTrifle({ field, from, to, inBytes }: Growth): boolean {
+  return inBytes ? to - from < TRIFLE_MB * 1e6 : IN_MB.test(field) && to - from < TRIFLE_MB;
+}
 
 function amount({ inBytes }: Growth, value: number): string {
   return inBytes ? `${Number((value / 1e6).toPrecision(3))} MB` : String(value);

@@ -63,7 +63,17 @@ function seriesOf(model: ClusterModel, node: Node): Observation[][] {
       if (isLost) all.push([seen]);
     } else if (lost.has(last.signal) !== isLost) all.at(-1)?.push(seen);
   }
-  return [...byObserver.values()].flat();
+  return [...byObserver.values()].flat().flatMap(briskOrWhole);
+}
+
+/** The stretch in which losses follow each other briskly, where there is one: a loss long before or after it is another story. */
+function briskOrWhole(series: Observation[]): Observation[][] {
+  const losses = series.filter(({ signal }) => MEMBER_LOST.has(signal));
+  const brisk = episodesOf(losses, BRISK_MS).filter((episode) => episode.length >= LOSSES);
+  if (brisk.length !== 1) return [series];
+  return brisk.map((episode) =>
+    series.filter((seen, i) => [seen, series[i - 1]].some((one) => one && episode.includes(one))),
+  );
 }
 
 function flapping(model: ClusterModel, node: Node, series: readonly Observation[]): Hypothesis | undefined {

@@ -40,10 +40,19 @@ function circles(model: ClusterModel): Hypothesis[] {
 }
 
 const TURNS = 10;
+/** A call is given up so long after the other end is back. */
+const GIVEN_UP_MS = 10_000;
 
 /** Nodes, or transactions on several, that each wait for what the next of them holds: a deadlock that none of their logs shows alone. */
-function circlesBetween({ input }: ClusterModel): Hypothesis[] {
-  const waits = observationsOf(input, ['lock-wait']);
+function circlesBetween({ input, pauses }: ClusterModel): Hypothesis[] {
+  // Who asks one that stands still for a lock waits for no holder.
+  const waits = observationsOf(input, ['lock-wait']).filter(
+    ({ subjects, timeMs }) =>
+      !pauses.some(
+        ({ node, fromMs, toMs = timeMs }) =>
+          subjects.includes(node) && timeMs >= fromMs && timeMs <= toMs + GIVEN_UP_MS,
+      ),
+  );
   const retried = placesOf(observationsOf(input, ['retry']));
   const ofNodes = waitCircles(waits, ({ observer }) => observer.name);
   const involved =

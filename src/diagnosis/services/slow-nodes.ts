@@ -153,12 +153,21 @@ function isOneTrouble({ dependsOn }: Dependencies, first: Slowed, later: Slowed)
 const LINKED_MS = 10_000;
 
 /** Of those that slowed down, the one that others among them wait for and that waits for none of them. */
-function calleeOf<F extends Slowed>({ dependsOn }: Dependencies, group: readonly F[]): F | undefined {
-  return group.find(
+function calleeOf<F extends Slowed & LatencyShiftFact>(
+  { dependsOn }: Dependencies,
+  group: readonly F[],
+): F | undefined {
+  const callee = group.find(
     ({ node }) =>
       group.some((other) => dependsOn(other.node, node)) &&
       !group.some((other) => other.node !== node && dependsOn(node, other.node)),
   );
+  if (callee === undefined) return undefined;
+  // Only complaints tell who calls whom: it may wait for one of which it has never complained.
+  const others = group.filter(
+    ({ node }) => node.family !== callee.node.family && !dependsOn(node, callee.node),
+  );
+  return innermost(callee, others);
 }
 
 /** Callers that grow slow with their callee bear it out. */

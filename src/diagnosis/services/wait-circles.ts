@@ -5,6 +5,8 @@ const HOLDER =
   /(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i;
 /** What is waited for, where a record has a member for it. */
 const LOCK = /(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i;
+/** The same in a sentence: `account/7 is held by w2`. */
+const HELD = /(?<![^\s"])([^\s"]{1,80}) is (?:held|locked) by/;
 const NAMES = /[\w-]{1,40}/g;
 const TOGETHER_MS = 30_000;
 const MAX_WAITS = 400;
@@ -61,10 +63,16 @@ function circleFrom(start: Wait, waits: readonly Wait[]): Observation[] {
 
 /** Whether all wait for one and the same lock: they hold it in turn. */
 function isQueue(path: readonly Wait[]): boolean {
-  const [lock] = path.flatMap(({ seen }) => LOCK.exec(seen.text)?.[1] ?? []);
+  const [lock] = path.flatMap(({ seen }) => lockIn(seen.text) ?? []);
   const isFor = ({ seen: { text } }: Wait): boolean => {
-    const named = LOCK.exec(text)?.[1];
+    const named = lockIn(text);
     return named === undefined ? text.includes(`${lock} `) : named === lock;
   };
   return lock !== undefined && path.every(isFor);
+}
+
+function lockIn(text: string): string | undefined {
+  const held = HELD.exec(text)?.[1];
+  // `the lock is held by` names none.
+  return LOCK.exec(text)?.[1] ?? (held && /[\d/]/.test(held) ? held : undefined);
 }

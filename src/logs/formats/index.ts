@@ -143,8 +143,9 @@ function readIndented(text: string, context: FormatContext): ReadResult {
     return Array.isArray(record) || record?.timeMs === undefined ? undefined : record;
   }
   const separator = codeAt(text, at + 4);
-  return (separator === MINUS || separator === SLASH) && context.time.readAt(text, at)
-    ? readTimed(text, context.time.end, false, context)
+  const line = separator === MINUS || separator === SLASH ? text.slice(at) : undefined;
+  return line !== undefined && context.time.readAt(line, 0)
+    ? readTimedLine(line, context)
     : readNumbered(text, at, context);
 }
 

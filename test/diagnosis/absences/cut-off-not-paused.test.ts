@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { gaveUpTogether, gaveUpWithFellow } from '../../../src/diagnosis/absences/gave-up-together.ts';
 import { lostOthersBefore } from '../../../src/diagnosis/absences/lost-others-before.ts';
+import { neighbourLostAll } from '../../../src/diagnosis/absences/neighbour-lost-all.ts';
 import { isStillAlone } from '../../../src/diagnosis/absences/silent-nodes.ts';
-import { isGivenUpLater } from '../../../src/diagnosis/absences/still-apart.ts';
+import { isBackOnlyLater, isGivenUpLater } from '../../../src/diagnosis/absences/still-apart.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
@@ -87,4 +88,34 @@ describe('a node that fellows give up after it has spoken again', () => {
   it('may have stood still where they had', () => expect(isCutOff([gaveUp(30, first)], later)).toBe(false));
   it('may have stood still where they do so as it wakes', () =>
     expect(isCutOff([], [gaveUp(50.2, first), gaveUp(50.3, second)])).toBe(false));
+});
+
+describe('a node that ends its silence by missing the one fellow that misses it', () => {
+  const fellow = { ...b, family: a.family };
+  const missed = [says(35, fellow, 'peer-unreachable', [a])];
+  const isCutOff = (backS: number, lost = fellow): boolean => {
+    const later = [says(50, a, 'connection-reset', [lost]), says(backS, fellow, 'replication-resumed', [a])];
+    return isBackOnlyLater(caseWith([a, fellow, c], [...missed, ...later]), a, SILENCE, missed);
+  };
+
+  it('was cut off where that one has it back only long after', () => expect(isCutOff(70)).toBe(true));
+  it('may have stood still where it is back at once', () => expect(isCutOff(51)).toBe(false));
+  it('may have stood still where it misses another', () => expect(isCutOff(70, c)).toBe(false));
+});
+
+describe('a silent node beside a program that loses other machines', () => {
+  const on = (name: string, host: string) => ({ ...speaker(name), hosts: new Set([host]) });
+  const [server, watcher] = [on('cache1', '10.0.0.1'), on('watch1', '10.0.0.1')];
+  const [second, third] = [on('cache2', '10.0.0.2'), on('cache3', '10.0.0.3')];
+  const missed = [says(40, second, 'peer-unreachable', [server])];
+  const isCutOff = (atS: number, ...lost: (typeof server)[]): boolean => {
+    const said = [...missed, says(atS, watcher, 'member-suspected', lost)];
+    return neighbourLostAll(caseWith([server, watcher, second, third], said), server, SILENCE, missed);
+  };
+
+  it('was cut off where that loses several as it is missed', () =>
+    expect(isCutOff(40.5, second, third)).toBe(true));
+  it('may have stood still where that loses one, and the node itself', () =>
+    expect(isCutOff(40.5, second, server)).toBe(false));
+  it('may have stood still where that wakes with it', () => expect(isCutOff(50, second, third)).toBe(false));
 });

@@ -31,3 +31,22 @@ describe('a banner without a time', () => {
   it('is not of a start that comes after other records', () =>
     expect(timeOfBanner(work(0) + BANNER + work(20) + ready(90))).toBeLessThan(atSecond(90)));
 });
+
+describe('a goodbye without a time', () => {
+  const timeOfGoodbye = (complaint: string): number | undefined => {
+    const { observations } = withBannerTimes(
+      caseOf({
+        'nomad1.log': `${work(0)}INFO: Exiting on signal: TERMINATED\n${hashicorp('80 [INFO]  raft: index=9')}${BANNER}${ready(90)}`,
+        'nomad2.log': hashicorp(every(1, 0, 99, '[DEBUG] http: request complete: n=#'), complaint),
+      }),
+    );
+    return observations.find(({ text }) => text.includes('Exiting on signal'))?.timeMs;
+  };
+
+  it('is of the records that follow it', () => expect(timeOfGoodbye('')).toBeGreaterThan(atSecond(75)));
+
+  it('is of the time at which others are refused before those', () =>
+    expect(timeOfGoodbye('30 [WARN]  raft: dial tcp nomad1:4647: connect: connection refused')).toBe(
+      atSecond(30),
+    ));
+});

@@ -47,6 +47,19 @@ describe('causes and consequences', () => {
     const late = guess('quorum-loss', [b], 62, 80);
     expect(told(ranked(refused, late))).toContain('quorum-loss<tls-auth-failure');
   });
+  it("takes a death for the doing of another's trouble at its beginning, and not long into it", () => {
+    const refused = guess('tls-auth-failure', [a], 10, 300, { strength: 0.94, nodes: [a, b] });
+    const after = (startS: number) => told(ranked(refused, guess('crash-loop', [b], startS, startS + 20)));
+    expect(after(15)).toContain('crash-loop<tls-auth-failure');
+    expect(after(200)).toContain('crash-loop');
+  });
+  it('takes neither flapping nor slowness for the doing of a pause that was over half a minute before', () => {
+    const pause = guess('process-pause', [b], 50, 62);
+    for (const pattern of ['membership-flapping', 'latency-spike']) {
+      expect(told(ranked(pause, guess(pattern, [b], 95, 150)))).toContain(pattern);
+      expect(told(ranked(pause, guess(pattern, [b], 64, 70)))).toContain(`${pattern}<process-pause`);
+    }
+  });
   it('leaves the crash of another node alone', () => {
     expect(told(ranked(guess('node-crash', [c], 52, 80), full)).sort()).toEqual(['disk-full', 'node-crash']);
   });

@@ -50,6 +50,13 @@ export const unsteadyMember: RuleCases = {
       logs: bridged(60, 100, 140, 180),
     },
     {
+      name: 'such a member from when its losses follow each other briskly, not from one long before',
+      pattern: 'membership-flapping',
+      culprits: ['north'],
+      startS: 140,
+      logs: bridged(20, 140, 180, 220),
+    },
+    {
       name: 'a server that its balancer takes out three times while it works on',
       pattern: 'membership-flapping',
       culprits: ['web2'],

@@ -186,6 +186,7 @@ const SAMPLES: Sample[] = [
     text: '    2024-01-15T10:30:45.123Z [ERROR] nomad.raft: failed to make requestVote RPC: target="{Voter x 10.0.0.1:4647}" error="dial tcp"',
     time: '2024-01-15T10:30:45.123Z',
     level: 'error',
+    message: 'failed to make requestVote RPC',
   },
   {
     name: 'consul old',
