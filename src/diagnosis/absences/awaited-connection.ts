@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, observationsOf } from '../case.ts';
+import { type Case, isAfter, observationsOf } from '../case.ts';
+import { MET } from '../signal-groups.ts';
 import type { Span } from './silent-nodes.ts';
 
 const ATTEMPTS = ['connection-attempt', 'retry'];
@@ -10,7 +11,10 @@ const AT_ONCE_MS = 1_000;
 export function awaitedConnection(input: Case, observer: Node, { fromMs, toMs }: Span): boolean {
   const tried = { observer, fromMs: fromMs - AT_ONCE_MS, toMs: fromMs + AT_ONCE_MS };
   const gaveUp = { observer, fromMs: toMs - AT_ONCE_MS, toMs: toMs + AT_ONCE_MS };
-  const attempts = observationsOf(input, ATTEMPTS, tried);
+  const met = observationsOf(input, MET, tried);
+  const attempts = observationsOf(input, ATTEMPTS, tried).filter(
+    (attempt) => !met.some((seen) => seen.speaker === attempt.speaker && isAfter(seen, attempt)),
+  );
   return observationsOf(input, ['connection-timeout'], gaveUp).some(({ speaker }) =>
     attempts.some((attempt) => attempt.speaker === speaker),
   );

@@ -12,6 +12,8 @@ const BACK_WITHIN_MS = 90_000;
 const AT_ONCE_MS = 1_000;
 /** Connections that are made so long after the first have another reason. */
 const REJOINING_MS = 20_000;
+/** Probes go on failing so long after the return. */
+export const STALE_MS = 5_000;
 
 /** What says that a node was back: its fellows' words, or that it was heard and heard them. */
 export function returnsTold(
@@ -46,6 +48,10 @@ export function recoveriesOf(
   );
   const sinceMs = Math.max((edges[0]?.timeMs ?? startMs) + AT_ONCE_MS, lastMs - AT_ONCE_MS);
   const since = told.filter(({ timeMs }) => timeMs > sinceMs);
+  // It was over with the return that was told, and not with the restart that came later.
+  const before = told.filter(({ timeMs }) => timeMs > lastMs - STALE_MS && timeMs <= sinceMs);
+  if (before.length > 0 && (since[0]?.timeMs ?? 0) > nextTroubleMs(model, involved, lastMs))
+    return told.filter(({ timeMs }) => timeMs <= sinceMs);
   const backMs = since[0]?.timeMs ?? lastMs;
   // The two that lost each other first may stay apart long after the others have met again.
   const [first] = edges;
@@ -54,13 +60,18 @@ export function recoveriesOf(
   return told.filter(({ timeMs }) => timeMs <= wholeMs + REJOINING_MS);
 }
 
-/** When the next outage after a time begins, or the next absence of one of some nodes: who meets afterwards, meets after that. */
+/** When the next outage after a time begins, or the next stop or absence of one of some nodes: who meets afterwards, meets after that. */
 function nextTroubleMs(
-  { outages, crashes, pauses }: ClusterModel,
+  { outages, crashes, pauses, lives }: ClusterModel,
   nodes: readonly Node[],
   afterMs: number,
 ): number {
   const absences = [...crashes, ...pauses].filter(({ node }) => nodes.includes(node));
-  const starts = [...outages.map(({ startMs }) => startMs), ...absences.map(({ fromMs }) => fromMs)];
+  const stops = nodes.flatMap((node) => lives.get(node) ?? []).filter(({ ending }) => ending === 'orderly');
+  const starts = [
+    ...stops.map(({ endBy, endMs }) => endBy?.timeMs ?? endMs),
+    ...outages.map(({ startMs }) => startMs),
+    ...absences.map(({ fromMs }) => fromMs),
+  ];
   return Math.min(...starts.filter((startMs) => startMs > afterMs));
 }

@@ -4,6 +4,7 @@ import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import { BACK } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 import type { Edge } from './reachability.ts';
+import { STALE_MS } from './recoveries.ts';
 
 const CUTS = new Set(['network-partition', 'asymmetric-partition']);
 /** Faults after which nodes say that they have each other again. */
@@ -97,7 +98,7 @@ function lateReturn({ input, outages, lives }: ClusterModel, cut: Hypothesis): O
     .flatMap((outage) => (outage.startMs <= endMs && outage.endMs >= startMs ? outage.edges : []))
     .filter((edge) => isOfCut(edge, cut));
   const lastMs = Math.min(endMs, edges.at(-1)?.timeMs ?? Number.NaN);
-  const fromMs = Math.max((edges[0]?.timeMs ?? startMs) + AT_ONCE_MS, lastMs - AT_ONCE_MS);
+  const fromMs = Math.max((edges[0]?.timeMs ?? startMs) + AT_ONCE_MS, lastMs - STALE_MS);
   const back =
     edges.length === 0
       ? undefined

@@ -13,11 +13,14 @@ const OUTLASTS_REQUEST_MS = 15_000;
  * without a log.
  */
 export function nameOpaqueIds(input: Case): Case {
-  const unnamed = observationsOf(input, [...UNREACHABLE, ...LINKED]).filter(
-    ({ subjects }) => subjects.length === 0,
+  const told = observationsOf(input, [...UNREACHABLE, ...LINKED]);
+  if (!told.some((seen) => seen.subjects.length === 0 && idIn(seen))) return input;
+  const ofPeers = withoutHeadings(told);
+  const unnamed = ofPeers.filter(({ subjects }) => subjects.length === 0);
+  const owners = ownersOf(
+    input,
+    ofPeers.filter(({ signal }) => UNREACHABLE.includes(signal)),
   );
-  if (!unnamed.some(idIn)) return input;
-  const owners = ownersOf(input);
   const named = new Map<Observation, Observation>();
   for (const seen of unnamed) {
     const owner = owners.get(idIn(seen));
@@ -29,8 +32,22 @@ export function nameOpaqueIds(input: Case): Case {
     : { ...input, observations: input.observations.map((seen) => named.get(seen) ?? seen) };
 }
 
-function ownersOf(input: Case): Map<string | undefined, Node> {
-  const missed = groupBy(observationsOf(input, UNREACHABLE), idIn);
+/** Without records whose only id is one that their speaker writes beside that of a peer too: its own, or that of its view. */
+function withoutHeadings(told: readonly Observation[]): Observation[] {
+  const headings = new Set(
+    told.flatMap(({ attrs: { peer }, text, speaker }) =>
+      (peer?.match(OPAQUE_IDS) ? (text.match(OPAQUE_IDS) ?? []) : []).flatMap((id) =>
+        peer?.includes(id) ? [] : `${speaker} ${id}`,
+      ),
+    ),
+  );
+  return told.filter(
+    (seen) => seen.attrs.peer !== undefined || !headings.has(`${seen.speaker} ${idIn(seen)}`),
+  );
+}
+
+function ownersOf(input: Case, losses: readonly Observation[]): Map<string | undefined, Node> {
+  const missed = groupBy(losses, idIn);
   missed.delete(undefined);
   const owners = new Map<string | undefined, Node>();
   const ofNone: [string, Observation][] = [];

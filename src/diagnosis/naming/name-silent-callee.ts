@@ -2,7 +2,8 @@ import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
-import { UNREACHABLE, WAITED } from '../signal-groups.ts';
+import { WAITED } from '../signal-groups.ts';
+import { isNamedBeside } from './is-named-beside.ts';
 
 const SURE = 3;
 const LEAST_MS = 5_000;
@@ -13,7 +14,6 @@ const TIMES = 3;
 const CALLERS = 2;
 /** So many timeouts of one caller, all within one silence, are no chance either. */
 const MANY_TIMES = 15;
-const BESIDE_MS = 100;
 
 type Silence = SilenceFact & { node: Node };
 
@@ -60,12 +60,6 @@ function isClientOf(node: Node, { kind, family }: Node): boolean {
 /** Whether what was sent to a node in its silence never came there. */
 function isLost(input: Case, { node, startMs, endMs }: Silence): boolean {
   return lostMessages(input, node, { fromMs: startMs, toMs: endMs });
-}
-
-/** Whether a record beside it says whom its speaker just lost. */
-function isNamedBeside(input: Case, { observer, timeMs }: Observation): boolean {
-  const beside = { observer, fromMs: timeMs - BESIDE_MS, toMs: timeMs + BESIDE_MS };
-  return observationsOf(input, UNREACHABLE, beside).some(({ subjects }) => subjects.length > 0);
 }
 
 function isDuring({ startMs, endMs }: Silence, { timeMs }: Observation): boolean {

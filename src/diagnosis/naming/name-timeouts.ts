@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { MET } from '../signal-groups.ts';
+import { isNamedBeside } from './is-named-beside.ts';
 
 /** Two logs of one node may have times of different precision. */
 const TOGETHER_MS = 1_500;
@@ -89,7 +90,7 @@ export function nameTimeouts(input: Case): Case {
       ? (namedBefore(told, seen) ?? sourceAt(sources, seen))
       : undefined;
     const named =
-      seen.signal === 'connection-timeout' ? (whoLeft(left, seen) ?? whoSlept(late, seen)) : undefined;
+      seen.signal === 'connection-timeout' ? (whoLeft(left, seen) ?? whoSlept(input, late, seen)) : undefined;
     const subject = named ?? source;
     return subject === undefined ? seen : { ...seen, subjects: [subject], named: [seen.observer, subject] };
   };
@@ -104,7 +105,8 @@ function whoLeft(left: readonly Observation[], seen: Observation): Node | undefi
   return others.length === 0 ? subject : undefined;
 }
 
-function whoSlept(late: readonly LateTimeout[], { observer, timeMs }: Observation): Node | undefined {
+function whoSlept(input: Case, late: readonly LateTimeout[], seen: Observation): Node | undefined {
+  const { observer, timeMs } = seen;
   const slept = late.filter(
     (other) =>
       other.node !== observer &&
@@ -114,7 +116,7 @@ function whoSlept(late: readonly LateTimeout[], { observer, timeMs }: Observatio
       other.timeMs <= timeMs + LATEST_MS,
   );
   const [node, ...others] = new Set(slept.map((other) => other.node));
-  return others.length === 0 ? node : undefined;
+  return node === undefined || others.length > 0 || isNamedBeside(input, seen) ? undefined : node;
 }
 
 function lateTimeouts(input: Case): LateTimeout[] {

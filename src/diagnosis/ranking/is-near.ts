@@ -1,5 +1,5 @@
 import { AWAY, type Hypothesis } from '../hypothesis.ts';
-import { SYMPTOMS } from './brings-about.ts';
+import { DAMAGE } from './brings-about.ts';
 import { CLEARLY_MS } from './is-sure-enough.ts';
 
 /** A cause may be noticed a little later than what it brings about: peers time out before a gap is known to be one. */
@@ -7,9 +7,10 @@ const LATER_MS = 15_000;
 /** Who refuses a login says so at once: what began so much earlier has another cause. */
 const SAID_AT_ONCE = new Set(['tls-auth-failure', 'dns-failure']);
 /** What a cause brings about begins while it lasts or soon after. */
-const AFTER_MS = 45_000;
-/** What only shows in the traffic ebbs with its cause; a copy has yet to catch up. */
-const EBBS_MS = 20_000;
+const AFTER_MS = 20_000;
+/** These are last told well before they have done their harm. */
+const LINGERING = new Set(['memory-exhaustion', 'disk-full', 'disk-failure', DAMAGE, 'tls-auth-failure']);
+const LINGERS_MS = 45_000;
 /** Another node that stops once a trouble is over has a reason of its own. */
 const STOPS = new Set([
   'node-crash',
@@ -18,6 +19,7 @@ const STOPS = new Set([
   'network-partition',
   'membership-flapping',
 ]);
+const HARMLESS = new Set([...AWAY, 'asymmetric-partition', 'membership-flapping']);
 const RECOVERY_MS = 10_000;
 const COVERED_SHARE = 0.4;
 const DEATHS = new Set(['node-crash', 'crash-loop']);
@@ -39,8 +41,8 @@ export function isNear(cause: Hypothesis, effect: Hypothesis): boolean {
 /** How long after the end of a cause an effect of it may begin. */
 function afterMs(cause: Hypothesis, { pattern }: Hypothesis, isElsewhere: boolean): number {
   // A cut or a pause leaves no damage: a node that stops well after it has a reason of its own too.
-  if ((isElsewhere || AWAY.has(cause.pattern)) && STOPS.has(pattern)) return RECOVERY_MS;
-  return SYMPTOMS.has(pattern) && pattern !== 'replication-lag' ? EBBS_MS : AFTER_MS;
+  if ((isElsewhere || HARMLESS.has(cause.pattern)) && STOPS.has(pattern)) return RECOVERY_MS;
+  return LINGERING.has(cause.pattern) ? LINGERS_MS : AFTER_MS;
 }
 
 /** Whether a process surely dies only after it has long borne a trouble: that is not why, unless its last words say so. */

@@ -102,11 +102,11 @@ function cutOff(model: ClusterModel, lost: Observation, chosen: readonly Observa
     (seen) => seen.timeMs >= lost.timeMs - TOGETHER_MS && !model.isForming(seen.observer, seen.timeMs),
   );
   const startMs = Math.min(lost.timeMs, choice?.timeMs ?? lost.timeMs);
-  const back = observationsOf(model.input, ['quorum-regained', 'leader-elected', 'role-primary'], {
-    observer: node,
-    fromMs: lost.timeMs + 1,
-    toMs: lost.timeMs + EPISODE_MS,
-  })[0];
+  const later = { observer: node, fromMs: lost.timeMs + 1, toMs: lost.timeMs + EPISODE_MS };
+  // One that is alone may choose itself.
+  const back =
+    observationsOf(model.input, ['quorum-regained'], later)[0] ??
+    observationsOf(model.input, ['leader-elected', 'role-primary'], later)[0];
   return {
     pattern: 'network-partition',
     culprits: [node],

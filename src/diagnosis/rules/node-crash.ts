@@ -65,11 +65,22 @@ function seriesOf(model: ClusterModel): Absence[][] {
       list.some(({ node, life }) => node === absence.node || life?.successor?.node === absence.node),
     );
     const lastDeath = last?.at(-1);
-    if (last && lastDeath && diedMs(model, absence) - diedMs(model, lastDeath) < longestStepMs(absence))
-      last.push(absence);
+    const isSoon = lastDeath && diedMs(model, absence) - diedMs(model, lastDeath) < longestStepMs(absence);
+    if (last && isSoon && !wasMended(model, last, absence)) last.push(absence);
     else series.push([absence]);
   }
   return series;
+}
+
+/** Whether a loop of starts that never got ready was over: the process that died next had got ready, and served for a while. */
+function wasMended(model: ClusterModel, loop: readonly Absence[], death: Absence): boolean {
+  const readyMs = death.life?.readyMs;
+  return (
+    readyMs !== undefined &&
+    diedMs(model, death) - readyMs >= UNPROVEN_MS &&
+    loop.length >= LOOP_STARTS &&
+    loop.slice(1).every(({ life }) => life?.readyMs === undefined)
+  );
 }
 
 /** How long after the death before it one is of the same loop: what dies at once is started anew ever later. */

@@ -61,10 +61,13 @@ function pausedTogether(model: ClusterModel): Hypothesis[][] {
 const SHARED_MS = 3_000;
 
 function pausesOf({ pauses }: ClusterModel, { culprits, startMs, endMs }: Hypothesis): Absence[] {
-  return pauses.filter(
-    ({ node, fromMs, toMs }) =>
-      culprits.includes(node) && fromMs <= (endMs ?? fromMs) && (toMs ?? startMs) >= startMs,
-  );
+  // A quiet node's silence begins long before its pause.
+  return pauses
+    .filter(
+      ({ node, fromMs, toMs }) =>
+        culprits.includes(node) && fromMs <= (endMs ?? fromMs) && (toMs ?? startMs) >= startMs,
+    )
+    .map((pause) => ({ ...pause, fromMs: Math.max(pause.fromMs, startMs) }));
 }
 
 function sharedMs(a: Absence, b: Absence): number {

@@ -150,6 +150,9 @@ function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypo
 
 const MEMORY_FIELD = /heap|rss|mem(?:ory)?|alloc|resident/i;
 
+/** Memory that has not grown for so long has stopped to. */
+const LEVEL_MS = 120_000;
+
 /** Memory that only grows over many readings. */
 function memoryLeak(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'growth')
@@ -160,7 +163,7 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
       culprits: [fact.node],
       nodes: [fact.node],
       startMs: fact.startMs,
-      endMs: fact.fellBack ? fact.endMs : undefined,
+      endMs: fact.fellBack || model.input.endMs - fact.endMs > LEVEL_MS ? fact.endMs : undefined,
       title: `memory of ${fact.node.name} grows without end`,
       summary: `${fact.field} rose from ${amount(fact, fact.from)} to ${amount(fact, fact.to)} (${amount(fact, Math.round(fact.perMinute))} a minute).`,
       proofs: fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
