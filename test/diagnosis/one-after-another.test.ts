@@ -1,7 +1,7 @@
 // Several faults in one log: what belongs to one is not laid to the next. Written for the tests.
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
-import { atSecond, every, rabbitmq, service } from './write-log.ts';
+import { atSecond, etcd, every, rabbitmq, service } from './write-log.ts';
 
 /** `pattern culprits` of each root cause. */
 const rootsOf = (logs: Logs): string[] =>
@@ -103,4 +103,29 @@ describe('a key that takes most of some records while a service is slow', () => 
   it('is a hot spot where these come briskly', () => expect(rootsEvery(0.5)).toContain('hot-spot store'));
   it('is none where they come every few seconds', () =>
     expect(rootsEvery(5)).toEqual(['latency-spike store']));
+});
+
+describe('a server that could not start several times', () => {
+  const start = (s: number): string => `${s} info "starting an etcd server"`;
+  const ready = (s: number): string => `${start(s)}\n${s + 0.5} info "ready to serve client requests"`;
+  const work = (from: number, to: number): string => every(1, from, to, 'info "applied request" "index":#');
+  const fails = (s: number): string => `${start(s)}\n${s + 0.2} fatal "panic: cannot read the journal"`;
+  const rootsWith = (...then: string[]): string[] =>
+    rootsOf({
+      'etcd1.log': etcd(ready(0), work(1, 50), fails(52), fails(56), fails(60), ...then),
+    }).toSorted();
+
+  it('has a crash of its own where it dies after it had served again', () =>
+    expect(
+      rootsWith(
+        ready(64),
+        work(65, 104),
+        '104 fatal "panic: index out of range"',
+        ready(130),
+        work(131, 160),
+      ),
+    ).toEqual(['crash-loop etcd1', 'node-crash etcd1']));
+
+  it('is in one loop where it fails to start again as late', () =>
+    expect(rootsWith(fails(104), ready(130), work(131, 160))).toEqual(['crash-loop etcd1']));
 });

@@ -12,7 +12,6 @@ import { coverOf } from '../links/cover.ts';
 import { endOfWaiting } from '../links/end-of-waiting.ts';
 import { bunchesOf, flapsOf } from '../links/flaps.ts';
 import { forebodings } from '../links/forebodings.ts';
-import { isReminder } from '../links/is-reminder.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
 import { outcastOf } from '../links/outcast.ts';
 import { partitionStrength } from '../links/partition-strength.ts';
@@ -27,6 +26,7 @@ import { withoutAnswered } from '../links/without-answered.ts';
 import { withoutForwarded } from '../links/without-forwarded.ts';
 import { withoutHearsay } from '../links/without-hearsay.ts';
 import { looksDead, withoutRefused } from '../links/without-refused.ts';
+import { withoutReminders } from '../links/without-reminders.ts';
 import { withoutWaiters } from '../links/without-waiters.ts';
 import { oncePerModel } from '../once-per-model.ts';
 
@@ -47,7 +47,7 @@ const REFUSALS = 2;
  * again and again is flapping; one that refuses connections and says nothing itself is taken to be dead.
  */
 export const networkPartition = oncePerModel((model) =>
-  model.outages.flatMap((outage) => (isReminder(model, outage) ? [] : explain(model, outage))),
+  model.outages.flatMap((outage) => explain(model, withoutReminders(model, outage))),
 );
 
 function explain(model: ClusterModel, whole: Outage): Hypothesis[] {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { awaitedConnection } from '../../../src/diagnosis/absences/awaited-connection.ts';
 import { gaveUpTogether, gaveUpWithFellow } from '../../../src/diagnosis/absences/gave-up-together.ts';
 import { lostOthersBefore } from '../../../src/diagnosis/absences/lost-others-before.ts';
 import { neighbourLostAll } from '../../../src/diagnosis/absences/neighbour-lost-all.ts';
@@ -118,4 +119,19 @@ describe('a silent node beside a program that loses other machines', () => {
   it('may have stood still where that loses one, and the node itself', () =>
     expect(isCutOff(40.5, second, server)).toBe(false));
   it('may have stood still where that wakes with it', () => expect(isCutOff(50, second, third)).toBe(false));
+});
+
+describe('a node that tried to connect before its silence, and ends it with a timeout', () => {
+  const waited = (...then: string[]): boolean => {
+    const before = ['connection-attempt', ...then].map((signal) => says(20, a, signal, [b]));
+    return awaitedConnection(
+      caseWith([a, b], [...before, says(50, a, 'connection-timeout', [b])]),
+      a,
+      SILENCE,
+    );
+  };
+
+  it('was awake, and waited', () => expect(waited()).toBe(true));
+  it('may have stood still where it had got its connection', () =>
+    expect(waited('connection-established')).toBe(false));
 });
