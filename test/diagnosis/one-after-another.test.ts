@@ -129,3 +129,16 @@ describe('a server that could not start several times', () => {
   it('is in one loop where it fails to start again as late', () =>
     expect(rootsWith(fails(104), ready(130), work(131, 160))).toEqual(['crash-loop etcd1']));
 });
+
+describe('memory that grew for a minute and was never freed', () => {
+  const leakUntil = (endS: number) =>
+    diagnoseLogs({
+      'rates.log': service('rates')(
+        every(3, 0, endS, (n) => `info "runtime" "rssMb":${60 + 30 * Math.min(20, Math.max(0, n - 10))}`),
+      ),
+    }).find(({ pattern }) => pattern === 'memory-leak');
+
+  it('lasts where the logs end with that', () => expect(leakUntil(95)?.end).toBeNull());
+  it('has an end that nothing confirms where it has long been level', () =>
+    expect(leakUntil(300)).toMatchObject({ end: expect.any(String), end_unconfirmed: true }));
+});

@@ -150,9 +150,6 @@ function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypo
 
 const MEMORY_FIELD = /heap|rss|mem(?:ory)?|alloc|resident/i;
 
-/** Memory that has not grown for so long has stopped to. */
-const LEVEL_MS = 120_000;
-
 /** Memory that only grows over many readings. */
 function memoryLeak(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'growth')
@@ -163,7 +160,7 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
       culprits: [fact.node],
       nodes: [fact.node],
       startMs: fact.startMs,
-      endMs: fact.fellBack || model.input.endMs - fact.endMs > LEVEL_MS ? fact.endMs : undefined,
+      ...endOfGrowth(model, fact),
       title: `memory of ${fact.node.name} grows without end`,
       summary: `${fact.field} rose from ${amount(fact, fact.from)} to ${amount(fact, fact.to)} (${amount(fact, Math.round(fact.perMinute))} a minute).`,
       proofs: fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
@@ -173,6 +170,17 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
 }
 
 type Growth = NodeFact & GrowthFact;
+
+const LEVEL_MS = 120_000;
+
+/** Memory that was freed is over; of memory that has long stopped growing nothing says that it was mended. */
+function endOfGrowth(
+  { input }: ClusterModel,
+  { fellBack, endMs }: Growth,
+): Pick<Hypothesis, 'endMs' | 'endUnconfirmed'> {
+  if (fellBack) return { endMs };
+  return input.endMs - endMs > LEVEL_MS ? { endMs, endUnconfirmed: true } : { endMs: undefined };
+}
 
 const TRIFLE_MB = 16;
 const IN_MB = /mi?b$/i;

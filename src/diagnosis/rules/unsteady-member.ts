@@ -63,17 +63,19 @@ function seriesOf(model: ClusterModel, node: Node): Observation[][] {
       if (isLost) all.push([seen]);
     } else if (lost.has(last.signal) !== isLost) all.at(-1)?.push(seen);
   }
-  return [...byObserver.values()].flat().flatMap(briskOrWhole);
+  return [...byObserver.values()].flat().map(briskOrWhole);
 }
 
-/** The stretch in which losses follow each other briskly, where there is one: a loss long before or after it is another story. */
-function briskOrWhole(series: Observation[]): Observation[][] {
+/** The stretch in which most of the losses follow each other briskly, where there is one: a loss long before or after is another story. */
+function briskOrWhole(series: Observation[]): Observation[] {
   const losses = series.filter(({ signal }) => MEMBER_LOST.has(signal));
-  const brisk = episodesOf(losses, BRISK_MS).filter((episode) => episode.length >= LOSSES);
-  if (brisk.length !== 1) return [series];
-  return brisk.map((episode) =>
-    series.filter((seen, i) => [seen, series[i - 1]].some((one) => one && episode.includes(one))),
+  const brisk = episodesOf(losses, BRISK_MS).find(
+    ({ length }) => length >= LOSSES && length * 2 > losses.length,
   );
+  // Each loss with the return after it.
+  return brisk
+    ? series.filter((seen, i) => brisk.some((loss) => loss === seen || loss === series[i - 1]))
+    : series;
 }
 
 function flapping(model: ClusterModel, node: Node, series: readonly Observation[]): Hypothesis | undefined {

@@ -43,6 +43,13 @@ export const unsteadyMember: RuleCases = {
       logs: { 'a.log': log4j(work, away(300, 5), away(800, 60), away(1_300, 9), away(1_700, 30)) },
     },
     {
+      name: 'such a member from its first loss, though some of the later ones come briskly',
+      pattern: 'membership-flapping',
+      culprits: ['10.3.0.7'],
+      startS: 300,
+      logs: { 'a.log': log4j(work, ...[300, 600, 900, 930, 960, 1_300, 1_700].map((s) => away(s, 5))) },
+    },
+    {
       name: 'a member with a log of its own that one other loses for some seconds, again and again',
       pattern: 'membership-flapping',
       culprits: ['north'],
@@ -67,6 +74,10 @@ export const unsteadyMember: RuleCases = {
   quiet: [
     { name: 'a server that its balancer takes out once', logs: balanced(60) },
     { name: 'a member with a log of its own that is lost twice', logs: bridged(60, 140) },
+    {
+      name: 'lost three times, hours apart',
+      logs: { 'a.log': log4j(work, away(300, 5), away(4_500, 5), away(9_000, 5)) },
+    },
     { name: 'lost twice in half an hour', logs: { 'a.log': log4j(work, away(300, 5), away(1_500, 60)) } },
     {
       name: 'each of three members restarted once',
