@@ -147,6 +147,9 @@ export function isOver({ endMs, endUnconfirmed }: Hypothesis): boolean {
 /** What a node looks like that others miss: it was out of reach, or it stood still. */
 export const AWAY: ReadonlySet<string> = new Set(['network-partition', 'process-pause']);
 
+/** A call is given up so long after the other end is back. */
+export const CALL_TIMEOUT_MS = 10_000;
+
 type Interval = Pick<Hypothesis, 'startMs' | 'endMs'>;
 
 /** Whether two share some time, or lie at most `slackMs` apart. */

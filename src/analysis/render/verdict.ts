@@ -1,7 +1,7 @@
 import { cutText, quoteLine } from '../../safety/quote-line.ts';
-import { groupBy } from '../../statistics/group-by.ts';
 import type { Analysis, Finding, Unexplained } from '../finding.ts';
 import { ORDERLY_STOP } from '../timeline/turns-of.ts';
+import { otherCauses, placeOf } from './other-causes.ts';
 import { timeSpan } from './time-span.ts';
 
 /** What an omission calls the findings that `check` or `nodes` left out. */
@@ -29,7 +29,7 @@ export function verdictOf(analysis: Analysis, most = 800): string {
   const roots = grave.filter((finding) => finding.role === 'root-cause');
   const [first, ...others] = roots.length > 0 ? roots : grave;
   if (first === undefined) return nothingSure(analysis);
-  const what = `${sure(first)}: ${first.title} (${first.pattern}${culprits(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
+  const what = `${sure(first)}: ${first.title} (${placeOf(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
   const open = outlasting(first, grave);
@@ -45,7 +45,7 @@ export function verdictOf(analysis: Analysis, most = 800): string {
         : '') +
       notOver(open) +
       act +
-      othersOf(first, rest, count);
+      otherCauses(first, rest, count);
     if (whole.length <= most) return whole;
   }
   return what.length + act.length <= most ? what + act : what;
@@ -133,57 +133,12 @@ function loudNodes({ nodes }: Analysis['summary']): string {
     : ` No known failure fits the warnings of ${warning.join(', ')}, which are nearly all that they wrote: read them first.`;
 }
 
-/** Other root causes: those of the same time that are at least half as likely, then those of other times. */
-function othersOf(first: Finding, others: readonly Finding[], most: number): string {
-  const beside = alike(
-    others.filter((other) => isTogether(first, other) && other.confidence >= first.confidence / 2),
-  );
-  const apart = alike(others.filter((other) => !isTogether(first, other)));
-  const shown = beside.slice(0, most);
-  return (
-    told('At the same time', shown, beside.length) +
-    told('At other times', apart.slice(0, most - shown.length), apart.length)
-  );
-}
-
-function told(when: string, shown: readonly string[], count: number): string {
-  if (count === 0) return '';
-  const more = count - shown.length;
-  const rest = more === 0 ? '' : shown.length === 0 ? `${more} more causes` : `; ${more} more`;
-  return ` ${when}: ${shown.join('; ')}${rest}.`;
-}
-
-function isTogether(a: Finding, b: Finding): boolean {
-  const from = (finding: Finding): string => finding.start ?? '';
-  const to = (finding: Finding): string =>
-    finding.end === null ? '9' : (finding.end ?? finding.start ?? '9');
-  return from(a) <= to(b) && from(b) <= to(a);
-}
-
-/** Findings of one pattern in one place are told once, with how often and when first. */
-function alike(findings: readonly Finding[]): string[] {
-  const groups = groupBy(findings, placeOf);
-  return [...groups].map(([place, group]) => {
-    const start = group.map((finding) => finding.start ?? '').sort()[0];
-    const often = group.length > 1 ? ` ${group.length} times` : '';
-    return `${place}${often}${start ? ` ${group.length > 1 ? 'from' : 'at'} ${start}` : ''}`;
-  });
-}
-
 function again(first: Finding, others: readonly Finding[]): string {
   const count = others.filter((other) => placeOf(other) === placeOf(first)).length;
   return count === 0 ? '' : `; ${count} more like it`;
 }
 
-function placeOf(finding: Finding): string {
-  return `${finding.pattern}${culprits(finding)}`;
-}
-
 function sure(finding: Finding): string {
   if (finding.confidence >= 0.8) return 'Root cause';
   return finding.confidence >= PROBABLE ? 'Probable root cause' : 'Possible root cause';
-}
-
-function culprits(finding: Finding): string {
-  return finding.culprits.length > 0 ? ` on ${finding.culprits.slice(0, 4).join(', ')}` : '';
 }

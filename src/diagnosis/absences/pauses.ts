@@ -3,41 +3,30 @@ import { outsetOf } from '../background/old-complaints.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import type { Absence } from './absences.ts';
-import { awaitedConnection } from './awaited-connection.ts';
 import { foundCallersGone } from './callers-gone.ts';
 import { lostClaims } from './claims-lost.ts';
 import { deposedAtWaking } from './deposed-at-waking.ts';
-import { gaveUpTogether, gaveUpWithFellow } from './gave-up-together.ts';
 import { leftItsWork } from './left-work.ts';
 import { LEAST_PAUSE_MS, missedSpans, PAUSE_WORDS, silentSpans, wordedSpans } from './long-silences.ts';
 import { lostAtWaking } from './lost-at-waking.ts';
 import { lostByAll } from './lost-by-all.ts';
 import { lostOthersBefore } from './lost-others-before.ts';
-import { isMissedByOutcast, timedOutEachOther } from './missed-by-fellow.ts';
-import { isMissedByOne } from './missed-by-one.ts';
 import { missedIn } from './missed-in.ts';
 import { muteSpans } from './mute-nodes.ts';
-import { neighbourLostAll } from './neighbour-lost-all.ts';
 import { standstillsOf } from './quiet-servers.ts';
 import { restedWithFellow } from './rested-with-fellow.ts';
 import {
   AT_ONCE_MS,
   isMissedOnlyAtEnd,
-  isStillAlone,
-  isStillMissed,
-  isUnconnected,
   isUnharmed,
   lostMessages,
   routesLost,
   type Span,
-  saidItLostAll,
   sentMeanwhile,
-  triedMeanwhile,
-  waitedThrough,
   wasMissedBefore,
 } from './silent-nodes.ts';
-import { isBackOnlyLater, isGivenUpLater, isStillApart } from './still-apart.ts';
 import { toldMs } from './told-duration.ts';
+import { wasCutOff } from './was-cut-off.ts';
 import { workedOffMuch } from './worked-off-much.ts';
 
 const WAKING = [
@@ -220,30 +209,6 @@ function isOfStart(lives: readonly Life[], { timeMs }: Observation): boolean {
 function isNotUpYet(lives: readonly Life[], seen: Observation): boolean {
   const life = lives.findLast(({ startMs }) => startMs <= seen.timeMs);
   return isOfStart(lives, seen) || life?.ending === 'failed-start';
-}
-
-/** Whether what both sides say fits a cut link better than a process that stood still. */
-function wasCutOff(input: Case, node: Node, span: Span, missed: Observation[]): boolean {
-  const firstMs = missed[0]?.timeMs;
-  return (
-    timedOutEachOther(input, node, span, missed) ||
-    isMissedByOutcast(input, node, span, missed) ||
-    isUnconnected(input, node, span, missed) ||
-    isMissedByOne(input, node, span, missed) ||
-    neighbourLostAll(input, node, span, missed) ||
-    isStillMissed(input, node, span.toMs) ||
-    isStillApart(input, node, span, missed) ||
-    isGivenUpLater(input, node, span, missed) ||
-    isBackOnlyLater(input, node, span, missed) ||
-    isStillAlone(input, node, span.toMs) ||
-    triedMeanwhile(input, node, span.toMs) ||
-    waitedThrough(input, node, span) ||
-    awaitedConnection(input, node, span) ||
-    lostOthersBefore(input, node, span) ||
-    gaveUpTogether(input, node, span) ||
-    gaveUpWithFellow(input, node, span) ||
-    (firstMs !== undefined && saidItLostAll(input, node, Math.min(span.fromMs, firstMs), firstMs))
-  );
 }
 
 /** Whether a node finds its connections broken, or complains, long after others missed it. */

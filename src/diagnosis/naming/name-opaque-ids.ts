@@ -15,7 +15,7 @@ const OUTLASTS_REQUEST_MS = 15_000;
 export function nameOpaqueIds(input: Case): Case {
   const told = observationsOf(input, [...UNREACHABLE, ...LINKED]);
   if (!told.some((seen) => seen.subjects.length === 0 && idIn(seen))) return input;
-  const ofPeers = withoutHeadings(told);
+  const ofPeers = withoutOwnIds(told);
   const unnamed = ofPeers.filter(({ subjects }) => subjects.length === 0);
   const owners = ownersOf(
     input,
@@ -33,17 +33,15 @@ export function nameOpaqueIds(input: Case): Case {
 }
 
 /** Without records whose only id is one that their speaker writes beside that of a peer too: its own, or that of its view. */
-function withoutHeadings(told: readonly Observation[]): Observation[] {
-  const headings = new Set(
+function withoutOwnIds(told: readonly Observation[]): Observation[] {
+  const own = new Set(
     told.flatMap(({ attrs: { peer }, text, speaker }) =>
       (peer?.match(OPAQUE_IDS) ? (text.match(OPAQUE_IDS) ?? []) : []).flatMap((id) =>
         peer?.includes(id) ? [] : `${speaker} ${id}`,
       ),
     ),
   );
-  return told.filter(
-    (seen) => seen.attrs.peer !== undefined || !headings.has(`${seen.speaker} ${idIn(seen)}`),
-  );
+  return told.filter((seen) => seen.attrs.peer !== undefined || !own.has(`${seen.speaker} ${idIn(seen)}`));
 }
 
 function ownersOf(input: Case, losses: readonly Observation[]): Map<string | undefined, Node> {

@@ -1,11 +1,9 @@
-import type { Hypothesis } from '../hypothesis.ts';
+import { CALL_TIMEOUT_MS, type Hypothesis } from '../hypothesis.ts';
 import { CLEARLY_MS } from './is-sure-enough.ts';
 
 const GONE = new Set(['node-crash', 'crash-loop', 'process-pause']);
 const CUT = new Set(['network-partition', 'asymmetric-partition']);
 const LEAST = 0.5;
-/** A call is given up so long after the other end is back. */
-const GIVEN_UP_MS = 10_000;
 
 /**
  * Whether a process died for want of one that was gone or out of reach just then, as its last words say. However often it
@@ -14,7 +12,8 @@ const GIVEN_UP_MS = 10_000;
 export function isDeathForWant(cause: Hypothesis, death: Hypothesis): boolean {
   const { wanted, culprits, startMs } = death;
   if (wanted === undefined || cause.background || cause.isOld || cause.strength < LEAST) return false;
-  if (cause.startMs > startMs + CLEARLY_MS || (cause.endMs ?? startMs) < startMs - GIVEN_UP_MS) return false;
+  if (cause.startMs > startMs + CLEARLY_MS || (cause.endMs ?? startMs) < startMs - CALL_TIMEOUT_MS)
+    return false;
   if (GONE.has(cause.pattern)) return cause.culprits.includes(wanted);
   return CUT.has(cause.pattern) && cause.culprits.some((node) => node === wanted || culprits.includes(node));
 }

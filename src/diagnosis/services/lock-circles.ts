@@ -1,6 +1,13 @@
 import { toldMs } from '../absences/told-duration.ts';
 import { observationsOf, placeOf, placesOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import {
+  CALL_TIMEOUT_MS,
+  type ClusterModel,
+  distinct,
+  type Hypothesis,
+  listNames,
+  proofOf,
+} from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { during } from '../wording.ts';
 import { waitCircles } from './wait-circles.ts';
@@ -40,8 +47,6 @@ function circles(model: ClusterModel): Hypothesis[] {
 }
 
 const TURNS = 10;
-/** A call is given up so long after the other end is back. */
-const GIVEN_UP_MS = 10_000;
 
 /** Nodes, or transactions on several, that each wait for what the next of them holds: a deadlock that none of their logs shows alone. */
 function circlesBetween({ input, pauses }: ClusterModel): Hypothesis[] {
@@ -50,7 +55,7 @@ function circlesBetween({ input, pauses }: ClusterModel): Hypothesis[] {
     ({ subjects, timeMs }) =>
       !pauses.some(
         ({ node, fromMs, toMs = timeMs }) =>
-          subjects.includes(node) && timeMs >= fromMs && timeMs <= toMs + GIVEN_UP_MS,
+          subjects.includes(node) && timeMs >= fromMs && timeMs <= toMs + CALL_TIMEOUT_MS,
       ),
   );
   const retried = placesOf(observationsOf(input, ['retry']));

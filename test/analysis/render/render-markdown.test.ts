@@ -89,7 +89,7 @@ describe('renderMarkdown', () => {
       sampleFinding('F5', 1, { pattern: 'disk-full', culprits: ['node-1'] }),
     ];
     expect(answerOf(1, { findings }).verdict).toMatch(
-      /confidence 0\.91; 1 more like it\)\. .* At the same time: node-crash on node-2 2 times from 2026-11-02T10:20:00\.000Z; disk-full on node-1 at 2026-11-02T10:00:32\.000Z\.$/,
+      /confidence 0\.91; 1 more like it\)\. .* At the same time: node-crash on node-2 2 times from 10:20:00; disk-full on node-1 at 10:00:32\.$/,
     );
   });
 
@@ -104,11 +104,35 @@ describe('renderMarkdown', () => {
       }),
     );
     const { verdict } = answerOf(1, { findings: [first, ...later] });
-    expect(verdict).toMatch(
-      / At other times: pattern-with-a-long-name-0 on node-0 at 2026-11-02T10:30:00\.000Z;.*; \d more\.$/,
-    );
+    expect(verdict).toMatch(/ After it: pattern-with-a-long-name-0 on node-0 at 10:30:00;.*; \d more\.$/);
     expect(verdict).not.toContain('At the same time');
     expect(verdict).not.toContain('…');
+  });
+
+  describe('with causes that rank otherwise than they came', () => {
+    const at = (time: string, pattern: string): Finding =>
+      sampleFinding(pattern, 1, {
+        pattern,
+        start: `2026-11-${time}:00.000Z`,
+        end: `2026-11-${time}:30.000Z`,
+      });
+    const findings = [
+      at('02T10:30', 'node-crash'),
+      at('02T10:50', 'disk-full'),
+      at('02T10:40', 'slow-disk'),
+      at('02T10:20', 'crash-loop'),
+      at('01T23:10', 'clock-skew'),
+    ];
+
+    it('tells them in the order of time, with a date where that is another', () =>
+      expect(verdictOf(sampleAnalysis(1, { findings }))).toContain(
+        ' Before it: clock-skew on node-3 at 2026-11-01T23:10:00.000Z; crash-loop on node-3 at 10:20:00. After it: slow-disk on node-3 at 10:40:00; disk-full on node-3 at 10:50:00.',
+      ));
+
+    it('names the earliest where there is room for one', () =>
+      expect(verdictOf(sampleAnalysis(1, { findings }), 290)).toMatch(
+        / Before it: clock-skew on node-3 at \S+; 1 more\. After it: 2 more causes\.$/,
+      ));
   });
 
   it('says what is not over where the first cause is, and only there', () => {
