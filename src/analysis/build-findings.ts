@@ -1,10 +1,10 @@
-import { type Hypothesis, listNames, type Proof } from '../diagnosis/hypothesis.ts';
+import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
 import type { Ranked } from '../diagnosis/ranking/rank.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
-import { quoteEvidence } from '../safety/quote-line.ts';
+import { MAX_QUOTE_CHARS, quoteEvidence } from '../safety/quote-line.ts';
 import { adviceOf } from './advice-of.ts';
-import { chooseProofs } from './choose-proofs.ts';
+import { chooseProofs, type Quote } from './choose-proofs.ts';
 import type { AnalyzeRequest, Evidence, Finding, Severity } from './finding.ts';
 import { SEVERITIES } from './finding.ts';
 import { iso } from './iso.ts';
@@ -54,8 +54,8 @@ function findingOf(
 ): Finding {
   const { hypothesis } = one;
   const cause = one.causedBy && ids.get(one.causedBy);
-  const lines = evidenceOf(chooseProofs(hypothesis.proofs), writerOf);
-  const evidence = lines.map((line) => ({ ...line, text: quoteEvidence(withoutHeader(line.text)) }));
+  const lines = evidenceOf(chooseProofs(hypothesis), writerOf);
+  const evidence = lines.map(quoted);
   const severity = severityOf(one, pattern);
   const minor = !one.causedBy && SEVERITIES.indexOf(severity) >= SEVERITIES.indexOf('low');
   const role = hypothesis.background || minor ? 'background' : cause ? 'consequence' : 'root-cause';
@@ -104,16 +104,23 @@ function timesOf({ startMs, endMs }: Pick<Hypothesis, 'startMs' | 'endMs'>) {
   return { start: iso(startMs), end: endMs === undefined ? null : iso(endMs) };
 }
 
-function evidenceOf(proofs: readonly Proof[], writerOf: NonNullable<LogContext['writerOf']>): Evidence[] {
+function evidenceOf(proofs: readonly Quote[], writerOf: NonNullable<LogContext['writerOf']>): Evidence[] {
   return proofs.map((proof) => ({
     file: proof.file,
     line: proof.line,
     ...(proof.timeMs !== undefined && { time: iso(proof.timeMs) }),
-    node: writerOf(proof.file) ?? proof.node.name,
+    node: writerOf(proof.file) ?? proof.speaker,
     text: proof.text,
     ...(proof.note !== undefined && { note: proof.note }),
+    ...(proof.words && { words: proof.words }),
     ...(proof.head !== undefined && { record: quoteEvidence(proof.head, MAX_RECORD_CHARS) }),
   }));
+}
+
+/** Cleaned, masked and cut. Words that did not come through that unchanged may be a secret. */
+function quoted({ words, ...line }: Evidence): Evidence {
+  const text = quoteEvidence(withoutHeader(line.text), MAX_QUOTE_CHARS, words);
+  return { ...line, text, ...(words !== undefined && text.includes(words) && { words }) };
 }
 
 /** Findings less often right than this are at most of medium severity, and then of low. */

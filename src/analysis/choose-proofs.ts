@@ -1,35 +1,67 @@
 import { placeOf } from '../diagnosis/case.ts';
-import type { Proof } from '../diagnosis/hypothesis.ts';
+import type { Hypothesis, Proof } from '../diagnosis/hypothesis.ts';
 import { shapeOf } from '../templates/shape.ts';
 
+/** A line to quote, with the name of the node that wrote it. */
+export type Quote = Omit<Proof, 'node'> & { speaker: string };
+
 const MAX_PROOFS = 12;
-/** Two lines of a kind may prove what one cannot: a gap, a value that came twice. */
+const MAX_CONTRASTS = 2;
+/** Two lines of a kind, or of a node, may prove what one cannot: a gap, a value that came twice. */
 const OF_A_KIND = 2;
-/** What a line loses where it is one more of its kind, or where its node has just been heard of the same moment. */
+/** What a line loses as one more of its kind, as one more of its node, and where that has been heard of the same moment. */
 const REPEATED = 2.5;
+const SAME_NODE = 1.2;
 const SAME_BREATH = 1.5;
 const BREATH_MS = 10;
 
-/** The most telling lines, each once, the most telling first: by their weight, less what those before them have said. */
-export function chooseProofs(proofs: readonly Proof[]): Proof[] {
-  const chosen = new Map<string, { proof: Proof; shape: number; worth: number }>();
-  for (const proof of proofs.toSorted((a, b) => b.weight - a.weight)) {
-    if (chosen.has(placeOf(proof)) || proof.text.trim() === '') continue;
-    const shape = shapeOf(proof.text);
-    const own = [...chosen.values()].filter((other) => other.proof.node === proof.node);
-    const alike = own.filter((other) => other.shape === shape);
-    const isRepeated = alike.length >= OF_A_KIND || alike.some((other) => areTogether(proof, other.proof));
-    const isSameBreath = own.some((other) => areTogether(proof, other.proof));
-    const worth = proof.weight - (isRepeated ? REPEATED : 0) - (isSameBreath ? SAME_BREATH : 0);
-    chosen.set(placeOf(proof), { proof, shape, worth });
-    if (chosen.size >= MAX_PROOFS * 4) break;
+/**
+ * The most telling lines, each once, the most telling first: those that prove it two by two, then the others by their
+ * weight, less what those before them have said. Of two the later stands first: its note names the other.
+ */
+export function chooseProofs({ proofs, contrasts = [] }: Pick<Hypothesis, 'proofs' | 'contrasts'>): Quote[] {
+  const paired = contrasts.slice(0, MAX_CONTRASTS).flatMap(([earlier, later]) => [later, earlier]);
+  const chosen = eachOnce(paired.map((said) => ({ ...said, weight: 0 })));
+  const single = proofs
+    .toSorted((a, b) => b.weight - a.weight)
+    .map(({ node, ...proof }) => ({ ...proof, speaker: node.name }));
+  // One more of their kind says nothing without its counterpart.
+  let left = eachOnce([...chosen, ...single.slice(0, MAX_PROOFS * 4)]).filter(
+    ({ shape }) => !chosen.some((other) => other.shape === shape),
+  );
+  while (left.length > 0 && chosen.length < MAX_PROOFS) {
+    const best = left.reduce((a, b) => (worthOf(b, chosen) > worthOf(a, chosen) ? b : a));
+    chosen.push(best);
+    left = left.filter((other) => other !== best && !(other.text === best.text && areTogether(other, best)));
   }
-  return [...chosen.values()]
-    .sort((a, b) => b.worth - a.worth)
-    .slice(0, MAX_PROOFS)
-    .map(({ proof }) => proof);
+  return chosen;
 }
 
-function areTogether({ timeMs: one }: Proof, { timeMs: other }: Proof): boolean {
-  return one !== undefined && other !== undefined && Math.abs(one - other) <= BREATH_MS;
+type Shaped = Quote & { shape: number };
+
+/** Without empty lines, and without those that have come before. */
+function eachOnce(quotes: readonly Quote[]): Shaped[] {
+  const once = new Map<string, Shaped>();
+  for (const quote of quotes)
+    if (!once.has(placeOf(quote)) && quote.text.trim() !== '')
+      once.set(placeOf(quote), { ...quote, shape: shapeOf(quote.text) });
+  return [...once.values()];
+}
+
+function worthOf(quote: Shaped, chosen: readonly Shaped[]): number {
+  const own = chosen.filter(({ speaker }) => speaker === quote.speaker);
+  const alike = own.filter(({ shape }) => shape === quote.shape);
+  const isRepeated = alike.length >= OF_A_KIND || alike.some((other) => areTogether(quote, other));
+  return (
+    quote.weight -
+    (isRepeated ? REPEATED : 0) -
+    (own.length >= OF_A_KIND ? SAME_NODE : 0) -
+    (own.some((other) => areTogether(quote, other)) ? SAME_BREATH : 0)
+  );
+}
+
+/** Whether one node wrote two lines in one moment. */
+function areTogether(a: Quote, b: Quote): boolean {
+  if (a.speaker !== b.speaker || a.timeMs === undefined || b.timeMs === undefined) return false;
+  return Math.abs(a.timeMs - b.timeMs) <= BREATH_MS;
 }

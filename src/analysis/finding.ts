@@ -17,6 +17,8 @@ export interface Evidence {
   record?: string;
   /** Why the line is quoted, where its words do not tell: `last before its silence`. */
   note?: string;
+  /** What a shorter quotation must keep of `text`; no answer holds this member. */
+  words?: string;
 }
 
 /** The next call worth making. */

@@ -1,5 +1,6 @@
 import type { NodeFact } from './case.ts';
 import type { Hypothesis } from './hypothesis.ts';
+import { notedContrasts } from './noted-contrasts.ts';
 
 /** What a hypothesis takes over from a structural fact. */
 export function factBase(
@@ -12,6 +13,7 @@ export function factBase(
     startMs: fact.startMs,
     endMs: fact.endMs,
     proofs: fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
+    contrasts: notedContrasts(fact),
     support: fact.sightings.length,
     strength,
   };

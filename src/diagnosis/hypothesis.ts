@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/fact.ts';
+import type { Contrast, Sighting } from '../facts/sighting.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import type { Absence } from './absences/absences.ts';
 import type { Case, Observation } from './case.ts';
@@ -15,8 +15,8 @@ export interface Proof extends Sighting {
   weight: number;
   /** First line of the record, where the proof is a later one of it. */
   head?: string | undefined;
-  /** Why it is quoted, where its words do not tell. */
-  note?: string;
+  /** The end of the words for which it is quoted: a line that has to be cut keeps them. */
+  words?: string | undefined;
 }
 
 /** Between which times a fault began, where its first sign tells only that it had begun by then. */
@@ -48,6 +48,8 @@ export interface Hypothesis {
   /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. It may hold `<time>`, as that does. */
   firstMove?: { lasting?: string; over?: string } | undefined;
   proofs: Proof[];
+  /** Lines that prove it two by two, each with a note of its part. */
+  contrasts?: Contrast[];
   /** Records that support it in all. */
   support: number;
   /** 0..1 before the other explanations are weighed. */
@@ -106,8 +108,12 @@ export interface ClusterModel {
 /** One rule: proposes hypotheses of its patterns. Rules never read files or log; one may build on what another proposes. */
 export type Rule = (model: ClusterModel) => Hypothesis[];
 
+/** So many characters are found once in a line. */
+const WORDS_CHARS = 32;
+
 /** A proof from an observation. */
 export function proofOf(seen: Observation, weight = 1): Proof {
+  const { wordsEnd } = seen;
   return {
     file: seen.file,
     line: (seen.quoted ?? seen).line,
@@ -116,6 +122,8 @@ export function proofOf(seen: Observation, weight = 1): Proof {
     node: seen.observer,
     weight,
     head: seen.head,
+    words:
+      wordsEnd === undefined ? undefined : seen.text.slice(Math.max(0, wordsEnd - WORDS_CHARS), wordsEnd),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/fact.ts';
+import type { Sighting } from '../facts/sighting.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import { type Proof, proofOf } from './hypothesis.ts';
 import type { Life } from './lives/lives.ts';

@@ -1,7 +1,7 @@
 import { median, quantile } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { ClockOffsetFact } from './fact.ts';
-import { pairIds } from './id-pairs.ts';
+import { contrastsBetween, pairIds } from './id-pairs.ts';
 import { sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
@@ -124,6 +124,7 @@ function factOf(disagreement: Disagreement, aIsOff: boolean): ClockOffsetFact {
         4,
       ),
     ],
+    contrasts: contrastsBetween(a, b, pairs),
     offsetMs: aIsOff ? -offsetMs : offsetMs,
     pairs: pairs.length,
   };

@@ -1,13 +1,6 @@
 import type { Level } from '../logs/event.ts';
 import type { BadRequests } from './requests/bad-requests.ts';
-
-/** One line that was seen. `text` is a verbatim part of it, at most 300 characters. */
-export interface Sighting {
-  file: string;
-  line: number;
-  timeMs: number | undefined;
-  text: string;
-}
+import type { Contrast, Sighting } from './sighting.ts';
 
 interface FactBase {
   /** Opaque key that the caller gave the speaker. */
@@ -16,6 +9,8 @@ interface FactBase {
   endMs: number;
   /** The lines that prove it, at most 8, in order of time. */
   sightings: Sighting[];
+  /** Where it shows only in two records side by side: the first few such. */
+  contrasts?: Contrast[];
 }
 
 /** Nobody wrote for much longer than this speaker usually takes between two records. */

@@ -1,5 +1,6 @@
 import type { IdLink } from './compare-speakers.ts';
 import type { IdEntry } from './id-table.ts';
+import { type Contrast, contrastsOf } from './sighting.ts';
 
 type HashedEntry = IdEntry & { hash: number };
 
@@ -57,4 +58,14 @@ function entriesOf(link: IdLink): Map<number, HashedEntry> {
     entries.get(link) ?? new Map([...link.set.ids].map(([hash, entry]) => [hash, { hash, ...entry }]));
   entries.set(link, own);
   return own;
+}
+
+/** Records of two links about one id, side by side. */
+export function contrastsBetween(a: IdLink, b: IdLink, matched: IdPairs['matched']): Contrast[] {
+  return contrastsOf(
+    matched.map((pair) => [
+      { seen: pair.a.seen, speaker: a.speaker.speaker },
+      { seen: pair.b.seen, speaker: b.speaker.speaker },
+    ]),
+  );
 }

@@ -1,5 +1,5 @@
-import type { Sighting } from './fact.ts';
 import { type IdEntry, IdTable } from './id-table.ts';
+import type { Sighting } from './sighting.ts';
 import { compareSightings, type Spot, sightingOf } from './sighting.ts';
 
 const MAX_IDS = 4096;
@@ -37,8 +37,9 @@ export class IdSet {
       return true;
     }
     this.ids.repeat(place, timeMs);
-    if (this.again.length >= 2 * MAX_AGAIN) return false;
     const seen = this.ids.seen.get(hash);
+    if (seen !== undefined) seen.again ??= sightingOf(file, spot);
+    if (this.again.length >= 2 * MAX_AGAIN) return false;
     if (seen !== undefined && !this.again.includes(seen)) this.again.push(seen);
     this.again.push(sightingOf(file, spot));
     return false;

@@ -1,4 +1,4 @@
-import type { Sighting } from './fact.ts';
+import type { Sighting } from './sighting.ts';
 
 /** What is known of one id in one kind of record. */
 export interface IdEntry {
@@ -8,8 +8,11 @@ export interface IdEntry {
   againMs: number;
   lastMs: number;
   /** The first record; kept of some ids only. */
-  seen: Sighting | undefined;
+  seen: FirstRecord | undefined;
 }
+
+/** The first record with an id, and the second where one came. */
+type FirstRecord = Sighting & { again?: Sighting };
 
 const FIRST_CAPACITY = 16;
 
@@ -20,7 +23,7 @@ const FIRST_CAPACITY = 16;
 export class IdTable implements Iterable<[number, IdEntry]> {
   size = 0;
   /** The first records of some ids. */
-  readonly seen = new Map<number, Sighting>();
+  readonly seen = new Map<number, FirstRecord>();
   #hashes = new Int32Array(FIRST_CAPACITY);
   #counts = new Int32Array(FIRST_CAPACITY);
   #firstMs = new Float64Array(FIRST_CAPACITY);

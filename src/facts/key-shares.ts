@@ -1,4 +1,5 @@
-import type { HotKeyFact, Sighting } from './fact.ts';
+import type { HotKeyFact } from './fact.ts';
+import type { Sighting } from './sighting.ts';
 import { compareSightings, type Spot, sightingOf } from './sighting.ts';
 import { TimeBins } from './time-bins.ts';
 

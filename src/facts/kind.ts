@@ -1,7 +1,7 @@
 import type { Level, LogEvent } from '../logs/event.ts';
 import { type ColumnSet, WARM_UP } from './column-set.ts';
-import type { Sighting } from './fact.ts';
 import { type Pending, pendingOf } from './pending-record.ts';
+import type { Sighting } from './sighting.ts';
 import { compareSightings, sightingOf } from './sighting.ts';
 import { thrownIn } from './thrown-in.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';

@@ -47,7 +47,9 @@ function reordering(
   return {
     startMs: first.timeMs,
     endMs: last.timeMs,
-    sightings: episode.slice(0, 8).map(({ sighting }) => sighting),
+    sightings: episode
+      .slice(0, 8)
+      .map(({ sighting, value, passedBy }) => ({ ...sighting, note: `${value} after ${passedBy}` })),
     late: episode.length,
     among,
     places,

@@ -2,7 +2,7 @@ import { median, quantile } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import { episodesOf } from './episodes.ts';
 import type { LateTransferFact } from './fact.ts';
-import { pairIds } from './id-pairs.ts';
+import { contrastsBetween, pairIds } from './id-pairs.ts';
 import { sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
@@ -111,6 +111,7 @@ function factsOf(transfer: Transfer, all: readonly Transfer[]): LateTransferFact
         4,
       ),
     ],
+    contrasts: contrastsBetween(from, to, pairs),
     usualMs,
     lateMs: median(pairs.map(({ a, b }) => b.firstMs - a.firstMs)),
     count: pairs.length * scale,

@@ -3,6 +3,7 @@ import type { SameBeforeFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { roleOfField } from './field-role.ts';
 import type { Kind } from './kind.ts';
+import { contrastsOf } from './sighting.ts';
 import { type Update, updateTable } from './update-table.ts';
 
 /** How records may tell of a value that is updated: whose it is, what it is afterwards, and from what it started. */
@@ -73,18 +74,21 @@ function isAmount(name: string, updates: readonly Update[]): boolean {
   return new Set(updates.map(({ values }) => values.get(name))).size >= MIN_VALUES;
 }
 
+/** Two updates that started from one value. */
+type Clash = readonly [Update, Update];
+
 /** The last update of a key, and its clashes that count once the value moves on: one at its limit stands still too. */
 interface Last {
   update: Update;
   from: number;
   to: number;
-  clashes: Update[][];
+  clashes: Clash[];
 }
 
 /** Pairs of updates that started from one value; none where the records before do not follow each other so. */
-function clashesOf(updates: readonly Update[], reading: Reading): Update[][] {
+function clashesOf(updates: readonly Update[], reading: Reading): Clash[] {
   const lasts = new Map<Value, Last>();
-  const found: Update[][] = [];
+  const found: Clash[] = [];
   const calm = { links: 0, across: 0, stray: 0 };
   for (const update of updates) {
     const { key, from, to } = changeOf(update, reading);
@@ -111,7 +115,7 @@ function changeOf({ values }: Update, { key, after, other, startOf }: Reading) {
   return { key: key === undefined ? undefined : values.get(key), from, to };
 }
 
-function factOf(templateId: number, { key = '', after }: Reading, clashes: Update[][]): SameBeforeFact[] {
+function factOf(templateId: number, { key = '', after }: Reading, clashes: Clash[]): SameBeforeFact[] {
   const all = [...new Set(clashes.flat())].sort((a, b) => a.timeMs - b.timeMs);
   const [first] = all;
   if (first === undefined) return [];
@@ -124,6 +128,7 @@ function factOf(templateId: number, { key = '', after }: Reading, clashes: Updat
       startMs: first.timeMs,
       endMs: all.at(-1)?.timeMs ?? first.timeMs,
       sightings: all.slice(0, 8).map(({ seen }) => seen),
+      contrasts: contrastsOf(clashes),
       writers: all.slice(0, 8).map(({ speaker }) => speaker),
       keyField: key.split(' ').at(-1) ?? '',
       beforeField: field,

@@ -1,6 +1,7 @@
-import type { LogEvent } from '../logs/event.ts';
-import type { RepeatedErrorFact, Sighting } from './fact.ts';
-import { compareSightings, sightingOf } from './sighting.ts';
+import { type LogEvent, lineIn } from '../logs/event.ts';
+import type { RepeatedErrorFact } from './fact.ts';
+import type { Sighting } from './sighting.ts';
+import { compareSightings, makeSighting, sightingOf } from './sighting.ts';
 import { thrownIn } from './thrown-in.ts';
 
 /** What one complaint, word for word, was seen of. */
@@ -8,7 +9,8 @@ interface Complaint {
   count: number;
   firstMs: number;
   lastMs: number;
-  seen: Sighting;
+  /** Its first record, and the line of that which names the error. */
+  seen: Sighting[];
 }
 
 const MAX_COMPLAINTS = 512;
@@ -53,7 +55,7 @@ export class RepeatedErrors {
         count: 1,
         firstMs: timeMs,
         lastMs: timeMs,
-        seen: sightingOf(file, event),
+        seen: [sightingOf(file, event), ...thrownOf(event, file)],
       });
   }
 
@@ -91,7 +93,7 @@ export class RepeatedErrors {
           startMs,
           endMs,
           sightings: again
-            .map(({ seen }) => seen)
+            .flatMap(({ seen }) => seen)
             .sort(compareSightings)
             .slice(0, 8),
           what,
@@ -102,6 +104,14 @@ export class RepeatedErrors {
       ];
     });
   }
+}
+
+function thrownOf(event: LogEvent, file: string): Sighting[] {
+  const thrown = thrownIn(event);
+  if (thrown === undefined) return [];
+  return [
+    makeSighting(file, lineIn(event, (event.rest?.lastIndexOf(thrown) ?? 0) + 1), event.timeMs, thrown),
+  ];
 }
 
 /** The words of an error that names a thing by a number; what stands before it is of this try alone, unless it alone names one. */

@@ -5,7 +5,8 @@ import type { DuplicateFact, SameBeforeFact, SequenceHoleFact } from './fact.ts'
 import { isIdName } from './field-role.ts';
 import { sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
-import type { Sequence } from './sequence.ts';
+import type { Hole, Sequence } from './sequence.ts';
+import { contrastsOf } from './sighting.ts';
 import type { ValueChain } from './value-chain.ts';
 
 /** So many ids must have come once before the first repeat. */
@@ -56,6 +57,12 @@ export function duplicatesOf(speaker: string, templateId: number, column: Column
       startMs: entries[0]?.againMs ?? startMs,
       endMs: Math.max(...entries.map(({ lastMs }) => lastMs)),
       sightings: entries[0]?.againMs === startMs ? ids.again.slice(0, 8) : sightingsOfIds(entries, 8),
+      contrasts: contrastsOf(
+        entries.map(({ seen }) => [
+          { seen, speaker },
+          { seen: seen?.again, speaker },
+        ]),
+      ),
       field: column.label,
       ids: entries.length * scale,
       extra: entries.reduce((sum, { count }) => sum + count - 1, 0) * scale,
@@ -128,7 +135,9 @@ export function sequenceHolesOf(
     if (first === undefined || last === undefined || episode.length < MIN_IDS) continue;
     let missing = 0;
     for (const hole of episode) missing += hole.to - hole.from + 1;
-    const sightings = episode.flatMap((hole) => (hole.after === undefined ? [] : [hole.after])).slice(0, 8);
+    const sightings = episode
+      .flatMap((hole) => (hole.after === undefined ? [] : { ...hole.after, note: lacking(hole) }))
+      .slice(0, 8);
     const shared = {
       startMs: Math.min(first.fromMs, first.toMs),
       endMs: last.toMs,
@@ -162,10 +171,20 @@ export function sameBeforeOf(
       startMs: isTimed ? chain.firstMs : untimedMs,
       endMs: isTimed ? chain.lastMs : untimedMs,
       sightings: chain.sightings.slice(0, 8),
+      contrasts: contrastsOf(
+        chain.pairs.map(([a, b]) => [
+          { seen: a, speaker },
+          { seen: b, speaker },
+        ]),
+      ),
       keyField: chain.keyField,
       beforeField: chain.beforeField,
       afterField: chain.afterField,
       clashes: chain.clashes,
     },
   ];
+}
+
+function lacking({ from, to }: Hole): string {
+  return `${from === to ? from : `${from} to ${to}`} missing before it`;
 }

@@ -1,5 +1,4 @@
-import type { Sighting } from './fact.ts';
-import type { Spot } from './sighting.ts';
+import type { Sighting, Spot } from './sighting.ts';
 import { sightingOf } from './sighting.ts';
 
 /** Consecutive values that were seen. */

@@ -1,6 +1,6 @@
 import { median } from '../statistics/quantile.ts';
 import { Excursions } from './excursions.ts';
-import type { Sighting } from './fact.ts';
+import type { Sighting } from './sighting.ts';
 import { compareSightings, type Spot, sightingOf } from './sighting.ts';
 import { isPlausibleTime } from './time-bins.ts';
 

@@ -2,7 +2,7 @@ import { median } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { SharedIdFact } from './fact.ts';
 import { isIdName } from './field-role.ts';
-import { pairIds } from './id-pairs.ts';
+import { contrastsBetween, pairIds } from './id-pairs.ts';
 
 /** So many ids were handled by one alone before. */
 const MIN_APART_BEFORE = 10;
@@ -68,6 +68,7 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
     startMs,
     endMs,
     sightings: pairs.matched.flatMap(({ a, b }) => (a.seen && b.seen ? [a.seen, b.seen] : [])).slice(0, 8),
+    contrasts: contrastsBetween(a, b, pairs.matched),
     apartMs: median(pairs.matched.map(({ a, b }) => Math.abs(a.firstMs - b.firstMs))),
     ids: pairs.matched.length * scale,
     total: smaller * scale,

@@ -1,5 +1,39 @@
 import type { LogEvent } from '../logs/event.ts';
-import type { Sighting } from './fact.ts';
+
+/** One line that was seen. `text` is a verbatim part of it, at most 800 characters. */
+export interface Sighting {
+  file: string;
+  line: number;
+  timeMs: number | undefined;
+  text: string;
+  /** Why it is quoted, where its words do not tell. */
+  note?: string;
+}
+
+/** A line with the speaker that wrote it. */
+export type Said = Sighting & { speaker: string };
+
+/** Two records that show a fact only side by side, as an id and its repetition do: the earlier first. */
+export type Contrast = readonly [Said, Said];
+
+/** A reader checks one or two, and believes the rest. */
+const MAX_CONTRASTS = 2;
+
+type Side = { seen: Sighting | undefined; speaker: string };
+
+/** The first few of some pairs of which both records were kept. */
+export function contrastsOf(pairs: readonly (readonly [Side, Side])[]): Contrast[] {
+  const contrasts: Contrast[] = [];
+  for (const [a, b] of pairs) {
+    if (a.seen === undefined || b.seen === undefined) continue;
+    contrasts.push([
+      { ...a.seen, speaker: a.speaker },
+      { ...b.seen, speaker: b.speaker },
+    ]);
+    if (contrasts.length === MAX_CONTRASTS) break;
+  }
+  return contrasts;
+}
 
 const MAX_TEXT = 800;
 /** A slice keeps the whole of a string alive; beyond this a copy is worth its time. */

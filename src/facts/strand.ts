@@ -1,7 +1,7 @@
 import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
-import type { Sighting } from './fact.ts';
+import type { Sighting } from './sighting.ts';
 import { makeSighting } from './sighting.ts';
 import { isPlausibleTime } from './time-bins.ts';
 

@@ -1,6 +1,6 @@
 import type { Value } from './column.ts';
-import type { Sighting } from './fact.ts';
 import type { Kind } from './kind.ts';
+import type { Sighting } from './sighting.ts';
 import { sightingOf } from './sighting.ts';
 import { valuesOf } from './values-of.ts';
 

@@ -1,8 +1,7 @@
 import type { Value } from './column.ts';
-import type { Sighting } from './fact.ts';
 import type { ChainColumns } from './find-chain.ts';
 import { hashOfId } from './id-set.ts';
-import type { Spot } from './sighting.ts';
+import type { Sighting, Spot } from './sighting.ts';
 import { compareSightings, makeSighting, sightingOf } from './sighting.ts';
 
 /** The last updates of one key. */
@@ -33,6 +32,8 @@ export class ValueChain {
   firstMs = Number.POSITIVE_INFINITY;
   lastMs = Number.NEGATIVE_INFINITY;
   sightings: Sighting[] = [];
+  /** Updates that followed each other and started from one value. */
+  pairs: [Sighting, Sighting][] = [];
   readonly #links = new Map<string | number, Link>();
 
   constructor(keyField: string, beforeField: string, afterField: string) {
@@ -57,7 +58,7 @@ export class ValueChain {
       return;
     }
     if (before === link.after) this.unbroken++;
-    else if (link.befores.includes(before)) this.#clash(link, event, file);
+    else if (link.befores.includes(before)) this.#clash(link, before, event, file);
     link.befores.push(before);
     if (link.befores.length > REMEMBERED) link.befores.shift();
     link.after = after;
@@ -86,6 +87,9 @@ export class ValueChain {
     this.sightings = [...this.sightings, ...other.sightings]
       .sort(compareSightings)
       .slice(0, 2 * MAX_SIGHTINGS);
+    this.pairs = [...this.pairs, ...other.pairs]
+      .sort(([a], [b]) => compareSightings(a, b))
+      .slice(0, MAX_SIGHTINGS);
   }
 
   #span(timeMs: number | undefined): void {
@@ -93,14 +97,16 @@ export class ValueChain {
     this.lastMs = Math.max(this.lastMs, timeMs ?? this.lastMs);
   }
 
-  #clash(link: Link, event: Spot, file: string): void {
+  #clash(link: Link, before: number, event: Spot, file: string): void {
     this.clashes++;
     this.#span(link.timeMs);
     this.#span(event.timeMs);
     if (this.sightings.length >= 2 * MAX_SIGHTINGS) return;
     const earlier = makeSighting(file, link.line, link.timeMs, link.raw);
     if (this.sightings.at(-1)?.line !== earlier.line) this.sightings.push(earlier);
-    this.sightings.push(sightingOf(file, event));
+    const later = sightingOf(file, event);
+    this.sightings.push(later);
+    if (link.befores.at(-1) === before) this.pairs.push([earlier, later]);
   }
 }
 

@@ -2,7 +2,7 @@ import { groupBy } from '../statistics/group-by.ts';
 import type { Fact, StaleVersionFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { isIdName, isSpreadName } from './field-role.ts';
-import { compareSightings } from './sighting.ts';
+import { compareSightings, contrastsOf } from './sighting.ts';
 import { RESOURCE } from './values-of.ts';
 import type { VersionSight } from './version-log.ts';
 import { type TracedSight, versionStream } from './version-streams.ts';
@@ -21,7 +21,8 @@ type Sight = VersionSight & { speaker: string };
 
 interface Judged {
   sight: TracedSight;
-  isOld: boolean;
+  /** A record that named a newer version well before. */
+  newer: Sight | undefined;
 }
 
 /**
@@ -61,7 +62,7 @@ const DOUBT = 50;
 const UNNAMED = 0.7;
 
 function fitOf(all: readonly Judged[]): number {
-  return all.filter(({ isOld }) => !isOld).length / (all.length + DOUBT);
+  return all.filter(({ newer }) => !newer).length / (all.length + DOUBT);
 }
 
 /** The records of each thing that is named in several versions, in order of time. */
@@ -84,14 +85,14 @@ function changingThings(field: string, collectors: readonly FactCollector[]): Si
 /** Which records of one thing hold an older version than one that was seen well before. */
 function judge(own: readonly Sight[]): Judged[] {
   const origins = new Map(own.toReversed().map((sight) => [sight.version, sight]));
-  let newest = Number.NEGATIVE_INFINITY;
+  let newest: Sight | undefined;
   let settled = 0;
   return own.map((sight) => {
     for (; (own[settled]?.timeMs ?? Number.POSITIVE_INFINITY) <= sight.timeMs - OLD_MS; settled++)
-      newest = Math.max(newest, own[settled]?.version ?? newest);
+      if (newest === undefined || (own[settled]?.version ?? 0) > newest.version) newest = own[settled];
     return {
       sight: { ...sight, origin: origins.get(sight.version) ?? sight },
-      isOld: sight.version < newest,
+      newer: newest && sight.version < newest.version ? newest : undefined,
     };
   });
 }
@@ -99,14 +100,14 @@ function judge(own: readonly Sight[]): Judged[] {
 /** Records of a kind that hold the latest version of things, and for a time older ones. */
 function staleOf(field: string, judged: readonly Judged[]): StaleVersionFact | undefined {
   const from = judged.findIndex(
-    ({ isOld }, i) => isOld && judged.slice(i, i + MIN_FRESH).filter((one) => one.isOld).length > 1,
+    ({ newer }, i) => newer && judged.slice(i, i + MIN_FRESH).filter((one) => one.newer).length > 1,
   );
-  const to = judged.findLastIndex(({ isOld }) => isOld);
+  const to = judged.findLastIndex(({ newer }) => newer);
   const first = judged[from]?.sight;
   const last = judged[to]?.sight;
   if (first === undefined || last === undefined || from < MIN_FRESH) return undefined;
-  const old = judged.slice(from, to + 1).filter(({ isOld }) => isOld);
-  const before = judged.slice(0, from).filter(({ isOld }) => isOld);
+  const old = judged.slice(from, to + 1).filter(({ newer }) => newer);
+  const before = judged.slice(0, from).filter(({ newer }) => newer);
   if (old.length < MIN_STALE || old.length < (to + 1 - from) * MIN_SHARE || before.length > from * CALM)
     return undefined;
   return {
@@ -116,6 +117,7 @@ function staleOf(field: string, judged: readonly Judged[]): StaleVersionFact | u
     startMs: first.timeMs,
     endMs: last.timeMs,
     sightings: old.slice(0, 8).map(({ sight }) => sight.seen),
+    contrasts: contrastsOf(old.flatMap(({ sight, newer }) => (newer ? [[newer, sight] as const] : []))),
     field,
     stale: old.length,
     among: to + 1 - from,

@@ -1,8 +1,8 @@
 import type { LogEvent } from '../logs/event.ts';
 import { memberOf } from '../logs/glimpsed-event.ts';
-import type { Sighting } from './fact.ts';
 import { isIdName, isSpreadName, roleOfField } from './field-role.ts';
 import { hashOfId } from './id-set.ts';
+import type { Sighting } from './sighting.ts';
 import { sightingOf } from './sighting.ts';
 import { RESOURCE, valuesOf } from './values-of.ts';
 

@@ -1,5 +1,6 @@
 import { median } from '../statistics/quantile.ts';
 import type { OutOfOrderFact, SameBeforeFact } from './fact.ts';
+import { contrastsOf } from './sighting.ts';
 import type { VersionSight } from './version-log.ts';
 
 /** A version that a speaker names, and the record of any speaker that named it first. */
@@ -89,6 +90,7 @@ function baseOf(pairs: readonly Pair[]) {
       startMs,
       endMs: sights.at(-1)?.timeMs ?? startMs,
       sightings: sights.slice(0, 8).map(({ seen }) => seen),
+      contrasts: contrastsOf(pairs),
     },
   ];
 }

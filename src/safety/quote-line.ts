@@ -19,12 +19,13 @@ export function quoteLine(line: string, maxChars: number = MAX_QUOTE_CHARS): str
  * The part of a line that proves a claim: like {@link quoteLine}, and verbatim. Where cleaning would change the line
  * (colour codes, control characters), the wordiest stretch that needs none is quoted. A JSON record too long to quote
  * whole is quoted from its message on: time and level, which come before it, are told apart from the text.
+ * @param words what the quotation is for: where it would end before them, it begins later.
  */
-export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS): string {
+export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS, words = ''): string {
   const near = line.length > maxChars * 4 ? line.slice(0, maxChars * 4) : line;
   if (cleanText(near) === near && !near.includes('\n')) {
     const safe = maskSecrets(near).trimEnd();
-    return cutText(safe.slice(telling(safe, maxChars)), maxChars);
+    return cutText(safe.slice(reaching(safe, words, telling(safe, maxChars), maxChars)), maxChars);
   }
   let best = '';
   for (const part of near.split(/[\u0000-\u0008\n-\u001f\u007f-\u009f](?:\[[0-9;?]*[@-~])?/)) {
@@ -46,6 +47,19 @@ function telling(line: string, maxChars: number): number {
   if (line.length - message >= maxChars) return message;
   const member = line.indexOf(',"', line.length - maxChars - 1);
   return member < 0 || member > message ? message : member + 1;
+}
+
+/** What follows some words often completes them: `failed for user` whom. */
+const AFTER_WORDS = 40;
+
+/** Where a quotation must begin to hold some words, between two words if it can; `start` where it holds them from there. */
+function reaching(line: string, words: string, start: number, maxChars: number): number {
+  const at = words === '' ? -1 : line.indexOf(words, start);
+  const end = at + words.length;
+  if (at < 0 || end < start + maxChars || line.length <= start + maxChars) return start;
+  const from = Math.min(line.length, end + AFTER_WORDS) - maxChars;
+  const gap = line.slice(from, at).search(/[ ,]\S/);
+  return gap < 0 ? at : from + gap + 1;
 }
 
 /** Cuts text to `maxChars` at the most, whole characters, the cut marked with `…`. */

@@ -257,6 +257,7 @@ export class LogScan {
       quoted: event.own && quotedOf(event, match.lineOffset),
       head: inside === undefined ? undefined : cut(own.raw),
       attrs: match.attrs,
+      wordsEnd: match.end,
       level: event.level,
       templateId: kind.template.id,
       placedMs: this.#clockMs,

@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/fact.ts';
+import type { Sighting } from '../facts/sighting.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { cut } from './sighting-log.ts';
 

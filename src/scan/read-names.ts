@@ -1,3 +1,4 @@
+import { thrownIn } from '../facts/thrown-in.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { type IdentityHints, readIdentityHints } from '../nodes/identity-hints.ts';
 import { MAX_SIGNAL_TEXT } from './sighting-log.ts';
@@ -6,14 +7,15 @@ const BANNER_LINES = 20;
 
 /**
  * Reads a record for names of nodes; returns whether its first line names anything new. The further lines are read where
- * it tells of no trouble: a banner with the addresses of its process, no stack trace.
+ * it tells of no trouble: a banner with the addresses of its process. Of a stack trace only the line of its error is.
  */
 export function readNames(hints: IdentityHints, event: LogEvent): boolean {
   const { raw, rest } = event.own ?? event;
   const { level, timeMs } = event;
   const tellsNew = readIdentityHints(hints, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
-  if (rest !== undefined && (level === undefined || level === 'info'))
-    for (const line of rest.slice(0, BANNER_LINES))
-      if (line.length <= MAX_SIGNAL_TEXT) readIdentityHints(hints, line, timeMs);
+  const further =
+    level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [thrownIn({ rest })];
+  for (const line of further ?? [])
+    if (line !== undefined && line.length <= MAX_SIGNAL_TEXT) readIdentityHints(hints, line, timeMs);
   return tellsNew;
 }

@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/fact.ts';
+import type { Sighting } from '../facts/sighting.ts';
 import type { Level } from '../logs/event.ts';
 import type { SignalAttrs } from '../signals/signal.ts';
 import type { WordsBefore } from './words-before.ts';
@@ -11,6 +11,8 @@ export interface SignalSighting extends Sighting {
   signal: string;
   speaker: string;
   attrs: SignalAttrs;
+  /** About where in `text` the words end that state the signal: records of one kind differ by their values. */
+  wordsEnd?: number;
   level: Level | undefined;
   templateId: number;
   /** Time of the record or, where it bears none, of the last one before it that does. */

@@ -1,5 +1,5 @@
-import type { Sighting } from '../facts/fact.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
+import type { Sighting } from '../facts/sighting.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';

@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/fact.ts';
+import type { Sighting } from '../facts/sighting.ts';
 import { sightingOf } from '../facts/sighting.ts';
 import { thrownIn } from '../facts/thrown-in.ts';
 import type { LogEvent } from '../logs/event.ts';

@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/fact.ts';
+import type { Sighting } from '../facts/sighting.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { unhandledIn } from '../logs/formats/crash.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';

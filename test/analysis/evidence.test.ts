@@ -17,7 +17,7 @@ describe('the lines that are shown first', () => {
       node,
       weight: 4,
     }));
-    return chooseProofs([witness, ...own]).map(({ line }) => line);
+    return chooseProofs({ proofs: [witness, ...own] }).map(({ line }) => line);
   }
 
   it('hold another witness rather than a third line of a kind', () => {
@@ -28,12 +28,13 @@ describe('the lines that are shown first', () => {
     expect(order(['no leader', 'election'], 1)).toEqual([1, 9, 2]);
   });
 
-  it('hold something else of one moment rather than the same words again', () => {
-    expect(order(['no leader', 'no leader', 'election'], 1)).toEqual([1, 9, 3, 2]);
+  it('hold the same words of one moment once, and of two moments twice', () => {
+    expect(order(['no leader', 'no leader', 'election'], 1)).toEqual([1, 9, 3]);
+    expect(order(['no leader', 'no leader'], 1000)).toEqual([1, 2, 9]);
   });
 
-  it('go by weight where each says something new', () => {
-    expect(order(['no leader', 'election', 'no quorum'], 1000)).toEqual([1, 2, 3, 9]);
+  it('go by weight, and hear another node before the third line of one', () => {
+    expect(order(['no leader', 'election', 'no quorum'], 1000)).toEqual([1, 2, 9, 3]);
   });
 });
 

@@ -1,10 +1,10 @@
 import { longestDurationMs } from '../../diagnosis/absences/told-duration.ts';
 import { type Observation, placeOf, placesOf } from '../../diagnosis/case.ts';
 import { VAGUE } from '../../diagnosis/guesses/spells.ts';
-import type { Sighting } from '../../facts/fact.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { Kind } from '../../facts/kind.ts';
 import type { Row } from '../../facts/pending-record.ts';
+import type { Sighting } from '../../facts/sighting.ts';
 import { sightingOf } from '../../facts/sighting.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';

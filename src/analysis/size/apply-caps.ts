@@ -124,7 +124,10 @@ function cutFinding(finding: Finding, kept: ReadonlySet<string>, caps: SizeCaps,
     summary: quoteLine(finding.summary, caps.prose),
     culprits: cuts.head('names of culprits', finding.culprits, Math.max(4, caps.nodes)),
     nodes: cuts.head('names of affected nodes', finding.nodes, Math.max(6, caps.nodes)),
-    evidence: evidence.map((line) => ({ ...line, text: quoteEvidence(line.text, caps.quote) })),
+    evidence: evidence.map(({ words, ...line }) => ({
+      ...line,
+      text: quoteEvidence(line.text, caps.quote, words),
+    })),
   };
   if (finding.occurrences) {
     // The last tells whether it goes on.

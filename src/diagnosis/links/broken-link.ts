@@ -48,7 +48,13 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     // That a link was there before tells less than the loss; that it carried something meanwhile tells more.
     proofs: [
       ...partition.proofs,
-      ...shown.slice(0, 3).map((one) => proofOf(one, one.timeMs < startMs ? 2.8 : 3.5)),
+      ...shown
+        .slice(0, 3)
+        .map((one, i) =>
+          one.timeMs < startMs
+            ? { ...proofOf(one, i === 0 ? 2.8 : 1), note: 'a link from before that held' }
+            : proofOf(one, 3.5),
+        ),
     ],
   };
 }

@@ -1,4 +1,4 @@
-import type { Sighting } from '../../facts/fact.ts';
+import type { Sighting } from '../../facts/sighting.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import {

@@ -1,4 +1,4 @@
-import type { Sighting } from '../../facts/fact.ts';
+import type { Sighting } from '../../facts/sighting.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { CRASH_REPORT, FIRST_LINES } from '../../scan/unworded-sighting.ts';
 import { isReported, observationsOf } from '../case.ts';

@@ -20,7 +20,7 @@ export function afterRestart(model: ClusterModel, fault: Hypothesis): Hypothesis
   if (fault.pattern === 'network-partition') return unreachedSinceRestart(model, fault);
   if (NO_MATTER.has(fault.pattern) || fault.background) return fault;
   const start = fault.culprits
-    .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => all[i - 1]?.ending === 'orderly'))
+    .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => stoppedBefore(all[i - 1], fault)))
     .find(({ startMs }) => startMs <= fault.startMs + BANNER_MS && startMs >= fault.startMs - SOON_MS);
   if (start?.startBy === undefined) return fault;
   return {
@@ -28,6 +28,20 @@ export function afterRestart(model: ClusterModel, fault: Hypothesis): Hypothesis
     summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it (a release, a setting, a secret).`,
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
   };
+}
+
+/** Whether a life was ended in order, and before its node told of the fault: else the restart came of that, not that of it. */
+function stoppedBefore(life: Life | undefined, { proofs, startMs }: Hypothesis): boolean {
+  if (life?.ending !== 'orderly') return false;
+  const { node, endBy } = life;
+  return !proofs.some(
+    (proof) =>
+      proof.node === node &&
+      proof.note === undefined &&
+      proof.timeMs === startMs &&
+      proof.file === endBy?.file &&
+      startMs < endBy.timeMs,
+  );
 }
 
 /** A node that seems cut off from its restart on may only be sought at the wrong place: logs seldom tell a new address. */

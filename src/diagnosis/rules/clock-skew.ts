@@ -4,6 +4,7 @@ import { toldMs } from '../absences/told-duration.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf, type WrongClock } from '../case.ts';
 import { toldSteps } from '../clocks/told-steps.ts';
 import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
+import { notedContrasts } from '../noted-contrasts.ts';
 import { duration } from '../wording.ts';
 
 const AT_LEAST_MS = 1_000;
@@ -147,6 +148,7 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
     title: `the clock of ${node.name} was off by about ${duration(offMs)}`,
     summary: `${kinds.has('time-backwards') ? `Times in its log jump ${leapt ? 'ahead' : 'back'} by ${duration(offMs)}` : `Its times differ from the others' by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,
     proofs,
+    contrasts: distinct([backwards ?? [], forwards ?? []].flat(), facts).flatMap(notedContrasts),
     support: proofs.length,
     strength: Math.min(0.96, 0.75 + 0.08 * kinds.size + (Math.abs(worstMs) > 10_000 ? 0.08 : 0)),
   };

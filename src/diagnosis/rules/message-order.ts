@@ -118,8 +118,10 @@ function losses(model: ClusterModel): Hypothesis[] {
     const strength =
       Math.min(0.65, 0.4 + 0.01 * fact.missing) - (isOfPlannedStop(model, fact) || isMoment ? 0.25 : 0);
     const sender = model.input.nodes.filter(({ name }) => fact.ofSender && name === fact.sent.speaker);
+    const base = factBase(fact, strength);
     found.push({
-      ...factBase(fact, strength),
+      ...base,
+      proofs: base.proofs.map((proof) => ({ ...proof, note: `never came to ${fact.node.name}` })),
       pattern: 'message-loss',
       culprits: sender.length > 0 ? sender : [fact.node],
       nodes: distinct([fact.node], sender),

@@ -3,6 +3,7 @@ import { cutOffWords } from '../absences/absences.ts';
 import { goneSilent, isGoneSince } from '../absences/gone-silent.ts';
 import { refusalsOfLiving } from '../absences/refusals-of-living.ts';
 import { isKeptOnlyAfter, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
@@ -15,6 +16,7 @@ import { forebodings } from '../links/forebodings.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
 import { outcastOf } from '../links/outcast.ts';
 import { partitionStrength } from '../links/partition-strength.ts';
+import { proofsOfLoss } from '../links/proofs-of-loss.ts';
 import type { Edge, Outage } from '../links/reachability.ts';
 import { recoveriesOf, returnsTold } from '../links/recoveries.ts';
 import { sidesOf } from '../links/sides.ts';
@@ -182,8 +184,8 @@ function partitionOf(
     ...tellLoss(model.input, { edges, cut, startMs, endMs: backMs, isPair: pair, isRepeated: flapping }),
     ...(flapping && { title: `${listNames(cut)} left and came back ${returns} times` }),
     proofs: [
-      ...named.slice(0, 2).map((seen) => proofOf(seen, 5)),
-      ...firstPerPair(edges).map((edge) => proofOf(edge.seen, 3)),
+      ...named.slice(0, 2).map((seen, i) => proofOf(seen, i === 0 ? 5 : 3)),
+      ...proofsOfLoss(edges, cut),
       ...early.slice(0, 2).map((seen) => proofOf(seen, 3.5)),
       ...own
         .filter((seen) => TELLING.includes(seen.signal))
@@ -233,14 +235,6 @@ function onsetOf(edges: readonly Edge[]): number {
   return onsetMs;
 }
 
-function firstPerPair(edges: readonly Edge[]): Edge[] {
-  const seen = new Set<string>();
-  return edges.filter((edge) => {
-    const key = `${edge.observer.name} ${edge.subject.name}`;
-    return seen.has(key) ? false : seen.add(key) !== undefined;
-  });
-}
-
 const FAILED_STARTS = 3;
 
 function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesis {
@@ -270,7 +264,8 @@ function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesi
     lacksLastWords,
     proofs: [
       ...failed.slice(0, 2).map((seen) => proofOf(seen, 4)),
-      ...[...refused, ...about].slice(0, 6).map((edge) => proofOf(edge.seen, 3)),
+      ...firstOfEach([...refused, ...about].map(({ seen }) => seen)).map((seen) => proofOf(seen, 3)),
+      ...about.slice(-1).map(({ seen }) => proofOf(seen, 2.5)),
     ],
     support: about.length,
     strength: Math.min(

@@ -13,6 +13,7 @@ import {
   testimonies,
 } from '../absences/witnesses-of-death.ts';
 import { isTimeless, type Observation, observationsBy, observationsOf, placeOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
 import { GAP_MS } from '../lives/first-lines-again.ts';
 import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
@@ -135,7 +136,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     ...proofOfEnd(life, isFatal ? 6 : 3),
     ...recovery.slice(0, 2).map((seen) => proofOf(seen, 4)),
     ...(death.sign ? [{ ...proofOf(death.sign, 3.5), note: 'first sign of its end' }] : []),
-    ...missed.slice(0, 6).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
+    ...firstOfEach(missed).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
   ];
   const refused = missed.filter(({ signal }) => CLOSED.includes(signal)).length;

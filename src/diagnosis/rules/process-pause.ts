@@ -212,7 +212,7 @@ function proofsOf(model: ClusterModel, absence: Absence) {
   const { node, silence, waking } = absence;
   return [
     ...proofsOfSilence(silence ?? {}, node, 5),
-    ...lastWords(waking, node),
+    ...lastWords(absence),
     ...waking.slice(0, 3).map((seen) => proofOf(seen, 4)),
     ...missing(model, absence)
       .slice(0, 4)
@@ -220,7 +220,8 @@ function proofsOf(model: ClusterModel, absence: Absence) {
   ];
 }
 
-/** The record before the waking ones: the last before the silence. */
-function lastWords(waking: readonly Observation[], node: Node): Proof[] {
-  return proofsOfSilence({ before: waking.find((seen) => seen.previous)?.previous }, node, 5);
+/** The record before the waking ones is the last before the silence, unless it was written on waking too. */
+function lastWords({ node, waking, silence, fromMs }: Absence): Proof[] {
+  const before = waking.find(({ previous }) => (previous?.timeMs ?? Infinity) <= fromMs)?.previous;
+  return silence ? [] : proofsOfSilence({ before }, node, 5);
 }

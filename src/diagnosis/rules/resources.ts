@@ -1,5 +1,6 @@
 import type { GrowthFact } from '../../facts/fact.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
+import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
@@ -156,16 +157,11 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
     .filter((fact) => MEMORY_FIELD.test(fact.field) && fact.to > fact.from * 1.5 && fact.monotone > 0.75)
     .filter((fact) => !isTrifle(fact))
     .map((fact) => ({
+      ...factBase(fact, Math.min(0.94, riseOf(model, fact) + 0.2 * (fact.monotone - 0.75))),
       pattern: 'memory-leak',
-      culprits: [fact.node],
-      nodes: [fact.node],
-      startMs: fact.startMs,
       ...endOfGrowth(model, fact),
       title: `memory of ${fact.node.name} grows without end`,
       summary: `${fact.field} rose from ${amount(fact, fact.from)} to ${amount(fact, fact.to)} (${amount(fact, Math.round(fact.perMinute))} a minute).`,
-      proofs: fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
-      support: fact.sightings.length,
-      strength: Math.min(0.94, riseOf(model, fact) + 0.2 * (fact.monotone - 0.75)),
     }));
 }
 

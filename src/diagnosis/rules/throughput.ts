@@ -60,7 +60,17 @@ function backlog({ input, isExcused }: ClusterModel, pile: Growth): Hypothesis[]
           ? `work piled up while ${listNames(culprits)} did less`
           : `work piles up, as ${pile.node.name} tells`,
       summary: `${riseOf(pile)} ${slowed.length > 0 ? `Meanwhile ${listNames(slowed)} logged much less work than before.` : 'No log here shows less work done: more may come than can be done, or the log of the consumer is missing.'}`,
-      proofs: [...base.proofs, ...own.flatMap((fact) => factBase(fact, 0).proofs.slice(0, 1))],
+      proofs: [
+        ...base.proofs,
+        ...own.flatMap((fact) =>
+          factBase(fact, 0)
+            .proofs.slice(0, 1)
+            .map((proof) => ({
+              ...proof,
+              note: fact.kind === 'latency-shift' ? 'slow meanwhile' : 'its usual work, before that stalled',
+            })),
+        ),
+      ],
       structural: true,
     },
   ];

@@ -25,12 +25,20 @@ export function doneBetween({ attempts }: WorkerPool, fromMs: number, toMs: numb
   );
 }
 
+const LAST_WORD: Record<Attempt['outcome'], string> = {
+  done: 'is done with',
+  failed: 'fails at',
+  open: 'its last word of',
+  other: 'its last word of',
+};
+
 /** The first and the last record of each of the first attempts. */
 export function proofsOfAttempts(input: Case, attempts: readonly Attempt[]): Proof[] {
   return attempts.slice(0, 4).flatMap((attempt) =>
     workersOf(input, [attempt]).flatMap((node) =>
-      [...new Set<Mention>([attempt.taken, attempt.last])].map(({ record }) => ({
+      [...new Set<Mention>([attempt.taken, attempt.last])].map(({ record }, i) => ({
         ...sightingOf(record.file, record.event),
+        note: `${i === 0 ? 'takes' : LAST_WORD[attempt.outcome]} the task`,
         node,
         weight: 4,
       })),

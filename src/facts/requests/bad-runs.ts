@@ -1,5 +1,5 @@
 import type { Failure, ServedRequest } from '../../logs/requests/served-request.ts';
-import type { Sighting } from '../fact.ts';
+import type { Sighting } from '../sighting.ts';
 import { type Spot, sightingOf } from '../sighting.ts';
 
 /** A stretch of requests of which many were bad, from its first bad one to its last. */
