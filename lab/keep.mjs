@@ -15,7 +15,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -60,7 +60,7 @@ function removePaths(path) {
   const stats = statSync(path);
   if (!stats.isFile()) return;
   const text = readFileSync(path, 'latin1')
-    .replaceAll(ROOT, '/opt/')
+    .replaceAll(resolve(ROOT), '/opt')
     .replaceAll(join(tmpdir(), 'lab'), '/opt/lab')
     .replaceAll(`${homedir()}/.`, '/opt/.');
   writeFileSync(path, text, 'latin1');

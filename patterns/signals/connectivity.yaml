@@ -1202,6 +1202,7 @@
       - 'connection may have been closed'
       - 'while reading from stream'
       - 'disconnect with etcd'
+      - 'closed by {far end|the far end|other end|the other end}'
     etcd:
       - '(EOF)'
       - '"error":"EOF"'
@@ -1308,6 +1309,7 @@
       - '10:00:05 coord: peer disconnected, socket closed by remote'
       - 'kind: ConnectionReset, message: "gone"'
       - '[2026-11-22 10:00:42.666215 +0000] E [rpcsvc.c:1561:rpcsvc_submit_generic] 0-rpc-service: failed to submit message (XID: 0x3aa, Program: GlusterFS 4.x v1, ProgVers: 400, Proc: 27) to rpc-transport (tcp.vol-server)'
+      - 'STREAM web1 [send to parent1:19999]: connection closed by far end.'
     silent:
       - 'Connection[id=1, endpoint=[10.0.0.9]:54409, alive=false, connectionType=JVM] closed. Reason: Connection closed by the other side'
       - 'controlbuf.go:508] transport: loopyWriter.run returning. connection error: desc = "transport is closing"'

@@ -580,6 +580,11 @@
     pm2:
       - 'PM2 log: Stopping app:'
       - 'PM2 successfully stopped'
+    ros:
+      - 'signal_shutdown [signal-<n>]'
+      - 'signal_shutdown [external shutdown request'
+    jupyterhub:
+      - '[ConfigProxy] warn: Terminated'
   unless:
     - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
@@ -1556,6 +1561,8 @@
     locust:
       - 'worker ... running a different version'
       - 'An old (pre 2.0) worker tried to connect'
+    ros:
+      - '{topic|message} types do not match'
   unless:
     - 'tls'
     - 'ssl'
@@ -1566,6 +1573,7 @@
       - 'java.lang.IllegalStateException: Received message from unsupported version: [2.0.0] minimal compatible version is: [5.6.0]'
       - 'C | membership: cluster cannot be downgraded (current version: 3.0.17 is lower than determined cluster version: 3.2).'
       - '# Can''t handle RDB format version 12'
+      - 'remote error reported: topic types do not match: [std_msgs/Float32MultiArray] vs. [std_msgs/Float64MultiArray]'
     silent:
       - 'tls: client offered only unsupported versions: [301]'
       - 'server version 3.5.9, cluster version 3.5'

@@ -681,6 +681,7 @@
       - '{duplicate|conflicting} {node|server|broker} {id|name|uuid}'
       - '{node|server|broker} {id|name|uuid} {conflict|conflicts|is already in use|already in use}'
       - 'another node with the same {id|name}'
+      - '{node|server|member|instance|worker} registered with {same|the same} {name|id}'
     consul:
       - 'aliases existing node'
       - 'Conflicting address for'
@@ -710,6 +711,7 @@
       - 'Failed to join 10.0.0.1: Member ''app2'' has conflicting node ID ''e7980190-7663-456c-6fe5-d08e552da606'' with this agent''s ID'
       - 'A slave with the same server_uuid/server_id as this slave has connected to the master'
       - '[ERR] 10.0.0.3:50592 - rid:14 - Remote server has a duplicate name: "nats-b"'
+      - 'shutdown request: [/planner] Reason: new node registered with same name'
     silent:
       - 'Aborted connection 11 to db (A slave with the same server_uuid/server_id is already connected)'
       - 'Node ID of this node: d9147f91f2111f0d'

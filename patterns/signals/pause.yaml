@@ -93,6 +93,7 @@
       - 'thread was delayed'
       - 'scheduling was delayed'
       - 'was delayed by <ms>'
+      - 'woke up <ms> later than'
     java:
       - 'Detected pause in JVM or host machine'
       - 'Thread starvation or clock leap detected'
@@ -155,6 +156,7 @@
       - '[WARN ][o.e.t.ThreadPool] [node-1] timer thread slept for [12.6s/12612ms] on absolute clock which is above the warn threshold of [5000ms]'
       - '[WARN] [tso.go:289] ["clock offset"] [jet-lag=3.1s] [prev-physical=2026/11/22 10:00:53.427 +00:00] [now=2026/11/22 10:00:56.527 +00:00]'
       - '[ WARN] [c.h.i.c.i.ClusterHeartbeatManager]: Resetting heartbeat timestamps because of huge system clock jump! Clock-Jump: 41230 ms, Heartbeat-Timeout: 60000 ms'
+      - 'heartbeat clock: woke up 89540410 microseconds later than expected'
     silent:
       - 'INFO org.apache.hadoop.util.JvmPauseMonitor: Starting JVM pause monitor'
       - 'the player paused the film'

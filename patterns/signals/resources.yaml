@@ -193,6 +193,8 @@
       - 'The transaction log for database <any> is full'
     oracle:
       - 'ORA-00257'
+    nfs:
+      - '{NFS3ERR_NOSPC|NFS4ERR_NOSPC|NFS3ERR_DQUOT|NFS4ERR_DQUOT}'
   unless:
     - 'operating system error number {5|30}'
     - 'disk resource limit alarm cleared'
@@ -292,6 +294,8 @@
       - '输入/输出错误'
       - '入力/出力エラーです'
       - '입력/출력 오류'
+    nfs:
+      - '{NFS3ERR_IO|NFS4ERR_IO|NFS3ERR_ROFS|NFS4ERR_ROFS}'
   unless:
     # Sockets, terminals, lookups and file systems in user space fail with the same number.
     - '{socket|readv on|getaddrinfo|tty|pty|fuse|ssl|tls}'
@@ -400,6 +404,8 @@
     linux:
       - 'hostbyte=DID_TRANSPORT_DISRUPTED'
       - 'hostbyte=DID_NO_CONNECT'
+    nfs:
+      - '{NFS3ERR_IO|NFS4ERR_IO|NFS3ERR_ROFS|NFS4ERR_ROFS}'
   unless:
     - 'fuse'
     - 'Opts: ...errors=remount-ro'
@@ -411,6 +417,7 @@
       - 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
       - 'kernel: EXT4-fs (sda1): Remounting filesystem read-only'
       - 'open /var/lib/db/wal: read-only file system'
+      - 'NFS: CREATE of /a.tif failed with NFS3ERR_IO(-5)'
     silent:
       - '[fuse-bridge.c:1304:fuse_truncate_cbk] 0-glusterfs-fuse: 2902: TRUNCATE() /f29 => -1 (Input/output error)'
       - 'kernel: EXT4-fs (sda1): re-mounted. Opts: discard,errors=remount-ro'

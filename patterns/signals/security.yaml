@@ -103,6 +103,8 @@
       - '{rejected|refused}: unknown {device|key|identity|fingerprint}'
       - ': 401; response'
       - 'due to error 401'
+      - '{api key|access key|api token} <any> {is not allowed|is not valid|is invalid|is unknown|is not enabled}'
+      - '{server|peer|remote|broker} denied access'
     vault:
       - 'invalid role or secret ID'
     etcd:
@@ -242,6 +244,7 @@
       - 'Refused(''POST 10.0.0.3:7402 /charge -> 401 {"error": "key expired"}'')'
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
       - 'Retrying POST request to http://db2:5984/reports in 0.0 seconds due to error 401'
+      - 'API key ''k1'' is not allowed. Forbidding access.'
     silent:
       - 'check_login failed: SSLError: HTTPSConnectionPool(host=''db1'', port=8200): (Caused by SSLError(SSLZeroReturnError(6, ''TLS/SSL connection has been closed (EOF)'')))'
       - 'check_login failed after 0.1 s: VaultDown: Vault is sealed'

@@ -24,9 +24,11 @@ export function chooseProofs({ proofs, contrasts = [] }: Pick<Hypothesis, 'proof
   const chosen = eachOnce(paired.map((said) => ({ ...said, weight: 0 })));
   const single = proofs
     .toSorted((a, b) => b.weight - a.weight)
+    .slice(0, MAX_PROOFS * 4)
+    .map((proof, _, all) => withError(proof, all))
     .map(({ node, ...proof }) => ({ ...proof, speaker: node.name }));
   // One more of their kind says nothing without its counterpart.
-  let left = eachOnce([...chosen, ...single.slice(0, MAX_PROOFS * 4)]).filter(
+  let left = eachOnce([...chosen, ...single]).filter(
     ({ shape }) => !chosen.some((other) => other.shape === shape),
   );
   while (left.length > 0 && chosen.length < MAX_PROOFS) {
@@ -35,6 +37,15 @@ export function chooseProofs({ proofs, contrasts = [] }: Pick<Hypothesis, 'proof
     left = left.filter((other) => other !== best && !(other.text === best.text && areTogether(other, best)));
   }
   return chosen;
+}
+
+/** A later line of a record is quoted with the first: it stands for both. */
+function withError(proof: Proof, all: readonly Proof[]): Proof {
+  if (proof.note !== undefined) return proof;
+  const inner = all.find(
+    ({ file, timeMs, head }) => head === proof.text && file === proof.file && timeMs === proof.timeMs,
+  );
+  return inner ? { ...inner, weight: proof.weight } : proof;
 }
 
 type Shaped = Quote & { shape: number };

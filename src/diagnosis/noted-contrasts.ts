@@ -12,6 +12,7 @@ const NOTES: Partial<Record<Fact['kind'], readonly [string, string]>> = {
   'clock-offset': ['by one clock', 'by another clock, same id as'],
   'time-backwards': ['last before the step', 'its clock stepped back after'],
   'time-forwards': ['last before the step', 'its clock stepped ahead after'],
+  'no-progress': ['as it got stuck', 'no further than'],
   growth: ['as it began to grow', 'grown since'],
 };
 

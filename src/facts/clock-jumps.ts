@@ -1,6 +1,5 @@
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';
-import type { Contrast } from './sighting.ts';
-import { contrastsOf } from './sighting.ts';
+import { firstAndLast } from './sighting.ts';
 import type { ClockJump, Gap, Strand } from './strand.ts';
 
 /** Steps of a speaker's clock, and the gaps that are no silence but the clock's other step. */
@@ -26,7 +25,7 @@ export function clockStepsOf(speaker: string, strands: readonly Strand[]): Clock
         endMs: jump.after.timeMs ?? 0,
         jumpMs: jump.jumpMs,
         sightings: [jump.before, jump.after],
-        contrasts: across(jump, speaker),
+        contrasts: firstAndLast([jump.before, jump.after], speaker),
       });
       const gap = counterpart(jump, strand.gaps, forward);
       if (gap?.before === undefined || gap.after === undefined) continue;
@@ -38,7 +37,7 @@ export function clockStepsOf(speaker: string, strands: readonly Strand[]): Clock
         endMs: gap.toMs,
         jumpMs: gap.toMs - gap.fromMs,
         sightings: [gap.before, gap.after],
-        contrasts: across(gap, speaker),
+        contrasts: firstAndLast([gap.before, gap.after], speaker),
       });
     }
   }
@@ -63,14 +62,4 @@ function counterpart(jump: ClockJump, gaps: readonly Gap[], taken: ReadonlySet<G
     }
   }
   return best;
-}
-
-/** The records on either side of a step. */
-function across({ before, after }: Pick<Gap, 'before' | 'after'>, speaker: string): Contrast[] {
-  return contrastsOf([
-    [
-      { seen: before, speaker },
-      { seen: after, speaker },
-    ],
-  ]);
 }

@@ -3,7 +3,7 @@ import type { Column } from './column.ts';
 import type { GrowthFact } from './fact.ts';
 import { isStockName } from './field-role.ts';
 import type { SeriesBin } from './series.ts';
-import { contrastsOf } from './sighting.ts';
+import { firstAndLast } from './sighting.ts';
 
 const MIN_STEPS = 6;
 const MIN_DURATION_MS = 10_000;
@@ -44,12 +44,7 @@ export function growthOf(speaker: string, templateId: number, column: Column): G
         field: column.label,
         inBytes: column.unit === 'B',
         sightings,
-        contrasts: contrastsOf([
-          [
-            { seen: sightings[0], speaker },
-            { seen: sightings.slice(1).at(-1), speaker },
-          ],
-        ]),
+        contrasts: firstAndLast(sightings, speaker),
         ...fact,
       });
     }

@@ -2,6 +2,7 @@ import type { Column } from './column.ts';
 import type { NoProgressFact } from './fact.ts';
 import { isIdName, isProgressName } from './field-role.ts';
 import type { SeriesBin } from './series.ts';
+import { firstAndLast } from './sighting.ts';
 
 const MIN_STEPS = 6;
 const MIN_GROWTH = 6;
@@ -32,7 +33,14 @@ export function noProgressOf(
       const fact = longestStandstill(bins, others, mayCountTries && isProgressName(stuck.name));
       if (fact === undefined || (best !== undefined && best.grownBy >= fact.grownBy)) continue;
       const sightings = growing.series?.linesBetween(fact.startMs, fact.endMs, 6) ?? [];
-      const shared = { speaker, templateId, growing: growing.label, stuck: stuck.label, sightings };
+      const shared = {
+        speaker,
+        templateId,
+        growing: growing.label,
+        stuck: stuck.label,
+        sightings,
+        contrasts: firstAndLast(sightings, speaker),
+      };
       best = { kind: 'no-progress', ...shared, ...fact };
     }
   }

@@ -61,3 +61,10 @@ export function compareSightings(a: Sighting, b: Sighting): number {
   if (byTime !== 0) return byTime;
   return a.file === b.file ? a.line - b.line : a.file < b.file ? -1 : 1;
 }
+
+/** The first and the last of some records of one speaker, side by side. */
+export function firstAndLast(sightings: readonly (Sighting | undefined)[], speaker: string): Contrast[] {
+  const [first, ...later] = sightings.map((seen) => ({ seen, speaker }));
+  const last = later.at(-1);
+  return first && last ? contrastsOf([[first, last]]) : [];
+}

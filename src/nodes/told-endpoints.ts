@@ -2,7 +2,7 @@ import type { AddressMention } from './address.ts';
 import { matchesIn } from './matches-in.ts';
 
 /** `http://stock:7000/`, `redis:6379`: a host name with its port. */
-const NAME_PORT = /(?<![\w.-])([a-z][\w.-]{1,60}):(\d{2,5})(?![\w.:])/gi;
+const NAME_PORT = /(?<![\w.-])([a-z][\w.-]{1,60}):(\d{2,5})(?![\w.]|:\S)/gi;
 /** `host='stock', port=7000`, `"host":"stock","port":7000`. */
 const HOST_PORT = /host"?[=:] ?["']?([a-z][\w.-]{1,60})["']?,? ?"?port"?[=:] ?["']?(\d{2,5})(?!\d)/gi;
 

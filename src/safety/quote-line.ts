@@ -32,12 +32,12 @@ export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS, 
     const quoted = part.trim();
     if (lettersOf(quoted) > lettersOf(best) && cleanText(quoted) === quoted) best = quoted;
   }
-  return best === '' ? quoteLine(near, maxChars) : quoteLine(best, maxChars);
+  return best === '' ? quoteLine(near, maxChars) : quoteEvidence(best, maxChars, words);
 }
 
-/** A time may be longer than the message beside it. */
+/** A time, and a name in brackets at the end of a header, may be longer than the message beside them. */
 function lettersOf(text: string): number {
-  return text.replace(/\P{L}/gu, '').length;
+  return text.replace(/\[[^\s[\]]{1,60}\]$|\P{L}/gu, '').length;
 }
 
 /** Where the telling part of a JSON line begins that has no room: at its message, or earlier where the rest has room too. */

@@ -211,6 +211,7 @@ export class LogScan {
     const first = this.#beginnings.takeReturn(speaker, kind.template.id);
     if (first === undefined) return;
     const before = first === 0 ? wordsBefore(speaker, event.timeMs) : undefined;
+    if (first === 0) speaker.begunAnewMs = event.timeMs;
     speaker.sightings.add({ ...this.#unworded(FIRST_LINES_AGAIN, speaker, event, kind), before });
   }
 

@@ -41,6 +41,8 @@ export interface SpeakerScan {
   firstTemplates: number[];
   /** How often each of them came again, up to a limit. */
   returnsOfFirst: number[];
+  /** When the very first of them last came again. */
+  begunAnewMs: number | undefined;
   previousFile: string;
   previousLine: number | undefined;
   previousMs: number | undefined;
@@ -86,6 +88,7 @@ export function newSpeakerScan(
     formats: new Map(),
     firstTemplates: [],
     returnsOfFirst: [],
+    begunAnewMs: undefined,
     previousFile: file,
     previousLine: undefined,
     previousMs: undefined,

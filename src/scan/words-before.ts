@@ -17,6 +17,9 @@ const RECORDS_A_KIND = 6;
 /** What was said so often is everyday talk. */
 const EVERYDAY = 2;
 
+/** A start that fails is over within this. */
+export const LONGEST_TRY_MS = 5_000;
+
 const MOST_LIVES = 4;
 /** Work in hand is finished after the goodbye: so much, and so long. */
 const FINISHING = 40;
@@ -53,6 +56,10 @@ function saidGoodbye(speaker: SpeakerScan, endMs: number): boolean {
     return false;
   const isLast =
     Math.abs(previousLine - lastRare.line) <= FINISHING && endMs - lastRare.timeMs <= FINISHING_MS;
+  // A start that fails says its rare words as often as the log begins anew, too.
+  const { begunAnewMs = Number.NEGATIVE_INFINITY } = speaker;
+  if (previousPlain === undefined && begunAnewMs <= endMs && endMs - begunAnewMs <= LONGEST_TRY_MS)
+    return false;
   const begins = returnsOfFirst[0] ?? 0;
   // A log that begins amid everyday talk does not tell how often it began anew.
   const ends = begins > MOST_LIVES ? 1 : Math.max(1, begins);

@@ -33,6 +33,15 @@ describe('the lines that are shown first', () => {
     expect(order(['no leader', 'no leader'], 1000)).toEqual([1, 2, 9]);
   });
 
+  it('hold one line of a record: the error in its stack, which is quoted with its first', () => {
+    const first = { file: 'a', line: 1, timeMs: 0, text: 'lost the leader', node, weight: 5 };
+    const error = { ...first, line: 2, text: 'Read timed out', weight: 1 };
+    const linesWith = (head: string): number[] =>
+      chooseProofs({ proofs: [first, witness, { ...error, head }] }).map(({ line }) => line);
+    expect(linesWith(first.text)).toEqual([2, 9]);
+    expect(linesWith('another record')).toEqual([1, 9, 2]);
+  });
+
   it('go by weight, and hear another node before the third line of one', () => {
     expect(order(['no leader', 'election', 'no quorum'], 1000)).toEqual([1, 2, 9, 3]);
   });

@@ -43,3 +43,23 @@ it('advises first to tell the two apart where it is left open, and only there', 
     /^find what stopped store1/,
   );
 });
+
+it('quotes no line that was written on waking as the last before the silence', () => {
+  const waking = '67 info "opened segment" "n":2\n67.05 warn "connection reset by peer"';
+  const before = findingWith(waking)?.evidence.filter(({ note }) => note === 'last before its silence');
+  expect(before?.filter(({ time = '' }) => time > '2026-11-20T10:00:50')).toEqual([]);
+});
+
+it.each([
+  [1_200, 'low'],
+  [9_000, 'high'],
+])('tells a stall of %i ms that nobody missed as %s', (ms, severity) => {
+  const work = (from: number, to: number): string => every(0.1, from, to, 'info "segment flushed" "n":#');
+  const wokeS = 60 + ms / 1_000;
+  const log = service('store')(
+    work(0, 60),
+    `${wokeS} warn "event loop was blocked for ${ms} ms"`,
+    work(wokeS + 0.1, 120),
+  );
+  expect(diagnoseLogs({ 'store1.log': log })[0]).toMatchObject({ pattern: 'process-pause', severity });
+});

@@ -10,12 +10,14 @@ describe('a peer that a line names by its host name and by its address', () => {
   it.each([
     'Post "http://stock:7000/take": dial tcp 10.0.0.3:7000: connect: connection refused',
     "ClientConnectorError(ConnectionKey(host='stock', port=7000), \"Connect call failed ('10.0.0.3', 7000)\")",
+    'calling http://stock:7000: dial tcp 10.0.0.3:7000: connect: connection refused',
     '{"host":"stock","port":7000,"err":"connect ECONNREFUSED 10.0.0.3:7000"}',
   ])('is one node: %s', (line) => {
     expect(told(line)).toEqual({ name: 'stock', address: '10.0.0.3' });
   });
   it.each([
     'members: stock:7000, orders:7000 at 10.0.0.3:7000, 10.0.0.4:7000',
+    'http://orders:7000 re-connecting to http://stock:7000: dial tcp 10.0.0.3:7000: i/o timeout',
     'http://stock:7000/ called by 10.0.0.9:51122',
     'http://stock:7000/ asks 10.0.0.53:53',
     'localhost:7000 forwards to 10.0.0.3:7000',

@@ -78,3 +78,7 @@ describe('safeOutput', () => {
 it('quotes the message of a coloured line, though its time is longer', () => {
   expect(quoteEvidence('\u001b[2m2026-12-25T00:09:20.134811Z\u001b[0m Cleaning up')).toBe('Cleaning up');
 });
+
+it('quotes the message of a coloured line, though the name in its header is longer', () => {
+  expect(quoteEvidence('08:57:13 [ConfigProxy] \u001b[33mwarn\u001b[39m: Terminated')).toBe(': Terminated');
+});

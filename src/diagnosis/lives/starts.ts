@@ -4,6 +4,7 @@ import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
+import { beginsInRounds } from './begins-in-rounds.ts';
 import { CHATTER_MS, leadsUpTo, otherStopped } from './chatter.ts';
 import { earlierTries } from './earlier-tries.ts';
 import {
@@ -221,6 +222,7 @@ function isStart(
   if (sameProcess && !again && !ended) return false;
   if (banner && (isFirstBanner(banner) || again || gap)) return true;
   if (again && beginsAnew(own, cluster, quietMs)) return true;
+  if (firstKindsIn(cluster) >= SURE_FIRST && beginsInRounds(own, first)) return true;
   if (gap && cluster.some((seen) => isOpening(own, seen))) return true;
   const ready = cluster.some((seen) => seen.signal === 'process-ready');
   if (

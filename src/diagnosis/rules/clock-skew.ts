@@ -147,7 +147,8 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
     endMs: endMs < startMs ? undefined : endMs,
     title: `the clock of ${node.name} was off by about ${duration(offMs)}`,
     summary: `${kinds.has('time-backwards') ? `Times in its log jump ${leapt ? 'ahead' : 'back'} by ${duration(offMs)}` : `Its times differ from the others' by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,
-    proofs,
+    // What others wrote of the same ids says nothing without its counterpart.
+    proofs: backwards ? proofs.filter(({ file }) => file === backwards.sightings[0]?.file) : proofs,
     contrasts: distinct([backwards ?? [], forwards ?? []].flat(), facts).flatMap(notedContrasts),
     support: proofs.length,
     strength: Math.min(0.96, 0.75 + 0.08 * kinds.size + (Math.abs(worstMs) > 10_000 ? 0.08 : 0)),

@@ -3,6 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
+import { notedContrasts } from '../noted-contrasts.ts';
 import { endlessTries } from '../services/endless-tries.ts';
 import { heldBackAtSource } from '../services/held-back-at-source.ts';
 import { lockCircles } from '../services/lock-circles.ts';
@@ -236,6 +237,7 @@ function livelocks(model: ClusterModel): Hypothesis[] {
       nodes: together.map((fact) => fact.node),
       title: `${together.map((fact) => fact.node.name).join(' and ')} busy without progress`,
       summary: `${first.growing} grew by ${first.grownBy} while ${first.stuck} stood still from ${clock(first.startMs)} to ${clock(first.endMs)}.`,
+      contrasts: together.flatMap(notedContrasts),
       proofs: together.flatMap((fact) =>
         fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
       ),

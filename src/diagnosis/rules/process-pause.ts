@@ -33,6 +33,9 @@ const SELDOM_MS = 15_000;
 const LONGEST_WAIT_MS = 60_000;
 /** Nothing but silence and complaints: as a cut link looks where both ends say little. */
 const MOST_IF_OPEN = 0.72;
+/** A busy machine holds its processes up for so long; where nobody missed one, and it is rare, that harmed nobody. */
+const HICCUP_MS = 2_000;
+const MOST_IF_HICCUP = 0.45;
 
 /** A process that stood still and went on: garbage collection, SIGSTOP, a frozen machine. */
 export function processPause(model: ClusterModel): Hypothesis[] {
@@ -58,7 +61,7 @@ const FLAPS = 3;
 function asOne(model: ClusterModel, series: readonly Absence[]): Hypothesis[] {
   const [first, ...later] = series;
   if (first === undefined) return [];
-  const one = pause(model, first);
+  const one = pause(model, first, series.length >= FLAPS);
   if (later.length === 0) return [one];
   const isUndecided = series.every((absence) => isOpen(model, absence));
   return [
@@ -97,7 +100,7 @@ function givenUpIn(waking: readonly Observation[]): Node[] {
   );
 }
 
-function pause(model: ClusterModel, absence: Absence): Hypothesis {
+function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypothesis {
   const { node, waking } = absence;
   const toMs = absence.toMs ?? model.input.endMs;
   const missed = missing(model, absence);
@@ -131,6 +134,7 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
         : unusualSinceMs(absence),
     ),
   );
+  const isHiccup = toMs - startMs < HICCUP_MS && missed.length === 0 && !broken && !replaced && !isRepeated;
   const silentMs = silentSinceMs(model, absence);
   const limits = startMs > absence.fromMs ? 'about ' : boundOf(absence, silentMs, pauseWords);
   const toldFromMs = toldSinceMs(absence);
@@ -152,7 +156,10 @@ function pause(model: ClusterModel, absence: Absence): Hypothesis {
     mayBeBenign: missed.length + waking.length === 0,
     proofs: proofsOf(model, absence),
     support: missed.length + waking.length + 2,
-    strength: Math.max(0.05, Math.min(isUndecided ? MOST_IF_OPEN : 0.95, strength)),
+    strength: Math.max(
+      0.05,
+      Math.min(isHiccup ? MOST_IF_HICCUP : isUndecided ? MOST_IF_OPEN : 0.95, strength),
+    ),
   };
 }
 

@@ -3,7 +3,7 @@ import { awaitedConnection } from '../../../src/diagnosis/absences/awaited-conne
 import { gaveUpTogether, gaveUpWithFellow } from '../../../src/diagnosis/absences/gave-up-together.ts';
 import { lostOthersBefore } from '../../../src/diagnosis/absences/lost-others-before.ts';
 import { neighbourLostAll } from '../../../src/diagnosis/absences/neighbour-lost-all.ts';
-import { isStillAlone } from '../../../src/diagnosis/absences/silent-nodes.ts';
+import { isStillAlone, isUnconnected } from '../../../src/diagnosis/absences/silent-nodes.ts';
 import { isBackOnlyLater, isGivenUpLater } from '../../../src/diagnosis/absences/still-apart.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
@@ -134,4 +134,17 @@ describe('a node that tried to connect before its silence, and ends it with a ti
   it('was awake, and waited', () => expect(waited()).toBe(true));
   it('may have stood still where it had got its connection', () =>
     expect(waited('connection-established')).toBe(false));
+});
+
+describe('a node to which no connection comes about', () => {
+  const unanswered = (second: number, caller = b) => says(second, caller, 'connect-unanswered', [a]);
+  const isCutOff = (...missed: ReturnType<typeof says>[]): boolean =>
+    isUnconnected(caseWith([a, b, c], missed), a, SILENCE, missed);
+
+  it('was cut off where that is the first that two notice', () =>
+    expect(isCutOff(unanswered(22), unanswered(23, c))).toBe(true));
+  it('may have stood still where it was missed before, and its queue has filled since', () =>
+    expect(isCutOff(says(22, b, 'request-timeout', [a]), unanswered(40), unanswered(41, c))).toBe(false));
+  it('may have stood still where one caller says so once', () =>
+    expect(isCutOff(unanswered(22))).toBe(false));
 });

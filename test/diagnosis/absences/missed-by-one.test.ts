@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { isMissedByOne } from '../../../src/diagnosis/absences/missed-by-one.ts';
+import type { NodeFact } from '../../../src/diagnosis/case.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { caseWith, says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
@@ -33,4 +34,28 @@ it('is so without fellows where the server and a third give that caller up, and 
 });
 it('is not so where it has no fellows to compare with', () => {
   expect(isOfOne([first], [broker, first, second])).toBe(false);
+});
+it('is not so where the server was silent against its habit: the fellows worked on without it', () => {
+  const missed = [says(60, first, 'connection-timeout', [broker])];
+  const span = { fromMs: atSecond(50), toMs: atSecond(80) };
+  const before = { file: 'broker.log', line: 1, timeMs: span.fromMs, text: 'took a job' };
+  const isWith = (surprise: number): boolean => {
+    const silence: NodeFact = {
+      kind: 'silence',
+      node: broker,
+      speaker: 'broker',
+      startMs: span.fromMs,
+      endMs: span.toMs,
+      gapMs: 30_000,
+      typicalGapMs: 500,
+      expected: 60,
+      surprise,
+      before,
+      after: undefined,
+      sightings: [before],
+    };
+    return isMissedByOne({ ...caseWith([broker, ...mills], missed), facts: [silence] }, broker, span, missed);
+  };
+  expect(isWith(4)).toBe(false);
+  expect(isWith(0.5)).toBe(true);
 });
