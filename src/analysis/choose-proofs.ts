@@ -34,7 +34,7 @@ export function chooseProofs({ proofs, contrasts = [] }: Pick<Hypothesis, 'proof
   while (left.length > 0 && chosen.length < MAX_PROOFS) {
     const best = left.reduce((a, b) => (worthOf(b, chosen) > worthOf(a, chosen) ? b : a));
     chosen.push(best);
-    left = left.filter((other) => other !== best && !(other.text === best.text && areTogether(other, best)));
+    left = left.filter((other) => other !== best && !isEcho(other, best));
   }
   return chosen;
 }
@@ -69,6 +69,12 @@ function worthOf(quote: Shaped, chosen: readonly Shaped[]): number {
     (own.length >= OF_A_KIND ? SAME_NODE : 0) -
     (own.some((other) => areTogether(quote, other)) ? SAME_BREATH : 0)
   );
+}
+
+/** Whether a node wrote the same again, and no time tells the two apart. */
+function isEcho(a: Quote, b: Quote): boolean {
+  const areUntimed = a.speaker === b.speaker && a.timeMs === undefined && b.timeMs === undefined;
+  return a.text === b.text && (areUntimed || areTogether(a, b));
 }
 
 /** Whether one node wrote two lines in one moment. */

@@ -40,8 +40,17 @@ export async function quoteLastErrors(
   for (const { one, end, directory } of ended.slice(0, MOST_READ)) {
     if (isLate(context)) return;
     const errors = firstErrors(end, await recordsOf(end, directory, pass, request, context));
-    one.hypothesis = withErrors(one.hypothesis, errors);
+    one.hypothesis = withErrors(one.hypothesis, errors.length > 0 ? errors : wordedEnd(one.hypothesis));
   }
+}
+
+/** What the words of a loop's failed starts tell, where no level marks an error in the moment that was read. */
+function wordedEnd({ pattern, proofs, culprits }: Hypothesis): Proof[] {
+  if (pattern !== 'crash-loop') return [];
+  const cries = proofs.filter(
+    ({ node, note, weight }) => culprits.includes(node) && !note && weight >= AS_CRY,
+  );
+  return cries.slice(0, 1);
 }
 
 function withErrors(fault: Hypothesis, [first, ...more]: readonly Proof[]): Hypothesis {

@@ -72,6 +72,11 @@ export function tellLoop(
   span: string,
 ): Pick<Hypothesis, 'title' | 'summary'> {
   const names = listNames(nodes);
+  // Where the two differ by more, some starts or deaths left no line, or two.
+  const counted =
+    Math.abs(starts - deaths) > 1
+      ? `died at least ${deaths} times`
+      : `was started ${starts} times and died ${deaths} times`;
   return nodes.length > 1
     ? {
         title: `pods of ${workloadOf(nodes[0]?.name ?? '')} end soon after they start`,
@@ -79,6 +84,6 @@ export function tellLoop(
       }
     : {
         title: `${names} crashes at every start`,
-        summary: `${names} was started ${starts} times and died ${deaths} times ${span}.`,
+        summary: `${names} ${counted} ${span}.`,
       };
 }

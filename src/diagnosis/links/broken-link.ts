@@ -7,6 +7,9 @@ import { pairBeforeHangUp } from './pair-before-hang-up.ts';
 import { partedAtWork } from './parted-at-work.ts';
 import type { Edge } from './reachability.ts';
 
+/** Both ends tell of one loss within this: that is not how long it lasted. */
+const MOMENT_MS = 1_000;
+
 /**
  * A partition in which somebody still reaches those who lost each other is told as one of that link alone: a pair cut
  * from each other, or one direction. Others stay as they are.
@@ -31,7 +34,8 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
   if (found === undefined) return partition;
   const { ends, seers, kept, shown, strength = 0 } = found;
   const { startMs, endMs } = partition;
-  const lasted = endMs !== undefined && endMs > startMs ? ` for ${duration(endMs - startMs)}` : '';
+  const lasted =
+    endMs !== undefined && endMs - startMs > MOMENT_MS ? ` for ${duration(endMs - startMs)}` : '';
   const who = listNames(ends);
   const whom = ends.length > 1 ? 'each other' : 'the others';
   return {

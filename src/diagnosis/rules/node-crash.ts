@@ -268,6 +268,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
       ...reasons.slice(0, 1).map((seen) => proofOf(seen, 7)),
       ...distinct(ends.slice(0, 1), ends.slice(-1)).map((seen) => proofOf(seen, 5)),
       ...ends.slice(0, 1).flatMap(recordBefore),
+      ...(ends.length > 0 ? [] : proofOfEnd((series[1] ?? first).life, 4)),
       ...starts.slice(0, 2).flatMap((life) => proofOfStart(life, 3)),
       ...missed.slice(0, 2).map((seen) => proofOf(seen, 2)),
     ],

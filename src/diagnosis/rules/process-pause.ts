@@ -228,7 +228,8 @@ function proofsOf(model: ClusterModel, absence: Absence) {
 }
 
 /** The record before the waking ones is the last before the silence, unless it was written on waking too. */
-function lastWords({ node, waking, silence, fromMs }: Absence): Proof[] {
-  const before = waking.find(({ previous }) => (previous?.timeMs ?? Infinity) <= fromMs)?.previous;
+function lastWords({ node, waking, silence, fromMs, toMs = fromMs }: Absence): Proof[] {
+  const middleMs = (fromMs + toMs) / 2;
+  const before = waking.find(({ previous }) => (previous?.timeMs ?? Infinity) <= middleMs)?.previous;
   return silence ? [] : proofsOfSilence({ before }, node, 5);
 }

@@ -27,3 +27,14 @@ it('stays quiet where a timer has run the program so from the first line on', ()
   const rounds = Array.from({ length: 20 }, (_, i) => round(i * 6, TANGLED));
   expect(patternsOf(...rounds)).not.toContain('crash-loop');
 });
+
+it('quotes the last words of a round', () => {
+  const rounds = [61, 67, 73, 79].map((s) => round(s, TANGLED));
+  const [loop] = diagnoseLogs({
+    'loom.log': log4j(opening(0), work(1, 60), ...rounds, opening(85), work(86, 150)),
+  });
+  expect(loop?.evidence[0]).toMatchObject({
+    note: 'last before its end',
+    text: expect.stringContaining('tangled'),
+  });
+});
