@@ -140,7 +140,7 @@ mitigations:
 advice:
   lasting: set the message that fails at <node> aside (dead letter queue, a file) and let the queue move on
   over:
-    - 'find where the message went that failed at <node> from <time> on: it may have been dropped, or come again'
+    - 'find the message that failed at <node> from <time> on, and set it aside if it is still queued: it may also have been dropped'
     - set a delivery limit and a dead letter queue on every queue
     - mend the handler with the message as test case, then feed it in again
 verify:

@@ -77,7 +77,7 @@ mitigations:
 advice:
   lasting: stop <node> and copy its data folder before anything repairs it
   over:
-    - 'compare the data of <node> with another replica or a backup: a repair since <time> may have cut out what was damaged'
+    - 'compare the data of <node> with another replica or a backup: if anything repaired it since <time>, that may have cut out what was damaged'
     - look for errors of its disk (kernel log, SMART)
     - rebuild the node from a good copy if they differ
 verify:

@@ -1,5 +1,6 @@
 import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
 import type { Ranked } from '../diagnosis/ranking/rank.ts';
+import { addressesIn } from '../nodes/address.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence } from '../safety/quote-line.ts';
@@ -67,7 +68,7 @@ function findingOf(
     severity,
     confidence: Math.round(one.confidence * 100) / 100,
     title: hypothesis.title,
-    summary: timed ? hypothesis.summary : untimedSummary(hypothesis),
+    summary: (timed ? hypothesis.summary : untimedSummary(hypothesis)) + addressesTold(hypothesis, evidence),
     role,
     ...(cause && { caused_by: [cause] }),
     culprits: hypothesis.culprits.map((node) => node.name),
@@ -115,6 +116,22 @@ function evidenceOf(proofs: readonly Quote[], writerOf: NonNullable<LogContext['
     ...(proof.words && { words: proof.words }),
     ...(proof.head !== undefined && { record: quoteEvidence(proof.head, MAX_RECORD_CHARS) }),
   }));
+}
+
+/** So many lines an answer mostly shows. */
+const SHOWN = 5;
+
+/** A sentence on whose addresses the first lines of evidence give, where they call a culprit by no name. */
+function addressesTold({ culprits }: Hypothesis, evidence: readonly Evidence[]): string {
+  const told = culprits.slice(0, SHOWN).flatMap(({ name, hosts }) => {
+    const address = evidence
+      .slice(0, SHOWN)
+      .filter(({ node, text }) => node !== name && !text.includes(name))
+      .flatMap(({ text }) => addressesIn(text))
+      .find(({ host }) => hosts.has(host));
+    return address === undefined ? [] : `${address.host} is ${name}`;
+  });
+  return told.length === 0 ? '' : ` In the lines, ${told.join(', ')}.`;
 }
 
 /** Cleaned, masked and cut. Words that did not come through that unchanged may be a secret. */

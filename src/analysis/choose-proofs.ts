@@ -27,10 +27,10 @@ export function chooseProofs({ proofs, contrasts = [] }: Pick<Hypothesis, 'proof
     .slice(0, MAX_PROOFS * 4)
     .map((proof, _, all) => withError(proof, all))
     .map(({ node, ...proof }) => ({ ...proof, speaker: node.name }));
-  // One more of their kind says nothing without its counterpart.
-  let left = eachOnce([...chosen, ...single]).filter(
-    ({ shape }) => !chosen.some((other) => other.shape === shape),
-  );
+  // One more of their kind says nothing without its counterpart, unless it has a note.
+  let left = eachOnce([...chosen, ...single])
+    .slice(chosen.length)
+    .filter(({ shape, note }) => note !== undefined || !chosen.some((other) => other.shape === shape));
   while (left.length > 0 && chosen.length < MAX_PROOFS) {
     const best = left.reduce((a, b) => (worthOf(b, chosen) > worthOf(a, chosen) ? b : a));
     chosen.push(best);
@@ -53,9 +53,11 @@ type Shaped = Quote & { shape: number };
 /** Without empty lines, and without those that have come before. */
 function eachOnce(quotes: readonly Quote[]): Shaped[] {
   const once = new Map<string, Shaped>();
-  for (const quote of quotes)
-    if (!once.has(placeOf(quote)) && quote.text.trim() !== '')
-      once.set(placeOf(quote), { ...quote, shape: shapeOf(quote.text) });
+  for (const quote of quotes) {
+    const known = once.get(placeOf(quote));
+    if (known !== undefined) known.words ??= quote.words;
+    else if (quote.text.trim() !== '') once.set(placeOf(quote), { ...quote, shape: shapeOf(quote.text) });
+  }
   return [...once.values()];
 }
 

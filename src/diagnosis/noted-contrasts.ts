@@ -8,11 +8,12 @@ const NOTES: Partial<Record<Fact['kind'], readonly [string, string]>> = {
   'same-before': ['one update', 'starts from the same value as'],
   'out-of-order': ['came first', 'belongs before'],
   'late-transfer': ['sent', 'arrival of'],
-  'shared-id': ['one has it', 'same id as'],
+  'shared-id': ['one of two with this id', 'same id as'],
   'clock-offset': ['by one clock', 'by another clock, same id as'],
   'time-backwards': ['last before the step', 'its clock stepped back after'],
   'time-forwards': ['last before the step', 'its clock stepped ahead after'],
   'no-progress': ['as it got stuck', 'no further than'],
+  'latency-shift': ['as usual', 'slower than'],
   growth: ['as it began to grow', 'grown since'],
 };
 

@@ -19,7 +19,7 @@ export function proofsOfSilence(
 
 /** The record with which a life begins, where there is one. A banner without a time is no part of the record before it. */
 export function proofOfStart(life: Life | undefined, weight: number): Proof[] {
-  return life?.startBy ? [{ ...proofOf(life.startBy, weight), head: undefined, note: 'at its start' }] : [];
+  return life?.startBy ? [{ ...proofOf(life.startBy, weight), head: undefined, note: 'it starts here' }] : [];
 }
 
 /** The last record of a life, where it is known. */

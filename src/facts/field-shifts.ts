@@ -4,6 +4,7 @@ import type { LatencyShiftFact, ValueShiftFact } from './fact.ts';
 import { isStockName, stockOf } from './field-role.ts';
 import type { Series, SeriesBin } from './series.ts';
 import type { Sighting } from './sighting.ts';
+import { firstAndLast } from './sighting.ts';
 
 /** The first requests of a process are slow. */
 const WARM_UP_MS = 5000;
@@ -59,6 +60,13 @@ export function fieldShiftsOf(
       facts.push({
         kind: 'latency-shift',
         ...fact,
+        contrasts: firstAndLast(
+          [
+            series.lineLike(usual.median, 0, fact.startMs),
+            series.lineLike(shifted, fact.startMs, fact.endMs),
+          ],
+          speaker,
+        ),
         usualMs: usual.median,
         shiftedMs: shifted,
         openingMs: run[0]?.middle ?? shifted,

@@ -17,6 +17,9 @@ export interface SeriesBin {
   middle: number;
 }
 
+/** A line that is kept, with the value that it holds. */
+type Reading = Sighting & { value: number };
+
 const MAX_POINTS = 1024;
 const MAX_BINS = 256;
 const MIN_BIN_MS = 1000;
@@ -37,9 +40,9 @@ export class Series {
   #stride = 1;
   #seen = 0;
   #usual = Number.NaN;
-  #spread: Sighting[] = [];
+  #spread: Reading[] = [];
   #spreadStride = 1;
-  #outstanding: Sighting[] = [];
+  #outstanding: Reading[] = [];
   #outstandingPauseMs = 500;
   #lastOutstandingMs = 0;
   #bins: SeriesBin[] | undefined;
@@ -50,13 +53,13 @@ export class Series {
     this.excursions.add(value, timeMs);
     if (this.#seen++ % this.#stride !== 0) return;
     this.#bins = undefined;
-    if (this.#seen % (this.#spreadStride * this.#stride) === 0) this.#keepSpread(spot, file);
+    if (this.#seen % (this.#spreadStride * this.#stride) === 0) this.#keepSpread(value, spot, file);
     // A slowly following mean tells what is usual; a new value weighs a sixteenth, at most to the double.
     const usual = Number.isNaN(this.#usual) ? value : this.#usual;
     const far = value > OUTSTANDING * usual || value * OUTSTANDING < usual;
     this.#usual = usual + (Math.min(value, OUTSTANDING * usual + 1) - usual) / 16;
     if (far && timeMs - this.#lastOutstandingMs >= this.#outstandingPauseMs)
-      this.#keepOutstanding(timeMs, spot, file);
+      this.#keepOutstanding(timeMs, value, spot, file);
     this.#push(timeMs, value);
     if (this.size >= MAX_POINTS) this.#thin();
   }
@@ -105,6 +108,16 @@ export class Series {
     return lines.sort(compareSightings);
   }
 
+  /** Of the lines between two times, that whose value is nearest to one; undefined where none is within a factor of two. */
+  lineLike(value: number, fromMs: number, toMs: number): Sighting | undefined {
+    const off = (reading: Reading): number => Math.abs(Math.log2((reading.value + 1) / (value + 1)));
+    return [...this.#outstanding, ...this.#spread]
+      .filter(
+        (reading) => (reading.timeMs ?? 0) >= fromMs && (reading.timeMs ?? 0) <= toMs && off(reading) <= 1,
+      )
+      .sort((a, b) => off(a) - off(b))[0];
+  }
+
   #push(timeMs: number, value: number): void {
     if (this.size === this.#times.length) {
       const times = new Float64Array(this.size * 2);
@@ -130,16 +143,16 @@ export class Series {
     this.#stride *= 2;
   }
 
-  #keepSpread(spot: Spot, file: string): void {
-    this.#spread.push(sightingOf(file, spot));
+  #keepSpread(value: number, spot: Spot, file: string): void {
+    this.#spread.push({ ...sightingOf(file, spot), value });
     if (this.#spread.length < 2 * MAX_SPREAD) return;
     this.#spread = this.#spread.filter((_, i) => i % 2 === 1);
     this.#spreadStride *= 2;
   }
 
-  #keepOutstanding(timeMs: number, spot: Spot, file: string): void {
+  #keepOutstanding(timeMs: number, value: number, spot: Spot, file: string): void {
     this.#lastOutstandingMs = timeMs;
-    this.#outstanding.push(sightingOf(file, spot));
+    this.#outstanding.push({ ...sightingOf(file, spot), value });
     if (this.#outstanding.length < MAX_OUTSTANDING) return;
     this.#outstanding = this.#outstanding.filter((_, i) => i % 2 === 0);
     this.#outstandingPauseMs *= 2;

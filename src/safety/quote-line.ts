@@ -40,9 +40,16 @@ function lettersOf(text: string): number {
   return text.replace(/\[[^\s[\]]{1,60}\]$|\P{L}/gu, '').length;
 }
 
-/** Where the telling part of a JSON line begins that has no room: at its message, or earlier where the rest has room too. */
+/** A date and a clock that open a line. */
+const OPENING_TIME = /^\[?\d{4}[-/.]\d\d[-/.]\d\d[T ] ?\d\d?:\d\d:\d\d[\d.,:+Z-]{0,16}\]?\s{1,8}(?=[^\s+-])/;
+
+/**
+ * Where the telling part of a line begins that has no room: behind its time; in JSON at its message, or earlier where the
+ * rest has room too.
+ */
 function telling(line: string, maxChars: number): number {
-  if (line.length <= maxChars || !/^[{"]/.test(line)) return 0;
+  if (line.length <= maxChars) return 0;
+  if (!/^[{"]/.test(line)) return OPENING_TIME.exec(line)?.[0].length ?? 0;
   const message = Math.max(0, line.search(/"(?:@?message|msg|@m|event)"\s?:/));
   if (line.length - message >= maxChars) return message;
   const member = line.indexOf(',"', line.length - maxChars - 1);

@@ -56,6 +56,16 @@ describe('a fault that no single line shows', () => {
     expect(last).toBeGreaterThan(850);
   });
 
+  it('is shown by a usual duration beside one of the slow time', () => {
+    const timed = (n: number): string =>
+      `info "request done" "durationMs":${20 + (n % 7) + (n > 200 && n < 280 ? 1_600 : 0)}`;
+    const finding = shown({ 'shop.log': service('shop')(every(0.5, 0, 200, timed)) }, 'latency-spike');
+    expect(told(finding, /"durationMs":\d+/)).toEqual([
+      expect.stringMatching(/":2\d \(as usual\)/),
+      expect.stringMatching(/":162\d \(slower than line \d+\)/),
+    ]);
+  });
+
   it('is shown by the records on either side of a step of the clock', () => {
     const work = (from: number, to: number): string => every(1, from, to, 'info "tick" "n":#');
     const log = service('shop')(work(200, 260), work(260, 320).replace(/^([\d.]+) /gm, '$1~-120 '));
@@ -64,8 +74,8 @@ describe('a fault that no single line shows', () => {
       'clock-skew',
     );
     expect(evidence.map(({ line, note }) => [line, note])).toEqual([
-      [61, 'its clock stepped back after line 60'],
       [60, 'last before the step'],
+      [61, 'its clock stepped back after line 60'],
     ]);
   });
 
@@ -118,8 +128,10 @@ describe('a line too long to quote', () => {
     ),
   );
 
-  it('keeps its beginning where they stand there', () =>
-    expect(quotedOf(`ERROR No space left on device: write of ${context}`, 300)).toMatch(/^\[2026.*…$/));
+  it('keeps its beginning, less its time, where they stand there', () =>
+    expect(quotedOf(`ERROR No space left on device: write of ${context}`, 300)).toMatch(
+      /^ERROR No space.*…$/,
+    ));
 
   it('shows no part of a secret that the quotation would begin in', () => {
     const line = `ERROR ${context} password=${'hunter2'.repeat(20)} could not be stored: No space left on device`;
@@ -158,4 +170,60 @@ it('does not take the address that a stack trace gives for its writer for that o
     every(1, 90, 150, 'INFO archived file #'),
   ).replaceAll('job failed\n', `job failed\n${refused}\n`);
   expect(shown({ 'archiver.log': log }, 'node-crash').culprits).toEqual(['namenode']);
+});
+
+it('shows of a member that comes and goes a return, and the loss after it', () => {
+  const member = (lost: string[]): string =>
+    rabbitmq(
+      every(3, 1, 150, 'info checked queue #'),
+      ...lost.flatMap((name) => [
+        every(20, 40, 120, `info node rabbit@${name} down: net_tick_timeout`),
+        every(20, 50, 120, `info node rabbit@${name} up`),
+      ]),
+    );
+  const logs = { 'mq1.log': member(['mq3']), 'mq2.log': member(['mq3']), 'mq3.log': member(['mq1', 'mq2']) };
+  const { evidence } = shown(logs, 'membership-flapping', 5);
+  expect(evidence.flatMap(({ note, time }) => (note ? `${time?.slice(14, 19)} ${note}` : []))).toEqual([
+    '00:50 back',
+    '01:00 lost again',
+  ]);
+});
+
+describe('a culprit that the lines of others', () => {
+  const summaryWith = (host: string): string =>
+    shown(
+      {
+        'stock.log': log4j(
+          '0 INFO listening on 10.0.0.3:7000',
+          every(1, 1, 60, 'INFO took item #'),
+          '90 INFO Starting server version 2.1',
+          every(1, 91, 150, 'INFO took item #'),
+        ),
+        'shop.log': log4j(
+          every(1, 0, 150, 'INFO showed page #'),
+          every(2, 61, 90, `ERROR dial tcp ${host}:7000: connect: connection refused`),
+        ),
+      },
+      'node-crash',
+    ).summary;
+
+  it('call by its address is told with that', () =>
+    expect(summaryWith('10.0.0.3')).toContain('In the lines, 10.0.0.3 is stock.'));
+  it('call by its name is not', () => expect(summaryWith('stock')).not.toContain('In the lines'));
+});
+
+describe('settings that are read anew', () => {
+  const summaryWith = (reloads: string): string => {
+    const refused = every(3, 62, 90, 'ERROR authentication failed for user app');
+    const log = log4j(every(1, 0, 150, 'INFO stored block #'), reloads, refused);
+    return shown({ 'store.log': log }, 'tls-auth-failure').summary;
+  };
+  const RELOAD = 'INFO reloading configuration file';
+
+  it('are asked about just before a fault', () =>
+    expect(summaryWith(`60 ${RELOAD}`)).toContain('at 10:01:00, store read its settings anew'));
+  it('are not long before it, nor where a timer does that', () => {
+    expect(summaryWith(`30 ${RELOAD}`)).not.toContain('settings');
+    expect(summaryWith(every(15, 0, 150, RELOAD))).not.toContain('settings');
+  });
 });

@@ -1,6 +1,6 @@
 import { cutText, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
-import type { Analysis, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
+import type { Analysis, Evidence, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
 import { hasSureCause } from '../has-sure-cause.ts';
 import { verdictOf } from '../render/verdict.ts';
 import { keepTimeline } from '../timeline/keep-timeline.ts';
@@ -115,8 +115,8 @@ function withoutDoubtful(findings: readonly Finding[]): readonly Finding[] {
 
 function cutFinding(finding: Finding, kept: ReadonlySet<string>, caps: SizeCaps, cuts: CutList): Finding {
   const most = linesOf(finding, caps);
-  // The most telling lines come first; shown are those, in the order of time.
-  const evidence = finding.evidence.slice(0, most).sort((a, b) => compareText(a.time ?? '', b.time ?? ''));
+  // The most telling lines come first; shown are those, in the order of time where the clocks can be trusted.
+  const evidence = finding.evidence.slice(0, most).sort(finding.pattern === 'clock-skew' ? byPlace : byTime);
   cuts.add('evidence lines', Math.max(finding.evidence.length, finding.evidence_count) - evidence.length);
   const cut: Finding = {
     ...finding,
@@ -148,6 +148,14 @@ function linesOf({ role, severity }: Finding, caps: SizeCaps): number {
   if (role === 'root-cause') return caps.evidence;
   const isLow = severity === 'low' || severity === 'info';
   return isLow ? Math.min(caps.lowEvidence, caps.minorEvidence) : caps.minorEvidence;
+}
+
+function byTime(a: Evidence, b: Evidence): number {
+  return compareText(a.time ?? '', b.time ?? '');
+}
+
+function byPlace(a: Evidence, b: Evidence): number {
+  return compareText(a.file, b.file) || a.line - b.line;
 }
 
 function compareText(a: string, b: string): number {

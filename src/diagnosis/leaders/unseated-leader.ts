@@ -67,7 +67,7 @@ function besideEachOther(reign: Reign, promoted: Observation, old: Node): Hypoth
     startMs,
     endMs: undefined,
     title: `${leader.name} was promoted while ${old.name} went on as the leader`,
-    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name}, which follows nobody, wrote on and never says that it gave up: both act as the leader.`,
+    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name} wrote on, and never says that it stepped down or follows another: both act as the leader.`,
     proofs: [promoted, ...seen.filter((other) => other !== promoted)]
       .slice(0, 4)
       .map((one) => proofOf(one, 5)),
@@ -84,8 +84,10 @@ function besideQuietOne({ input }: ClusterModel, reign: Reign, promoted: Observa
   return {
     ...both,
     title: `${reign.leader.name} was promoted, and ${old.name} may still be the leader too`,
-    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)}. ${old.name}, which follows nobody, is missed by nobody and never says that it gave up. Whether it still takes writes, these logs do not tell.`,
-    firstMove: { lasting: `ask ${old.name} for its role: what follows holds only if it still takes writes` },
+    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)}. ${old.name} led before; no line says that it stepped down or was lost. Whether it still takes writes, these logs do not tell.`,
+    firstMove: {
+      lasting: `ask ${old.name} for its role: this is a split brain only if it still takes writes`,
+    },
     proofs: [...both.proofs, ...ready.map((seen) => ({ ...proofOf(seen, 4), note: 'never taken back' }))],
     strength: 0.6,
   };

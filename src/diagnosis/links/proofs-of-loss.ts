@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
+import type { Observation } from '../case.ts';
 import { type Proof, proofOf } from '../hypothesis.ts';
 import type { Edge } from './reachability.ts';
 
@@ -15,4 +16,23 @@ export function proofsOfLoss(edges: readonly Edge[], cut: readonly Node[]): Proo
   return [...pairs.values()].flatMap(([edge]) =>
     edge ? proofOf(edge.seen, edge === opening ? 5.2 : edge === answer ? 4.6 : 3) : [],
   );
+}
+
+/** What is said so soon after a return is of the loss before it. */
+const AT_ONCE_MS = 1_000;
+
+/** One return after which the same node tells of the loss again, and that loss. */
+export function proofsOfFlap(edges: readonly Edge[], recovered: readonly Observation[]): Proof[] {
+  for (const back of recovered) {
+    const own = edges.filter(
+      ({ observer, subject }) => observer === back.observer && (back.subjects[0] ?? subject) === subject,
+    );
+    const again = own.find(({ timeMs }) => timeMs > back.timeMs + AT_ONCE_MS);
+    if (again === undefined || (own[0]?.timeMs ?? 0) > back.timeMs - AT_ONCE_MS) continue;
+    return [
+      { ...proofOf(back, 5.1), note: 'back' },
+      { ...proofOf(again.seen, 6), note: 'lost again' },
+    ];
+  }
+  return [];
 }

@@ -1,5 +1,5 @@
 import { observationsOf } from '../case.ts';
-import { AWAY, type ClusterModel, type Hypothesis } from '../hypothesis.ts';
+import { AWAY, type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { BACK } from '../signal-groups.ts';
@@ -22,11 +22,35 @@ export function afterRestart(model: ClusterModel, fault: Hypothesis): Hypothesis
   const start = fault.culprits
     .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => stoppedBefore(all[i - 1], fault)))
     .find(({ startMs }) => startMs <= fault.startMs + BANNER_MS && startMs >= fault.startMs - SOON_MS);
-  if (start?.startBy === undefined) return fault;
+  if (start?.startBy === undefined) return afterReload(model, fault);
   return {
     ...fault,
     summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it (a release, a setting, a secret).`,
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
+  };
+}
+
+/** Who reads its settings anew more often does so by a timer. */
+const FEW_RELOADS = 6;
+
+/** The same where its culprit read its settings anew just before, as it seldom does. */
+function afterReload({ input, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
+  const [reload] = fault.culprits.flatMap((observer) => {
+    const all = observationsOf(input, ['config-reloaded'], { observer });
+    const just = all.filter(
+      ({ timeMs, untimed }) =>
+        !untimed &&
+        timeMs <= fault.startMs &&
+        timeMs >= fault.startMs - SOON_MS &&
+        !isForming(observer, timeMs),
+    );
+    return all.length > FEW_RELOADS ? [] : just;
+  });
+  if (reload === undefined) return fault;
+  return {
+    ...fault,
+    summary: `${fault.summary} Just before, at ${clock(reload.timeMs)}, ${reload.observer.name} read its settings anew: ask what was changed.`,
+    proofs: [...fault.proofs, proofOf(reload, 4.5)],
   };
 }
 

@@ -54,7 +54,7 @@ function noticedLate({ input }: ClusterModel, fault: Hypothesis): Hypothesis {
     ...fault,
     onset: { earliestMs: undefined, latestMs: startMs },
     summary: waitedUntold
-      ? `${summary} Its first sign is a timeout: it began earlier by as long as that waited.`
+      ? `${summary} Its first sign is a timeout: it began one such timeout earlier.`
       : summary,
   };
 }

@@ -121,6 +121,8 @@ const UNAPPLIED: StatedFault = {
   atLeast: 1,
   strength: [0.62, 0.75],
   title: (who) => `${who} stopped applying the changes of its source`,
+  move: (who) =>
+    `find what stopped the replay on ${who} (a pause by command, a conflict, an error): its own lines tell`,
   toldOnce: true,
 };
 

@@ -74,7 +74,7 @@ function idle({ input }: ClusterModel, pool: WorkerPool, node: Node, { fromMs, t
   const why =
     held.length > 0
       ? `It held ${listTasks(held)}, where a task usually takes ${duration(pool.usualMs)}: it hangs there, unless that work is so much larger.`
-      : 'It held none: it no longer asks for work, or is given none.';
+      : 'No line shows one in its hands: it hangs, no longer asks for work, or is given none.';
   return {
     pattern: 'byzantine-silent-failure',
     culprits: [node],

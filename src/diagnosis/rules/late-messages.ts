@@ -29,7 +29,7 @@ function reordered(model: ClusterModel): Hypothesis[] {
         ...factBase(fact, strength),
         pattern: 'message-reordering',
         title: `messages reach ${fact.node.name} out of order`,
-        summary: `${fact.late} of ${fact.among} values of ${fact.field || 'a running number'} came to ${fact.node.name} after higher ones between ${clock(fact.startMs)} and ${clock(fact.endMs)}, usually by ${fact.places} place${fact.places === 1 ? '' : 's'}${sent ? `; ${fact.sentBy} had logged them in order` : ''}.`,
+        summary: `${fact.late} of ${fact.among} messages came to ${fact.node.name} after one with a higher ${fact.field || 'running number'} between ${clock(fact.startMs)} and ${clock(fact.endMs)}, usually by ${fact.places} place${fact.places === 1 ? '' : 's'}${sent ? `; ${fact.sentBy} had logged them in order` : ''}.`,
         support: fact.late,
       },
     ];

@@ -44,7 +44,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
         redelivered.map((seen) => seen.observer),
       ),
       title: `${fact.node.name} processed the same messages more than once`,
-      summary: `${fact.ids} values of ${fact.field || 'an unnamed field'} came more than once in records of one kind, ${fact.extra} times too many between ${clock(fact.startMs)} and ${clock(fact.endMs)}.`,
+      summary: `Between ${clock(fact.startMs)} and ${clock(fact.endMs)} it logged the same step again for ${fact.ids} ids${fact.field && ` ("${fact.field}")`}, ${fact.extra} extra times in all; otherwise each comes once.`,
       proofs: [
         ...fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
         ...redelivered.slice(0, 3).map((seen) => proofOf(seen, 3)),

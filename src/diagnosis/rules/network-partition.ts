@@ -16,7 +16,7 @@ import { forebodings } from '../links/forebodings.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
 import { outcastOf } from '../links/outcast.ts';
 import { partitionStrength } from '../links/partition-strength.ts';
-import { proofsOfLoss } from '../links/proofs-of-loss.ts';
+import { proofsOfFlap, proofsOfLoss } from '../links/proofs-of-loss.ts';
 import type { Edge, Outage } from '../links/reachability.ts';
 import { recoveriesOf, returnsTold } from '../links/recoveries.ts';
 import { sidesOf } from '../links/sides.ts';
@@ -191,6 +191,7 @@ function partitionOf(
         .filter((seen) => TELLING.includes(seen.signal))
         .slice(0, 2)
         .map((seen) => proofOf(seen, 4)),
+      ...(flapping ? proofsOfFlap(edges, recovered) : []),
       ...recovered.slice(-1).map((seen) => proofOf(seen, 2)),
       proofOf(last.seen, 1.5),
     ],

@@ -123,8 +123,13 @@ function cascades(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: endOfTrouble(model.input, episode),
       title: `failures climb from ${root.name} to ${listNames(tiers.filter((node) => node !== root))}`,
-      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${root.name}, which hardly blames another.`,
-      proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
+      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${root.name}, which tells of few or no failed calls of its own.`,
+      proofs: [
+        ...firstOfEach(episode.filter(({ subjects }) => subjects.includes(root)))
+          .slice(0, 2)
+          .map((seen) => proofOf(seen, 5)),
+        ...firstOfEach(episode).map((seen) => proofOf(seen, 4)),
+      ],
       support: countOf(episode),
       strength:
         Math.min(0.7, 0.4 + 0.05 * tiers.length + 0.05 * Math.log10(countOf(episode))) -

@@ -140,6 +140,10 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
   const toldFromMs = toldSinceMs(absence);
   const ownWord =
     toldFromMs === absence.fromMs ? '' : ` By its own lines it lost about ${duration(toMs - toldFromMs)}.`;
+  const isEstimated = noticed !== undefined && ownWord === '' && startMs - silentMs > NOTICED_AFTER_MS;
+  const estimate = isEstimated
+    ? ` It writes seldom: ${clock(startMs)} as the beginning is estimated from that.`
+    : '';
   return {
     pattern: 'process-pause',
     culprits: [node],
@@ -150,7 +154,7 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
     startMs,
     endMs: absence.toMs,
     title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${tellMissed(missed, waking)}`,
+    summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${tellMissed(missed, waking)}${estimate}`,
     undecided: isUndecided,
     firstMove: isUndecided ? tellApartMove(node.name) : undefined,
     mayBeBenign: missed.length + waking.length === 0,

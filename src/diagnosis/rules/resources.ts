@@ -45,7 +45,8 @@ const MEMORY: StatedFault = {
   over: ['memory-relieved'],
   atLeast: 1,
   strength: [0.85, 0.95],
-  title: (who) => `${who} ran out of memory`,
+  title: (who, episode) =>
+    `${who} ${episode.every(({ signal }) => signal === 'memory-pressure') ? 'reached its limit of memory' : 'ran out of memory'}`,
 };
 
 const CONNECTIONS: StatedFault = {

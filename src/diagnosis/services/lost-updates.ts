@@ -22,7 +22,7 @@ export function lostUpdates(model: ClusterModel): Hypothesis[] {
         culprits: nodes,
         pattern: 'lost-update',
         title: `updates at ${listNames(nodes)} overwrite each other`,
-        summary: `${fact.clashes} times two updates${fact.keyField ? ` of one ${fact.keyField}` : ''} started from the same ${fact.beforeField || 'value'}: one of each two is lost.`,
+        summary: `${fact.clashes} times two updates${fact.keyField ? ` of one ${fact.keyField}` : ''} started from the same value${fact.beforeField && ` ("${fact.beforeField}")`}: one of each two is lost.`,
         support: fact.clashes,
         // Load and delays only bring to light that nothing guards the update.
         standsAlone: true,

@@ -63,9 +63,12 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
         summary: `The duration ${first.field && `"${first.field}" `}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
-          fact.sightings
-            .slice(0, fact === first ? 5 : 1)
-            .map((sighting) => ({ ...sighting, node: fact.node, weight: fact === first ? 4 : 2 })),
+          fact.sightings.slice(0, fact === first ? 5 : 1).map((sighting, i) => ({
+            ...sighting,
+            node: fact.node,
+            weight: fact === first ? 4 : 2,
+            ...(i === 0 && { note: fact === first ? 'as it began' : 'at the same time' }),
+          })),
         ),
         support: group.reduce((sum, fact) => sum + fact.count, 0),
       },
