@@ -1,6 +1,7 @@
 import { type AddressMention, addressesIn, hostOf, isAddress, isNodeAddress } from './address.ts';
 import { unmapped, withStandIns } from './ipv6.ts';
 import { matchesIn } from './matches-in.ts';
+import { ownAddressesIn } from './own-addresses.ts';
 import { servedPortsIn } from './served-ports.ts';
 import { peerToldTwice } from './told-endpoints.ts';
 
@@ -37,20 +38,6 @@ const CALLS_ITSELF =
 const SESSION = / session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i;
 /** Key of `self` for the sessions that a speaker has had; all of them are its own. */
 export const SESSIONS = 'sessions';
-/** `read tcp 10.0.0.1:5000->10.0.0.2:2380`: the left side is the speaker's own end. Go's JSON escapes the arrow. */
-const SOCKET = /(?:tcp[46]?|udp[46]?) \[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{1,5}-(?:>|\\u003e)/g;
-/**
- * `Listening for connections on 10.0.0.1:4222`, `listening at http://10.0.0.1:8080`, `msg="Listening on"
- * address=10.0.0.1:9093`: where the speaker itself serves.
- */
-const LISTENING =
-  /(?:listen(?:ing|s|er)?|bound|binding|(?:serving|start(?:ing|ed)?|running)(?![\w -]{0,60} to[ :]))(?: [\w-]{1,20}){0,5}[ ,:]{0,3}(?:on|at|to)(?::?[ \t]{1,16}(?:ipv4 )?(?:address )?|",? ?"?(?:listen_?)?addr(?:ess)?"?[=:] ?"?)["']?(?:[a-z]{2,5}:\/\/)?"?\[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?(?::\d|",? port \d)/gi;
-/** `IP address for this node updated to 10.0.0.1`, `my election bind port: /10.0.0.1:3888`: an address that a speaker calls its own. */
-const OWN_ADDRESS =
-  /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?:advertise addrs?: (?:[a-z]{2,8}: )?|publish_address \{(?:[\w.-]{1,80}\/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
-/** A caller that quotes why a server turned it away, and with that the address by which the server knows it. */
-const REFUSED_AS =
-  /(?:error (?:re)?connecting to|could not connect to) .{0,300}?(?:denied for user '[^']{0,64}'@'|entry for (?:replication connection from )?host ")(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`: a word directly before an address. */
 const WORD_ADDRESS = /(?<![\w.-])([a-z][\w.-]{1,60}):? \(?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
 /** `name=http://host:port`, as in an initial cluster list; with a path (`url=http://host:port/write`) it is a field. */
@@ -86,45 +73,6 @@ const UPSTREAM =
   /(?<![a-z])(?:master|primary|leader)(?: server: connection to server at "[\w.-]{1,60}" \(|[^\w\n]{1,8}(?:with address: \/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?:[: ]\d{2,5})?)/i;
 /** `Connecting to MASTER cache-0.cache:6379`: the same by name. */
 const NAMED_UPSTREAM = /(?<![a-z])to (?:master|primary|leader) ([a-z][\w.-]{0,120}:\d{2,5})(?!\w)/i;
-/** `10.0.0.1:4379: connected to 10.0.0.2:4379`: a line about another that begins with the speaker's own address. */
-const OWN_PREFIX =
-  /(?<![\d.>-])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}: (?:connected to|node|peer|lost) \d{1,3}\.\d/g;
-
-/** `[10.0.0.1]:5701 [orders] [5.3.2] `: the speaker's own address before the name of its cluster and its version. */
-const OWN_HEADER =
-  /(?<![\w\]>-])\[(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]:\d{2,5} \[[\w.-]{0,60}\] \[\d{1,3}\.\d{1,3}[\w.-]{0,30}\] /g;
-
-/** `Node at 10.0.0.1:8300 [Follower] entering Follower state`: a member that tells of its own role. */
-const OWN_ROLE =
-  /(?<![a-z])node at (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5} \[(?:follower|candidate|leader)\]/gi;
-
-/**
- * `local="10.0.0.1:8443" remote="10.0.0.2:8443"`, `fd 19, aka 10.0.0.1:49376, peer of 10.0.0.2:3301`: the speaker's own end
- * of a connection that it tells both ends of.
- */
-const LOCAL_END =
-  /(?<![\w.-])(?:local"?[=:] ?"?[[/]?|fd \d{1,6}, aka )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{2,5}(?!\d)/g;
-
-/** `neighbor 10.0.0.2 on eth0:10.0.0.1`, `interface bond0 (10.0.0.1)`: the address of a network interface of its own. */
-const INTERFACE =
-  /(?<![\w.-])(?:eth|en[ops]|bond|vlan|wlan|tun|tap|wg)\d[\w.-]{0,15}(?::| ?\(|\/| address )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/g;
-
-/** `API: http://10.0.0.1:9000  http://127.0.0.1:9000`: an address beside that of the machine itself. */
-const BESIDE_LOOPBACK =
-  /(?<![\d.])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}[/, ]{1,4}(?:https?:\/\/)?127\.0\.0\.1:\d/g;
-
-const OWN_ADDRESSES: readonly (readonly [string, RegExp])[] = [
-  ['socket', SOCKET],
-  ['socket', REFUSED_AS],
-  ['listening', LISTENING],
-  ['address', OWN_ADDRESS],
-  ['prefix', OWN_PREFIX],
-  ['header', OWN_HEADER],
-  ['interface', INTERFACE],
-  ['role', OWN_ROLE],
-  ['local', LOCAL_END],
-  ['loopback', BESIDE_LOOPBACK],
-];
 
 export function newIdentityHints(): IdentityHints {
   return {
@@ -173,7 +121,10 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   const session = SESSION.exec(line)?.[1];
   if (session !== undefined) count(mapOf(hints.self, SESSIONS), session, MAX_VALUES);
   const addresses = addressesIn(line);
-  if (addresses.length > 0) readOwnAddresses(hints, line, own);
+  for (const [kind, host] of addresses.length > 0 ? ownAddressesIn(line) : []) {
+    own.add(host);
+    count(mapOf(hints.self, kind), host, MAX_VALUES);
+  }
   const upstream = (addresses.length > 0 ? UPSTREAM : NAMED_UPSTREAM).exec(line)?.[1];
   if (upstream !== undefined && hints.upstreams.length < MAX_UPSTREAMS)
     hints.upstreams.push({ address: upstream, timeMs });
@@ -189,18 +140,6 @@ function namesKnown({ self, pairs, ports, upstreams, addresses }: IdentityHints)
   let known = pairs.size + ports.size + upstreams.length + addresses.size;
   for (const values of self.values()) known += values.size;
   return known;
-}
-
-/** Ends of sockets, and addresses it listens on. */
-function readOwnAddresses(hints: IdentityHints, line: string, own: Set<string>): void {
-  for (const [kind, pattern] of OWN_ADDRESSES) {
-    for (const match of matchesIn(line, pattern)) {
-      const host = match[1] ?? match[2] ?? match[3] ?? '';
-      if (!isNodeAddress(host)) continue;
-      own.add(host);
-      count(mapOf(hints.self, kind), host, MAX_VALUES);
-    }
-  }
 }
 
 function readPairs(

@@ -1,6 +1,7 @@
 import { groupBy } from '../statistics/group-by.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
+import { ACCEPTING } from './own-addresses.ts';
 
 /**
  * The one address that the other members of a kind name and a member itself never does is its own. An inference, made
@@ -17,6 +18,9 @@ export function addUnspokenAddresses(
   for (const [node, own] of named) {
     const others = [...named].filter(([other]) => other !== node && other.family === node.family);
     if (node.hosts.size > 0 || others.length < 2) continue;
+    // Servers that tell of the connections they accept name their clients; one that has no client names none.
+    if (others.some(([other]) => members.get(other)?.some(({ hints }) => hints.self.has(ACCEPTING))))
+      continue;
     const unspokenOf = (addresses: Set<string> | undefined): string[] =>
       [...(addresses ?? [])].filter((address) => !own.has(address) && !claimed.has(address));
     const [only] = unspokenOf(others[0]?.[1]);

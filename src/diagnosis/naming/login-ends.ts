@@ -77,8 +77,8 @@ function straysIn(episode: readonly Observation[]): Set<Node> {
 }
 
 /**
- * The node in most refusals; between two, the one that restarted shortly before, the one whose siblings are let in, else
- * the one that was let in nowhere.
+ * The node in most refusals; between two, the one that restarted shortly before or whose login it is, the one whose
+ * siblings are let in, else the one that was let in nowhere.
  */
 export function endAtFault(model: ClusterModel, episode: readonly Observation[]): Node | undefined {
   const partners = new Map<Node, Set<Node>>();
@@ -107,7 +107,7 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
       (partners.get(node)?.size ?? 0) +
       (restarted ? 0.6 : 0) +
       named * 0.3 +
-      (initiates ? 0.5 : 0) +
+      (initiates ? 0.6 : 0) +
       (hasSiblingLetIn(model, node, episode) ? (isReplica(model, node, episode) ? 0.8 : 0.4) : 0) -
       (looksAtCertificates(model, node, episode) ? 0.6 : 0)
     );

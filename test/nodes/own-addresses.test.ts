@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { newIdentityHints, readIdentityHints } from '../../src/nodes/identity-hints.ts';
+import { ownAddressesIn } from '../../src/nodes/own-addresses.ts';
+import { resolveNodes } from '../../src/nodes/resolve-nodes.ts';
+
+const ENDS = '<0.1086.0> (10.0.0.9:40116 -> 10.0.0.1:5672)';
+
+it('takes the called end of a connection that a server accepts for its own', () =>
+  expect(ownAddressesIn(`accepting AMQP connection ${ENDS}`)).toEqual([['accepted', '10.0.0.1']]));
+
+it('takes neither end of one that anybody may tell of', () =>
+  expect(ownAddressesIn(`closing AMQP connection ${ENDS}`)).toEqual([]));
+
+it('does not give the address of their client to the one server that has accepted nothing', () => {
+  const speakers = [1, 2, 3].map((n) => {
+    const hints = newIdentityHints();
+    if (n < 3)
+      readIdentityHints(hints, `accepting AMQP connection <0.1.0> (10.0.0.9:40116 -> 10.0.0.${n}:5672)`);
+    return { key: `mq${n}.log`, source: `mq${n}.log`, rawNode: undefined, records: 100, hints };
+  });
+  const { nodes } = resolveNodes(speakers);
+  expect(nodes.map(({ hosts }) => [...hosts].join())).toEqual(['10.0.0.1', '10.0.0.2', '']);
+});
