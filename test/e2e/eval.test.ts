@@ -150,10 +150,16 @@ describe('recordings beside those of other systems', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   const kept = join(folder, 'kept');
   const MADE_UP = /ALARM|split-brain|leader-election-churn/;
+  const OF_MONGODB =
+    /^mongodb-(?:healthy-(?:hardened|client-redeployed)|noisy-isolate-primary|primary-crash|secondary-pause)$/;
   beforeAll(() => {
     mkdirSync(kept);
     for (const name of ['keeper', 'mongodb', 'ovsdb', 'tarantool'])
       execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings', `${name}.tar.gz`), '-C', kept]);
+    // MongoDB's logs are large, and each recording is read once for every other that it stands beside.
+    for (const name of readdirSync(kept))
+      if (name.startsWith('mongodb-') && !OF_MONGODB.test(name))
+        rmSync(join(kept, name), { recursive: true });
     // What is told so alone is not made so by its company.
     const misses = readFileSync(join(ROOT, 'test/recordings/misses.txt'), 'utf8').split('\n');
     for (const miss of misses.filter((line) => MADE_UP.test(line)))
