@@ -59,13 +59,17 @@ function telling(line: string, maxChars: number): number {
 /** What follows some words often completes them: `failed for user` whom. */
 const AFTER_WORDS = 40;
 
-/** Where a quotation must begin to hold some words, between two words if it can; `start` where it holds them from there. */
+/**
+ * Where a quotation must begin to hold some words; `start` where it holds them from there. It begins with a member of JSON
+ * if it can, else with a word: half a message may say the opposite.
+ */
 function reaching(line: string, words: string, start: number, maxChars: number): number {
   const at = words === '' ? -1 : line.indexOf(words, start);
   const end = at + words.length;
   if (at < 0 || end < start + maxChars || line.length <= start + maxChars) return start;
   const from = Math.min(line.length, end + AFTER_WORDS) - maxChars;
-  const gap = line.slice(from, at).search(/[ ,]\S/);
+  const before = line.slice(from, at);
+  const gap = before.includes(',"') ? before.indexOf(',"') : before.search(/[ ,]\S/);
   return gap < 0 ? at : from + gap + 1;
 }
 

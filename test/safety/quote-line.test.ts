@@ -82,3 +82,8 @@ it('quotes the message of a coloured line, though its time is longer', () => {
 it('quotes the message of a coloured line, though the name in its header is longer', () => {
   expect(quoteEvidence('08:57:13 [ConfigProxy] \u001b[33mwarn\u001b[39m: Terminated')).toBe(': Terminated');
 });
+
+it('begins a quotation of JSON with a member, not amid a message', () => {
+  const line = `"message":"missing setting BANK_KEY","stack":"${'at main '.repeat(8)}","msg":"uncaught exception"}`;
+  expect(quoteEvidence(line, line.length - 12, 'uncaught exception')).toMatch(/^"stack":.*exception"}$/);
+});
