@@ -16,7 +16,7 @@ interface Complaint {
 const MAX_COMPLAINTS = 512;
 const MAX_TEXT = 200;
 /** An error amid a message: `task 9 failed: ValueError: sheet 17 has no colour`. */
-const WITHIN = /(?<!\w)\w*(?:Error|Exception|Failure|Panic|Fault|_error|_exception)\w*: \S/;
+const WITHIN = /(?<!\w)\w{0,80}(?:Error|Exception|Failure|Panic|Fault|_error|_exception)\w{0,40}: \S/;
 const MAX_MESSAGE = 800;
 const ID = /\d{2,}/g;
 /** How long a try took names nothing. */

@@ -1,5 +1,5 @@
 import type { LogFile } from './event.ts';
-import { headOf, tailOf } from './formats/file-ends.ts';
+import { END_BYTES, headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
 import { marginOf } from './formats/margin-of.ts';
 import { settleYear } from './formats/settle-year.ts';
@@ -53,9 +53,8 @@ function spanOf(file: LogFile): Span | undefined {
   };
   context.margin = marginOf(tail, context);
   settleYear(tail, context);
-  const times = [headOf(file), tail.slice(tail.indexOf('\n') + 1)].flatMap((text) =>
-    timesIn(text.split('\n'), context),
-  );
+  const ends = file.bytes <= END_BYTES ? [tail] : [headOf(file), tail.slice(tail.indexOf('\n') + 1)];
+  const times = ends.flatMap((text) => timesIn(text.split('\n'), context));
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
   return { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };

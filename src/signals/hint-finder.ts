@@ -7,13 +7,23 @@ const NONE = /(?<![a-z])[a-z]{1,30}"?[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![
 const SETTING = /(?<!\w)\w{1,40}=(?=\d)/g;
 /** `Down -> Init`: the state that is over. */
 const LEFT = /(?<!\w)\w{1,30} ?-{1,2}>/g;
+const DIGITS = /\d+/g;
 
-/** A function that says which signal the single words of a message hint at; undefined where they hint at none. */
+/**
+ * A function that says which signal the single words of a message hint at; undefined where they hint at none. It keeps its
+ * answers: make one for each analysis.
+ */
 export function hintFinder(hints: readonly HintEntry[]): (message: string) => string | undefined {
   const compiled = hints.map(({ signal, words }) => ({ signal, lists: words.map(anyOf) }));
+  const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
+  const answers = new Map<string, string | undefined>();
   return (message) => {
     const words = wordsOf(message);
-    return compiled.find(({ lists }) => lists.every((list) => list.test(words)))?.signal;
+    // Messages of one kind differ in their numbers, of which few are words of a hint.
+    const key = numbered.some((word) => words.includes(word)) ? words : words.replace(DIGITS, '0');
+    if (!answers.has(key))
+      answers.set(key, compiled.find(({ lists }) => lists.every((list) => list.test(words)))?.signal);
+    return answers.get(key);
   };
 }
 

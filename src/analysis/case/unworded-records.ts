@@ -9,6 +9,7 @@ import { sightingOf } from '../../facts/sighting.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
+import type { SignalSighting } from '../../scan/sighting-log.ts';
 import { PROBLEM, TIME_TOLD } from '../../scan/unworded-sighting.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
 import type { Template } from '../../templates/template-miner.ts';
@@ -34,8 +35,7 @@ export function unwordedRecords(
   { hints }: Catalogue,
   templates: readonly Template[],
 ): NodeSightings[] {
-  const hintIn = hintFinder(hints.filter(({ signal }) => signal !== OF_TIMERS));
-  const isOfTimer = hintFinder(hints.filter(({ signal }) => signal === OF_TIMERS));
+  const meaningsOf = wordReader(hints);
   const texts = new Map(templates.map(({ id, text }) => [id, text]));
   const known = placesOf(
     worded.filter(
@@ -51,20 +51,31 @@ export function unwordedRecords(
     firstMs: activity.firstMs,
     sightings: rarestOf(kinds).flatMap(([templateId, kind]) =>
       recordsOf(kind, texts.get(templateId) ?? '').flatMap(({ spot, words }) => {
-        if (spot.timeMs === undefined || known.has(placeOf(spot)) || excused.has(momentOf(spot))) return [];
+        const meanings = meaningsOf(words, isProblem(kind.level));
+        if (meanings.length === 0 || spot.timeMs === undefined) return [];
+        if (known.has(placeOf(spot)) || excused.has(momentOf(spot))) return [];
         const speaker = observer.speakers[0] ?? '';
         const said = { speaker, ...spot, placedMs: spot.timeMs, level: kind.level, templateId, ...BARE };
-        const signal = hintIn(words) ?? (isProblem(kind.level) ? PROBLEM : undefined);
-        const ms = longestDurationMs(words) ?? 0;
-        return [
-          ...(signal === undefined
-            ? []
-            : [{ signal, ...said, ...(signal === OF_LOCKS && { attrs: { ms } }) }]),
-          ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, ...said, attrs: { ms } }]),
-        ];
+        return meanings.map((meaning) => ({ ...said, ...meaning }));
       }),
     ),
   }));
+}
+
+type Meaning = Pick<SignalSighting, 'signal' | 'attrs'>;
+
+/** A function that says what the words of a record may mean; most mean nothing. */
+function wordReader(hints: Catalogue['hints']): (words: string, isOfProblem: boolean) => Meaning[] {
+  const hintIn = hintFinder(hints.filter(({ signal }) => signal !== OF_TIMERS));
+  const isOfTimer = hintFinder(hints.filter(({ signal }) => signal === OF_TIMERS));
+  return (words, isOfProblem) => {
+    const signal = hintIn(words) ?? (isOfProblem ? PROBLEM : undefined);
+    const ms = longestDurationMs(words) ?? 0;
+    return [
+      ...(signal === undefined ? [] : [{ signal, attrs: signal === OF_LOCKS ? { ms } : {} }]),
+      ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, attrs: { ms } }]),
+    ];
+  };
 }
 
 function momentOf({ file, timeMs }: Sighting): string {
@@ -73,7 +84,6 @@ function momentOf({ file, timeMs }: Sighting): string {
 
 const BARE = {
   head: undefined,
-  attrs: {},
   weight: 1,
   pid: undefined,
   previousPid: undefined,

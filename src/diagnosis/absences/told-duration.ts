@@ -1,3 +1,4 @@
+import { matchesIn } from '../../nodes/matches-in.ts';
 import { unitMs } from '../../signals/scan-number.ts';
 import type { Observation } from '../case.ts';
 
@@ -15,7 +16,7 @@ const LONGEST_UNIT_MS = 60_000;
 /** The longest duration with a unit that a text names, in ms; undefined where it names none. */
 export function longestDurationMs(text: string): number | undefined {
   let longest: number | undefined;
-  for (const [, number, unit = ''] of text.replace(ISO_SECONDS, '$1s').matchAll(DURATION)) {
+  for (const [, number, unit = ''] of matchesIn(text.replace(ISO_SECONDS, '$1s'), DURATION)) {
     const factor = unitMs(unit);
     if (factor === undefined || factor > LONGEST_UNIT_MS) continue;
     const ms = Number(number) * factor;
