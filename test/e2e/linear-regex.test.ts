@@ -26,14 +26,14 @@ interface Expression {
   place: string;
 }
 
-/** Without an unbounded repeat, the work for each start is bounded, and so the whole is linear. */
-function isBounded(source: string): boolean {
+/** How many steps a try from one start may take: without an unbounded repeat they are bounded, and the whole is linear. */
+function stepsOf(source: string): number {
   const bare = source.replace(/\\./g, 'x').replace(/\[[^\]]*\]/g, 'x');
-  if (/[*+]|\{\d+,\}/.test(bare)) return false;
+  if (/[*+]|\{\d+,\}/.test(bare)) return Number.POSITIVE_INFINITY;
   let steps = 1;
   for (const [, most] of bare.matchAll(/\{(?:\d+,)?(\d+)\}/g))
     if (Number(most) >= 10) steps *= Number(most) + 1;
-  return steps <= MAX_STEPS;
+  return steps;
 }
 
 function literalsOf(name: string): Expression[] {
@@ -71,13 +71,13 @@ async function faultsOf(expressions: readonly Expression[]): Promise<string[]> {
   const work = async (): Promise<void> => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const { source, flags, place } = next;
-      if (isBounded(source) || EXCUSED[source] !== undefined) continue;
-      const { status } = await check(source, flags, { timeout: TIMEOUT_MS });
-      // On a busy machine the checker may run out of time, which says nothing; nor does its guess by trial, made where
-      // the proof takes too long.
-      if (status !== 'vulnerable') continue;
-      const proof = await check(source, flags, { timeout: 10 * TIMEOUT_MS, checker: 'automaton' });
-      if (proof.status === 'vulnerable') faults.push(`${place}: /${source}/${flags}`);
+      const steps = stepsOf(source);
+      if (steps <= MAX_STEPS || EXCUSED[source] !== undefined) continue;
+      // What has a lookaround cannot be proven, only tried; and by trial long bounded repeats pass for unbounded ones.
+      const checker = Number.isFinite(steps) ? 'automaton' : 'auto';
+      // On a busy machine the checker may run out of time, which says nothing.
+      const { status } = await check(source, flags, { timeout: TIMEOUT_MS, checker });
+      if (status === 'vulnerable') faults.push(`${place}: /${source}/${flags}`);
     }
   };
   await Promise.all(Array.from({ length: WORKERS }, work));
@@ -111,7 +111,7 @@ describe('regular expressions', () => {
 
   it('that are not linear are told from those that are', async () => {
     const of = (source: string): Expression => ({ source, flags: '', place: 'here' });
-    expect(await faultsOf([of('(a+)+b'), of('x*x*y')])).toHaveLength(2);
+    expect(await faultsOf([of('(a+)+b'), of('x*x*y'), of('(?<!x)x*x*y')])).toHaveLength(3);
     expect(await faultsOf([of('^a+b'), of('a{0,30}b')])).toEqual([]);
   });
 });
