@@ -10,6 +10,8 @@ import { fileURLToPath } from 'node:url';
 
 /** Fewer jobs than these take less time than another process takes to start. */
 const JOBS_A_PROCESS = 20;
+/** Most of what an analysis makes ends with it: room for that saves a fifth of the time of thousands. */
+const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
 /**
  * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, end, isOver, traits }]`.
@@ -24,7 +26,7 @@ export async function analyse(jobs, leaveOut = [], drop = []) {
 }
 
 function inChild(request) {
-  const child = fork(fileURLToPath(import.meta.url));
+  const child = fork(fileURLToPath(import.meta.url), { execArgv: YOUNG_GENERATION });
   return new Promise((resolve, reject) => {
     child.once('message', resolve);
     child.once('error', reject);
@@ -34,6 +36,8 @@ function inChild(request) {
 }
 
 async function work({ jobs, leaveOut, drop }) {
+  const { tuneEngine } = await import('../../dist/commands/tune-engine.js');
+  tuneEngine();
   const { loadCatalogue } = await import('../../dist/patterns/load-catalogue.js');
   const { analyzeLogs } = await import('../../dist/analysis/analyze-logs.js');
   forget(loadCatalogue(), leaveOut, new Set(drop));
