@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=hints.schema.json
 # What single words hint at, in a record that no phrase of signals/ knows. A record needs a word of each list; the first hint
 # that fits counts. A hint alone is nothing: it is heeded where no failure is known, and the records bear each other out.
+# A * after a word stands for any ending of it, a $ for the end of the message.
 - signal: planned-maintenance
   words:
     - [planned, user initiated, user requested, on request, administrative*, switchover, handover, handing over,
@@ -372,3 +373,25 @@
        late, overdue, inactive, stall*, paused, suspended, frozen, no event, no events]
   says: [the main loop overran by 21.3 s]
   silent: [the export was written in 21.3 s]
+
+# Only as a log's new words after a silence: see with-hinted-starts.ts. What a process does but once: it says what it is,
+# reads its settings, makes its parts ready and takes its ports.
+- signal: process-started
+  words:
+    - [version, versions, build, built, copyright, welcome, argv, command line, preflight, startup, booting, initializing,
+       initialising, initialized, initialised, initialization, listening, bound to, open on port, started$, ready$, online$, up$, open$]
+  says: ['relayd version: 4.2.1', Initializing block store, relayd started]
+  silent: [relayd sent 4 blocks, relayd started a compaction]
+- signal: process-started
+  words:
+    - [config, configs, configuration, settings, environment]
+    - [load, loading, loaded, read, reading, parsing, parsed, using, initial, values, recognized]
+  says: [Loading configuration...]
+  silent: [configuration was sent to db2]
+
+# The same, of what a process also does in the middle of its life.
+- signal: process-ready
+  words:
+    - [start, starting, started, ready, running, opening, opened, created, loading, loaded, recovering, enabled, disabled, using]
+  says: [relayd started a compaction]
+  silent: [relayd sent 4 blocks]

@@ -19,7 +19,7 @@ import { emptyLogs, tellEmpty } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { hasSureCause } from './has-sure-cause.ts';
 import { lineKinds } from './line-kinds.ts';
-import { missingLogs } from './missing-logs.ts';
+import { missingLogs, tellTailed } from './missing-logs.ts';
 import { newComplaint } from './new-complaint.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
 import { tellOutside } from './reading/read-around.ts';
@@ -110,6 +110,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     });
   }
   warnings.unshift(
+    ...tellTailed(judged),
     ...missingLogs(findings, judged.input),
     ...tellEmpty(empty),
     ...tellOutside(diagnosis, findings),

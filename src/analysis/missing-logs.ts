@@ -2,6 +2,7 @@ import type { Case } from '../diagnosis/case.ts';
 import { listNames } from '../diagnosis/hypothesis.ts';
 import { hasOwnLog } from '../nodes/node-directory.ts';
 import { groupBy } from '../statistics/group-by.ts';
+import type { BuiltCase } from './case/build-case.ts';
 import type { Finding } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -40,6 +41,16 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
     }
   }
   return [...warnings.values()].slice(0, MOST_NAMED);
+}
+
+/** Says which logs seem to be cut to their last lines, and from when on all are at hand. */
+export function tellTailed({ tailed, input: { activity } }: BuiltCase): string[] {
+  const cut = [...activity].filter(([, { isTailed }]) => isTailed);
+  if (tailed === undefined || cut.length === 0) return [];
+  const fromMs = Math.max(...cut.map(([, { keptFromMs }]) => keptFromMs));
+  return [
+    `${listNames(cut.map(([node]) => node))}: exactly ${tailed.lines} lines, as tail or the limit of an export leaves them. Before ${iso(fromMs)} lines are missing: fetch all logs by time (--since), from some minutes before the trouble.`,
+  ];
 }
 
 function lateLogs(activity: Logs['activity']): string[] {

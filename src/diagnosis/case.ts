@@ -32,6 +32,8 @@ export interface NodeActivity {
   lastMs: number;
   /** From when on what it wrote is at hand: the beginning of all logs, or `firstMs` where its log was rotated. */
   keptFromMs: number;
+  /** Its log was cut to its last lines: it surely wrote more before `keptFromMs`, and its first line is nothing special. */
+  isTailed?: boolean;
   /** Records between two times, milliseconds since the epoch. */
   count(fromMs: number, toMs: number): number;
   /** Time of the last record at or before a time, to the precision of the histogram. */
@@ -110,6 +112,12 @@ export function caseWith(input: Case, more: readonly Observation[]): Case {
 /** Whether what a node wrote up to a time was rotated away or not fetched: its silence then is none. */
 export function isKeptOnlyAfter({ activity, startMs }: Case, node: Node, timeMs: number): boolean {
   return (activity.get(node)?.keptFromMs ?? startMs) > Math.max(startMs, timeMs);
+}
+
+/** Whether a node's log was cut to its last lines, and those of a time are not among them. */
+export function isTailedAfter({ activity }: Pick<Case, 'activity'>, node: Node, timeMs: number): boolean {
+  const own = activity.get(node);
+  return own?.isTailed === true && own.keptFromMs > timeMs;
 }
 
 /** Whether a record is what Kubernetes or Docker says of a node, not what that says itself. */

@@ -3,6 +3,7 @@ import type { Case } from './case.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { cutFromNames } from './links/cut-from-names.ts';
 import { untilBack } from './links/until-back.ts';
+import { beforeItsLog } from './ranking/before-its-log.ts';
 import { loopsWithDamage } from './ranking/loops-with-damage.ts';
 import { ofPlannedStop } from './ranking/of-planned-stop.ts';
 import { ofUnheardTurn } from './ranking/of-unheard-turn.ts';
@@ -19,6 +20,9 @@ export interface Proposal {
   hypotheses: Hypothesis[];
 }
 
+/** What puts a hypothesis into its circumstances, in this order. */
+const QUALIFIERS = [sinceRelease, ofPlannedStop, ofUnheardTurn, beforeItsLog];
+
 /** Builds the cluster over time and lets every rule propose. */
 export function propose(input: Case): Proposal {
   const model = buildModel(input);
@@ -31,7 +35,7 @@ export function propose(input: Case): Proposal {
     input,
     model,
     hypotheses: hypotheses.map((hypothesis) =>
-      ofUnheardTurn(model, ofPlannedStop(model, sinceRelease(model, hypothesis))),
+      QUALIFIERS.reduce((told, qualify) => qualify(model, told), hypothesis),
     ),
   };
 }

@@ -3,7 +3,10 @@ import { slug } from './signal-schema.ts';
 
 const word = z
   .string()
-  .regex(/^[a-z0-9]+(?: [a-z0-9]+)*\*?$/, 'must be lower-case words; a * at the end stands for any ending');
+  .regex(
+    /^[a-z0-9]+(?: [a-z0-9]+)*[*$]?$/,
+    'must be lower-case words; a * at the end stands for any ending, a $ for the end of the message',
+  );
 const messages = z.array(z.string().trim().min(1)).min(1);
 
 /** Content of `patterns/hints.yaml`. */

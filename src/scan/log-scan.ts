@@ -1,5 +1,5 @@
 import { LONG_LOG_BYTES } from '../facts/thinning.ts';
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type FileReport, type LogEvent, lineIn } from '../logs/event.ts';
 import type { LineGlimpser } from '../logs/line-glimpser.ts';
 import { type RequestReader, requestReaderOf } from '../logs/requests/request-reader.ts';
 import { isSaidOfNode } from '../logs/states/status-report.ts';
@@ -82,6 +82,8 @@ export class LogScan {
   readonly origins = new Map<number, TemplateOrigin>();
   /** Names of the files that stand newest first: their records come from the last line to the first. */
   readonly turnedFiles = new Set<string>();
+  /** How many lines and records each file holds, whatever time was asked for. */
+  readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events'>>();
   readonly #vocabulary: ScanVocabulary;
   readonly #isLong: boolean;
   #kinds = new KindTable<Kind>();

@@ -21,6 +21,11 @@ export const PROBLEM = 'problem';
 /** A record in such words that tells how long a timer or a loop was held up, or waited. */
 export const TIME_TOLD = 'time-told';
 
+/** A record in such words that a process would hardly write but at its start. */
+export const START_TOLD = 'start-told';
+/** One that it writes then, and at other times too. */
+export const START_LIKE = 'start-like';
+
 const ENDS = new Set(['process-stopping', 'panic', 'startup-failed']);
 
 /** Whether what a record states is that its process ends. */

@@ -28,7 +28,9 @@ export function hintFinder(hints: readonly HintEntry[]): (message: string) => st
 }
 
 function anyOf(words: readonly string[]): RegExp {
-  const each = words.map((word) => (word.endsWith('*') ? word.slice(0, -1) : `${word} `));
+  const each = words.map((word) =>
+    word.endsWith('*') ? word.slice(0, -1) : word.endsWith('$') ? `${word.slice(0, -1)} +$` : `${word} `,
+  );
   return new RegExp(` (?:${each.join('|')})`);
 }
 

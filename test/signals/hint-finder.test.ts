@@ -22,6 +22,8 @@ describe('the words of a message', () => {
     ['db2: Full -> Down', 'peer-unreachable'],
     ['db2: 3 failed', 'peer-unreachable'],
     ['db2: timeout after 5s', 'connection-timeout'],
+    ['relayd ready.', 'process-started'],
+    ['relayd ready for the next job', 'process-ready'],
   ])('count in %s', (message, signal) => {
     expect(hintIn(message)).toBe(signal);
   });

@@ -20,11 +20,12 @@ import type { LogScan } from '../../scan/log-scan.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { sourceOf } from '../reading/source-of.ts';
 import { isOnlyTrouble } from './is-only-trouble.ts';
-import { keptFromMs } from './kept-from.ts';
+import { keptFrom } from './kept-from.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partFamilies } from './part-families.ts';
 import { partSystems } from './part-systems.ts';
+import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
 import { unwordedRecords } from './unworded-records.ts';
 
 /** A case made of a scan, and what the summary needs of each node. */
@@ -36,10 +37,11 @@ export interface BuiltCase {
   speakersOf: ReadonlyMap<Node, SpeakerScan[]>;
   /** What the records of each node show by their times and numbers. */
   collectors: ReadonlyMap<Node, FactCollector>;
+  tailed: TailedLogs | undefined;
 }
 
 /** What was read of each node, before it is placed on a time line. */
-interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors'> {
+interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors' | 'tailed'> {
   scan: LogScan;
   catalogue: Catalogue;
   directory: NodeDirectory;
@@ -48,7 +50,8 @@ interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors'> {
 /** Resolves who is who, places every sighting on one time line and states the facts of each node. */
 export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
   const speakers = [...scan.speakers.values()];
-  const whole = readNodes(scan, catalogue, resolve(scan, catalogue, speakers), speakers);
+  const tailed = tailedLogs(scan);
+  const whole = readNodes({ scan, catalogue, tailed }, resolve(scan, catalogue, speakers), speakers);
   const { speakersOf, collectors } = whole;
   const input = tell(whole);
   const sites = sitesOf(speakers);
@@ -59,7 +62,7 @@ export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
     return parts.map((nodes) => tell(partOf(nodes.flatMap((node) => reading.speakersOf.get(node) ?? []))));
   };
   const systems = sites.length > 0 ? sites.flatMap((own) => systemsOf(partOf(own))) : systemsOf(whole, input);
-  return { input, systems, speakersOf, collectors };
+  return { input, systems, speakersOf, collectors, tailed };
 }
 
 /** Finds out who is who among some speakers. */
@@ -75,8 +78,7 @@ function resolve(scan: LogScan, { signals }: Catalogue, speakers: readonly Hinte
 
 /** Gathers what each node wrote. */
 function readNodes(
-  scan: LogScan,
-  catalogue: Catalogue,
+  read: Pick<Reading, 'scan' | 'catalogue' | 'tailed'>,
   directory: NodeDirectory,
   speakers: readonly SpeakerScan[],
 ): Reading {
@@ -88,7 +90,7 @@ function readNodes(
     collectors.set(node, collect(node, own));
     if (own.some((speaker) => speaker.formats.has('access-log'))) node.datesByRequest = true;
   }
-  return { scan, catalogue, directory, speakersOf, collectors };
+  return { ...read, directory, speakersOf, collectors };
 }
 
 /** One system read as if there were no other, its nodes under the names that they have among all. */
@@ -96,11 +98,11 @@ function readPart(whole: Reading, speakers: readonly SpeakerScan[], isInSite: bo
   const directory = resolve(whole.scan, whole.catalogue, isInSite ? speakers.map(withinSite) : speakers);
   for (const node of directory.nodes)
     node.name = whole.directory.ofSpeaker(node.speakers[0] ?? '')?.name ?? node.name;
-  return readNodes(whole.scan, whole.catalogue, directory, speakers);
+  return readNodes(whole, directory, speakers);
 }
 
 /** What the nodes of a reading say, on one time line. */
-function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): Case {
+function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Reading): Case {
   const activities = [...collectors].map(([node, collector]) => [node, collector.activity] as const);
   const startMs = least(activities.map(([, activity]) => activity.firstMs)) ?? 0;
   const endMs = -(
@@ -109,7 +111,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors }: Reading): 
   const written = writtenOf({ speakersOf, collectors });
   const activity = new Map(
     [...written].flatMap(([node, { activity: own }]) =>
-      activityOf(node, own, startMs, keptFromMs(own, speakersOf.get(node) ?? [], startMs)),
+      activityOf(node, own, startMs, keptFrom(own, speakersOf.get(node) ?? [], startMs, tailed)),
     ),
   );
   // Logs are fetched at different times: what is always there is so until its own log ends.

@@ -1,17 +1,33 @@
 import { STARTING_MS } from '../../diagnosis/background/old-complaints.ts';
+import type { NodeActivity } from '../../diagnosis/case.ts';
 import type { Activity } from '../../facts/activity.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { STARTS } from '../../signals/starts.ts';
+import type { TailedLogs } from './tailed-logs.ts';
+
+export type Kept = Pick<NodeActivity, 'keptFromMs' | 'isTailed'>;
 
 const EVERYDAY_RECORDS = 20;
 const EVERYDAY_SHARE = 0.1;
 
+/** From when on what a node wrote is at hand, and whether that is sure. Of several logs that were cut, the shortest counts. */
+export function keptFrom(
+  activity: Activity,
+  speakers: readonly SpeakerScan[],
+  startMs: number,
+  tailed: TailedLogs | undefined,
+): Kept {
+  const cuts = speakers.flatMap((speaker) => tailed?.fromMs.get(speaker) ?? []);
+  return cuts.length > 0
+    ? { keptFromMs: Math.max(...cuts), isTailed: true }
+    : { keptFromMs: rotatedAtMs(activity, speakers, startMs) };
+}
+
 /**
- * From when on what a node wrote is at hand, ms since the epoch. That is `startMs`, when all logs begin, unless its log
- * opens later, amid a life and with everyday records: then the older part was rotated away, and what it says from its
- * first line on is no news. A log of errors alone may well begin with the trouble.
+ * `startMs`, when all logs begin, unless a log opens later, amid a life and with everyday records: then the older part was
+ * rotated away, and what it says from its first line on is no news. A log of errors alone may well begin with the trouble.
  */
-export function keptFromMs(activity: Activity, speakers: readonly SpeakerScan[], startMs: number): number {
+function rotatedAtMs(activity: Activity, speakers: readonly SpeakerScan[], startMs: number): number {
   const { firstMs, total, warnings, errors } = activity;
   const everyday = total - warnings - errors;
   if (firstMs === undefined || everyday < Math.max(EVERYDAY_RECORDS, total * EVERYDAY_SHARE)) return startMs;

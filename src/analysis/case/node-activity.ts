@@ -1,13 +1,14 @@
 import type { NodeActivity } from '../../diagnosis/case.ts';
 import type { Activity } from '../../facts/activity.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import type { Kept } from './kept-from.ts';
 
 /** When a node wrote, as diagnosis asks for it; none for a node without times. `startMs`: when all logs begin. */
 export function activityOf(
   node: Node,
   activity: Activity,
   startMs: number,
-  keptFromMs: number,
+  kept: Kept,
 ): [Node, NodeActivity][] {
   const { firstMs, lastMs } = activity;
   if (firstMs === undefined || lastMs === undefined || !activity.tellsTimes) return [];
@@ -35,5 +36,5 @@ export function activityOf(
     return low;
   };
   const silentSince = (ms: number): number => lastBefore(ms) ?? Math.min(ms, startMs);
-  return [[node, { firstMs, lastMs, keptFromMs, count, lastBefore, silentSince, firstAfter }]];
+  return [[node, { firstMs, lastMs, ...kept, count, lastBefore, silentSince, firstAfter }]];
 }

@@ -10,7 +10,7 @@ import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
-import { PROBLEM, TIME_TOLD } from '../../scan/unworded-sighting.ts';
+import { PROBLEM, START_LIKE, START_TOLD, TIME_TOLD } from '../../scan/unworded-sighting.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
 import type { Template } from '../../templates/template-miner.ts';
 import type { NodeSightings } from './observe.ts';
@@ -22,12 +22,18 @@ const MAX_OF_A_KIND = 100;
 const LONG_MS = 5_000;
 /** Its hint says nothing without a duration. */
 const OF_TIMERS = 'pause-noted';
+/** Their hints say nothing without a silence before them, and only in a kind of record that is rare. */
+const OF_STARTS = new Map([
+  ['process-started', START_TOLD],
+  ['process-ready', START_LIKE],
+]);
+const RARE = 40;
 /** Its hint says the more, the longer the wait. */
 const OF_LOCKS = 'lock-wait';
 
 /**
  * The records of each node that no phrase knows, as sightings of what their single words hint at; warnings and errors
- * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`. The rarest kinds first, up to a limit.
+ * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`; words of a start as `START_TOLD` and `START_LIKE`. The rarest kinds first, up to a limit.
  */
 export function unwordedRecords(
   collectors: ReadonlyMap<Node, FactCollector>,
@@ -51,7 +57,7 @@ export function unwordedRecords(
     firstMs: activity.firstMs,
     sightings: rarestOf(kinds).flatMap(([templateId, kind]) =>
       recordsOf(kind, texts.get(templateId) ?? '').flatMap(({ spot, words }) => {
-        const meanings = meaningsOf(words, isProblem(kind.level));
+        const meanings = meaningsOf(words, kind);
         if (meanings.length === 0 || spot.timeMs === undefined) return [];
         if (known.has(placeOf(spot)) || excused.has(momentOf(spot))) return [];
         const speaker = observer.speakers[0] ?? '';
@@ -65,15 +71,18 @@ export function unwordedRecords(
 type Meaning = Pick<SignalSighting, 'signal' | 'attrs'>;
 
 /** A function that says what the words of a record may mean; most mean nothing. */
-function wordReader(hints: Catalogue['hints']): (words: string, isOfProblem: boolean) => Meaning[] {
-  const hintIn = hintFinder(hints.filter(({ signal }) => signal !== OF_TIMERS));
+function wordReader(hints: Catalogue['hints']): (words: string, kind: Kind) => Meaning[] {
+  const hintIn = hintFinder(hints.filter(({ signal }) => signal !== OF_TIMERS && !OF_STARTS.has(signal)));
+  const startIn = hintFinder(hints.filter(({ signal }) => OF_STARTS.has(signal)));
   const isOfTimer = hintFinder(hints.filter(({ signal }) => signal === OF_TIMERS));
-  return (words, isOfProblem) => {
-    const signal = hintIn(words) ?? (isOfProblem ? PROBLEM : undefined);
+  return (words, { level, count }) => {
+    const signal = hintIn(words) ?? (isProblem(level) ? PROBLEM : undefined);
+    const start = count <= RARE && !isProblem(level) ? OF_STARTS.get(startIn(words) ?? '') : undefined;
     const ms = longestDurationMs(words) ?? 0;
     return [
       ...(signal === undefined ? [] : [{ signal, attrs: signal === OF_LOCKS ? { ms } : {} }]),
       ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, attrs: { ms } }]),
+      ...(start === undefined ? [] : [{ signal: start, attrs: {} }]),
     ];
   };
 }

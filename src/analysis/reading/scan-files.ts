@@ -67,6 +67,7 @@ export async function scanFiles(
     for (const read of reads) {
       pass.files[index] = read.file;
       pass.reports.push(read.report);
+      pass.scan.lengths.set(read.file.name, read.report);
       pass.indexes.set(read.file, read.index);
       noted.push({ name: read.file.name, warnings: read.warnings });
       if (!read.cut) index++;

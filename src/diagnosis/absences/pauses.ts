@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { outsetOf } from '../background/old-complaints.ts';
-import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
+import { type Case, factsOf, isTailedAfter, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import type { Absence } from './absences.ts';
 import { foundCallersGone } from './callers-gone.ts';
@@ -107,6 +107,7 @@ function pauseIn(
       !(seen.signal === 'heartbeat-late' && lostOthersBefore(input, node, span)) &&
       (toldMs(seen) ?? LEAST_PAUSE_MS) >= LEAST_PAUSE_MS,
   );
+  if (!hasWords && isTailedAfter(input, node, fromMs)) return undefined;
   const missed = missedIn(input, node, span);
   if (missed.some(({ signal }) => signal === 'connection-refused')) return undefined;
   // The machine of a process that stands still answers for its address.

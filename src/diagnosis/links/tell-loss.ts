@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { routesLost } from '../absences/silent-nodes.ts';
-import { type Case, isKeptOnlyAfter } from '../case.ts';
+import { type Case, isKeptOnlyAfter, isTailedAfter } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
@@ -42,9 +42,10 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const isMissed = edges.some(({ subject }) => cut.includes(subject));
   const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
   if (silent.length > 0) return tellUnanswered(who, listNames(silent), what);
-  if (!isMissed || cut.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
+  const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
+  if (!isMissed || heard.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
-  const hasLog = cut.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
+  const hasLog = heard.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
     ? `${who} wrote nothing for most of that time`
     : 'no log of its own tells whether it went on running';
@@ -61,7 +62,9 @@ export function tellLoss(input: Case, loss: Loss): Told {
 /** Those that a caller waited for, where each has a log with no word of that time and there was a route to each. */
 function silentCallees(input: Case, edges: readonly Edge[], fromMs: number, toMs: number): Node[] {
   const callees = distinct(edges.map(({ subject }) => subject));
-  const areSilent = callees.every((node) => input.activity.get(node)?.count(fromMs, toMs) === 0);
+  const areSilent = callees.every(
+    (node) => input.activity.get(node)?.count(fromMs, toMs) === 0 && !isTailedAfter(input, node, fromMs),
+  );
   return areSilent && edges.every(({ seen }) => seen.signal !== 'no-route') ? callees : [];
 }
 

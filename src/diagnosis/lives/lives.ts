@@ -15,17 +15,19 @@ import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
 import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { missedByRunning } from './missed-by-running.ts';
-import { beginsLikeFellows, openingStart, withoutMereReturns } from './opening-start.ts';
+import { beginsLikeFellows, openingStart } from './opening-start.ts';
 import { quietBefore } from './quiet-before.ts';
 import { recoversAt } from './recovers-at.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
 import { withHintedGoodbye } from './with-hinted-goodbye.ts';
+import { withHintedStarts } from './with-hinted-starts.ts';
 import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
 import { withStartAfterGoodbye } from './with-start-after-goodbye.ts';
 import { withoutJobLogs } from './without-job-logs.ts';
+import { withoutMereReturns } from './without-mere-returns.ts';
 import { withoutReportedStarts } from './without-reported-starts.ts';
 
 /** One run of a process, from its start banner to its end. */
@@ -69,7 +71,7 @@ export function livesOf(input: Case, node: Node): Life[] {
   const wasAway = (cluster: readonly Observation[]): boolean =>
     isAfterLoss(input, node, activity, cluster) || isAfterGoodbye(own, activity, cluster);
   const worded = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));
-  const starts = withNewPods(node, own, worded);
+  const starts = withHintedStarts(input, node, withNewPods(node, own, worded));
   const [first] = starts;
   const lostMs = first && lostBeforeStart(input, node, first.timeMs);
   const wasSeen = lostMs !== undefined && lostMs > activity.firstMs;

@@ -68,30 +68,11 @@ function isSaidOnce(input: Case, node: Node, lines: readonly Observation[]): boo
 }
 
 const STARTING_MS = 20_000;
-const NEAR_MS = 3_000;
 
-/**
- * What a node states, without the returns of its first lines where these are known to be no start: its software has words for
- * one, as a start of its own or of a fellow shows, and the log does not begin with them.
- */
-export function withoutMereReturns(input: Case, node: Node): readonly Observation[] {
-  const own = observationsBy(input, node);
-  // They may be those of a start in vain, which never came as far as these words.
-  const areOfStart = observationsOf(input, STARTS, { observer: node }).some(
-    ({ timeMs }) =>
-      observationsOf(input, [FIRST_LINES_AGAIN], {
-        observer: node,
-        fromMs: timeMs - NEAR_MS,
-        toMs: timeMs + NEAR_MS,
-      }).length > 0,
-  );
-  return !areOfStart && beginsAmid(input, node)
-    ? own.filter(({ signal }) => signal !== FIRST_LINES_AGAIN)
-    : own;
-}
-
-function beginsAmid(input: Case, node: Node): boolean {
-  const firstMs = input.activity.get(node)?.firstMs ?? 0;
+/** Whether a log is known to begin amid a life: it was cut, or its software has words for a start and it opens without them. */
+export function beginsAmid(input: Case, node: Node): boolean {
+  const { firstMs = 0, isTailed } = input.activity.get(node) ?? {};
+  if (isTailed) return true;
   return (
     observationsOf(input, STARTS, { observer: node, toMs: firstMs + STARTING_MS }).length === 0 &&
     observationsOf(input, ['process-started']).some(({ observer }) => observer.family === node.family)

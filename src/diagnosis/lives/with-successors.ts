@@ -19,7 +19,10 @@ const MISSING = 10;
  */
 export function withSuccessors(input: Case, lives: ReadonlyMap<Node, Life[]>): Map<Node, Life[]> {
   const pods = [...lives].filter(([{ name }]) => isPod(name)).map(([, own]) => own);
-  const firsts = pods.flatMap((own) => own[0] ?? []).sort((a, b) => a.startMs - b.startMs);
+  const firsts = pods
+    .flatMap((own) => own[0] ?? [])
+    .filter(({ node }) => !input.activity.get(node)?.isTailed)
+    .sort((a, b) => a.startMs - b.startMs);
   const lasts = pods
     .flatMap((own) => own.at(-1) ?? [])
     .filter(({ ending }) => ending === 'running')

@@ -3,9 +3,9 @@ import { groupBy } from '../../statistics/group-by.ts';
 import type { Absence } from '../absences/absences.ts';
 import { PAUSE_WORDS } from '../absences/long-silences.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
-import { routesLost } from '../absences/silent-nodes.ts';
+import { AT_ONCE_MS, routesLost } from '../absences/silent-nodes.ts';
 import { toldMs } from '../absences/told-duration.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { isKeptOnlyAfter, type Observation, observationsOf } from '../case.ts';
 import {
   type ClusterModel,
   distinct,
@@ -154,7 +154,7 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
     startMs,
     endMs: absence.toMs,
     title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(silentMs)} to ${clock(toMs)} and then went on without a restart.${ownWord}${tellMissed(missed, waking)}${estimate}`,
+    summary: `${tellSilence(model, node, silentMs, toMs)}${ownWord}${tellMissed(missed, waking)}${estimate}`,
     undecided: isUndecided,
     firstMove: isUndecided ? tellApartMove(node.name) : undefined,
     mayBeBenign: missed.length + waking.length === 0,
@@ -165,6 +165,13 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
       Math.min(isHiccup ? MOST_IF_HICCUP : isUndecided ? MOST_IF_OPEN : 0.95, strength),
     ),
   };
+}
+
+/** What lies before the first line of a log is a silence only if nothing was rotated away. */
+function tellSilence({ input }: ClusterModel, node: Node, fromMs: number, toMs: number): string {
+  return isKeptOnlyAfter(input, node, toMs - AT_ONCE_MS) && fromMs < toMs - AT_ONCE_MS
+    ? `The log of ${node.name} begins only at ${clock(toMs)}, and not with a start: it wrote nothing before, or that part is missing.`
+    : `${node.name} wrote nothing from ${clock(fromMs)} to ${clock(toMs)} and then went on without a restart.`;
 }
 
 function tellMissed(missed: readonly Observation[], waking: readonly Observation[]): string {

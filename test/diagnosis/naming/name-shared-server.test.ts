@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Observation } from '../../../src/diagnosis/case.ts';
+import type { NodeActivity, Observation } from '../../../src/diagnosis/case.ts';
 import { nameSharedServer } from '../../../src/diagnosis/naming/name-shared-server.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { describeRule } from '../describe-rule.ts';
@@ -9,7 +9,7 @@ import { every, service } from '../write-log.ts';
 const members = [1, 2, 3, 4].map((n) => speaker(`hub${n}`));
 const bus: Node = { ...speaker('bus'), kind: 'broker' };
 const store: Node = { ...speaker('store'), kind: 'database' };
-const silent = {
+const silent: NodeActivity = {
   firstMs: 0,
   lastMs: 0,
   count: () => 0,
