@@ -33,7 +33,8 @@ const OF_LOCKS = 'lock-wait';
 
 /**
  * The records of each node that no phrase knows, as sightings of what their single words hint at; warnings and errors
- * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`; words of a start as `START_TOLD` and `START_LIKE`. The rarest kinds first, up to a limit.
+ * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`; words of a start as `START_TOLD` and `START_LIKE`.
+ * The rarest kinds first, up to a limit.
  */
 export function unwordedRecords(
   collectors: ReadonlyMap<Node, FactCollector>,
