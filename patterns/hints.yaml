@@ -9,6 +9,13 @@
   says: [draining db1 after a user-initiated failover]
   silent: [db1 failed over]
 
+- signal: planned-maintenance
+  words:
+    - [signal, sigterm, sigint, asked, told, requested]
+    - [shutting down, to stop, to shut down, to exit, to terminate]
+  says: ['received a signal; shutting down', relayd is asked to stop]
+  silent: [received a signal to reload]
+
 - signal: memory-relieved
   words:
     - [memory, heap, ram]
@@ -52,6 +59,14 @@
        untrusted, not valid, not match, not trusted, cannot, cant, could not, couldnt, unable]
   says: [peer cert is not trusted]
   silent: [loaded certificate node1.pem]
+
+- signal: tls-failure
+  words:
+    - [tls, ssl]
+    - [alert]
+    - [fatal]
+  says: ['TLS server generated an alert: fatal, bad record']
+  silent: ['TLS alert: close notify']
 
 - signal: auth-failure
   words:
@@ -345,6 +360,13 @@
   says: ["depot didn't respond to PING", 'Full -> Deleted (InactivityTimer)']
   silent: ['depot responded to PING, timeouts=0']
 
+# Before the next: who shuts down has lost nobody.
+- signal: process-stopping
+  words:
+    - [shutting down]
+  says: [Shutting down]
+  silent: [the link is down]
+
 - signal: peer-unreachable
   words:
     - [error, lost, losing, down, dead, died, offline, unreachable, unavailable, unhealthy, gone, fail, fails, failed, failing,
@@ -362,7 +384,7 @@
 
 - signal: process-stopping
   words:
-    - [stopped, stopping, exiting, terminating, shutting down, goodbye, bye]
+    - [stopped, stopping, exiting, terminating, goodbye, bye]
   says: [Stopped]
   silent: [stopwatch reset]
 
@@ -374,14 +396,34 @@
   says: [the main loop overran by 21.3 s]
   silent: [the export was written in 21.3 s]
 
-# Only as a log's new words after a silence: see with-hinted-starts.ts. What a process does but once: it says what it is,
-# reads its settings, makes its parts ready and takes its ports.
+# Only as a log's new words after a silence: see with-hinted-starts.ts. What a process does but once, a step to each entry:
+# it says what it is, that it starts, makes its parts ready, takes its ports, is up, and reads its settings. A part that is
+# started anew takes one or two of these steps, however many lines it writes.
 - signal: process-started
   words:
-    - [version, versions, build, built, copyright, welcome, argv, command line, preflight, startup, booting, initializing,
-       initialising, initialized, initialised, initialization, listening, bound to, open on port, started$, ready$, online$, up$, open$]
-  says: ['relayd version: 4.2.1', Initializing block store, relayd started]
-  silent: [relayd sent 4 blocks, relayd started a compaction]
+    - [version, versions, build info, build context, built with, built on, built by, copyright, welcome, argv, command line]
+  says: ['relayd version: 4.2.1']
+  silent: [built a list of 4 blocks]
+- signal: process-started
+  words:
+    - [starting$, starting up, starting on, running on, opened log, preflight, startup, booting]
+  says: [relayd is starting]
+  silent: [relayd is starting a compaction]
+- signal: process-started
+  words:
+    - [initializing, initialising, initialized, initialised, initialization]
+  says: [Initializing block store]
+  silent: [relayd sent 4 blocks]
+- signal: process-started
+  words:
+    - [listening, bound to, open on port]
+  says: [UDP server bound to port 53]
+  silent: [the queue is bounded]
+- signal: process-started
+  words:
+    - [started$, ready$, online$, up$, open$]
+  says: [relayd started]
+  silent: [relayd started a compaction]
 - signal: process-started
   words:
     - [config, configs, configuration, settings, environment]

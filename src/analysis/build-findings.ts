@@ -1,6 +1,7 @@
 import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
 import type { Ranked } from '../diagnosis/ranking/rank.ts';
 import { addressesIn } from '../nodes/address.ts';
+import { OPAQUE_IDS } from '../nodes/opaque-ids.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence } from '../safety/quote-line.ts';
@@ -68,7 +69,7 @@ function findingOf(
     severity,
     confidence: Math.round(one.confidence * 100) / 100,
     title: hypothesis.title,
-    summary: (timed ? hypothesis.summary : untimedSummary(hypothesis)) + addressesTold(hypothesis, evidence),
+    summary: (timed ? hypothesis.summary : untimedSummary(hypothesis)) + aliasesTold(hypothesis, evidence),
     role,
     ...(cause && { caused_by: [cause] }),
     culprits: hypothesis.culprits.map((node) => node.name),
@@ -121,15 +122,18 @@ function evidenceOf(proofs: readonly Quote[], writerOf: NonNullable<LogContext['
 /** So many lines an answer mostly shows. */
 const SHOWN = 5;
 
-/** A sentence on whose addresses the first lines of evidence give, where they call a culprit by no name. */
-function addressesTold({ culprits }: Hypothesis, evidence: readonly Evidence[]): string {
-  const told = culprits.slice(0, SHOWN).flatMap(({ name, hosts }) => {
-    const address = evidence
+/** A sentence on whose addresses or ids the first lines of evidence give, where they call a culprit by no name. */
+function aliasesTold({ culprits }: Hypothesis, evidence: readonly Evidence[]): string {
+  const told = culprits.slice(0, SHOWN).flatMap(({ name, hosts, ids }) => {
+    const alias = evidence
       .slice(0, SHOWN)
       .filter(({ node, text }) => node !== name && !text.includes(name))
-      .flatMap(({ text }) => addressesIn(text))
-      .find(({ host }) => hosts.has(host));
-    return address === undefined ? [] : `${address.host} is ${name}`;
+      .flatMap(({ text }) => [
+        ...addressesIn(text).map(({ host }) => host),
+        ...(text.match(OPAQUE_IDS) ?? []),
+      ])
+      .find((word) => hosts.has(word) || ids?.has(word));
+    return alias === undefined ? [] : `${alias} is ${name}`;
   });
   return told.length === 0 ? '' : ` In the lines, ${told.join(', ')}.`;
 }

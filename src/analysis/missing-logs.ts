@@ -25,7 +25,9 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
   for (const { id, role, culprits, start } of findings) {
     if (role !== 'root-cause') continue;
     for (const node of directory.nodes.filter(({ name }) => culprits.includes(name) && !warnings.has(name))) {
-      const firstMs = activity.get(node)?.firstMs;
+      const { firstMs, isTailed } = activity.get(node) ?? {};
+      // A log that was cut has a warning of its own.
+      if (isTailed) continue;
       // Its platform tells whether it ran; one that never did has no log.
       if (!hasOwnLog(node) && node.speakers.length > 0) continue;
       if (!hasOwnLog(node))

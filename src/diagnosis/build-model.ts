@@ -14,6 +14,7 @@ import { leadershipOf } from './leaders/leadership.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
 import { withoutRelays } from './links/without-relays.ts';
 import { withoutStaleConnections } from './links/without-stale-connections.ts';
+import { withoutStrays } from './links/without-strays.ts';
 import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';
 import { withoutSaidAtEachStart } from './lives/said-at-each-start.ts';
@@ -36,6 +37,7 @@ import { nameOtherEnd } from './naming/name-other-end.ts';
 import { nameSecondAddresses } from './naming/name-second-addresses.ts';
 import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
+import { nameSleeper } from './naming/name-sleeper.ts';
 import { nameSuccessor } from './naming/name-successor.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
@@ -61,6 +63,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameInstances,
   nameOpaqueIds,
   joinUnheard,
+  nameSleeper,
   nameOnlyFellow,
   nameByRecord,
   tellVanishedNames,
@@ -133,7 +136,10 @@ export function buildModel(given: Case): ClusterModel {
     handovers,
     crashes,
     pauses,
-    outages: outagesOf(withoutStaleConnections(edges, lives), observationsOf(input, BACK)).map(withoutRelays),
+    outages: outagesOf(
+      withoutStaleConnections(withoutStrays(input, edges), lives),
+      observationsOf(input, BACK),
+    ).map(withoutRelays),
     unreached,
     isExcused,
     isForming,

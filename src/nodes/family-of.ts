@@ -26,8 +26,12 @@ export function templateOf(pod: string): string {
   return pod.slice(0, pod.lastIndexOf('-'));
 }
 
-/** `redis` of `redis3`: numbered members of one kind. */
+/** The first label of a full name, up to its number. */
+const NUMBERED_HOST = /^([a-z][\w-]{0,60}?)[-_]?\d{1,4}(?=\.[a-z][\w-]{0,62}\.[a-z])/i;
+
+/** `redis` of `redis3`, `db.prod.example` of `db-2.prod.example`: numbered members of one kind. */
 export function familyOf(name: string): string {
   if (addressSpeltBy(name) !== undefined) return name;
-  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d+|[-_.][a-z])$/, '');
+  if (NUMBERED_HOST.test(name)) return name.toLowerCase().replace(NUMBERED_HOST, '$1');
+  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d+|[-_.][a-z]\d{0,2})$/, '');
 }

@@ -23,10 +23,14 @@ export function findFamilies(nodes: readonly Node[], kindsOf: KindsOf): void {
       likeness(ids, other.ids) > likeness(ids, like.ids);
     if (!kinds.some((other) => other.node !== node && holds(other))) node.family = like.node.family;
   });
-  for (const { node, ids } of kinds) {
+  for (const { node, stem, ids } of kinds) {
     const others = kinds.filter((other) => other.node !== node);
     if (others.some((other) => other.node.family === node.family)) continue;
-    node.family = others.find((other) => beginAlike([...ids], [...other.ids]))?.node.family ?? node.family;
+    // One in trouble says other things than its namesakes, and goes where they have gone.
+    const like =
+      others.find((other) => beginAlike([...ids], [...other.ids])) ??
+      others.find((other) => other.stem === stem);
+    node.family = like?.node.family ?? node.family;
   }
 }
 

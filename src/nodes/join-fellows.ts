@@ -9,15 +9,23 @@ interface Statement {
 }
 
 const FELLOWS = 2;
+const VOTES = ['vote-granted', 'vote-refused', 'higher-term-seen'];
 
 /**
- * Gives one family to those whom a member of a group lists beside itself: they run one software, whatever their names,
- * and however little their logs have in common while one of them is in trouble.
+ * Gives one family to those whom a member of a group lists beside itself, or votes on: they run one software, whatever
+ * their names, and however little their logs have in common while one of them is in trouble.
  */
 export function joinFellows(nodes: readonly Node[], statements: readonly Statement[]): void {
+  const isAlone = (node: Node): boolean =>
+    !nodes.some((other) => other !== node && other.family === node.family);
   for (const { signal, observer, named } of statements) {
-    if (signal !== 'members-listed' || named.length < FELLOWS || !named.includes(observer)) continue;
-    const families = new Set(named.map(({ family }) => family));
+    const isList = signal === 'members-listed' && named.length >= FELLOWS && named.includes(observer);
+    const isVote =
+      VOTES.includes(signal) &&
+      named.every(({ speakers }) => speakers.length > 0) &&
+      [observer, ...named].some(isAlone);
+    if (!isList && !isVote) continue;
+    const families = new Set([observer, ...named].map(({ family }) => family));
     if (families.size < 2) continue;
     for (const node of nodes) if (families.has(node.family)) node.family = observer.family;
   }

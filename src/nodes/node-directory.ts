@@ -1,7 +1,9 @@
 import { addressesIn, addressSpeltBy, hostOf, isAddress } from './address.ts';
+import { byUsualPort } from './companions.ts';
 import { familyOf } from './family-of.ts';
 import { isCommonWord } from './is-common-word.ts';
 import { matchesIn } from './matches-in.ts';
+import { isOpaqueId } from './opaque-ids.ts';
 import { localPortsIn } from './served-ports.ts';
 
 /** One member, client or service of the system, under whatever names it appears. */
@@ -16,6 +18,8 @@ export interface Node {
   reports?: string[];
   /** Addresses of its machine. */
   hosts: Set<string>;
+  /** The ids that its software has made up for it. */
+  ids?: Set<string>;
   /** Ports it serves, where it says so. */
   ports: Set<number>;
   /** Members of one software share it: by their kinds of records, else by their names (`redis` of `redis3`). */
@@ -77,6 +81,7 @@ export class NodeDirectory {
 
   private claim(alias: string, node: Node): void {
     if (!this.byAlias.has(alias)) this.byAlias.set(alias, node);
+    if (isOpaqueId(alias)) node.ids = (node.ids ?? new Set<string>()).add(alias);
     this.namesakes.set(alias, [...(this.namesakes.get(alias) ?? []), node]);
   }
 
@@ -167,6 +172,8 @@ export class NodeDirectory {
 
   /** Takes a node that no log speaks for as one that does: its addresses were found to be the same machine's. */
   absorb(ghost: Node, node: Node): void {
+    // The model of a case is built more than once.
+    if (!this.nodes.includes(ghost)) return;
     this.nodes.splice(this.nodes.indexOf(ghost), 1);
     for (const name of [ghost.name, ...ghost.hosts])
       if (this.byAlias.get(name) === ghost) this.byAlias.delete(name);
@@ -208,8 +215,10 @@ export class NodeDirectory {
   private choose(nodes: readonly Node[], port: number | undefined, near: Node | undefined): Node {
     const byPort = port === undefined ? undefined : nodes.find((node) => node.ports.has(port));
     const family = near?.family;
-    const byFamily = family ? nodes.find((node) => node.family === family) : undefined;
-    const chosen = byPort ?? byFamily ?? nodes[0];
+    const isUntold = port !== undefined && nodes.some(({ ports }) => ports.size === 0);
+    const likely = isUntold ? byUsualPort(nodes, port) : nodes;
+    const byFamily = family ? likely.find((node) => node.family === family) : undefined;
+    const chosen = byPort ?? byFamily ?? likely[0];
     if (!chosen) throw new Error('no node to choose from');
     return chosen;
   }

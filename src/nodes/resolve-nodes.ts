@@ -1,5 +1,6 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { isAddress } from './address.ts';
+import { addCompanionAddresses } from './companions.ts';
 import { addCoreNames } from './core-names.ts';
 import { displayNames } from './display-names.ts';
 import { familyOf, workloadOf } from './family-of.ts';
@@ -59,6 +60,7 @@ export function resolveNodes(
   for (const [unheard, { family }] of fellows) unheard.family = family;
   addUnspokenAddresses(directory, members);
   addNumberedAddresses(directory, speakers);
+  addCompanionAddresses(directory);
   for (const kind of ['before', 'pairs'] as const)
     for (const [name, address] of pairsOf(speakers, kind))
       if (isAddress(address)) directory.addBeside(name, address);

@@ -10,19 +10,19 @@ const LEFT = /(?<!\w)\w{1,30} ?-{1,2}>/g;
 const DIGITS = /\d+/g;
 
 /**
- * A function that says which signal the single words of a message hint at; undefined where they hint at none. It keeps its
+ * A function that says which hint the single words of a message fit first; undefined where they fit none. It keeps its
  * answers: make one for each analysis.
  */
-export function hintFinder(hints: readonly HintEntry[]): (message: string) => string | undefined {
-  const compiled = hints.map(({ signal, words }) => ({ signal, lists: words.map(anyOf) }));
+export function hintFinder(hints: readonly HintEntry[]): (message: string) => HintEntry | undefined {
+  const compiled = hints.map((hint) => ({ hint, lists: hint.words.map(anyOf) }));
   const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
-  const answers = new Map<string, string | undefined>();
+  const answers = new Map<string, HintEntry | undefined>();
   return (message) => {
     const words = wordsOf(message);
     // Messages of one kind differ in their numbers, of which few are words of a hint.
     const key = numbered.some((word) => words.includes(word)) ? words : words.replace(DIGITS, '0');
     if (!answers.has(key))
-      answers.set(key, compiled.find(({ lists }) => lists.every((list) => list.test(words)))?.signal);
+      answers.set(key, compiled.find(({ lists }) => lists.every((list) => list.test(words)))?.hint);
     return answers.get(key);
   };
 }

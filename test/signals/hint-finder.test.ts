@@ -3,7 +3,8 @@ import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { hintFinder } from '../../src/signals/hint-finder.ts';
 
 const { hints } = loadCatalogue();
-const hintIn = hintFinder(hints);
+const find = hintFinder(hints);
+const hintIn = (message: string): string | undefined => find(message)?.signal;
 
 describe.each(hints)('the hint at $signal', ({ signal, says, silent }) => {
   it.each(says)('is given by: %s', (message) => {

@@ -69,7 +69,7 @@ export function unwordedRecords(
   }));
 }
 
-type Meaning = Pick<SignalSighting, 'signal' | 'attrs'>;
+type Meaning = Pick<SignalSighting, 'signal' | 'attrs' | 'hint'>;
 
 /** A function that says what the words of a record may mean; most mean nothing. */
 function wordReader(hints: Catalogue['hints']): (words: string, kind: Kind) => Meaning[] {
@@ -77,13 +77,14 @@ function wordReader(hints: Catalogue['hints']): (words: string, kind: Kind) => M
   const startIn = hintFinder(hints.filter(({ signal }) => OF_STARTS.has(signal)));
   const isOfTimer = hintFinder(hints.filter(({ signal }) => signal === OF_TIMERS));
   return (words, { level, count }) => {
-    const signal = hintIn(words) ?? (isProblem(level) ? PROBLEM : undefined);
-    const start = count <= RARE && !isProblem(level) ? OF_STARTS.get(startIn(words) ?? '') : undefined;
+    const signal = hintIn(words)?.signal ?? (isProblem(level) ? PROBLEM : undefined);
+    const hint = count <= RARE && !isProblem(level) ? startIn(words) : undefined;
+    const start = hint && OF_STARTS.get(hint.signal);
     const ms = longestDurationMs(words) ?? 0;
     return [
       ...(signal === undefined ? [] : [{ signal, attrs: signal === OF_LOCKS ? { ms } : {} }]),
       ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, attrs: { ms } }]),
-      ...(start === undefined ? [] : [{ signal: start, attrs: {} }]),
+      ...(start === undefined ? [] : [{ signal: start, attrs: {}, hint }]),
     ];
   };
 }

@@ -23,10 +23,10 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
   return wakings.flatMap(({ signal, timeMs: toMs, subjects }) => {
     // A watcher tells of the roles of others.
     if (subjects.length > 0) return [];
-    const silentMs = activity?.lastBefore(toMs - AT_ONCE_MS);
+    const silentMs = activity?.silentSince(toMs - AT_ONCE_MS);
     if (silentMs === undefined || toMs - silentMs < LEAST_MS) return [];
     const isAlone = signal === 'quorum-lost';
-    if (!(isAlone ? isBackAtOnce(input, node, toMs) : wasLeading(input, node, silentMs))) return [];
+    if (!(isAlone ? isBackAtOnce(input, node, toMs) : wasLeading(input, node, silentMs, signal))) return [];
     const successor = observationsOf(input, LEADS, { fromMs: silentMs, toMs: toMs - LATE_MS }).findLast(
       ({ observer }) => observer !== node && observer.family === node.family,
     );
@@ -49,7 +49,8 @@ function isBackAtOnce(input: Case, node: Node, timeMs: number): boolean {
   );
 }
 
-function wasLeading(input: Case, node: Node, timeMs: number): boolean {
+/** Whether it had the lead by its last word of its role; where that is older than its log, by what it says `next`. */
+function wasLeading(input: Case, node: Node, timeMs: number, next: string): boolean {
   const last = observationsOf(input, [...LEADS, ...FOLLOWS], { observer: node, toMs: timeMs }).at(-1);
-  return last !== undefined && LEADS.includes(last.signal);
+  return last ? LEADS.includes(last.signal) : next === 'leader-stepped-down';
 }

@@ -161,11 +161,13 @@ function isOfLeaver(lives: ReadonlyMap<Node, readonly Life[]>, { subjects, timeM
 
 /** Whether a silence is a restart, or the node tells of trouble of its own about its beginning. */
 function hasOtherReason(input: Case, lives: readonly Life[], node: Node, { fromMs, toMs }: Span): boolean {
+  const firstMs = input.activity.get(node)?.firstMs ?? 0;
   // A log that begins after the pause it tells of does not begin with a start.
   const isRestart = ({ startBy, startMs }: Life, i: number): boolean =>
     startBy !== undefined &&
     startMs > fromMs + 50 &&
-    startMs < toMs + 3_000 &&
+    (startMs < toMs + 3_000 ||
+      (i === 1 && toMs <= firstMs + AT_ONCE_MS && (lives[0]?.endMs ?? 0) < firstMs)) &&
     !wokeBeforeStop(input, lives[i - 1], toMs);
   const range = { observer: node, fromMs: fromMs - 5_000, toMs: toMs + 50 };
   const failsToStart = observationsOf(input, ['startup-failed'], {

@@ -3,6 +3,7 @@ import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { wasRunning } from '../lives/openings.ts';
 
 /** What a healthy system says all day of scanners, probes, forgotten jobs and a collector that is gone. */
 const EVERYDAY = [
@@ -86,6 +87,7 @@ export function outsetOf(input: Case): number {
   const early = observationsOf(input, STARTS, {
     toMs: input.startMs + STARTING_MS,
   });
+  if (wasRunning(input, (early[0]?.timeMs ?? 0) - SETTLING_MS)) return input.startMs;
   const firsts = [...groupBy(early, ({ observer, signal }) => `${signal} ${observer.name}`).values()];
   return Math.max(input.startMs, ...firsts.map(([first]) => (first?.timeMs ?? 0) + SETTLING_MS));
 }

@@ -1,3 +1,4 @@
+import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
@@ -38,9 +39,7 @@ function withEnds(input: Case, episode: readonly Observation[]): Observation[] {
   const [one, other] = [episode[0], episode.find(({ observer }) => observer !== episode[0]?.observer)];
   if (one === undefined || other === undefined) return [];
   const speakers = distinct(episode.map(({ observer }) => observer));
-  const [rest, ...more] = input.nodes.filter(
-    (node) => node.family === one.observer.family && !speakers.includes(node),
-  );
+  const [rest, ...more] = fellowsOf(input, one.observer).filter((node) => !speakers.includes(node));
   const isAtOnce = other.timeMs - one.timeMs <= TOGETHER_MS;
   const areAlike = one.templateId === other.templateId;
   if (areAlike && rest) return isAtOnce && more.length === 0 ? episode.map((seen) => about(seen, rest)) : [];
@@ -48,6 +47,15 @@ function withEnds(input: Case, episode: readonly Observation[]): Observation[] {
     !areAlike && input.activity.get(other.observer)?.count(one.timeMs, other.timeMs - TOGETHER_MS) === 0;
   if (speakers.length > 2 || !(isAtOnce || hasWoken)) return [];
   return [about(one, other.observer), about(other, one.observer)];
+}
+
+/** The members of a node's cluster. Fetched by time, the log of one that stood still may be empty. */
+function fellowsOf({ nodes, directory, emptyLogs = [] }: Case, { name, family }: Node): Node[] {
+  const mute = emptyLogs.filter(({ owner }) => familyOf(owner) === familyOf(name));
+  return distinct(
+    nodes.filter((node) => node.family === family),
+    mute.map(({ owner }) => Object.assign(directory.byHostName(owner), { family })),
+  );
 }
 
 function about(seen: Observation, end: Node): Observation {

@@ -2,6 +2,7 @@ import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
+import { beginsAmid } from '../lives/opening-start.ts';
 
 const PLANNED = ['planned-maintenance', 'leadership-transferred'];
 const AT_ONCE_MS = 2_000;
@@ -15,6 +16,7 @@ export function unplannedTest(
   const plans = [input, { observations: unworded }].flatMap((said) => observationsOf(said, PLANNED));
   const momentsMs = [...plans.map(({ timeMs }) => timeMs), ...handovers.map(({ fromMs }) => fromMs)];
   const isNew = (node: Node, timeMs: number): boolean =>
+    !beginsAmid(input, node) &&
     Math.abs(timeMs - (input.activity.get(node)?.firstMs ?? Number.NEGATIVE_INFINITY)) < SETTLING_MS;
   return ({ timeMs, level, subjects }) =>
     !input.nodes.some((node) => isExcused(node, timeMs)) &&

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import type { Observation } from '../case.ts';
+import { type Case, isReported, type Observation, observationsBy } from '../case.ts';
 import { type Proof, proofOf } from '../hypothesis.ts';
 import type { Edge } from './reachability.ts';
 
@@ -16,6 +16,25 @@ export function proofsOfLoss(edges: readonly Edge[], cut: readonly Node[]): Proo
   return [...pairs.values()].flatMap(([edge]) =>
     edge ? proofOf(edge.seen, edge === opening ? 5.2 : edge === answer ? 4.6 : 3) : [],
   );
+}
+
+/** Who wakes is missed a little longer: what it writes in the rest of a loss does not show that it ran. */
+export const SURELY_AWAY = 0.75;
+
+/** A line that one of those who are missed wrote meanwhile, where none of them tells of the loss itself. */
+export function proofOfRunning(input: Case, edges: readonly Edge[], cut: readonly Node[]): Proof[] {
+  if (edges.some(({ observer }) => cut.includes(observer))) return [];
+  const [fromMs, toMs] = [edges[0]?.timeMs ?? 0, edges.at(-1)?.timeMs ?? 0];
+  const seen = cut
+    .flatMap((node) => observationsBy(input, node))
+    .findLast(
+      (one) =>
+        !one.untimed &&
+        !isReported(one) &&
+        one.timeMs > fromMs &&
+        one.timeMs < fromMs + (toMs - fromMs) * SURELY_AWAY,
+    );
+  return seen ? [{ ...proofOf(seen, 4.5), note: 'it runs meanwhile' }] : [];
 }
 
 /** What is said so soon after a return is of the loss before it. */

@@ -4,6 +4,7 @@ import { type Case, isKeptOnlyAfter, isTailedAfter } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
+import { SURELY_AWAY } from './proofs-of-loss.ts';
 import type { Edge } from './reachability.ts';
 
 /** Nodes that were out of reach. */
@@ -20,9 +21,6 @@ export interface Loss {
 }
 
 type Told = Pick<Hypothesis, 'title' | 'summary' | 'firstMove' | 'undecided'>;
-
-/** Who wakes is missed a little longer: what it writes in the rest of a loss does not show that it ran. */
-const SURELY_AWAY = 0.75;
 
 /**
  * A loss in words. It is called a cut only where the logs show one: the lost went on writing, or no route led to them. Of

@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../hypothesis.ts';
-import type { Outage } from './reachability.ts';
+import type { Edge, Outage } from './reachability.ts';
 
 const AT_WORK_MS = 1_000;
 
@@ -13,5 +13,8 @@ export function withoutAnswered(model: ClusterModel, outage: Outage): Outage {
   const edges = outage.edges.filter(
     (edge) => !refused.some((other) => other.observer === edge.observer && other.subject === edge.subject),
   );
-  return edges.length > 0 ? { ...outage, edges } : outage;
+  // A firewall that rejects answers for all members; a client that leaves meanwhile is not what is left of the trouble.
+  const isOfClient = ({ subject, seen }: Edge): boolean =>
+    subject.speakers.length === 0 && seen.signal === 'connection-reset';
+  return !edges.every(isOfClient) ? { ...outage, edges } : outage;
 }

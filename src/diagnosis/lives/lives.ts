@@ -7,11 +7,13 @@ import {
   type NodeActivity,
   type Observation,
   observationsAbout,
+  observationsBy,
   observationsOf,
 } from '../case.ts';
 import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
 import { deathCryIn } from './death-cry.ts';
 import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
+import { goneBeforeItsLog } from './gone-before-its-log.ts';
 import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { missedByRunning } from './missed-by-running.ts';
@@ -75,7 +77,7 @@ export function livesOf(input: Case, node: Node): Life[] {
   const [first] = starts;
   const lostMs = first && lostBeforeStart(input, node, first.timeMs);
   const wasSeen = lostMs !== undefined && lostMs > activity.firstMs;
-  const begins = first !== undefined && !wasSeen && isPreamble(own, activity, first);
+  const begins = first !== undefined && !wasSeen && isPreamble(observationsBy(input, node), activity, first);
   const known = withoutSettingUp(own, activity, starts, begins);
   const bounds = begins ? known : [undefined, ...known];
   const quietBy = (start: Observation): { fromMs: number; toMs: number } | undefined => {
@@ -130,7 +132,8 @@ export function livesOf(input: Case, node: Node): Life[] {
   const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);
   const goneMs =
     (oldest && missedByRunning(input, oldest, activity.firstMs)) ??
-    (opensWithStart ? lostBeforeStart(input, node, oldest?.startMs ?? 0) : undefined);
+    (opensWithStart ? lostBeforeStart(input, node, oldest?.startMs ?? 0) : undefined) ??
+    (oldest && begins ? goneBeforeItsLog(input, oldest, activity.firstMs) : undefined);
   return goneMs === undefined ? all : [unseenLife(input, node, goneMs), ...all];
 }
 
@@ -158,7 +161,9 @@ function isAfterGoodbye(
 function isOfGoodbye(own: readonly Observation[], start: Observation | undefined, endMs: number): boolean {
   if (start?.signal !== NEW_PROCESS) return false;
   const moment = { fromMs: endMs - OVERTAKEN_MS, toMs: start.timeMs };
-  return observationsOf({ observations: own }, ['process-stopping'], moment).length > 0;
+  return observationsOf({ observations: own }, ['process-stopping'], moment).some(
+    (goodbye) => !isAfter(goodbye, start),
+  );
 }
 
 /** Whether others were refused between a start and the record before it: then nobody served, and there the new life begins. */
@@ -201,7 +206,8 @@ function endingOf(
   // One of its processes may die and the node live on.
   const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);
   if (isFatal && (!stop || !isAfter(panic, stop))) return { ending: 'panic', endBy: panic };
-  if (failed && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: failed };
+  const stillborn = failed ?? fatalFirstWord(own, startMs, endMs);
+  if (stillborn && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: stillborn };
   if (stop) return { ending: 'orderly', endBy: stop };
   // What one that has long run and is never started again says of another is not its end.
   if (failed && (restarted || failed.subjects.length === 0)) return { ending: 'failed-start', endBy: failed };
@@ -210,6 +216,20 @@ function endingOf(
   if (next !== undefined && isFarewell(own, next, endMs) && !servedOn(complaints, endMs, next))
     return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
+}
+
+/** The fatal error with which a new process breaks a silence, where it is about its last word too: it ends before its banner. */
+function fatalFirstWord(
+  own: readonly Observation[],
+  startMs: number,
+  endMs: number,
+): Observation | undefined {
+  return observationsOf({ observations: own }, [NEW_PROCESS], { fromMs: startMs, toMs: startMs }).find(
+    ({ level, previous }) =>
+      level === 'fatal' &&
+      endMs - startMs < OVERTAKEN_MS &&
+      startMs - (previous?.timeMs ?? startMs) >= OVERTAKEN_MS,
+  );
 }
 
 /**

@@ -3,6 +3,7 @@ import { type Case, type Observation, observationsAbout, observationsBy, observa
 import { joinPaced, sayingOf } from '../join-paced.ts';
 import { BACK, CLOSED, UNREACHABLE } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
+import { HAS_RUN } from './has-run.ts';
 import type { Life } from './lives.ts';
 import { beginsLikeFellows } from './opening-start.ts';
 import { ranBefore } from './setting-up.ts';
@@ -35,7 +36,8 @@ export function missedByRunning(input: Case, { node, startBy }: Life, firstMs: n
   // Where nothing listened, whatever is written next is of a new process.
   const isNew = start
     ? !ranBefore(observationsBy(input, node), start) && (!start.untimed || CLOSED.includes(signal))
-    : signal === 'connection-refused';
+    : signal === 'connection-refused' &&
+      observationsOf(input, HAS_RUN, { observer: node, toMs: firstMs }).length === 0;
   const wasAtWork =
     signal !== 'connection-refused' ||
     observer.family === node.family ||

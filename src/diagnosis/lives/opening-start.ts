@@ -4,6 +4,8 @@ import { STARTS } from '../../signals/starts.ts';
 import { type Case, type Observation, observationsBy, observationsOf } from '../case.ts';
 import { SURE_FIRST } from './first-lines-again.ts';
 import { HAS_RUN } from './has-run.ts';
+import { openingWordsOf, opensLate } from './openings.ts';
+import { SURE_START, weightOfStart } from './start-words.ts';
 
 /** What comes again more often than this is everyday talk. */
 const FEW_RETURNS = 2;
@@ -69,10 +71,12 @@ function isSaidOnce(input: Case, node: Node, lines: readonly Observation[]): boo
 
 const STARTING_MS = 20_000;
 
-/** Whether a log is known to begin amid a life: it was cut, or its software has words for a start and it opens without them. */
+/** Whether a log is known to begin amid a life: it was cut, or opens without the words of a start though its system runs or its software has such. */
 export function beginsAmid(input: Case, node: Node): boolean {
   const { firstMs = 0, isTailed } = input.activity.get(node) ?? {};
-  if (isTailed) return true;
+  // Quiet fellows have the same first words for what befalls them all.
+  if (isTailed || (opensLate(input, node) && weightOfStart(openingWordsOf(input, node)) < SURE_START))
+    return true;
   return (
     observationsOf(input, STARTS, { observer: node, toMs: firstMs + STARTING_MS }).length === 0 &&
     observationsOf(input, ['process-started']).some(({ observer }) => observer.family === node.family)

@@ -21,10 +21,16 @@ export function isPreamble(
   activity: NodeActivity,
   banner: Observation,
 ): boolean {
-  if (ranBefore(own, banner)) return false;
+  if (ranBefore(own, banner) || workedBefore(own, activity, banner)) return false;
   return (
     banner.timeMs - activity.firstMs < OPENING_MS || isSettingUp(own, activity, activity.firstMs, banner)
   );
+}
+
+/** Whether a log says what it began with time and again, for some seconds, before its first banner: that is work. */
+function workedBefore(own: readonly Observation[], { firstMs }: NodeActivity, banner: Observation): boolean {
+  const between = { fromMs: firstMs + BACK_AT_ONCE_MS, toMs: banner.timeMs - BACK_AT_ONCE_MS / 3 };
+  return observationsOf({ observations: own }, [FIRST_LINES_AGAIN], between).length > 1;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
-import { type Case, type Observation, observationsAbout, observationsBy } from '../case.ts';
-import { UNREACHABLE } from '../signal-groups.ts';
+import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
+import { UNREACHABLE, WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
 
 const MOMENT_MS = 2_000;
@@ -40,8 +40,8 @@ const WINDING_MS = 5_000;
 const CALM_MS = 10_000;
 
 /**
- * Whether it stopped its parts one after the other, as never before, and had not complained: a process that is killed has no
- * time for that, and one that gives up says why.
+ * Whether it stopped its parts one after the other, as never before, and was told to or had not complained: a process that
+ * is killed has no time for that, and one that gives up says why.
  */
 function woundDown(input: Case, { node, startMs, endMs }: Life): boolean {
   const own = (input.unworded?.() ?? []).filter(
@@ -51,7 +51,16 @@ function woundDown(input: Case, { node, startMs, endMs }: Life): boolean {
   const usual = new Set(stops.filter(({ timeMs }) => timeMs < endMs - WINDING_MS).map(kindOf));
   const last = stops.filter((seen) => !usual.has(kindOf(seen)));
   const [first] = last;
-  if (first === undefined || new Set(last.map(kindOf)).size < PARTS) return false;
+  if (first === undefined) return false;
+  const wasTold = own.some(
+    ({ signal, timeMs }) =>
+      signal === 'planned-maintenance' && timeMs >= first.timeMs - MOMENT_MS && timeMs <= first.timeMs,
+  );
+  // A member that is cut off tells itself to stop.
+  const before = { observer: node, fromMs: first.timeMs - 3 * CALM_MS, toMs: first.timeMs };
+  if (wasTold && observationsOf(input, [...WAITED_OR_UNROUTED, 'quorum-lost'], before).length === 0)
+    return true;
+  if (new Set(last.map(kindOf)).size < PARTS) return false;
   return ![...own, ...observationsBy(input, node)].some(
     ({ level, timeMs }) => isProblem(level) && timeMs >= first.timeMs - CALM_MS && timeMs <= first.timeMs,
   );

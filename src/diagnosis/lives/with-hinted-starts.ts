@@ -1,103 +1,99 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import {
-  byTime,
-  type Case,
-  type NodeActivity,
-  type Observation,
-  observationsAbout,
-  observationsOf,
-} from '../case.ts';
-import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
-import { isOnlyOfStart, startWordsOf } from './start-words.ts';
+import type { Span } from '../absences/silent-nodes.ts';
+import { byTime, type Case, type NodeActivity, type Observation, observationsOf } from '../case.ts';
+import { isNewProcess } from './is-new-process.ts';
+import { openingWordsOf, wasRunning } from './openings.ts';
+import { isOnlyOfStart, STARTING_MS, SURE_START, startWordsOf, weightOfStart } from './start-words.ts';
 
-/** A process is away for so long at the least. */
+/** A process is away for so long at the least, unless it has said goodbye. */
 const QUIET_MS = 1_000;
 const STEP_MS = 250;
-/** It comes to its first words of a start so soon, and has said them within the second time. */
+/** It comes to its first words of a start so soon. */
 const OPENING_MS = 3_000;
-const STARTING_MS = 8_000;
+/** What comes so long before a banner is of its start. */
+const PREAMBLE_MS = 12_000;
 /** What comes so long after a start is still of it. */
 const SLOW_START_MS = 30_000;
-const GOODBYE_MS = 5_000;
-/** Who wakes or is elected starts a part anew, and a goodbye may be that of a part; a whole process starts many. */
-const MANY_KINDS = 4;
-
-interface Silence {
-  fromMs: number;
-  toMs: number;
-}
 
 /**
- * The starts of a node, and those that neither a known banner nor the beginning of its log shows: it had said goodbye, or
- * its port was closed, and it breaks the silence with words of a start that it has not said before.
+ * The starts of a node, and those that the beginning of its log does not teach: it breaks a silence with words of a start
+ * that it has not said at other times. A quiet node's log may open with them.
  */
 export function withHintedStarts(input: Case, node: Node, known: readonly Observation[]): Observation[] {
   const starts = [...known];
   const activity = input.activity.get(node);
-  if (activity === undefined || opensWithBanner(input, node, activity)) return starts;
+  if (activity === undefined) return starts;
+  const shown = startShown(input, node, activity);
+  if (shown?.some(({ signal }) => signal === 'process-started')) return starts;
+  const opener = shown?.find(isOnlyOfStart);
   const words = startWordsOf(input, node).filter(({ untimed }) => !untimed);
-  const said = new Set<number>();
+  const everyday = new Set<number>();
+  const openers = new Set(opener && [opener.templateId]);
   for (const [i, word] of words.entries()) {
     const { timeMs, templateId } = word;
-    const isOfStart = (start: Observation): boolean =>
-      start.timeMs - timeMs < STARTING_MS && timeMs - start.timeMs < SLOW_START_MS;
-    if (said.has(templateId) || starts.some(isOfStart)) continue;
-    const silence = silenceBefore(activity, timeMs);
+    const isAgain = openers.has(templateId);
+    if (shown && (!isAgain || shown.includes(word))) continue;
+    const sinceMs = timeMs - (starts.findLast((start) => start.timeMs <= timeMs)?.timeMs ?? 0);
+    if (everyday.has(templateId) || sinceMs < (isAgain ? OPENING_MS : SLOW_START_MS)) continue;
     const fresh = words
       .slice(i)
-      .filter((next) => next.timeMs < timeMs + STARTING_MS && !said.has(next.templateId));
-    if (silence && !wakesToLosses(input, node, silence) && isAfterEnd(input, node, silence, fresh))
+      .filter((next) => next.timeMs < timeMs + STARTING_MS && !everyday.has(next.templateId));
+    const silence = breakBefore(input, activity, word);
+    const banner = starts.find(
+      (start) => start.timeMs > timeMs && start.timeMs - timeMs < (isAgain ? QUIET_MS : PREAMBLE_MS),
+    );
+    if (!silence || !isNewProcess(input, { node, ...silence, words: fresh, isAgain })) {
+      if (!isAgain && !banner) everyday.add(templateId);
+    } else if (banner === undefined) {
       starts.push(asStart(word, silence));
-    else said.add(templateId);
+      starts.sort(byTime);
+      openers.add(templateId);
+    } else if (banner.timeMs - silence.toMs >= QUIET_MS)
+      starts[starts.indexOf(banner)] = asStart(banner, silence);
   }
-  return starts.sort(byTime);
+  return starts;
 }
 
-/** Such a log shows what a start looks like. */
-function opensWithBanner(input: Case, observer: Node, { firstMs }: NodeActivity): boolean {
-  return observationsOf(input, ['process-started'], { observer, toMs: firstMs + STARTING_MS }).length > 0;
+/** The words with which a log opens, where they surely are a start, however slow: then every start looks like them. */
+function startShown(input: Case, node: Node, { firstMs }: NodeActivity): readonly Observation[] | undefined {
+  const words = openingWordsOf(input, node);
+  if (words.some(({ signal }) => signal === 'process-started')) return words;
+  const all = [
+    ...words,
+    ...observationsOf(input, ['process-started'], { observer: node, toMs: firstMs + SLOW_START_MS }),
+  ];
+  return words.some(isOnlyOfStart) && weightOfStart(all) >= SURE_START && !wasRunning(input, firstMs)
+    ? all
+    : undefined;
 }
 
-/** The silence that ends shortly before a time; none at the beginning of a log. */
-function silenceBefore(activity: NodeActivity, timeMs: number): Silence | undefined {
+/** The silence before a record, or the mere moment where it follows a goodbye. */
+function breakBefore(
+  input: Case,
+  activity: NodeActivity,
+  { observer, timeMs }: Observation,
+): Span | undefined {
+  const silence = silenceBefore(activity, timeMs);
+  const near = { observer, fromMs: timeMs - SLOW_START_MS, toMs: timeMs + QUIET_MS };
+  const goodbyeMs = observationsOf(input, ['process-stopping'], near).at(-1)?.timeMs ?? timeMs;
+  const isAtOnce =
+    goodbyeMs < timeMs &&
+    (silence === undefined || silence.toMs < timeMs - QUIET_MS || silence.toMs <= goodbyeMs);
+  return isAtOnce ? { fromMs: timeMs, toMs: timeMs } : silence;
+}
+
+/** The silence that ends shortly before a time; none at the beginning of a log that was cut. */
+function silenceBefore(activity: NodeActivity, timeMs: number): Span | undefined {
   for (let toMs = timeMs - STEP_MS; timeMs - toMs < OPENING_MS; toMs -= STEP_MS) {
-    const fromMs =
-      activity.count(toMs - QUIET_MS, toMs) === 0 ? activity.lastBefore(toMs - QUIET_MS) : undefined;
-    if (fromMs !== undefined) return { fromMs, toMs: Math.min(timeMs, activity.firstAfter(toMs) ?? timeMs) };
+    if (activity.count(toMs - QUIET_MS, toMs) > 0) continue;
+    if (activity.isTailed && toMs < activity.firstMs) return undefined;
+    const fromMs = activity.silentSince(toMs - QUIET_MS);
+    return { fromMs, toMs: Math.min(timeMs, activity.firstAfter(toMs) ?? timeMs) };
   }
   return undefined;
 }
 
-/** A new process has no connection yet that could break or run out of time. */
-function wakesToLosses(input: Case, observer: Node, { toMs }: Silence): boolean {
-  const waking = { observer, fromMs: toMs - STEP_MS, toMs: toMs + STEP_MS };
-  return observationsOf(input, UNREACHABLE, waking).some(({ signal }) => signal !== 'connection-refused');
-}
-
-/** The surer it is that a process had ended, the fewer words it takes. */
-function isAfterEnd(
-  input: Case,
-  node: Node,
-  { fromMs, toMs }: Silence,
-  words: readonly Observation[],
-): boolean {
-  const telling = words.filter(isOnlyOfStart);
-  const missed = observationsAbout(input, node)
-    .filter(({ observer, timeMs }) => observer !== node && timeMs >= fromMs - QUIET_MS && timeMs <= toMs)
-    .map(({ signal }) => signal);
-  if (telling.length === 0) return false;
-  if (missed.includes('connection-refused')) return true;
-  const last = { observer: node, fromMs: fromMs - GOODBYE_MS, toMs: Math.min(toMs - 1, fromMs + QUIET_MS) };
-  if (observationsOf(input, ['process-stopping', 'startup-failed'], last).length > 0)
-    return kindsIn(words) >= MANY_KINDS;
-  return missed.some((signal) => CLOSED.includes(signal)) && kindsIn(telling) >= MANY_KINDS;
-}
-
-function kindsIn(words: readonly Observation[]): number {
-  return new Set(words.map(({ templateId }) => templateId)).size;
-}
-
-function asStart(word: Observation, { toMs }: Silence): Observation {
+function asStart(word: Observation, { toMs }: Span): Observation {
   return {
     ...word,
     signal: 'process-started',

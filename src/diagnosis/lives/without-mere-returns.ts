@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import {
@@ -30,7 +30,7 @@ const ENDS = ['process-stopping', 'panic', 'startup-failed', 'process-killed', C
  * was said then: a checkpoint, a job, a client. That comes again by itself.
  */
 export function withoutMereReturns(input: Case, node: Node): readonly Observation[] {
-  const own = observationsBy(input, node);
+  const own = withoutNeighbours(observationsBy(input, node));
   const returns = observationsOf(input, [FIRST_LINES_AGAIN], { observer: node });
   if (returns.length === 0) return own;
   const starts = observationsOf(input, STARTS, { observer: node });
@@ -38,6 +38,19 @@ export function withoutMereReturns(input: Case, node: Node): readonly Observatio
   const areOfStart = starts.some((seen) => isBeside(returns, seen));
   const mere = new Set(!areOfStart && beginsAmid(input, node) ? returns : everydayOf(input, node, returns));
   return own.filter((seen) => !mere.has(seen));
+}
+
+/** In a container each start gets the same small ids. */
+const REUSED_PIDS = 10;
+
+/** Without new processes after which the one before writes on: they share its log, and had been quiet so far. */
+function withoutNeighbours(own: readonly Observation[]): readonly Observation[] {
+  const neighbours = observationsOf({ observations: own }, [NEW_PROCESS]).filter(
+    ({ previousPid = 0, file, timeMs }) =>
+      previousPid > REUSED_PIDS &&
+      own.some((seen) => seen.file === file && seen.timeMs > timeMs + NEAR_MS && seen.pid === previousPid),
+  );
+  return neighbours.length === 0 ? own : own.filter((seen) => !neighbours.includes(seen));
 }
 
 /** Of logs that do not open like a start, the kinds that mostly come again where nothing else speaks for one. */
@@ -108,6 +121,9 @@ function followsBreak(
     node === observer && endMs === timeMs && surprise >= SURPRISING;
   if (factsOf(input, 'silence').some(isSilence)) return true;
   const follows = (next: Observation): boolean => next.timeMs >= timeMs && next.timeMs <= timeMs + NEAR_MS;
-  const isAnew = timeMs - (previous?.timeMs ?? timeMs) >= AWAY_MS || pid !== previousPid;
+  const isNewPid =
+    pid !== previousPid &&
+    !observationsBy(input, observer).some((seen) => seen.pid === pid && seen.timeMs < timeMs - NEAR_MS);
+  const isAnew = timeMs - (previous?.timeMs ?? timeMs) >= AWAY_MS || isNewPid;
   return isAnew && (words.some(follows) || firstKindsIn(returns.filter(follows)) >= SURE_FIRST);
 }

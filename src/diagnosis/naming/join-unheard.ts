@@ -6,6 +6,7 @@ import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
+import { withOwners } from './with-owners.ts';
 
 const CALM_MS = 30_000;
 
@@ -24,18 +25,8 @@ export function joinUnheard(input: Case): Case {
     const [name, ...others] = distinct(own.map((pair) => pair.name));
     if (name !== undefined && others.length === 0) owners.set(address, name);
   }
-  if (owners.size === 0) return input;
-  for (const [address, name] of owners) {
-    input.directory.absorb(address, name);
-    if (isOpaqueId(name.name)) name.name = address.name;
-  }
-  const join = (nodes: readonly Node[]): Node[] => distinct(nodes.map((node) => owners.get(node) ?? node));
-  const observations = input.observations.map((seen) =>
-    [...seen.named, ...seen.subjects].some((node) => owners.has(node))
-      ? { ...seen, named: join(seen.named), subjects: join(seen.subjects) }
-      : seen,
-  );
-  return { ...input, observations };
+  for (const [address, name] of owners) if (isOpaqueId(name.name)) name.name = address.name;
+  return withOwners(input, owners);
 }
 
 function unheardIn({ subjects }: Observation): Node[] {

@@ -21,6 +21,7 @@ export function nameOpaqueIds(input: Case): Case {
     input,
     ofPeers.filter(({ signal }) => UNREACHABLE.includes(signal)),
   );
+  for (const [id = '', owner] of owners) owner.ids = (owner.ids ?? new Set<string>()).add(id);
   const named = new Map<Observation, Observation>();
   for (const seen of unnamed) {
     const owner = owners.get(idIn(seen));

@@ -4,6 +4,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
+import { withOwners } from './with-owners.ts';
 
 const AT_LEAST = 2;
 /** One testimony is enough in the very moment in which a process ends. */
@@ -41,15 +42,7 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
     if (away.size !== 1 || node === undefined || isOfOtherSoftware(input, ghost, node)) continue;
     if (node.hosts.size === 0 || mayHaveAnother(input, node, testimonies)) places.set(ghost, node);
   }
-  if (places.size === 0) return input;
-  for (const [ghost, node] of places) input.directory.absorb(ghost, node);
-  const place = (nodes: readonly Node[]): Node[] => nodes.map((node) => places.get(node) ?? node);
-  const observations = input.observations.map((seen) =>
-    seen.named.some((node) => places.has(node))
-      ? { ...seen, named: place(seen.named), subjects: place(seen.subjects) }
-      : seen,
-  );
-  return { ...input, observations };
+  return withOwners(input, places);
 }
 
 /** Whether one without a log is named as the members of another software are: their client is restarted with them, and is none. */

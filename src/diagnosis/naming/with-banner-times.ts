@@ -1,6 +1,7 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { byTime, type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
+import { startWordsOf } from '../lives/start-words.ts';
 
 const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
 /** A banner ends so few lines before the first record, unless no line between them has a time. */
@@ -20,7 +21,9 @@ export function withBannerTimes(input: Case): Case {
   const moved = new Map<Observation, Observation>();
   for (const banner of observationsOf(input, [...OF_A_START, 'process-stopping']).filter(isTimeless)) {
     const placed =
-      banner.signal === 'process-stopping' ? atStop(input, banner, starts) : atStart(input, banner, starts);
+      banner.signal === 'process-stopping'
+        ? atStop(input, banner, starts)
+        : (atStart(input, banner, starts) ?? atStartWords(input, banner, starts));
     if (placed !== undefined && placed.timeMs > banner.timeMs) moved.set(banner, placed);
   }
   if (moved.size === 0) return input;
@@ -44,13 +47,32 @@ function atStart(
     return { ...banner, timeMs, previous };
   // The very first records of a start may differ from those of the last.
   const own = activity.get(banner.observer);
-  const isAmidStart = starts.some(
+  if (own === undefined || isAmidStart(banner, starts) || banner.timeMs <= own.firstMs) return undefined;
+  const between = [banner.timeMs + COUNTED_MS, timeMs - 2 * COUNTED_MS] as const;
+  return between[0] < between[1] && own.count(...between) === 0 ? { ...banner, timeMs } : undefined;
+}
+
+function isAmidStart(banner: Observation, starts: readonly Observation[]): boolean {
+  return starts.some(
     ({ file, signal, timeMs }) =>
       file === banner.file && signal !== FIRST_LINES_AGAIN && Math.abs(banner.timeMs - timeMs) < COUNTED_MS,
   );
-  if (own === undefined || isAmidStart || banner.timeMs <= own.firstMs) return undefined;
-  const between = [banner.timeMs + COUNTED_MS, timeMs - 2 * COUNTED_MS] as const;
-  return between[0] < between[1] && own.count(...between) === 0 ? { ...banner, timeMs } : undefined;
+}
+
+/** Where a log does not teach the first records of a start: at words of one that break the silence after the banner. */
+function atStartWords(
+  input: Case,
+  banner: Observation,
+  starts: readonly Observation[],
+): Observation | undefined {
+  if (banner.signal !== 'process-started' || isAmidStart(banner, starts)) return undefined;
+  const next = startWordsOf(input, banner.observer).find(
+    (word) => !isTimeless(word) && word.file === banner.file && word.position > banner.position,
+  );
+  const timeMs = input.activity.get(banner.observer)?.firstAfter(banner.timeMs + COUNTED_MS);
+  if (next === undefined || timeMs === undefined) return undefined;
+  const isNext = Math.abs(next.timeMs - timeMs) < COUNTED_MS && timeMs - banner.timeMs > 2 * COUNTED_MS;
+  return isNext ? { ...banner, timeMs } : undefined;
 }
 
 /** A goodbye at the records that follow it, unless these are of the next start; or where others were first refused before them. */

@@ -16,7 +16,7 @@ import { forebodings } from '../links/forebodings.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
 import { outcastOf } from '../links/outcast.ts';
 import { partitionStrength } from '../links/partition-strength.ts';
-import { proofsOfFlap, proofsOfLoss } from '../links/proofs-of-loss.ts';
+import { proofOfRunning, proofsOfFlap, proofsOfLoss } from '../links/proofs-of-loss.ts';
 import type { Edge, Outage } from '../links/reachability.ts';
 import { recoveriesOf, returnsTold } from '../links/recoveries.ts';
 import { sidesOf } from '../links/sides.ts';
@@ -30,6 +30,7 @@ import { withoutHearsay } from '../links/without-hearsay.ts';
 import { looksDead, withoutRefused } from '../links/without-refused.ts';
 import { withoutReminders } from '../links/without-reminders.ts';
 import { withoutWaiters } from '../links/without-waiters.ts';
+import { wasRunning } from '../lives/openings.ts';
 import { oncePerModel } from '../once-per-model.ts';
 
 const FLAPS = 3;
@@ -136,6 +137,7 @@ function isNotYetUp({ input }: ClusterModel, { startMs, endMs }: Outage, node: N
       endMs <= input.startMs + STARTING_MS &&
       input.endMs >= endMs + STARTING_MS
     );
+  if (firstMs - startMs > STARTING_MS && wasRunning(input, firstMs)) return false;
   return endMs <= firstMs + FIRST_WORD_MS && startMs <= input.startMs + STARTING_MS;
 }
 
@@ -186,6 +188,7 @@ function partitionOf(
     proofs: [
       ...named.slice(0, 2).map((seen, i) => proofOf(seen, i === 0 ? 5 : 3)),
       ...proofsOfLoss(edges, cut),
+      ...proofOfRunning(model.input, edges, cut),
       ...early.slice(0, 2).map((seen) => proofOf(seen, 3.5)),
       ...own
         .filter((seen) => TELLING.includes(seen.signal))

@@ -44,6 +44,8 @@ function retryStorms(model: ClusterModel): Hypothesis[] {
     const overloaded = refuser ? [refuser] : busiest((seen) => seen.signal === 'overload');
     const swamped =
       overloaded.length > 0 ? overloaded : [lowestOf(retries, dependenciesOf(model.input)) ?? first.observer];
+    // First attempts show no storm.
+    const givenUp = retries.find(({ signal }) => signal === 'retries-exhausted');
     found.push({
       pattern: 'retry-storm',
       culprits: swamped.slice(0, 1),
@@ -52,7 +54,10 @@ function retryStorms(model: ClusterModel): Hypothesis[] {
       endMs: last.timeMs,
       title: `retries multiplied the load on ${listNames(swamped)}`,
       summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(nodes)} logged ${Math.round(perSecond)} retries and rejections a second.`,
-      proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
+      proofs: [
+        ...firstOfEach(episode).map((seen) => proofOf(seen, 4)),
+        ...(givenUp ? [proofOf(givenUp, 5)] : []),
+      ],
       support: count,
       strength: Math.min(
         0.93,

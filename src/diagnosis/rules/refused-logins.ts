@@ -49,6 +49,7 @@ function refusedAt(
   const kinds = groupBy(episode, (seen) => `${seen.observer.name} ${seen.signal} ${seen.templateId}`);
   const samples = [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).slice(0, 8);
   const speakers = distinct(episode.map((seen) => seen.observer));
+  const what = episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshakes' : 'logins';
   const why = tellRefusal(input, culprit, episode);
   return {
     pattern: 'tls-auth-failure',
@@ -56,8 +57,8 @@ function refusedAt(
     nodes: distinct([culprit], speakers),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, episode),
-    title: `logins between ${culprit.name} and ${othersThan(culprit, episode)} are refused${why ? `: ${why.reason}` : ''}`,
-    summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(speakers)} logged ${countOf(episode)} refused logins or handshakes.`,
+    title: `${what} between ${culprit.name} and ${othersThan(culprit, episode)} are refused${why ? `: ${why.reason}` : ''}`,
+    summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.`,
     firstMove: why?.firstMove,
     proofs: [
       ...(why ? [proofOf(why.seen, 6)] : []),

@@ -70,6 +70,9 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
       proofs: [
         ...reign.seen.slice(0, 2).map((seen) => proofOf(seen, 5)),
         ...(resigned ? [proofOf(resigned, 5)] : []),
+        ...before.seen
+          .slice(0, 1)
+          .map((seen) => ({ ...proofOf(seen, resigned ? 3.5 : 5), note: `${deposed.name} leads` })),
         ...lost.slice(0, 2).map((seen) => proofOf(seen, 3)),
         ...harm.slice(0, 3).map((seen) => proofOf(seen, 4)),
       ],

@@ -1,0 +1,60 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
+import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
+import { episodesOf } from '../stated-fault.ts';
+import type { Life } from './lives.ts';
+import { mayOpenWithStart, wasRunning } from './openings.ts';
+import { recoversAt } from './recovers-at.ts';
+
+const AT_MOST_MS = 300_000;
+/** Times to the second put a start before the loss that it follows. */
+const COARSE_MS = 1_000;
+const ONE_ABSENCE_MS = 45_000;
+
+/**
+ * When a process ended whose log opens with its next start, in a system that had been running: logs that are fetched by time
+ * hold nothing earlier of a quiet one. Others tell when, though they may know it only by an address, or not say whom they lost.
+ * @param life the first that its log tells of
+ */
+export function goneBeforeItsLog(input: Case, { node, startBy }: Life, firstMs: number): number | undefined {
+  if (startBy === undefined) return undefined;
+  const isUnclean = recoversAt(input, node, startBy.timeMs);
+  const before = { fromMs: firstMs - AT_MOST_MS, toMs: isUnclean ? firstMs + COARSE_MS : firstMs - 1 };
+  const losses = observationsOf(input, UNREACHABLE, before).filter(
+    ({ untimed, observer }) => !untimed && observer !== node,
+  );
+  const named = losses.filter(({ subjects }) => subjects.includes(node));
+  const told = named.length > 0 ? named : losses.filter((seen) => mayMean(seen, node, isUnclean));
+  const absence = episodesOf(told, ONE_ABSENCE_MS).at(-1) ?? [];
+  const [first] = absence;
+  if (first === undefined) return undefined;
+  // A new member is called, too, before it listens.
+  const isNew = observationsOf(input, ['member-joined'], before).some(
+    ({ subjects, timeMs }) => subjects.includes(node) && timeMs < firstMs,
+  );
+  const hadRun = wasRunning(input, Math.min(firstMs, first.timeMs + 1))
+    ? isUnclean || hadIt(input, absence)
+    : isUnclean &&
+      input.nodes.some((other) => other.family === node.family && !mayOpenWithStart(input, other));
+  return hadRun && !isNew ? Math.min(first.timeMs, firstMs - 1) : undefined;
+}
+
+/** Whether a fellow's loss of somebody unknown may be that of a node whose own address is not known. */
+function mayMean({ observer, signal, subjects }: Observation, node: Node, isUnclean: boolean): boolean {
+  if (subjects.length === 0) return isUnclean && CLOSED.includes(signal);
+  return (
+    (isUnclean || observer.family === node.family) && subjects.every(({ speakers }) => speakers.length === 0)
+  );
+}
+
+const AT_WORK_MS = 3_000;
+const SLOW_START_MS = 15_000;
+
+/** Whether those who miss a node had been at work with it, or wait longer than it takes to come up with them. */
+function hadIt({ startMs }: Case, absence: readonly Observation[]): boolean {
+  return (
+    absence.some(
+      ({ signal, timeMs }) => signal === 'connection-reset' || timeMs - startMs >= SLOW_START_MS,
+    ) || (absence[0]?.timeMs ?? startMs) - startMs >= AT_WORK_MS
+  );
+}

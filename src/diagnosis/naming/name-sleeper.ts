@@ -1,0 +1,56 @@
+import { isAddress } from '../../nodes/address.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import { distinct } from '../hypothesis.ts';
+import { HAS_RUN } from '../lives/has-run.ts';
+import { isOnlyOfStart, startWordsOf } from '../lives/start-words.ts';
+import { BACK, UNREACHABLE } from '../signal-groups.ts';
+import { withOwners } from './with-owners.ts';
+
+const WITNESSES = 2;
+const AWAY_MS = 5_000;
+const MOMENT_MS = 1_500;
+
+/**
+ * An address that several miss, and have back in the moment in which one node ends a silence that was as long, with the words
+ * of one that wakes or starts, is that node's. Most programs tell their own address at their start alone.
+ */
+export function nameSleeper(input: Case): Case {
+  const missed = distinct(observationsOf(input, UNREACHABLE).flatMap(({ subjects }) => subjects));
+  const pairs = missed
+    .filter(({ speakers, name }) => speakers.length === 0 && isAddress(name))
+    .flatMap((address) => {
+      const [node, ...more] = sleepersOf(input, address);
+      return node && more.length === 0 ? [[address, node] as const] : [];
+    });
+  const sure = pairs.filter(([, node]) => pairs.filter(([, other]) => other === node).length === 1);
+  return withOwners(input, new Map(sure));
+}
+
+function sleepersOf(input: Case, address: Node): Node[] {
+  const told = observationsAbout(input, address);
+  const losses = told.filter(
+    ({ signal, subjects }) => UNREACHABLE.includes(signal) && subjects[0] === address,
+  );
+  const lostMs = losses[0]?.timeMs ?? input.endMs;
+  const back = told.find(({ signal, timeMs }) => BACK.includes(signal) && timeMs > lostMs);
+  if (!back || back.timeMs - lostMs < AWAY_MS) return [];
+  if (distinct(losses.map(({ observer }) => observer)).length < WITNESSES) return [];
+  return input.nodes.filter(
+    (node) =>
+      [...node.hosts].every((host) => address.hosts.has(host)) &&
+      input.activity.get(node)?.count(lostMs, back.timeMs - MOMENT_MS) === 0 &&
+      !told.some(({ observer }) => observer === node) &&
+      comesBack(input, node, back.timeMs),
+  );
+}
+
+function comesBack(input: Case, observer: Node, timeMs: number): boolean {
+  const moment = { observer, fromMs: timeMs - MOMENT_MS, toMs: timeMs + MOMENT_MS };
+  return (
+    observationsOf(input, HAS_RUN, moment).length > 0 ||
+    startWordsOf(input, observer).some(
+      (word) => isOnlyOfStart(word) && word.timeMs >= moment.fromMs && word.timeMs <= timeMs,
+    )
+  );
+}
