@@ -411,6 +411,12 @@
   silent: [relayd is starting a compaction]
 - signal: process-started
   words:
+    - [starting, started]
+    - [pid, daemon]
+  says: ['relayd started with 2 threads, pid 12']
+  silent: [pid 12 has ended]
+- signal: process-started
+  words:
     - [initializing, initialising, initialized, initialised, initialization]
   says: [Initializing block store]
   silent: [relayd sent 4 blocks]

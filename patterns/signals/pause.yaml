@@ -136,7 +136,7 @@
     tikv:
       - '"clock offset"] [jet-lag=<ms>'
     galera:
-      - 'last inactive check more than <any> ago (PT<s>S)'
+      - 'last inactive check more than <any> ago (<ms>)'
   unless:
     - '{disk|i/o|io|write} stall'
     - 'long_gc,false'
@@ -144,6 +144,7 @@
   cases:
     says:
       - '[Warning] WSREP: last inactive check more than PT1.5S ago (PT25.3885S), skipping check'
+      - '[Warning] WSREP: last inactive check more than PT1.5S ago (PT6M40.2152S), skipping check'
       - 'Sun Nov 22 19:58:16 2026: A thread timer expired 14.622116 seconds ago'
       - 'INFO org.apache.hadoop.util.JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 11223ms'
       - 'WARN  [GossipTasks:1] 2026-11-22 FailureDetector.java:278 - Not marking nodes down due to local pause of 12023541227ns > 5000000000ns'

@@ -4,7 +4,6 @@ import { type Case, caseWith, placesOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { endedByRestart } from './ends/ended-by-restart.ts';
 import { untilMended } from './ends/until-mended.ts';
-import { withGuessedCauses } from './guesses/with-guessed-causes.ts';
 import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withLead } from './leaders/with-lead.ts';
@@ -51,13 +50,9 @@ export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis 
       hypotheses.some((one) => test(one, input) && touches(model, one, asked)),
     );
   const calm = systems.map(partEveryday).map((parted) => ({ parted, proposal: propose(parted.input) }));
-  const isDiagnosed = holds(calm, isConvincing);
-  const fresh = calm.map(({ parted, proposal }) => ({
-    parted,
-    proposal: isDiagnosed
-      ? withGuessedCauses(proposal, proposal.hypotheses.filter(isConvincing))
-      : withGuesses(withSteady(proposal)),
-  }));
+  const fresh = holds(calm, ({ strength }) => strength >= CONVINCING)
+    ? calm
+    : calm.map(({ parted, proposal }) => ({ parted, proposal: withGuesses(withSteady(proposal)) }));
   const withOld = holds(fresh, isNew) ? withOldBeside : withOldInFull;
   const told = fresh.map(({ parted, proposal }) => withOld(proposal, parted));
   const each = told.map((proposal) => ranking(proposal, asked));
@@ -68,10 +63,6 @@ export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis 
     asked,
     outside: each.flatMap(({ outside }) => outside),
   };
-}
-
-function isConvincing({ strength }: Hypothesis): boolean {
-  return strength >= CONVINCING;
 }
 
 function isNew({ strength, background, startMs }: Hypothesis, input: Case): boolean {

@@ -209,7 +209,12 @@ export class NodeDirectory {
   /** Whether no node of a machine serves a port that others of the system are known to serve: its log is missing. */
   private isAnothersPort(nodes: readonly Node[], port: number): boolean {
     if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
-    return this.nodes.some((node) => node.ports.has(port));
+    // A log that begins amid a life may tell one port of its node and not the other: its namesakes tell that.
+    const serving = this.nodes.filter((node) => node.ports.has(port)).map(({ name }) => familyOf(name));
+    return (
+      serving.length > 0 &&
+      !(nodes.length === 1 && nodes.some(({ name }) => serving.includes(familyOf(name))))
+    );
   }
 
   private choose(nodes: readonly Node[], port: number | undefined, near: Node | undefined): Node {

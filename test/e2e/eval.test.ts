@@ -98,22 +98,22 @@ describe('recordings as logs are collected outside a lab', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.each(['rotated', 'lossy'])(
-    'differ, and the healthy ones raise no alarm: %s',
-    { timeout: 300_000 },
-    (way) => {
-      const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
-      expect(run('collect-badly.mjs', way, out, golden).status).toBe(0);
-      const logsOf = (root: string): string => {
-        const logs = join(root, 'etcd-healthy-rolling-restart/logs');
-        return readdirSync(logs)
-          .map((file) => readFileSync(join(logs, file), 'utf8'))
-          .join('');
-      };
-      expect(logsOf(out).length).toBeLessThan(logsOf(golden).length);
-      expect(run('misses.mjs', out).stdout).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
-    },
-  );
+  it.each([
+    ['rotated', 'collect-badly.mjs'],
+    ['lossy', 'collect-badly.mjs'],
+    ['since', 'excerpt.mjs'],
+  ])('differ, and the healthy ones raise no alarm: %s', { timeout: 300_000 }, (way, script) => {
+    const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
+    expect(run(script, way, out, golden).status).toBe(0);
+    const logsOf = (root: string): string => {
+      const logs = join(root, 'etcd-healthy-rolling-restart/logs');
+      return readdirSync(logs)
+        .map((file) => readFileSync(join(logs, file), 'utf8'))
+        .join('');
+    };
+    expect(logsOf(out).length).toBeLessThan(logsOf(golden).length);
+    expect(run('misses.mjs', out).stdout).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
+  });
 });
 
 describe('recordings without the log of one node', () => {

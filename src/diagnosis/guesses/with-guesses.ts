@@ -12,9 +12,6 @@ import { ownComplaints } from './own-complaints.ts';
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
 const GUESSED = 0.54;
 
-/** Said of each finding that rests on guesses. */
-export const INFERRED = 'This is inferred from lines whose wording is not known here: read them.';
-
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {
   const hinted = withHints(known);
@@ -39,7 +36,7 @@ function withHints(known: Proposal): Proposal {
       ...hypothesis,
       guessed: true,
       strength: Math.min(hypothesis.strength, GUESSED + hypothesis.strength / 20),
-      summary: `${hypothesis.summary} ${INFERRED}`,
+      summary: `${hypothesis.summary} This is inferred from lines whose wording is not known here: read them.`,
     }));
   const standing = known.hypotheses.filter((one) => !isSuperseded(one, anew, guessed));
   return { ...known, hypotheses: [...standing, ...guessed] };

@@ -19,17 +19,11 @@ const ONE_ABSENCE_MS = 45_000;
 export function goneBeforeItsLog(input: Case, { node, startBy }: Life, firstMs: number): number | undefined {
   if (startBy === undefined) return undefined;
   const isUnclean = recoversAt(input, node, startBy.timeMs);
-  const before = { fromMs: firstMs - AT_MOST_MS, toMs: isUnclean ? firstMs + COARSE_MS : firstMs - 1 };
-  const losses = observationsOf(input, UNREACHABLE, before).filter(
-    ({ untimed, observer }) => !untimed && observer !== node,
-  );
-  const named = losses.filter(({ subjects }) => subjects.includes(node));
-  const told = named.length > 0 ? named : losses.filter((seen) => mayMean(seen, node, isUnclean));
-  const absence = episodesOf(told, ONE_ABSENCE_MS).at(-1) ?? [];
+  const absence = episodesOf(lossesOf(input, node, firstMs, isUnclean), ONE_ABSENCE_MS).at(-1) ?? [];
   const [first] = absence;
   if (first === undefined) return undefined;
   // A new member is called, too, before it listens.
-  const isNew = observationsOf(input, ['member-joined'], before).some(
+  const isNew = observationsOf(input, ['member-joined'], { fromMs: firstMs - AT_MOST_MS }).some(
     ({ subjects, timeMs }) => subjects.includes(node) && timeMs < firstMs,
   );
   const hadRun = wasRunning(input, Math.min(firstMs, first.timeMs + 1))
@@ -39,12 +33,27 @@ export function goneBeforeItsLog(input: Case, { node, startBy }: Life, firstMs: 
   return hadRun && !isNew ? Math.min(first.timeMs, firstMs - 1) : undefined;
 }
 
-/** Whether a fellow's loss of somebody unknown may be that of a node whose own address is not known. */
-function mayMean({ observer, signal, subjects }: Observation, node: Node, isUnclean: boolean): boolean {
-  if (subjects.length === 0) return isUnclean && CLOSED.includes(signal);
-  return (
-    (isUnclean || observer.family === node.family) && subjects.every(({ speakers }) => speakers.length === 0)
-  );
+/** What tells of its absence: by its name if anything does, in whatever words; else what may be of it. */
+function lossesOf(input: Case, node: Node, firstMs: number, isUnclean: boolean): Observation[] {
+  const isBefore = ({ untimed, observer, signal, timeMs }: Observation): boolean =>
+    !untimed &&
+    observer !== node &&
+    timeMs < firstMs + (isUnclean && CLOSED.includes(signal) ? COARSE_MS : 0);
+  const since = { fromMs: firstMs - AT_MOST_MS };
+  const worded = observationsOf(input, UNREACHABLE, since);
+  const hinted = observationsOf({ observations: input.unworded?.() ?? [] }, UNREACHABLE, since);
+  const nameless = worded.filter(({ signal, subjects }) => subjects.length === 0 && CLOSED.includes(signal));
+  const endsWithStart = Math.abs((nameless.at(-1)?.timeMs ?? 0) - firstMs) <= AT_WORK_MS;
+  const isOfStranger = ({ observer, subjects }: Observation): boolean =>
+    subjects.length > 0 &&
+    subjects.every(({ speakers }) => speakers.length === 0) &&
+    (isUnclean || observer.family === node.family);
+  const surestFirst = [
+    ...[worded, hinted].map((told) => told.filter(({ subjects }) => subjects.includes(node))),
+    worded.filter(isOfStranger),
+    isUnclean || endsWithStart ? nameless : [],
+  ];
+  return surestFirst.map((told) => told.filter(isBefore)).find(({ length }) => length > 0) ?? [];
 }
 
 const AT_WORK_MS = 3_000;

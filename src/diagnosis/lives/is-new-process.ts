@@ -61,8 +61,8 @@ function weightNeeded(input: Case, resumption: Resumption): number {
       fromMs: fromMs - withinMs,
       toMs: Math.min(toMs, fromMs + NOTICED_MS),
     }).length > 0;
-  if (toMs === fromMs)
-    return resumption.words.length >= MANY_WORDS ? WEIGHT_AFTER.nothing : Number.POSITIVE_INFINITY;
+  if (toMs === fromMs && resumption.words.length < MANY_WORDS) return Number.POSITIVE_INFINITY;
+  if (toMs === fromMs) return saidEnd(GOODBYE_MS) ? WEIGHT_AFTER.loss : WEIGHT_AFTER.nothing;
   // One that has just been elected refuses for a moment, and writes on.
   if (closed.some(({ signal, timeMs }) => signal === 'connection-refused' && timeMs >= fromMs - MOMENT_MS))
     return WEIGHT_AFTER.refusal;

@@ -1,6 +1,6 @@
 import type { Sighting } from '../../facts/sighting.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import {
   type Case,
   isAfter,
@@ -10,19 +10,18 @@ import {
   observationsBy,
   observationsOf,
 } from '../case.ts';
-import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
-import { deathCryIn } from './death-cry.ts';
-import { DIES_WITHIN_MS, withFailedStarts } from './failed-starts.ts';
+import { endingOf, STOP_BEFORE_END_MS } from './ending-of.ts';
+import { withFailedStarts } from './failed-starts.ts';
 import { goneBeforeItsLog } from './gone-before-its-log.ts';
 import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { missedByRunning } from './missed-by-running.ts';
 import { beginsLikeFellows, openingStart } from './opening-start.ts';
+import { opensLate } from './openings.ts';
 import { quietBefore } from './quiet-before.ts';
-import { recoversAt } from './recovers-at.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
-import { isAfterLoss, lostBeforeStart, unseenLife } from './unseen-life.ts';
+import { isAfterLoss, lostBeforeStart, unseenLife, wasResetBefore } from './unseen-life.ts';
 import { withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withHintedStarts } from './with-hinted-starts.ts';
 import { withNewPods } from './with-new-pods.ts';
@@ -53,7 +52,6 @@ export interface Life {
 
 /** What is ready later than this is a part of a process that has long been serving. */
 const LONGEST_START_MS = 600_000;
-const STOP_BEFORE_END_MS = 30_000;
 
 /**
  * The lives of a node's process, in order. A start banner counts as a restart when the log also begins with such a
@@ -76,7 +74,9 @@ export function livesOf(input: Case, node: Node): Life[] {
   const starts = withHintedStarts(input, node, withNewPods(node, own, worded));
   const [first] = starts;
   const lostMs = first && lostBeforeStart(input, node, first.timeMs);
-  const wasSeen = lostMs !== undefined && lostMs > activity.firstMs;
+  const wasSeen =
+    (lostMs !== undefined && lostMs > activity.firstMs) ||
+    (first !== undefined && wasResetBefore(input, activity, first));
   const begins = first !== undefined && !wasSeen && isPreamble(observationsBy(input, node), activity, first);
   const known = withoutSettingUp(own, activity, starts, begins);
   const bounds = begins ? known : [undefined, ...known];
@@ -93,7 +93,9 @@ export function livesOf(input: Case, node: Node): Life[] {
   const seen = bounds.map((start, i): Life => {
     const next = bounds[i + 1];
     const startMs = (start && (quietBy(start)?.toMs ?? start.timeMs)) ?? activity.firstMs;
-    const opening = start ? undefined : (readyAtOnce(own, startMs) ?? openingStart(input, node, starts));
+    const opening = start
+      ? undefined
+      : (readyAtOnce(own, startMs, opensLate(input, node)) ?? openingStart(input, node, starts));
     const quiet = next && quietBy(next);
     const endMs = next ? (quiet?.fromMs ?? lastRecordBefore(activity, next, startMs)) : activity.lastMs;
     const ready = observationsOf({ observations: own }, ['process-ready'], {
@@ -175,144 +177,14 @@ function isRefusedBefore({ timeMs, previous }: Observation, complaints: readonly
 }
 
 const READY_SOON_MS = 30_000;
+/** A quiet member of a running system also says so when it has caught up with the others. */
+const READY_AT_ONCE_MS = 3_000;
 
 /** A log that says early on that its process is ready begins with a start, whatever words it has for it. */
-function readyAtOnce(own: readonly Observation[], firstMs: number): Observation | undefined {
+function readyAtOnce(own: readonly Observation[], firstMs: number, isLate: boolean): Observation | undefined {
   const [ready] = observationsOf({ observations: own }, ['process-ready'], {
     fromMs: firstMs,
-    toMs: firstMs + READY_SOON_MS,
+    toMs: firstMs + (isLate ? READY_AT_ONCE_MS : READY_SOON_MS),
   });
   return ready && !ranBefore(own, ready) ? ready : undefined;
-}
-
-function endingOf(
-  own: readonly Observation[],
-  startMs: number,
-  endMs: number,
-  next: Observation | undefined,
-  complaints: readonly Observation[],
-): Pick<Life, 'ending' | 'endBy'> {
-  const restarted = next !== undefined;
-  const within = { fromMs: Math.max(startMs, endMs - STOP_BEFORE_END_MS), toMs: endMs + 1 };
-  const panic = deathCryIn(own, within);
-  const stop = lastStop(own, within, next) ?? stopBeside(own, endMs, next);
-  const failed = observationsOf({ observations: own }, ['startup-failed'], within).find(
-    ({ timeMs, subjects, untimed }) =>
-      (subjects.length === 0 || endMs - timeMs <= DIES_WITHIN_MS) &&
-      // One that listens on its first port may still give up, and says so last.
-      (!wasReady(own, startMs, timeMs) || (restarted && !untimed && timeMs >= endMs)) &&
-      !getsReady(own, timeMs, endMs),
-  );
-  // One of its processes may die and the node live on.
-  const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);
-  if (isFatal && (!stop || !isAfter(panic, stop))) return { ending: 'panic', endBy: panic };
-  const stillborn = failed ?? fatalFirstWord(own, startMs, endMs);
-  if (stillborn && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: stillborn };
-  if (stop) return { ending: 'orderly', endBy: stop };
-  // What one that has long run and is never started again says of another is not its end.
-  if (failed && (restarted || failed.subjects.length === 0)) return { ending: 'failed-start', endBy: failed };
-  const reload = next && reloadBefore(own, next);
-  if (reload) return { ending: 'orderly', endBy: reload };
-  if (next !== undefined && isFarewell(own, next, endMs) && !servedOn(complaints, endMs, next))
-    return { ending: 'orderly', endBy: undefined };
-  return { ending: restarted ? 'unclean' : 'running', endBy: panic };
-}
-
-/** The fatal error with which a new process breaks a silence, where it is about its last word too: it ends before its banner. */
-function fatalFirstWord(
-  own: readonly Observation[],
-  startMs: number,
-  endMs: number,
-): Observation | undefined {
-  return observationsOf({ observations: own }, [NEW_PROCESS], { fromMs: startMs, toMs: startMs }).find(
-    ({ level, previous }) =>
-      level === 'fatal' &&
-      endMs - startMs < OVERTAKEN_MS &&
-      startMs - (previous?.timeMs ?? startMs) >= OVERTAKEN_MS,
-  );
-}
-
-/**
- * A goodbye after what seems the last record: a supervisor that is stopped says nothing and its server does, in another log;
- * or times to the second, or lines without one, have put the end too early.
- */
-function stopBeside(
-  own: readonly Observation[],
-  endMs: number,
-  next: Observation | undefined,
-): Observation | undefined {
-  if (next === undefined) return undefined;
-  const after = { fromMs: endMs, toMs: next.timeMs };
-  const latestMs = Math.min(endMs + UNMISSED_MS, next.timeMs - OVERTAKEN_MS);
-  return observationsOf({ observations: own }, ['process-stopping'], after).find(
-    ({ timeMs, file, position }) => timeMs <= latestMs || (file === next.file && position < next.position),
-  );
-}
-
-/** A process that reads its settings again may say all that it says at a start. */
-function reloadBefore(own: readonly Observation[], { timeMs }: Observation): Observation | undefined {
-  return observationsOf({ observations: own }, ['config-reloaded'], {
-    fromMs: timeMs - BACK_AT_ONCE_MS,
-    toMs: timeMs,
-  })[0];
-}
-
-const UNMISSED_MS = 15_000;
-
-/** Whether others found its connections closed only long after its last record: that was no goodbye, however rare its words. */
-function servedOn(complaints: readonly Observation[], lastMs: number, next: Observation): boolean {
-  const lost = complaints.find(
-    ({ signal, timeMs }) => UNREACHABLE.includes(signal) && timeMs >= lastMs - OVERTAKEN_MS,
-  );
-  return (
-    lost !== undefined &&
-    CLOSED.includes(lost.signal) &&
-    lost.timeMs >= lastMs + UNMISSED_MS &&
-    lost.timeMs < next.timeMs
-  );
-}
-
-const BACK_AT_ONCE_MS = 3_000;
-
-/**
- * Whether a process said goodbye before the next began, in words of its own; or most likely did, where its words for a
- * start are not known either and it was back at once.
- */
-function isFarewell(own: readonly Observation[], next: Observation, endMs: number): boolean {
-  const { before, signal, observer, timeMs } = next;
-  if (recoversAt({ observations: own }, observer, timeMs)) return false;
-  if (before === 'farewell') return true;
-  return before === 'rare' && signal === FIRST_LINES_AGAIN && timeMs - endMs < BACK_AT_ONCE_MS;
-}
-
-/** Where a process begins to stop for the last time: one that says later that it serves has only handed over to its own successor. */
-function lastStop(
-  own: readonly Observation[],
-  within: { fromMs: number; toMs: number },
-  next: Observation | undefined,
-): Observation | undefined {
-  const stops = observationsOf({ observations: own }, ['process-stopping'], within);
-  const [first] = stops;
-  if (first === undefined) return undefined;
-  const served = observationsOf({ observations: own }, ['process-ready'], within).findLast(
-    (ready) => isAfter(ready, first) && (next === undefined || isAfter(next, ready)),
-  );
-  return served === undefined ? first : stops.find((stop) => isAfter(stop, served));
-}
-
-const READY_FOR_MS = 5_000;
-
-/** Whether a process had been ready for some time: what it fails to start then is a part of it. */
-function wasReady(own: readonly Observation[], startMs: number, timeMs: number): boolean {
-  const span = { fromMs: startMs, toMs: timeMs - READY_FOR_MS };
-  return observationsOf({ observations: own }, ['process-ready'], span).length > 0;
-}
-
-/** Whether a process is ready after a failure all the same: what failed was a part of it. */
-function getsReady(own: readonly Observation[], timeMs: number, endMs: number): boolean {
-  const later = observationsOf({ observations: own }, ['process-ready', 'startup-failed'], {
-    fromMs: timeMs,
-    toMs: endMs,
-  });
-  return later.at(-1)?.signal === 'process-ready';
 }

@@ -7,6 +7,7 @@ import { UNREACHABLE } from '../signal-groups.ts';
 import { beginsInRounds } from './begins-in-rounds.ts';
 import { CHATTER_MS, leadsUpTo, otherStopped } from './chatter.ts';
 import { earlierTries } from './earlier-tries.ts';
+import { STOP_BEFORE_END_MS } from './ending-of.ts';
 import {
   beginsAnew,
   firstKindsIn,
@@ -29,7 +30,6 @@ const QUIET_MS = 900;
 const OPENING_MS = 5_000;
 /** A kind of line that comes more often is no sign of a start. */
 const MAX_RESTARTS = 30;
-const STOP_BEFORE_END_MS = 30_000;
 const TOGETHER_MS = 8_000;
 
 /** Several processes of one node start together: another banner soon after the first is the same start. */

@@ -11,6 +11,7 @@ import {
 } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
+import { wasRunning } from './openings.ts';
 import { quietBefore } from './quiet-before.ts';
 
 /** What only a node that ran can be lost by: a connection that stood, the lead that it had. */
@@ -82,6 +83,16 @@ export function isAfterLoss(
       span.toMs - span.fromMs >= AWAY_MS &&
       observationsOf(input, UNREACHABLE, span).some(({ subjects }) => subjects.includes(node)),
   );
+}
+
+/** Whether connections broke between the first records of a log and a start in it, in a running system: these are no preamble. */
+export function wasResetBefore(
+  input: Case,
+  { firstMs }: NodeActivity,
+  { observer, timeMs }: Observation,
+): boolean {
+  const resets = observationsOf(input, ['connection-reset'], { fromMs: firstMs + AT_WORK_MS, toMs: timeMs });
+  return resets.some((seen) => seen.observer !== observer) && wasRunning(input, timeMs);
 }
 
 /**

@@ -39,9 +39,11 @@ export function withHintedStarts(input: Case, node: Node, known: readonly Observ
       .slice(i)
       .filter((next) => next.timeMs < timeMs + STARTING_MS && !everyday.has(next.templateId));
     const silence = breakBefore(input, activity, word);
-    const banner = starts.find(
-      (start) => start.timeMs > timeMs && start.timeMs - timeMs < (isAgain ? QUIET_MS : PREAMBLE_MS),
-    );
+    const nextMs = fresh.find(
+      (next) => next.templateId === templateId && next.timeMs > timeMs + OPENING_MS,
+    )?.timeMs;
+    const untilMs = isAgain ? timeMs + QUIET_MS : (nextMs ?? timeMs + PREAMBLE_MS);
+    const banner = starts.find((start) => start.timeMs > timeMs && start.timeMs < untilMs);
     if (!silence || !isNewProcess(input, { node, ...silence, words: fresh, isAgain })) {
       if (!isAgain && !banner) everyday.add(templateId);
     } else if (banner === undefined) {
@@ -82,15 +84,18 @@ function breakBefore(
   return isAtOnce ? { fromMs: timeMs, toMs: timeMs } : silence;
 }
 
-/** The silence that ends shortly before a time; none at the beginning of a log that was cut. */
+/** The longest silence that ends shortly before a time; none at the beginning of a log that was cut. */
 function silenceBefore(activity: NodeActivity, timeMs: number): Span | undefined {
-  for (let toMs = timeMs - STEP_MS; timeMs - toMs < OPENING_MS; toMs -= STEP_MS) {
-    if (activity.count(toMs - QUIET_MS, toMs) > 0) continue;
-    if (activity.isTailed && toMs < activity.firstMs) return undefined;
-    const fromMs = activity.silentSince(toMs - QUIET_MS);
-    return { fromMs, toMs: Math.min(timeMs, activity.firstAfter(toMs) ?? timeMs) };
+  let longest: Span | undefined;
+  for (let atMs = timeMs - STEP_MS; timeMs - atMs < OPENING_MS; atMs -= STEP_MS) {
+    if (activity.count(atMs - QUIET_MS, atMs) > 0) continue;
+    if (activity.isTailed && atMs < activity.firstMs) break;
+    const fromMs = activity.silentSince(atMs - QUIET_MS);
+    const toMs = Math.min(timeMs, activity.firstAfter(atMs) ?? timeMs);
+    if (!longest || toMs - fromMs > longest.toMs - longest.fromMs) longest = { fromMs, toMs };
+    atMs = fromMs;
   }
-  return undefined;
+  return longest;
 }
 
 function asStart(word: Observation, { toMs }: Span): Observation {

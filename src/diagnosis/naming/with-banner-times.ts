@@ -1,6 +1,7 @@
 import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { byTime, type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
+import { openingWordsOf } from '../lives/openings.ts';
 import { startWordsOf } from '../lives/start-words.ts';
 
 const OF_A_START = [...STARTS, FIRST_LINES_AGAIN];
@@ -66,6 +67,8 @@ function atStartWords(
   starts: readonly Observation[],
 ): Observation | undefined {
   if (banner.signal !== 'process-started' || isAmidStart(banner, starts)) return undefined;
+  // What follows the banner of a slow first start is of that start.
+  if (openingWordsOf(input, banner.observer).includes(banner)) return undefined;
   const next = startWordsOf(input, banner.observer).find(
     (word) => !isTimeless(word) && word.file === banner.file && word.position > banner.position,
   );

@@ -168,10 +168,12 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
 }
 
 /** What lies before the first line of a log is a silence only if nothing was rotated away. */
-function tellSilence({ input }: ClusterModel, node: Node, fromMs: number, toMs: number): string {
+function tellSilence({ input, lives }: ClusterModel, node: Node, fromMs: number, toMs: number): string {
+  // Only a log that holds a start shows what one would look like.
+  const restart = lives.get(node)?.some(({ startBy }) => startBy) ? 'a restart' : 'known words of a restart';
   return isKeptOnlyAfter(input, node, toMs - AT_ONCE_MS) && fromMs < toMs - AT_ONCE_MS
     ? `The log of ${node.name} begins only at ${clock(toMs)}, and not with a start: it wrote nothing before, or that part is missing.`
-    : `${node.name} wrote nothing from ${clock(fromMs)} to ${clock(toMs)} and then went on without a restart.`;
+    : `${node.name} wrote nothing from ${clock(fromMs)} to ${clock(toMs)} and then went on without ${restart}.`;
 }
 
 function tellMissed(missed: readonly Observation[], waking: readonly Observation[]): string {

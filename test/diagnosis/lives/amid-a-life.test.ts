@@ -23,6 +23,7 @@ describe('a start in words that are not known, in a log that begins amid a life'
   const PARTS = ['block store', 'table of peers', 'metrics']
     .map((part, i) => `60.${i + 1} info "Initializing ${part}"`)
     .join('\n');
+  const REST = '60.5 info "Copyright the relay authors"\n60.6 info "relay online"';
   const back = (words: string, last = ''): string =>
     [talk(0, 40), last, words, talk(62, 100)].filter((lines) => lines !== '').join('\n');
 
@@ -36,6 +37,28 @@ describe('a start in words that are not known, in a log that begins amid a life'
   });
   it('is none after a goodbye where one part starts', () => {
     expect(restarts(back(SETTINGS, '40.5 info "received SIGTERM, shutting down"'))).toEqual([]);
+  });
+  it('is one where others only waited for it, and it takes several steps', () => {
+    expect(restarts(back(`${SETTINGS}\n${PARTS}`), TIMED_OUT)).toEqual([60]);
+  });
+  it('is one where its connections were closed', () => {
+    expect(restarts(back(SETTINGS), missed('read ECONNRESET'))).toEqual([60]);
+  });
+  it('is one where nobody missed it, and it takes nearly all steps', () => {
+    expect(restarts(back(`${SETTINGS}\n${PARTS}\n${REST}`))).toEqual([60]);
+  });
+  it('is one each time that its first word comes again', () => {
+    const tries = [43, 49, 55].map((s) => `${s} info "Loading configuration..."`).join('\n');
+    expect(restarts(back(tries), every(1, 41, 55, 'error "d1:70: connect ECONNREFUSED"'))).toEqual([
+      43, 49, 55,
+    ]);
+  });
+  it('is none where nobody missed it, and many parts take one step', () => {
+    expect(restarts(back(PARTS))).toEqual([]);
+  });
+  it('is none where it had lost the others before its silence', () => {
+    const cut = '39 error "call to d2 failed" "err":"connect ETIMEDOUT d2:70"';
+    expect(restarts(back(`${SETTINGS}\n${PARTS}`, cut), TIMED_OUT)).toEqual([]);
   });
   it('is none where others only waited for it', () => {
     expect(restarts(back(SETTINGS), TIMED_OUT)).toEqual([]);
