@@ -21,7 +21,9 @@ export function goneBeforeItsLog(input: Case, { node, startBy }: Life, firstMs: 
   const isUnclean = recoversAt(input, node, startBy.timeMs);
   const absence = episodesOf(lossesOf(input, node, firstMs, isUnclean), ONE_ABSENCE_MS).at(-1) ?? [];
   const [first] = absence;
-  if (first === undefined) return undefined;
+  // A banner without a time may be far older than the first record.
+  if (first === undefined || (startBy.untimed && !absence.some(({ signal }) => CLOSED.includes(signal))))
+    return undefined;
   // A new member is called, too, before it listens.
   const isNew = observationsOf(input, ['member-joined'], { fromMs: firstMs - AT_MOST_MS }).some(
     ({ subjects, timeMs }) => subjects.includes(node) && timeMs < firstMs,

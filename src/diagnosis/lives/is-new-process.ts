@@ -4,7 +4,7 @@ import { type Case, type Observation, observationsOf, placeOf, placesOf } from '
 import { CLOSED, UNREACHABLE, UNREST } from '../signal-groups.ts';
 import { HAS_RUN } from './has-run.ts';
 import { mayOpenWithStart, opensLate } from './openings.ts';
-import { isOnlyOfStart, weightOfStart } from './start-words.ts';
+import { isOnlyOfStart, STARTING_MS, weightOfStart } from './start-words.ts';
 
 /** A silence, and the words of a start that end it. */
 interface Resumption extends Span {
@@ -30,6 +30,8 @@ const GOODBYE_MS = 5_000;
 const DRAINING_MS = 30_000;
 /** A shorter silence says nothing by itself. */
 const AWAY_MS = 5_000;
+/** A supervisor tries again within this time. */
+const NEXT_TRY_MS = 60_000;
 const TROUBLED_MS = 15_000;
 
 /** Whether the one that speaks after a silence is a new process, and not one that wakes or finds its fellows again. */
@@ -55,23 +57,24 @@ function weightNeeded(input: Case, resumption: Resumption): number {
   const { node, fromMs, toMs, isAgain } = resumption;
   const missed = lossesOf(input, resumption);
   const closed = missed.filter(({ signal, subjects }) => CLOSED.includes(signal) && subjects.includes(node));
-  const saidEnd = (withinMs: number): boolean =>
-    observationsOf(input, ENDS, {
-      observer: node,
-      fromMs: fromMs - withinMs,
-      toMs: Math.min(toMs, fromMs + NOTICED_MS),
-    }).length > 0;
+  const saidEnd = (withinMs: number): boolean => endsWithGoodbye(input, resumption, withinMs);
   if (toMs === fromMs && resumption.words.length < MANY_WORDS) return Number.POSITIVE_INFINITY;
   if (toMs === fromMs) return saidEnd(GOODBYE_MS) ? WEIGHT_AFTER.loss : WEIGHT_AFTER.nothing;
   // One that has just been elected refuses for a moment, and writes on.
   if (closed.some(({ signal, timeMs }) => signal === 'connection-refused' && timeMs >= fromMs - MOMENT_MS))
     return WEIGHT_AFTER.refusal;
   if (saidEnd(GOODBYE_MS)) return WEIGHT_AFTER.goodbye;
-  if (isAgain || saidEnd(DRAINING_MS)) return WEIGHT_AFTER.loss;
+  if ((isAgain && toMs - fromMs < NEXT_TRY_MS) || saidEnd(DRAINING_MS)) return WEIGHT_AFTER.loss;
   const isClosed = closed.length > 0;
   if (hasOtherReason(input, resumption)) return isClosed ? WEIGHT_AFTER.nothing : Number.POSITIVE_INFINITY;
   if (isClosed) return WEIGHT_AFTER.closing;
   return missed.length > 0 ? WEIGHT_AFTER.loss : WEIGHT_AFTER.nothing;
+}
+
+/** Whether it said so shortly before its silence that it ends, and has not started since. */
+function endsWithGoodbye(input: Case, { node, fromMs, toMs }: Resumption, withinMs: number): boolean {
+  const last = { observer: node, fromMs: fromMs - withinMs, toMs: Math.min(toMs - 1, fromMs + NOTICED_MS) };
+  return ENDS.includes(observationsOf(input, [...ENDS, 'process-started'], last).at(-1)?.signal ?? '');
 }
 
 /** What others say of missing it meanwhile, in whatever words; of an address that is nobody's too, where its own is not known. */
@@ -83,13 +86,19 @@ function lossesOf(input: Case, { node, fromMs, toMs }: Resumption): Observation[
     .filter(({ observer, subjects }) => observer !== node && subjects.some(mayBeIt));
 }
 
-/** Whether it may be going on with a slow first start, or set parts of itself up again after a trouble that it lived through. */
+/**
+ * Whether it may be going on with a slow first start, or starts only parts of itself: after a trouble that it lived through, or
+ * without the banner that its software is seen to have.
+ */
 function hasOtherReason(input: Case, { node, fromMs, toMs }: Resumption): boolean {
   const isOpening = toMs <= (input.activity.get(node)?.firstMs ?? 0) + MOMENT_MS;
-  const before = { observer: node, fromMs: fromMs - TROUBLED_MS, toMs: fromMs + MOMENT_MS };
-  return (
-    toMs - fromMs < AWAY_MS ||
-    (isOpening ? !opensLate(input, node) : mayOpenWithStart(input, node)) ||
-    observationsOf(input, [...UNREACHABLE, ...UNREST], before).length > 0
+  if (toMs - fromMs < AWAY_MS || (isOpening ? !opensLate(input, node) : mayOpenWithStart(input, node)))
+    return true;
+  const banners = observationsOf(input, ['process-started']).filter(
+    ({ observer }) => observer.family === node.family,
   );
+  const starting = { observer: node, fromMs: toMs, toMs: toMs + STARTING_MS };
+  if (observationsOf(input, ['process-started'], starting).length > 0) return false;
+  const before = { observer: node, fromMs: fromMs - TROUBLED_MS, toMs: fromMs + MOMENT_MS };
+  return banners.length > 0 || observationsOf(input, [...UNREACHABLE, ...UNREST], before).length > 0;
 }

@@ -67,14 +67,14 @@ function atStartWords(
   starts: readonly Observation[],
 ): Observation | undefined {
   if (banner.signal !== 'process-started' || isAmidStart(banner, starts)) return undefined;
-  // What follows the banner of a slow first start is of that start.
-  if (openingWordsOf(input, banner.observer).includes(banner)) return undefined;
   const next = startWordsOf(input, banner.observer).find(
     (word) => !isTimeless(word) && word.file === banner.file && word.position > banner.position,
   );
   const timeMs = input.activity.get(banner.observer)?.firstAfter(banner.timeMs + COUNTED_MS);
   if (next === undefined || timeMs === undefined) return undefined;
-  const isNext = Math.abs(next.timeMs - timeMs) < COUNTED_MS && timeMs - banner.timeMs > 2 * COUNTED_MS;
+  // What soon follows the banner of a slow first start is of that start.
+  const leastMs = openingWordsOf(input, banner.observer).includes(banner) ? CALM_MS : 2 * COUNTED_MS;
+  const isNext = Math.abs(next.timeMs - timeMs) < COUNTED_MS && timeMs - banner.timeMs > leastMs;
   return isNext ? { ...banner, timeMs } : undefined;
 }
 

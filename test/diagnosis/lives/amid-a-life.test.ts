@@ -56,6 +56,9 @@ describe('a start in words that are not known, in a log that begins amid a life'
   it('is none where nobody missed it, and many parts take one step', () => {
     expect(restarts(back(PARTS))).toEqual([]);
   });
+  it('is none without the banner that a fellow starts with', () => {
+    expect(restarts(back(`${SETTINGS}\n${PARTS}`), `${TIMED_OUT}\n95.5 info "service starting"`)).toEqual([]);
+  });
   it('is none where it had lost the others before its silence', () => {
     const cut = '39 error "call to d2 failed" "err":"connect ETIMEDOUT d2:70"';
     expect(restarts(back(`${SETTINGS}\n${PARTS}`, cut), TIMED_OUT)).toEqual([]);
