@@ -1,6 +1,5 @@
 import type { Sighting } from '../facts/sighting.ts';
 import type { Level } from '../logs/event.ts';
-import type { HintEntry } from '../patterns/hint-schema.ts';
 import type { SignalAttrs } from '../signals/signal.ts';
 import type { WordsBefore } from './words-before.ts';
 
@@ -10,8 +9,8 @@ export const MAX_SIGNAL_TEXT = 800;
 /** A record that states a signal, as it was found in one speaker's log. */
 export interface SignalSighting extends Sighting {
   signal: string;
-  /** Of words of a start that no phrase knows: the hint that they fit. */
-  hint?: HintEntry | undefined;
+  /** Of words of a start that no phrase knows: which step of one they tell, as the place of their hint in the catalogue. */
+  step?: number | undefined;
   speaker: string;
   attrs: SignalAttrs;
   /** About where in `text` the words end that state the signal: records of one kind differ by their values. */

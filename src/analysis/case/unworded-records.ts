@@ -69,7 +69,7 @@ export function unwordedRecords(
   }));
 }
 
-type Meaning = Pick<SignalSighting, 'signal' | 'attrs' | 'hint'>;
+type Meaning = Pick<SignalSighting, 'signal' | 'attrs' | 'step'>;
 
 /** A function that says what the words of a record may mean; most mean nothing. */
 function wordReader(hints: Catalogue['hints']): (words: string, kind: Kind) => Meaning[] {
@@ -84,7 +84,7 @@ function wordReader(hints: Catalogue['hints']): (words: string, kind: Kind) => M
     return [
       ...(signal === undefined ? [] : [{ signal, attrs: signal === OF_LOCKS ? { ms } : {} }]),
       ...(ms < LONG_MS || !isOfTimer(words) ? [] : [{ signal: TIME_TOLD, attrs: { ms } }]),
-      ...(start === undefined ? [] : [{ signal: start, attrs: {}, hint }]),
+      ...(start === undefined ? [] : [{ signal: start, attrs: {}, step: hint && hints.indexOf(hint) }]),
     ];
   };
 }

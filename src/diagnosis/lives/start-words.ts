@@ -31,7 +31,7 @@ const MOST_FURTHER = 4;
  */
 export function weightOfStart(words: readonly Observation[]): number {
   const kinds = new Set(words.map(({ templateId }) => templateId)).size;
-  const steps = new Set(words.filter(isOnlyOfStart).map(({ hint, signal }) => hint ?? signal)).size;
+  const steps = new Set(words.filter(isOnlyOfStart).map(({ step, signal }) => step ?? signal)).size;
   const banner = words.some(({ signal }) => signal === 'process-started') ? SURE_START : 0;
   return banner + steps * A_STEP + Math.min(Math.max(0, kinds - steps), MOST_FURTHER);
 }
