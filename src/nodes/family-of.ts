@@ -33,5 +33,5 @@ const NUMBERED_HOST = /^([a-z][\w-]{0,60}?)[-_]?\d{1,4}(?=\.[a-z][\w-]{0,62}\.[a
 export function familyOf(name: string): string {
   if (addressSpeltBy(name) !== undefined) return name;
   if (NUMBERED_HOST.test(name)) return name.toLowerCase().replace(NUMBERED_HOST, '$1');
-  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d+|[-_.][a-z]\d{0,2})$/, '');
+  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d{1,20}|[-_.][a-z]\d{0,2})$/, '');
 }
