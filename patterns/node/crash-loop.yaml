@@ -158,6 +158,28 @@ advice:
   over:
     - 'find what set off the loop of <node> at <time>, and what ended it: a restart alone mends nothing'
     - check that its data is whole and that it has caught up
+reasons:
+  - signal: port-taken
+    title: '<title>: its port is taken'
+    advice:
+      - find what holds the port on <node> (ss -ltnp), often an old process of its own; end that or give it another port
+  - signal: address-not-own
+    title: '<title>: it is to listen on an address that is not its own'
+    advice:
+      - compare the address that <node> is told to listen on with those that it has (ip address)
+  - signal: file-not-permitted
+    title: '<title>: it may not read or write its files'
+    advice:
+      - compare the owner, mode and mount options of the path in the error with the user that <node> runs as; do not delete the data
+  - signal: library-missing
+    title: '<title>: a module or library is missing'
+    advice:
+      - install on <node> what the error names, or go back to the last release; then see that the same release has not reached the others
+  - signal: setting-refused
+    title: '<title>: its configuration is not accepted'
+    advice:
+      - correct or undo the last change of the configuration of <node>; the error names the place
+      - check the same change on the other members before any of them is restarted
 verify:
   - the process runs longer than ten times the old loop, under load, without a restart
   - what the rollback or the rebuilt data took away; the alarm that must fire if it loops again

@@ -175,6 +175,57 @@ advice:
     - find what changed in the certificates or secrets of <node> at <time>, and whether the same awaits other nodes
     - when rotating, trust old and new authority or secret on all nodes first, then replace them
     - watch expiry dates
+reasons:
+  - signal: key-unreadable
+    title: '<node> cannot read its own certificate or key'
+    advice:
+      - see that the certificate and key files of <node> are there, readable by its user, whole and a pair (openssl x509, openssl pkey)
+      - put the last good ones back, and reload
+  - signal: certificate-expired
+    title: '<title>: a certificate has expired'
+    advice:
+      - look at the end date of the certificate of <node> (openssl x509 -enddate); renew it and reload if that has not been done
+      - 'look at the end dates on all other nodes: certificates that were issued together expire together'
+      - alert on expiry dates
+  - signal: name-not-certified
+    title: '<title>: a certificate is not for the name that is called'
+    advice:
+      - compare the names in the certificate of <node> (openssl x509 -ext subjectAltName) with the name or address in the error
+      - issue it with that name, or call it by one that it has; do not turn the check off
+  - signal: certificate-rejected
+    title: '<title>: a certificate is not accepted'
+    advice:
+      - compare the issuer, names and dates of the certificate of <node> with what the other end trusts
+      - when rotating, trust old and new authority on all nodes first, then replace certificates
+  - signal: tls-to-plain
+    mostly: true
+    title: '<title>: one end does not speak TLS'
+    advice:
+      - see what listens on that port of <node>, and whether both ends are set to TLS (scheme, port, a proxy between); no certificate is at fault
+  - signal: no-access-rule
+    mostly: true
+    title: '<title>: no rule of access lets it in'
+    advice:
+      - compare the address and user in the error with the rules of access (pg_hba.conf, the hosts of the account); see whether the address of <node> has changed
+      - add the rule and reload; the password was never looked at
+  - signal: token-expired
+    mostly: true
+    title: '<title>: a token has expired'
+    advice:
+      - find why the token or key of <node> was not renewed in time, and give it a new one
+      - 'compare the clocks of both ends: a fresh token has expired for one that is ahead'
+  - signal: cluster-secret-differs
+    mostly: true
+    title: '<title>: the cluster''s secret differs'
+    advice:
+      - compare the cluster's shared secret (cookie, gossip key) on <node> with that of the other members, by its checksum
+      - when rotating, install the new secret on all members before any uses it
+  - signal: password-rejected
+    mostly: true
+    title: '<title>: a password is not accepted'
+    advice:
+      - compare the user and password that the refused end sends with what the server has; begin at <node>, and ask which was changed last
+      - after a rotation, restart or reload whatever read the old password at its start
 verify:
   - each pair of components logs in, after a restart of both
   - a check that was loosened or a secret that was shared to get by; old credentials that still work

@@ -177,6 +177,29 @@ advice:
     - find who held the connections of <node> at <time>, and whether their number is growing again
     - put a pooler in front and set pool sizes so that their sum stays below the limit
     - raise the limit only if memory and descriptors allow it
+reasons:
+  - signal: descriptors-exhausted
+    title: '<node> ran out of file descriptors'
+    advice:
+      - count what the process on <node> holds open (ls -l /proc/PID/fd) against its limit (/proc/PID/limits)
+      - if the count only grows, find who leaks (sockets in CLOSE_WAIT, deleted files); else raise the limit (LimitNOFILE, ulimit -n)
+  - signal: ports-exhausted
+    title: '<node> ran out of local ports'
+    advice:
+      - count the sockets of <node> by state and destination (ss -tan); many in TIME_WAIT mean a new connection for each call
+      - keep connections open and reuse them; widening net.ipv4.ip_local_port_range only buys time
+  - signal: pool-exhausted
+    mostly: true
+    title: 'the connection pool of <node> ran dry'
+    advice:
+      - find what holds the pooled connections of <node> (slow queries, open transactions, a path that never gives one back)
+      - turn on leak detection, and bound the time that a connection may be held
+      - enlarge the pool only if the server's limit allows it for all instances together
+  - signal: session-limit-reached
+    mostly: true
+    title: '<node> reached its limit of channels, subscriptions or requests in flight'
+    advice:
+      - 'find the client that holds most of them at <node>: one that opens them for each request and never closes them reaches any limit'
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours
   - 'higher limits cost memory, smaller pools make callers wait: watch both'

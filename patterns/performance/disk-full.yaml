@@ -169,6 +169,30 @@ advice:
     - see how much space <node> has now (df -h, df -i), and find what had filled it by <time>
     - clear the alarm or read-only flag where the system keeps one
     - check that what it wrote last is whole
+reasons:
+  - signal: backend-quota-reached
+    title: 'the database of <node> reached its quota'
+    advice:
+      - compact the history, defragment <node> and each other member in turn, then etcdctl alarm disarm; free disk space does not help
+      - find what writes so many revisions, and turn on --auto-compaction-retention
+      - raise --quota-backend-bytes only if the live data need it
+  - signal: quota-exceeded
+    title: '<node> used up its disk quota'
+    advice:
+      - look at the quota of the user or volume of <node> (quota, repquota, the volume's size); df may show free space
+      - remove old logs and dumps or raise the quota; never delete the write-ahead log by hand
+  - signal: watermark-reached
+    mostly: true
+    title: 'the free disk space of <node> fell below its watermark'
+    advice:
+      - free space on <node> or extend the volume until it is above the watermark; never delete its data files by hand
+      - see that the alarm or the read-only block is lifted, and find what grew
+  - signal: temporary-file
+    mostly: true
+    title: '<title>: a query fills it with temporary files'
+    advice:
+      - find the query that spills on <node> (the statement beside the error, log_temp_files); the space is free again once it has failed
+      - bound what one query may write (temp_file_limit), or keep temporary files on a disk of their own
 verify:
   - free space grows or holds at the usual write rate; writes succeed on every node
   - the node that had stopped has caught up, its data is whole, and what was deleted is not missed

@@ -166,6 +166,34 @@ advice:
     - see how much memory <node> has left now, and find what had taken it by <time> (a backlog, a large job, a limit that was changed)
     - bound queues, caches and request sizes
     - set limits below the host's memory so that the process is told before the kernel kills
+reasons:
+  - signal: oom-killed
+    title: '<node> was killed for its memory'
+    advice:
+      - compare the memory limit of <node> (its container, cgroup or machine; dmesg names which) with what the process is set to use
+      - find what had taken the memory (a backlog, a large job, a leak)
+      - set its heap or cache well below that limit, so that it is told before the kernel kills
+  - signal: threads-exhausted
+    title: '<node> could start no more threads'
+    advice:
+      - count the threads of <node> against its limit (ulimit -u, pids.max, TasksMax); a larger heap does not help
+      - find the pool without a bound in a dump of its threads
+  - signal: heap-exhausted
+    title: '<title>: its runtime''s own limit was reached'
+    advice:
+      - see in a heap dump of <node> what fills the space that the error names; more memory in the machine changes nothing by itself
+      - raise the limit (-Xmx, -XX:MaxMetaspaceSize, --max-old-space-size) if the load is legitimate; else bound what grows
+  - signal: data-limit-reached
+    title: '<node> holds as much data as it is set to'
+    advice:
+      - find what fills <node> (the largest keys, queues or streams) and why nothing removes it
+      - give that data an expiry or an eviction policy, or raise the limit if the machine has the memory
+  - signal: request-over-memory
+    mostly: true
+    title: 'requests at <node> need more memory than one may have'
+    advice:
+      - find the request that is refused at <node> and who sends it; the server is protecting itself, and need not be short of memory
+      - make it need less (an index, a narrower range) before raising the limit
 verify:
   - memory stays below its limit at peak load, no kills and no alarms since
   - 'tighter bounds refuse or drop work: watch rejected requests and queue length'

@@ -1140,7 +1140,6 @@
       - 'BusyConnectionException'
     pgbouncer:
       - 'query_wait_timeout'
-      - 'no more connections allowed (max_client_conn)'
     tomcat:
       - 'PoolExhaustedException'
   unless:

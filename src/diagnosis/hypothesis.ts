@@ -1,5 +1,6 @@
 import type { Contrast, Sighting } from '../facts/sighting.ts';
 import type { Node } from '../nodes/node-directory.ts';
+import type { Reason } from '../patterns/pattern-schema.ts';
 import type { Absence } from './absences/absences.ts';
 import type { Case, Observation } from './case.ts';
 import type { NeverReached } from './forming/never-reached.ts';
@@ -47,6 +48,8 @@ export interface Hypothesis {
   summary: string;
   /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. It may hold `<time>`, as that does. */
   firstMove?: { lasting?: string; over?: string } | undefined;
+  /** The way in which it came about, where that has advice of its own. */
+  reason?: Reason;
   proofs: Proof[];
   /** Lines that prove it two by two, each with a note of its part. */
   contrasts?: Contrast[];
@@ -66,6 +69,8 @@ export interface Hypothesis {
   sides?: readonly Node[][];
   /** A fault in its own right whatever set it off: two leaders mean that fencing is missing. */
   standsAlone?: boolean;
+  /** Several of its culprits were away, one after the other: no fault of one of them is the whole of it. */
+  inTurn?: boolean;
   /** Any fault that lasts may look so: the same work is tried again and again. */
   unspecific?: boolean;
   /** Times and numbers speak for it, though not those of a culprit. */

@@ -7,6 +7,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from
 import { joinPaced, sayingOf } from './join-paced.ts';
 import { splitAtCalm } from './split-at-calm.ts';
 import { isEcho, quotesUnnamedServer, whoseFault } from './whose-fault.ts';
+import { titleWith, withReason } from './with-reason.ts';
 import { clock, duration, during } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
@@ -36,6 +37,8 @@ export interface StatedFault {
   toldOnce?: boolean;
   /** A fault in its own right, whatever set it off. */
   standsAlone?: boolean;
+  /** Its records may say in which of the ways of its pattern it came about. */
+  hasReasons?: boolean;
   /** Calm that ends an episode. */
   calmMs?: number;
 }
@@ -56,7 +59,8 @@ export function statedFaults(model: ClusterModel, fault: StatedFault): Hypothesi
   for (const [node, list] of byNode) {
     for (const episode of troublesOf(list, fault.calmMs ?? CALM_MS)) {
       if (countOf(episode) < needed) continue;
-      const one = hypothesisOf(model, fault, node, episode);
+      const plain = hypothesisOf(model, fault, node, episode);
+      const one = fault.hasReasons ? withReason(model.input, plain, episode) : plain;
       const isQuoted = episode.every((seen) => seen.observer === node && quotesUnnamedServer(model, seen));
       found.push(isQuoted ? ofUnnamedServer(one, fault, node, episode) : one);
     }
@@ -71,11 +75,12 @@ function ofUnnamedServer(
   client: Node,
   episode: readonly Observation[],
 ): Hypothesis {
+  const who = `a server that ${client.name} calls`;
   const move = `find which server ${client.name} calls (its settings tell), and add that server's log: the fault is there`;
   return {
     ...found,
     culprits: [],
-    title: title(`a server that ${client.name} calls`, episode),
+    title: titleWith(found.reason, title(who, episode), who),
     summary: `${found.summary} They pass on the answers of a server, and do not name it.`,
     firstMove: { lasting: move, over: move },
     undecided: true,

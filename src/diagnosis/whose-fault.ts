@@ -210,7 +210,13 @@ function followedByMost({ input }: ClusterModel, toMs: number): Node | undefined
 /** Answers that a client only passes on: nobody ever speaks of it, others speak of the node it names. */
 function isToldByClient(model: ClusterModel, seen: Observation): boolean {
   const [subject] = seen.subjects;
-  return subject !== undefined && PASSED_ON.has(seen.signal) && isMereClient(model, seen.observer);
+  if (subject === undefined || isAcceptedCaller(subject, seen)) return false;
+  return PASSED_ON.has(seen.signal) && isMereClient(model, seen.observer);
+}
+
+/** Whether a record names one as a socket does that has accepted its connection: mapped into IPv6 (RFC 4291, 2.5.5.2). */
+function isAcceptedCaller({ name }: Node, { text }: Observation): boolean {
+  return text.includes(`::ffff:${name}`);
 }
 
 /** What a server tells its clients of itself. */

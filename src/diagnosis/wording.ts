@@ -17,6 +17,11 @@ export function during(fromMs: number, toMs: number): string {
   return clock(fromMs) === clock(toMs) ? `at ${clock(fromMs)}` : `from ${clock(fromMs)} to ${clock(toMs)}`;
 }
 
+/** Words as they stand at the beginning of a sentence. */
+export function opening(words: string): string {
+  return words.charAt(0).toUpperCase() + words.slice(1);
+}
+
 /** When something began, no more exactly than is known: `at 10:00:30`, `between 10:00:01 and 10:00:30`, `shortly before 10:00:30`. */
 export function when(startMs: number, onset: Onset | undefined): string {
   if (onset === undefined) return `at ${clock(startMs)}`;

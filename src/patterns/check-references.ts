@@ -9,11 +9,11 @@ export function checkReferences(catalogue: Catalogue): string[] {
   );
   for (const pattern of catalogue.patterns.values()) {
     const name = `${pattern.category}/${pattern.id}.yaml`;
-    pattern.signals.forEach(({ signal }, index) => {
-      if (!catalogue.signals.has(signal)) {
-        problems.push(`${name}: signals[${index}].signal: no signal ${signal} in signals/*.yaml`);
-      }
-    });
+    for (const key of ['signals', 'reasons'] as const)
+      pattern[key].forEach(({ signal }, index) => {
+        if (!catalogue.signals.has(signal))
+          problems.push(`${name}: ${key}[${index}].signal: no signal ${signal} in signals/*.yaml`);
+      });
     const slugs = [
       ...pattern.causes.map((slug, index) => ({ slug, key: `causes[${index}]` })),
       ...pattern.confusable.map(({ pattern: slug }, index) => ({

@@ -14,6 +14,16 @@ const atLeast = <Item extends z.ZodType>(least: number, item: Item) =>
   z.array(item).min(least, `needs at least ${least}`);
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
 
+const reason = z.strictObject({
+  signal: slug.describe('What a record of the fault states beside it'),
+  mostly: z.boolean().default(false).describe('One such record is not enough: most must state it'),
+  title: text.describe('Of the finding; <title> stands for its usual one, <node> for the nodes at fault'),
+  advice: z.tuple([ofNode], text).describe('In place of the usual advice, while it lasts and afterwards'),
+});
+
+/** One way in which a failure comes about, with what to do about it. */
+export type Reason = z.infer<typeof reason>;
+
 const caseText = {
   symptoms: text.describe('What a person writes').optional(),
   logs: text.describe('An excerpt of a log').optional(),
@@ -70,6 +80,10 @@ export const patternFile = z
       })
       .optional()
       .describe('What a finding in logs advises; <node> stands for the nodes at fault'),
+    reasons: z
+      .array(reason)
+      .default([])
+      .describe('Kinds of it that are mended otherwise, the most exact first'),
     verify: z
       .tuple([text, text])
       .describe('How to see that it is mended, and what it or its cure may have left behind or broken'),

@@ -1,4 +1,4 @@
-import type { PatternEntry } from './pattern-schema.ts';
+import type { PatternEntry, Reason } from './pattern-schema.ts';
 
 /** A person needs no more wordings of the same complaint than these. */
 const MAX_SYMPTOMS = 20;
@@ -22,6 +22,7 @@ export function renderPattern(entry: PatternEntry): string {
     ),
     list('Collect', entry.collect),
     list('Do', entry.mitigations),
+    list('Do instead, by what the lines state', entry.reasons.map(adviceFor)),
     list('Verify', entry.verify),
     list('It brings about', entry.causes),
     list('False alarms', entry.false_positives),
@@ -38,6 +39,10 @@ export function renderPattern(entry: PatternEntry): string {
     ),
   ];
   return parts.filter((part) => part !== '').join('\n\n');
+}
+
+function adviceFor({ signal, advice }: Reason): string {
+  return `${signal}: ${advice.join('; ').replaceAll('<node>', 'the node')}`;
 }
 
 function firstOf(symptoms: readonly string[]): string[] {

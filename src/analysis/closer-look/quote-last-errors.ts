@@ -63,7 +63,7 @@ function withErrors(fault: Hypothesis, [first, ...more]: readonly Proof[]): Hypo
   return {
     ...fault,
     proofs: [{ ...first, note: 'error before its end' }, ...more, ...fault.proofs],
-    ...(fault.pattern === 'crash-loop' && { firstMove }),
+    ...(fault.pattern === 'crash-loop' && fault.reason === undefined && { firstMove }),
   };
 }
 

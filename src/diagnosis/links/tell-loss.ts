@@ -32,14 +32,16 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const awayToMs = startMs + (span.toMs - startMs) * SURELY_AWAY;
   const who = listNames(cut);
   const until =
-    endMs !== undefined && endMs > startMs ? ` to ${clock(endMs)} (${duration(endMs - startMs)})` : '';
+    endMs !== undefined && clock(endMs) !== clock(startMs) && endMs > startMs
+      ? ` to ${clock(endMs)} (${duration(endMs - startMs)})`
+      : '';
   const what = `From ${clock(startMs)}${until} ${isRepeated ? 'again and again ' : ''}${who} ${isPair ? 'had no connection with each other' : whoLostWhom(edges, cut)}`;
   const title = isPair
     ? `${who} could not reach each other`
     : `${who} ${cut.length > 1 ? 'were' : 'was'} cut off`;
   const isMissed = edges.some(({ subject }) => cut.includes(subject));
   const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
-  if (silent.length > 0) return tellUnanswered(who, listNames(silent), what);
+  if (silent.length > 0) return tellUnanswered(who, title, listNames(silent), what);
   const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
   if (!isMissed || heard.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
@@ -66,9 +68,9 @@ function silentCallees(input: Case, edges: readonly Edge[], fromMs: number, toMs
   return areSilent && edges.every(({ seen }) => seen.signal !== 'no-route') ? callees : [];
 }
 
-function tellUnanswered(caller: string, callees: string, what: string): Told {
+function tellUnanswered(caller: string, cutOff: string, callees: string, what: string): Told {
   return {
-    title: `${caller} was cut off, or ${callees} stood still`,
+    title: `${cutOff}, or ${callees} stood still`,
     summary: `${what}, which wrote nothing meanwhile: a cut link looks so, and so do servers that stand still together.`,
     undecided: true,
     firstMove: {

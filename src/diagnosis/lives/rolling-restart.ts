@@ -164,6 +164,8 @@ interface Restart {
   life: Life;
   downMs: number;
   upMs: number;
+  /** A word of its own or of another tells when it went; else that was some time between its last record and its start. */
+  isDated: boolean;
 }
 
 /** When a node went and came back. One that seldom writes went when others began to miss it, not with its last record. */
@@ -175,13 +177,21 @@ function restartsOf(input: Case, node: Node, own: readonly Life[]): Restart[] {
       ({ observer, tone, timeMs }) =>
         observer !== node && tone === 'bad' && timeMs >= life.endMs && timeMs <= next.startMs,
     );
-    return [{ node, life, downMs: missed?.timeMs ?? life.endMs, upMs: next.startMs }];
+    return [
+      {
+        node,
+        life,
+        downMs: missed?.timeMs ?? life.endMs,
+        upMs: next.startMs,
+        isDated: missed !== undefined || life.endBy !== undefined,
+      },
+    ];
   });
 }
 
 /** Rounds in which each member restarts exactly once and no two are away together. */
 function roundsOf(members: readonly (readonly Restart[])[]): Life[][] {
-  const restarts = members.flat();
+  const restarts = datedLikeFellows(members.flat());
   restarts.sort((a, b) => a.downMs - b.downMs);
   const rounds: Restart[][] = [];
   const enough = Math.max(3, Math.ceil(members.length * MOST_MEMBERS));
@@ -194,6 +204,14 @@ function roundsOf(members: readonly (readonly Restart[])[]): Life[][] {
   return rounds
     .filter((round) => !rounds.some((other) => isBrisker(other, round)))
     .map((round) => round.filter((restart) => !standsOut(restart, round)).map(({ life }) => life));
+}
+
+/** Where all others were back within seconds, so was the one of which nobody tells when it went: it is quiet, not long gone. */
+function datedLikeFellows(restarts: readonly Restart[]): Restart[] {
+  const slow = restarts.filter(({ downMs, upMs }) => upMs - downMs >= QUICK_MS);
+  return restarts.map((one) =>
+    slow.length === 1 && slow[0] === one && !one.isDated ? { ...one, downMs: one.upMs - AT_ONCE_MS } : one,
+  );
 }
 
 /** Whether all others of a round said goodbye: the software has one, and this member died while they were being restarted. */

@@ -52,16 +52,19 @@ function byTime(ranked: readonly Ranked[], keyOf: (one: Ranked) => string | unde
 
 const OF_DELIVERY = new Set(['message-loss', 'message-duplication', 'message-reordering']);
 const SAME_TIME_MS = 5_000;
+/** Who reaches its limit later may have been handed the work of the first. */
+const AT_ONCE_MS = 1_000;
 
-/** What befalls the messages of several instances of one consumer at one time is one fault: its key. */
+/** What befalls the messages of several instances of one consumer at one time is one fault, and so is a limit that fellows share: its key. */
 function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
-  const { pattern, culprits, background } = one.hypothesis;
-  if (!OF_DELIVERY.has(pattern) || background) return undefined;
+  const { pattern, culprits, background, reason } = one.hypothesis;
+  if (!(OF_DELIVERY.has(pattern) || reason) || background) return undefined;
   const isAlike = (other: Ranked): boolean =>
     other.causedBy === undefined &&
     harmOf(other) === harmOf(one) &&
     other.hypothesis.culprits[0]?.family === culprits[0]?.family &&
-    overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS);
+    overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS) &&
+    (reason === undefined || Math.abs(other.hypothesis.startMs - one.hypothesis.startMs) <= AT_ONCE_MS);
   return `with ${all.findIndex(isAlike)}`;
 }
 

@@ -31,6 +31,8 @@ const NO_DEPENDENCIES: Dependencies = { dependsOn: () => false };
 const CLIMBING = 'cascading-failure';
 /** What happens to several nodes in turn is not the doing of one of them, unless that comes and goes. */
 const MANY_SIDED = new Set(['leader-election-churn', 'membership-flapping']);
+/** What the turn of one of them looks like. */
+const TURNS = new Set([...AWAY, 'membership-flapping']);
 
 /**
  * Hangs consequences on their causes (parsimonious covering: Reggia and Peng 1990, here greedy): a hypothesis is a
@@ -111,6 +113,8 @@ function isEarlier(effect: Hypothesis, cause: Hypothesis, links: Links): boolean
 function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependencies }: Links): boolean {
   if (isDeathForWant(cause, effect)) return true;
   if (effect.standsAlone || !isSureEnough(cause, effect)) return false;
+  if (effect.inTurn && TURNS.has(cause.pattern) && cause.culprits.length < effect.culprits.length)
+    return false;
   if (cause.isOld || !bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
   if (cause.pattern === CLIMBING && cause.culprits.some((node) => effect.culprits.includes(node)))
     return false;
@@ -223,13 +227,22 @@ function scoreOf(one: Ranked, all: readonly Ranked[]): number {
   return (
     root +
     background +
-    one.confidence -
+    asSureAsItsParts(one, all) -
     (mayBeResponse(one, all) ? MAY_BE_RESPONSE : 0) +
     Math.min(0.15, consequences * 0.03) +
     Math.min(0.05, Math.log10(1 + one.hypothesis.support) * 0.015)
   );
 }
 
+/** What befalls several nodes in turn comes before the turn of any of them. */
+function asSureAsItsParts({ hypothesis: whole, confidence }: Ranked, all: readonly Ranked[]): number {
+  const parts = whole.inTurn
+    ? all.filter(({ hypothesis }) => TURNS.has(hypothesis.pattern) && isPart(whole, hypothesis))
+    : [];
+  return Math.max(confidence, ...parts.map((part) => part.confidence + FIRST_BY));
+}
+
+const FIRST_BY = 0.05;
 const MAY_BE_RESPONSE = 0.2;
 
 /** Whether a restart that may have been wanted comes amid an older trouble: people restart things then. */

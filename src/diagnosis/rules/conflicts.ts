@@ -38,6 +38,8 @@ const LOCK_QUEUES: StatedFault = {
   ...LOCK_WAITS,
   pattern: 'latency-spike',
   title: (who) => `statements at ${who} queued before locks`,
+  move: (who) =>
+    `find the session that holds the lock at ${who} (pg_blocking_pids, the server's list of locks): an open or prepared transaction, or a migration behind one`,
   unless: ({ observer }) => observer.kind !== 'database',
 };
 
@@ -110,6 +112,7 @@ const LOCKED: StatedFault = {
   atLeast: 1,
   strength: [0.6, 0.7],
   title: (who) => `${who} was locked against writes`,
+  move: (who) => `find who locked ${who} (a backup, most often), and see that the lock is released`,
   toldOnce: true,
 };
 

@@ -12,7 +12,7 @@ import {
   whoNames,
   workersOf,
 } from '../services/task-attempts.ts';
-import { clock, duration } from '../wording.ts';
+import { duration, during, opening } from '../wording.ts';
 
 /** What is shared in a moment is copied: one member takes over another's data. */
 const LASTING_MS = 5_000;
@@ -110,7 +110,7 @@ function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
       culprits: workers,
       nodes: workers,
       title: `${listNames(workers)} did the same tasks`,
-      summary: `From ${clock(fact.startMs)} to ${clock(fact.endMs)} ${listNames(pair)} both logged ${fact.ids} values of ${fact.field || 'an id'}, usually ${duration(fact.apartMs)} apart; before, each came at one of them alone.`,
+      summary: `${opening(during(fact.startMs, fact.endMs))} ${listNames(pair)} both logged ${fact.ids} values of ${fact.field || 'an id'}, usually ${duration(fact.apartMs)} apart; before, each came at one of them alone.`,
       proofs: fact.sightings.map((sighting, i) => ({
         ...sighting,
         node: pair[i % 2] ?? fact.node,

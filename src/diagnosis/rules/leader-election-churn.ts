@@ -1,9 +1,16 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { observationsOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import {
+  type ClusterModel,
+  distinct,
+  type Hypothesis,
+  isDead,
+  listNames,
+  overlap,
+  proofOf,
+} from '../hypothesis.ts';
 import type { Reign } from '../leaders/leadership.ts';
-import { UNREACHABLE } from '../signal-groups.ts';
+import { lostLeader } from '../leaders/lost-leader.ts';
 import { clock, duration } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { processPause } from './process-pause.ts';
@@ -11,30 +18,44 @@ import { quorumLoss } from './quorum-loss.ts';
 
 const CALM_MS = 45_000;
 const AT_LEAST = 4;
-const SOON_MS = 5_000;
 
 /**
  * Leaders that follow each other without lasting: at least four changes, each within 45 s of the last, planned ones not
- * counted. Three are enough where each time the one who led was lost.
+ * counted. Three are enough where each time the one who led was lost, or where several were that lived on.
  */
 export function leaderElectionChurn(model: ClusterModel): Hypothesis[] {
   const byFamily = groupBy(model.leadership.reigns, ({ leader }) => leader.family);
   return [...byFamily.values()].flatMap((reigns) => {
-    const changes = reigns.filter((reign, i) => i > 0 && !isPlanned(model, reign));
-    const followsLoss = (reign: Reign): boolean => wasLost(model, reigns[reigns.indexOf(reign) - 1], reign);
-    return runsOf(changes)
-      .filter((run) => run.length >= AT_LEAST || (run.length === AT_LEAST - 1 && run.every(followsLoss)))
-      .map(churn)
-      .map((found) => {
-        const absorbs = lostInTurn(model, found, reigns);
-        return {
-          ...found,
-          absorbs,
-          startMs: Math.min(found.startMs, ...absorbs.map(({ startMs }) => startMs)),
-        };
-      })
-      .map((found) => withPauses(model, found));
+    const lost = new Map(reigns.map((reign, i) => [reign, lostLeader(model, reigns[i - 1], reign)]));
+    const changes = reigns.filter((reign, i) => (i > 0 || lost.get(reign)) && !isPlanned(model, reign));
+    return runsOf(changes).flatMap((run) => {
+      const living = run.flatMap((reign) => {
+        const leader = lost.get(reign);
+        return leader && !isDead(model, leader, reign.startMs) ? leader : [];
+      });
+      const inTurn = areInTurn(model, living, run.length);
+      const isOfLosses = inTurn || run.every((reign) => lost.get(reign));
+      if (run.length < (isOfLosses ? AT_LEAST - 1 : AT_LEAST)) return [];
+      const found = churn(run);
+      const absorbs = lostInTurn(model, found, reigns);
+      const startMs = Math.min(found.startMs, ...absorbs.map(({ startMs }) => startMs));
+      return withPauses(model, {
+        ...found,
+        absorbs,
+        startMs,
+        ...(inTurn && { inTurn, culprits: distinct(living) }),
+      });
+    });
   });
+}
+
+/** Whether several leaders were `lost` in a run of changes, and not merely one before another began to come and go. */
+function areInTurn(model: ClusterModel, lost: readonly Node[], changes: number): boolean {
+  const flapping = networkPartition(model).flatMap(({ pattern, culprits }) =>
+    pattern === 'membership-flapping' ? culprits : [],
+  );
+  const steady = lost.filter((leader) => !flapping.includes(leader));
+  return distinct(lost).length > 1 && steady.length > 1 && (lost.length > 2 || changes < AT_LEAST);
 }
 
 const LIKELY = 0.55;
@@ -58,21 +79,6 @@ function withPauses(model: ClusterModel, found: Hypothesis): Hypothesis {
     firstMove: { lasting: OF_LEADERS, over: OF_LEADERS },
     strength: Math.max(found.strength, ...pauses.map(({ strength }) => strength)),
   };
-}
-
-/** Whether a leader stood still when another took its place, or was missed by two. */
-function wasLost({ input, pauses }: ClusterModel, before: Reign | undefined, next: Reign): boolean {
-  if (before === undefined || before.leader === next.leader) return false;
-  const { leader, startMs } = before;
-  const missed = observationsOf(input, UNREACHABLE, { fromMs: startMs, toMs: next.startMs + SOON_MS }).filter(
-    ({ subjects, observer }) => subjects.includes(leader) && observer.family === leader.family,
-  );
-  return (
-    distinct(missed.map(({ observer }) => observer)).length > 1 ||
-    pauses.some(
-      ({ node, fromMs, toMs = fromMs }) => node === leader && fromMs <= next.startMs && toMs > startMs,
-    )
-  );
 }
 
 const NOTICED_MS = 15_000;

@@ -4,7 +4,7 @@ import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
-import { clock, during } from '../wording.ts';
+import { during, opening } from '../wording.ts';
 
 /** Messages processed twice, and messages that never arrived: ids and sequence numbers compared. */
 export function messageOrder(model: ClusterModel): Hypothesis[] {
@@ -44,7 +44,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
         redelivered.map((seen) => seen.observer),
       ),
       title: `${fact.node.name} processed the same messages more than once`,
-      summary: `Between ${clock(fact.startMs)} and ${clock(fact.endMs)} it logged the same step again for ${fact.ids} ids${fact.field && ` ("${fact.field}")`}, ${fact.extra} extra times in all; otherwise each comes once.`,
+      summary: `${opening(during(fact.startMs, fact.endMs))} it logged the same step again for ${fact.ids} ids${fact.field && ` ("${fact.field}")`}, ${fact.extra} extra times in all; otherwise each comes once.`,
       proofs: [
         ...fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
         ...redelivered.slice(0, 3).map((seen) => proofOf(seen, 3)),

@@ -139,6 +139,8 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 5,
     strength: [0.5, 0.85],
     title: (who) => `connections under the name ${who} push each other out`,
+    move: (who) =>
+      `find the two that connect under the name ${who} (the addresses in these lines), and give each an id of its own`,
   },
   {
     pattern: 'crash-loop',
@@ -177,6 +179,8 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 1,
     strength: [0.6, 0.7],
     title: (who) => `work at ${who} stood still before a lock`,
+    move: (who) =>
+      `find the session that holds the lock at ${who} (pg_blocking_pids, the server's list of locks): an open or prepared transaction, or a migration behind one`,
     unless: (seen) => (seen.attrs.ms ?? 0) < LONG_WAIT_MS,
   },
   {

@@ -24,6 +24,7 @@ import { isSurvivor } from '../links/survivor.ts';
 import { tellLoss } from '../links/tell-loss.ts';
 import { tellSides } from '../links/tell-sides.ts';
 import { isToldBack } from '../links/told-back.ts';
+import { unlessStalled } from '../links/unless-stalled.ts';
 import { withoutAnswered } from '../links/without-answered.ts';
 import { withoutForwarded } from '../links/without-forwarded.ts';
 import { withoutHearsay } from '../links/without-hearsay.ts';
@@ -82,7 +83,7 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
       found.push(
         sides.length > 0 && dead.length === 0
           ? tellSides(model, partition, sides)
-          : narrowToLink(model, partition, lost.edges),
+          : narrowToLink(model, unlessStalled(partition, lost.edges), lost.edges),
       );
   }
   for (const node of dead) {

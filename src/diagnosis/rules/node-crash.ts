@@ -19,9 +19,10 @@ import { GAP_MS } from '../lives/first-lines-again.ts';
 import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
 import { stopsUnannounced } from '../lives/stops-unannounced.ts';
 import { whyNoStart } from '../lives/why-no-start.ts';
+import { withStartReason } from '../lives/with-start-reason.ts';
 import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
 import { CLOSED } from '../signal-groups.ts';
-import { clock } from '../wording.ts';
+import { clock, during } from '../wording.ts';
 
 const LOOP_STARTS = 3;
 const LOOP_STEP_MS = 60_000;
@@ -35,10 +36,14 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
   for (const series of seriesOf(model)) {
     const [first] = series;
     if (first === undefined) continue;
-    if (series.length >= LOOP_STARTS) found.push(withLastCall(model, crashLoop(model, series), series));
+    if (series.length >= LOOP_STARTS)
+      found.push(withLastCall(model, withStartReason(model, crashLoop(model, series), series), series));
     else
-      for (const one of series)
-        found.push(withLastCall(model, one === first ? crashOrLoop(model, one) : crash(model, one), [one]));
+      for (const one of series) {
+        const death = one === first ? crashOrLoop(model, one) : crash(model, one);
+        const isStart = whyNoStart(model, one.life) !== undefined;
+        found.push(withLastCall(model, isStart ? withStartReason(model, death, [one]) : death, [one]));
+      }
   }
   return found;
 }
@@ -253,7 +258,7 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
     nextLife(model, first)?.startMs ??
     first.fromMs;
   const culprits = distinct(series.map((absence) => absence.node));
-  const span = `between ${clock(startMs)} and ${clock(last.toMs ?? last.fromMs)}`;
+  const span = during(startMs, last.toMs ?? last.fromMs);
   return {
     pattern: 'crash-loop',
     culprits,

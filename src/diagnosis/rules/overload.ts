@@ -8,7 +8,7 @@ import { lostBothWays } from '../links/lost-both-ways.ts';
 import { silentRetries } from '../services/silent-retries.ts';
 import { slowNodes } from '../services/slow-nodes.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
-import { clock } from '../wording.ts';
+import { during, opening } from '../wording.ts';
 
 /** Retry storms, failures that climb from callee to caller, and latency that leaves its usual range. */
 export function overload(model: ClusterModel): Hypothesis[] {
@@ -53,7 +53,7 @@ function retryStorms(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: last.timeMs,
       title: `retries multiplied the load on ${listNames(swamped)}`,
-      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(nodes)} logged ${Math.round(perSecond)} retries and rejections a second.`,
+      summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(nodes)} logged ${Math.round(perSecond)} retries and rejections a second.`,
       proofs: [
         ...firstOfEach(episode).map((seen) => proofOf(seen, 4)),
         ...(givenUp ? [proofOf(givenUp, 5)] : []),
@@ -128,7 +128,7 @@ function cascades(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: endOfTrouble(model.input, episode),
       title: `failures climb from ${root.name} to ${listNames(tiers.filter((node) => node !== root))}`,
-      summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${root.name}, which tells of few or no failed calls of its own.`,
+      summary: `${opening(during(first.timeMs, last.timeMs))} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${root.name}, which tells of few or no failed calls of its own.`,
       proofs: [
         ...firstOfEach(episode.filter(({ subjects }) => subjects.includes(root)))
           .slice(0, 2)

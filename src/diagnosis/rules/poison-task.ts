@@ -10,7 +10,7 @@ import {
   whoNames,
   workersOf,
 } from '../services/task-attempts.ts';
-import { clock } from '../wording.ts';
+import { during, opening } from '../wording.ts';
 
 /** Queues that give up do so after fewer tries. */
 const TRIES = 6;
@@ -37,7 +37,7 @@ export function poisonTask({ input }: ClusterModel): Hypothesis[] {
       startMs,
       endMs,
       title: `no worker gets through ${listTasks(tries)}`,
-      summary: `From ${clock(startMs)} to ${clock(endMs)} ${listNames(workers)} tried ${tries.length} times in vain, while ${others} other tasks went through. The fault lies with the task, and nothing took it out of the queue.`,
+      summary: `${opening(during(startMs, endMs))} ${listNames(workers)} tried ${tries.length} times in vain, while ${others} other tasks went through. The fault lies with the task, and nothing took it out of the queue.`,
       proofs: proofsOfAttempts(input, tries),
       support: tries.length,
       strength: Math.min(0.9, 0.6 + 0.01 * tries.length),

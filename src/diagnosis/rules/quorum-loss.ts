@@ -115,7 +115,7 @@ function countLosses(model: ClusterModel, groups: readonly Hypothesis[][]): Hypo
       if (members.length < 3 || goneHere.length < 2 || goesOn(model, group, members, goneHere)) continue;
       if (goneHere.length < members.length / 2 && !isSaidLost(model, group, members, goneHere)) continue;
       if (
-        group.some(({ sides }) => sides) &&
+        group.every(({ pattern }) => pattern === 'network-partition') &&
         observationsOf(model.input, [...VOTING, 'quorum-lost']).length === 0
       )
         continue;

@@ -8,8 +8,8 @@ import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { endAtFault, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
-import { tellRefusal } from '../tell-refusal.ts';
-import { clock } from '../wording.ts';
+import { withReason } from '../with-reason.ts';
+import { during, opening } from '../wording.ts';
 
 const AT_LEAST = 2;
 
@@ -34,7 +34,8 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
     )
       continue;
     const culprit = endAtFault(model, episode);
-    if (culprit) found.push(refusedAt(model.input, culprit, episode, first, last));
+    if (culprit)
+      found.push(withReason(model.input, refusedAt(model.input, culprit, episode, first, last), episode));
   }
   return found;
 }
@@ -50,20 +51,15 @@ function refusedAt(
   const samples = [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).slice(0, 8);
   const speakers = distinct(episode.map((seen) => seen.observer));
   const what = episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshakes' : 'logins';
-  const why = tellRefusal(input, culprit, episode);
   return {
     pattern: 'tls-auth-failure',
     culprits: [culprit],
     nodes: distinct([culprit], speakers),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, episode),
-    title: `${what} between ${culprit.name} and ${othersThan(culprit, episode)} are refused${why ? `: ${why.reason}` : ''}`,
-    summary: `From ${clock(first.timeMs)} to ${clock(last.timeMs)} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.`,
-    firstMove: why?.firstMove,
-    proofs: [
-      ...(why ? [proofOf(why.seen, 6)] : []),
-      ...samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
-    ],
+    title: `${what} between ${culprit.name} and ${othersThan(culprit, episode)} are refused`,
+    summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.`,
+    proofs: samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
     support: countOf(episode),
     strength: Math.min(0.94, 0.64 + 0.04 * countOf(episode)),
   };

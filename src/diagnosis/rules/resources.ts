@@ -6,14 +6,18 @@ import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 const STARTUP_MS = 10_000;
+/** Who finds no room tries again now and then: it had none in between either. */
+const RETRY_MS = 60_000;
 
 const DISK_FULL: StatedFault = {
   pattern: 'disk-full',
   always: true,
+  hasReasons: true,
   signals: ['no-space'],
   atLeast: 1,
   strength: [0.88, 0.96],
   title: (who) => `${who} ran out of disk space`,
+  calmMs: RETRY_MS,
 };
 
 const UNARCHIVED: StatedFault = {
@@ -40,6 +44,7 @@ const SLOW_DISK: StatedFault = {
 const MEMORY: StatedFault = {
   pattern: 'memory-exhaustion',
   always: true,
+  hasReasons: true,
   weakAsNews: true,
   signals: ['out-of-memory', 'oom-killed', 'memory-pressure'],
   over: ['memory-relieved'],
@@ -47,11 +52,13 @@ const MEMORY: StatedFault = {
   strength: [0.85, 0.95],
   title: (who, episode) =>
     `${who} ${episode.every(({ signal }) => signal === 'memory-pressure') ? 'reached its limit of memory' : 'ran out of memory'}`,
+  calmMs: RETRY_MS,
 };
 
 const CONNECTIONS: StatedFault = {
   pattern: 'connection-exhaustion',
   always: true,
+  hasReasons: true,
   signals: ['connections-exhausted', 'pool-exhausted'],
   over: ['overload-relieved'],
   atLeast: 1,
@@ -64,6 +71,7 @@ const CONNECTIONS: StatedFault = {
 /** A pool may have its callers wait a moment, as it is there for; that they do so again and again may be trouble. */
 const WAITS: StatedFault = {
   ...CONNECTIONS,
+  hasReasons: false,
   signals: ['pool-exhausted'],
   atLeast: 5,
   strength: [0.35, 0.55],

@@ -35,7 +35,7 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
           startMs: first.timeMs,
           endMs: last.timeMs,
           title: `${caller.name} tries again and again without a pause`,
-          summary: `${Math.round(perSecond)} failures a second from ${clock(first.timeMs)} to ${clock(last.timeMs)}${called.length > 0 ? ` at ${listNames(called)}` : ''}, where ${caller.name} usually writes ${Math.max(1, Math.round((before * 1000) / USUAL_MS))} records a second: the same requests come many times.`,
+          summary: `${Math.round(perSecond)} failures a second from ${clock(first.timeMs)} to ${clock(last.timeMs)}${called.length > 0 ? ` at ${listNames(called)}` : ''}, where ${caller.name} usually writes at most ${Math.max(1, Math.ceil((before * 1000) / USUAL_MS))} a second: the same requests come many times.`,
           proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
           support: count,
           strength: Math.min(0.85, 0.6 + 0.1 * Math.log10(perSecond)),

@@ -39,6 +39,15 @@ describe('leaders that stand still', () => {
     expect(findings[0]?.pattern).toBe('leader-election-churn');
     expect(findings[0]?.recommendations?.[0]).toContain('whichever member leads');
   });
+  it('are the culprits of that churn, and one that only took the lead is none', () =>
+    expect(findingsOf(pause, [1, 2, 1], [2, 1, 3])[0]).toMatchObject({
+      pattern: 'leader-election-churn',
+      culprits: ['etcd1', 'etcd2'],
+    }));
+  it('are no churn where two are replaced once each', () =>
+    expect(findingsOf(pause, [1, 2], [2, 3]).map(({ pattern }) => pattern)).not.toContain(
+      'leader-election-churn',
+    ));
   it('are the pauses of one where it befalls that one alone', () =>
     expect(findingsOf(pause, [1, 1, 1, 1], [2, 3, 2, 3])[0]?.pattern).toBe('process-pause'));
 });

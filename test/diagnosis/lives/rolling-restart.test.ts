@@ -40,6 +40,10 @@ describe('a rolling restart', () => {
   it('does not take along a service that is away far longer than those stopped on purpose', () => {
     expect(ended({ cart: [60, 62, 'orderly'], mail: [65, 90], web: [95, 97, 'orderly'] })).toBe(0);
   });
+  it('takes one quiet member that nobody missed, where all others were back at once', () => {
+    expect(ended({ kv1: [60, 61], kv2: [75, 76], kv3: [30, 91] })).toBe(3);
+    expect(ended({ kv1: [60, 61], kv2: [75, 76], kv3: [30, 91] }, { kv3: 31 })).toBe(0);
+  });
   it('may go in any order of names', () => {
     expect(ended({ kv1: [120, 126], kv2: [60, 65], kv3: [90, 95] })).toBe(3);
   });

@@ -27,7 +27,7 @@ describe('a node that is stopped in order', () => {
     const [first] = diagnoseLogs(stopped('*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***'));
     expect(first).toMatchObject({
       pattern: 'node-crash',
-      title: 'cache1 failed to start',
+      title: 'cache1 failed to start: its configuration is not accepted',
       severity: 'critical',
     });
     expect(first?.evidence[0]?.text).toContain('FATAL CONFIG FILE ERROR');

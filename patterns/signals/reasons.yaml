@@ -1,0 +1,439 @@
+# yaml-language-server: $schema=../signals.schema.json
+# None of these is trouble by itself: each says in which way a fault came about that the same record states (`reasons` of a pattern).
+- signal: descriptors-exhausted
+  summary: What has run out are file descriptors.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'too many open {file|files}'
+      - '{EMFILE|ENFILE|TooManyOpenFiles}'
+      - '{out of|no more|too many} file descriptors'
+      - 'no file descriptors available'
+      - 'reached {process|system} FD limit'
+      - 'file {descriptor|handle} limit ... {reached|exceeded|exhausted|alarm set}'
+  cases:
+    says:
+      - 'http: Accept error: accept tcp [::]:8080: accept4: too many open files; retrying in 5ms'
+      - 'File operation error: emfile. Target: ./couch_httpd_multipart.beam.'
+      - 'Proxy office reached process FD limit (maxsock=232). Please check ''ulimit-n'' and restart.'
+    silent:
+      - 'ERROR Too many open connections'
+      - 'FATAL: sorry, too many clients already'
+      - 'Increased maximum number of open files to 10032'
+
+- signal: ports-exhausted
+  summary: What has run out are the local ports from which connections are made.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'connect EADDRNOTAVAIL'
+      - '{connect|connect()|connection|connecting} ... cannot assign requested address'
+  cases:
+    says:
+      - 'dial tcp 10.0.3.4:80: connect: cannot assign requested address'
+      - 'connect() to 10.0.3.4:80 failed (99: Cannot assign requested address) while connecting to upstream'
+    silent:
+      - 'listen tcp 10.0.1.1:8300: bind: cannot assign requested address'
+      - 'Error: listen EADDRNOTAVAIL: address not available 10.0.3.4:80'
+
+- signal: heap-exhausted
+  summary: The memory that has run out is what a runtime allows itself, whatever the machine has left.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'Java heap space'
+      - 'GC overhead limit exceeded'
+      - 'OutOfMemoryError: {Metaspace|Compressed class space|Direct buffer memory}'
+      - 'JavaScript heap out of memory'
+      - 'Reached heap limit'
+      - 'Allowed memory size of <n> bytes exhausted'
+  cases:
+    says:
+      - 'java.lang.OutOfMemoryError: Java heap space'
+      - 'java.lang.OutOfMemoryError: Metaspace'
+      - 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory'
+    silent:
+      - 'fatal error: out of memory'
+      - 'java.lang.OutOfMemoryError: unable to create native thread'
+      - '-XX:MaxMetaspaceSize=256m'
+
+- signal: threads-exhausted
+  summary: What could not be had is one more thread.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'unable to create {native|new native} thread'
+  cases:
+    says:
+      - 'java.lang.OutOfMemoryError: unable to create native thread: possibly out of memory or process/resource limits reached'
+      - 'java.lang.OutOfMemoryError: unable to create new native thread'
+    silent:
+      - 'java.lang.OutOfMemoryError: Java heap space'
+      - 'created new native thread'
+
+- signal: data-limit-reached
+  summary: The memory that has run out is what a store is set to hold.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'used memory > ''maxmemory'''
+      - 'in slab allocator for'
+      - 'JetStream resource limits exceeded'
+  cases:
+    says:
+      - 'OOM command not allowed when used memory > ''maxmemory''.'
+      - 'Failed to allocate 1048 bytes in slab allocator for memtx_tuple'
+    silent:
+      - 'Redis aborting for OUT OF MEMORY. Allocating 1048576 bytes!'
+      - 'maxmemory-policy noeviction'
+
+- signal: backend-quota-reached
+  summary: The space that has run out is the quota of etcd's database.
+  tone: neutral
+  about: either
+  phrases:
+    etcd:
+      - 'mvcc: database space exceeded'
+      - 'NOSPACE'
+      - 'etcdserver: no space'
+      - 'exceeded backend quota'
+  cases:
+    says:
+      - 'etcdserver: mvcc: database space exceeded'
+      - 'alarm NOSPACE raised by peer 8e9e05c52164694d'
+    silent:
+      - 'failed to save Raft hard state and entries: no space left on device'
+      - 'enabled backend quota with default value'
+
+- signal: quota-exceeded
+  summary: The space that has run out is a quota of the file system.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'disk quota exceeded'
+      - 'EDQUOT'
+  cases:
+    says:
+      - 'could not write to file "pg_wal/xlogtemp.41": Disk quota exceeded'
+      - 'Error: EDQUOT: unknown error, write'
+    silent:
+      - 'write /data/wal: no space left on device'
+      - 'memory quota exceeded'
+
+- signal: watermark-reached
+  summary: A disk has room, but less than its software is set to keep free.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - '{flood stage disk|flood-stage|high disk|low disk} watermark'
+      - 'disk resource limit alarm set'
+  cases:
+    says:
+      - 'flood stage disk watermark [95%] exceeded on [n2][os2][/srv/data] free: 9mb[4.5%]'
+      - 'disk resource limit alarm set on node rabbit@mq1.'
+    silent:
+      - 'memory resource limit alarm set on node rabbit@mq1.'
+      - 'write /data/wal: no space left on device'
+
+- signal: name-not-certified
+  summary: A certificate was not accepted because it is not for the name that was called.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'certificate is valid for ..., not'
+      - 'hostname mismatch'
+      - 'ERR_TLS_CERT_ALTNAME_INVALID'
+      - '{does not|doesn''t} match certificate''s altnames'
+      - 'doesn''t contain any IP SANs'
+      - 'no subject alternative {DNS name|names} {matching|present}'
+      - 'certificate for ... does not match host name'
+  cases:
+    says:
+      - 'x509: certificate is valid for db-0.db, localhost, not db-1.db'
+      - 'certificate verify failed: Hostname mismatch, certificate is not valid for ''db1''.'
+      - 'java.security.cert.CertificateException: No subject alternative DNS name matching kafka2 found.'
+    silent:
+      - 'x509: certificate signed by unknown authority'
+      - 'the certificate is valid for 20 more days'
+      - 'certificate has expired'
+
+- signal: tls-to-plain
+  summary: One end speaks TLS and the other does not.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'first record does not look like a TLS handshake'
+      - '{ssl|tls|openssl|ssl3_get_record} ... wrong version number'
+      - 'HTTP request to an HTTPS server'
+      - 'plain HTTP request was sent to HTTPS port'
+      - 'server gave HTTP response to HTTPS client'
+      - 'not an SSL/TLS record'
+      - 'plaintext connection?'
+  cases:
+    says:
+      - 'TLS route handshake error: tls: first record does not look like a TLS handshake'
+      - 'SSLError(1, ''[SSL: WRONG_VERSION_NUMBER] wrong version number (_ssl.c:992)'')'
+    silent:
+      - 'remote error: tls: bad certificate'
+      - 'wrong version number in the header of the snapshot'
+
+- signal: key-unreadable
+  summary: A process cannot read its own certificate or key.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{failed to|could not|cannot|unable to} load {certificate|server certificate|private key}'
+      - 'private key does not match public key'
+      - 'key values mismatch'
+  cases:
+    says:
+      - 'level=error msg="Failed to load certificate from config" error="input did not contain a valid PEM encoded block"'
+      - 'tls: private key does not match public key'
+    silent:
+      - 'loaded certificate from config'
+      - 'remote error: tls: bad certificate'
+
+- signal: no-access-rule
+  summary: A login was refused for where it came from, before any password was looked at.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'no pg_hba.conf entry for'
+      - 'pg_hba.conf rejects'
+      - 'is not allowed to connect to this {MySQL|MariaDB} server'
+  cases:
+    says:
+      - 'FATAL: no pg_hba.conf entry for replication connection from host "10.0.0.3", user "copy", no encryption'
+      - 'Host ''10.0.0.3'' is not allowed to connect to this MySQL server'
+    silent:
+      - 'DETAIL: Connection matched pg_hba.conf line 101'
+      - 'FATAL: password authentication failed for user "copy"'
+
+- signal: token-expired
+  summary: A login was refused because the time of its token or key has passed.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - '{token|jwt|ticket|credentials|api key} {expired|has expired|is expired|have expired}'
+      - 'expired {token|jwt}'
+      - '{access key|api key|token} <any> {has|is} expired'
+      - 'security token included in the request is expired'
+  cases:
+    says:
+      - 'Forbidden: Access key GK3a5f1c0e has expired'
+      - 'oidc: token is expired (Token Expiry: 2026-03-01 10:00:00 +0000 UTC)'
+    silent:
+      - 'Invalid auth token: Signature verification failed'
+      - 'the token expires in 20 minutes'
+
+- signal: cluster-secret-differs
+  summary: Members do not accept each other because the secret that all must share is not the same.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'invalid challenge reply'
+      - 'check the Erlang cookie'
+      - 'no installed keys could decrypt'
+      - 'unable to decrypt packet from'
+      - 'shared secret is incorrect'
+      - '{invalid|wrong} shared secret'
+      - '{cookie|shared secret} mismatch'
+  cases:
+    says:
+      - '** Connection attempt from node ''rabbit@mq3'' rejected. Invalid challenge reply. **'
+      - 'memberlist: failed to receive: No installed keys could decrypt the message from=10.0.0.4:8301'
+    silent:
+      - 'FATAL: password authentication failed for user "copy"'
+      - 'cookie hash: 7fqNrMbRTY3ZhrEhDfmVSw=='
+
+- signal: password-rejected
+  summary: A login was refused for its user name or password.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'password authentication failed'
+      - 'WRONGPASS'
+      - '{invalid|wrong|bad|incorrect} password'
+      - '{invalid|incorrect} {username|user} or password'
+      - 'invalid credentials'
+      - 'using password: YES'
+  unless:
+    # Kafka's clients list all that may have closed a connection.
+    - 'may happen due to'
+  cases:
+    says:
+      - 'FATAL: password authentication failed for user "copy"'
+      - 'Unable to AUTH to MASTER: -WRONGPASS invalid username-password pair or user is disabled.'
+      - 'PLAIN login refused: user ''guest'' - invalid credentials'
+    silent:
+      - 'Access denied for user ''copy''@''sql3'' (using password: NO)'
+      - 'NOAUTH Authentication required.'
+      - 'password changed for user app'
+      - 'Connection to node 2 terminated during authentication. This may happen due to any of the following reasons: (1) Authentication failed due to invalid credentials'
+
+- signal: port-taken
+  summary: A process cannot listen because another has its port.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'address already in use'
+      - 'EADDRINUSE'
+      - 'port is already allocated'
+  cases:
+    says:
+      - 'listen tcp 10.0.0.2:2380: bind: address already in use'
+      - '{could_not_start_listener,"::",5672,eaddrinuse}'
+    silent:
+      - 'bind: cannot assign requested address'
+      - 'the name is already in use'
+
+- signal: address-not-own
+  summary: A process is to listen on an address that its machine does not have.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{bind|binding|listen|listening} ... cannot assign requested address'
+      - 'listen EADDRNOTAVAIL'
+      - 'BindException: Cannot assign requested address'
+  cases:
+    says:
+      - 'can''t bind udp socket 10.0.0.9@53: Cannot assign requested address'
+      - 'Error: listen EADDRNOTAVAIL: address not available 10.0.3.4:80'
+    silent:
+      - 'dial tcp 10.0.3.4:80: connect: cannot assign requested address'
+      - 'bind: address already in use'
+
+- signal: file-not-permitted
+  summary: A process may not read or write a file.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'permission denied'
+      - '{EACCES|AccessDeniedException}'
+      - 'read-only file system'
+  unless:
+    - 'permission denied (publickey'
+    - 'bind: permission denied'
+    - 'permission denied {for|to}'
+  cases:
+    says:
+      - 'could not access the server configuration file "/srv/pg/postgresql.conf": Permission denied'
+      - 'open /srv/data/raft/raft.db: read-only file system'
+    silent:
+      - 'open /srv/data/raft/raft.db: no such file or directory'
+      - 'Permission denied (publickey).'
+      - 'listen tcp :443: bind: permission denied'
+      - 'ERROR: permission denied for table orders'
+
+- signal: setting-refused
+  summary: A process cannot make sense of its configuration.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{unknown|unrecognized|unrecognised} {variable|option|directive|setting|flag|configuration variable|configuration parameter}'
+      - 'flag provided but not defined'
+      - 'fatal config file error'
+      - 'configuration file <any> contains errors'
+      - '{error parsing|error loading|error reading|failed to load|failed to parse|failed to read|invalid} {config|configuration}'
+      - '{can''t|cannot|could not} {read|parse|load} {config|configuration}'
+      - 'reading config failed'
+      - 'yaml: unmarshal errors'
+      - 'there is no setting with that name'
+      - 'unexpected keyword ... config'
+  cases:
+    says:
+      - 'mariadbd: unknown variable ''innodb-bufer-pool-size=64M'''
+      - 'FATAL: configuration file "/srv/pg/postgresql.conf" contains errors'
+      - '*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***'
+    silent:
+      - 'Reading configuration from: /etc/zookeeper/zoo.cfg'
+      - 'configuration file loaded'
+      - 'unknown peer 8e9e05c52164694d'
+
+- signal: library-missing
+  summary: A process lacks a module or a library that it needs.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{ModuleNotFoundError|NoClassDefFoundError|ClassNotFoundException|ERR_MODULE_NOT_FOUND}'
+      - 'cannot find module'
+      - 'cannot open shared object file'
+  cases:
+    says:
+      - 'ModuleNotFoundError: No module named ''flask_limiter'''
+      - 'libgmysqlbackend.so: cannot open shared object file: No such file or directory'
+    silent:
+      - 'loaded module flask_limiter'
+      - 'open /srv/data/db: no such file or directory'
+
+- signal: temporary-file
+  summary: What could not be written is a temporary file of a query.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - 'pgsql_tmp'
+      - '{write|writing} ... temporary file'
+  cases:
+    says:
+      - 'could not write to file "base/pgsql_tmp/pgsql_tmp60.0": No space left on device'
+      - 'could not write to hash-join temporary file: No space left on device'
+    silent:
+      - 'could not write to file "pg_wal/xlogtemp.41": No space left on device'
+      - 'removed 3 temporary files'
+
+- signal: request-over-memory
+  summary: One request needed more memory than one is allowed.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'did not opt in to external sorting'
+      - 'Data too large, data for'
+      - 'memory limit (for query) exceeded'
+      - 'query exceeded ... memory limit'
+  unless:
+    - '[parent]'
+  cases:
+    says:
+      - 'Sort exceeded memory limit of 104857600 bytes, but did not opt in to external sorting.'
+      - '[fielddata] Data too large, data for [_id] would be [5801/5.6kb], which is larger than the limit of [200/200b]'
+    silent:
+      - '[parent] Data too large, data for [<http_request>] would be [1024mb]'
+      - 'Memory limit (total) exceeded: would use 9.31 GiB'
+
+- signal: session-limit-reached
+  summary: What has run out is something within connections, such as channels or subscriptions.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - 'maximum subscriptions exceeded'
+      - 'number of channels opened ... maximum'
+      - 'net_msg_max limit is reached'
+  cases:
+    says:
+      - '10.0.0.4:37876 - cid:16 - maximum subscriptions exceeded'
+      - 'number of channels opened for user ''guest'' has reached the maximum allowed user limit of (120)'
+    silent:
+      - 'cid:349 - maximum connections exceeded'
+      - 'connection refused: node connection limit (60) is reached'
