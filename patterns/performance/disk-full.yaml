@@ -173,7 +173,7 @@ reasons:
   - signal: backend-quota-reached
     title: 'the database of <node> reached its quota'
     advice:
-      - compact the history, defragment <node> and each other member in turn, then etcdctl alarm disarm; free disk space does not help
+      - compact the history at <node>, defragment one member after the other, then etcdctl alarm disarm; free disk space does not help
       - find what writes so many revisions, and turn on --auto-compaction-retention
       - raise --quota-backend-bytes only if the live data need it
   - signal: quota-exceeded

@@ -40,13 +40,11 @@ describe('refused logins', () => {
   });
 });
 
-/** The findings where each of some members logs an error from a second on. */
-function exhausted(error: string, fromS: Record<string, number> = { kv1: 50 }) {
-  const log = ([name, second]: [string, number]) => [
-    `${name}.log`,
-    service(name)(work, every(2, second, 70, `error "request failed" "err":"${error}"`)),
-  ];
-  return diagnoseLogs(Object.fromEntries(Object.entries(fromS).map(log)));
+/** The findings where a member logs an error again and again. */
+function exhausted(error: string) {
+  return diagnoseLogs({
+    'kv1.log': service('kv1')(work, every(2, 50, 70, `error "request failed" "err":"${error}"`)),
+  });
 }
 
 describe('what has run out', () => {
@@ -81,14 +79,7 @@ describe('what has run out', () => {
   it('is named where a client passes on the words of a server that it does not name', () => {
     const [finding] = exhausted('etcdserver: mvcc: database space exceeded');
     expect(finding?.title).toBe('the database of a server that kv1 calls reached its quota');
-    expect(finding?.recommendations?.[1]).toContain('defragment that server');
-  });
-  it('is one finding where fellows reach the same limit in one moment', () => {
-    const findings = exhausted('etcdserver: no space', { kv1: 50, kv2: 50.1 });
-    expect(findings.map(({ culprits }) => culprits)).toEqual([['kv1', 'kv2']]);
-  });
-  it('is one for each where they reach it one after the other', () => {
-    expect(exhausted('etcdserver: no space', { kv1: 50, kv2: 56 })).toHaveLength(2);
+    expect(finding?.recommendations?.[1]).toContain('history at that server');
   });
 });
 

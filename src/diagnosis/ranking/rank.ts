@@ -113,8 +113,7 @@ function isEarlier(effect: Hypothesis, cause: Hypothesis, links: Links): boolean
 function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependencies }: Links): boolean {
   if (isDeathForWant(cause, effect)) return true;
   if (effect.standsAlone || !isSureEnough(cause, effect)) return false;
-  if (effect.inTurn && TURNS.has(cause.pattern) && cause.culprits.length < effect.culprits.length)
-    return false;
+  if (effect.inTurn && cause.culprits.length < effect.culprits.length) return false;
   if (cause.isOld || !bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
   if (cause.pattern === CLIMBING && cause.culprits.some((node) => effect.culprits.includes(node)))
     return false;

@@ -3,6 +3,7 @@ import type { Hypothesis } from '../../../src/diagnosis/hypothesis.ts';
 import { condense } from '../../../src/diagnosis/ranking/condense.ts';
 import type { Ranked } from '../../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
+import type { Reason } from '../../../src/patterns/pattern-schema.ts';
 import { speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 import { guess } from './guess.ts';
@@ -111,5 +112,20 @@ describe('sure faults of one kind among fellows', () => {
       'node-crash of kv2',
     );
     expect(titles(crash(second, 110), crash(first, 100))[0]).toBe('node-crash of kv2');
+  });
+});
+
+describe('a limit that fellows reach', () => {
+  const reason: Reason = { signal: 'quota-exceeded', mostly: false, title: '', advice: ['look at <node>'] };
+  const reached = (name: string, second: number): Ranked => {
+    const one = found('disk-full', { ...speaker(name), family: 'kv' }, second);
+    return { ...one, hypothesis: { ...one.hypothesis, reason } };
+  };
+
+  it('is one finding where they do so in one moment', () => {
+    expect(titles(reached('kv1', 50), reached('kv2', 50.1))).toEqual(['disk-full of kv1; likewise kv2']);
+  });
+  it('is one for each where they do so one after the other', () => {
+    expect(titles(reached('kv1', 50), reached('kv2', 56))).toHaveLength(2);
   });
 });
