@@ -14,7 +14,8 @@ const SHARE = 0.3;
  */
 export function withAwaited({ input }: ClusterModel, slow: Hypothesis, slowRecords: number): Hypothesis {
   const [observer] = slow.culprits;
-  if (observer === undefined) return slow;
+  // Where its own callers slow down with it, the failure that climbs tells more.
+  if (observer === undefined || slow.nodes.length > 1) return slow;
   const waits = observationsOf(input, GIVEN_UP, {
     observer,
     fromMs: slow.startMs,
