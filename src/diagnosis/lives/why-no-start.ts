@@ -4,9 +4,9 @@ import type { Life } from './lives.ts';
 
 const REASONS = ['startup-failed', 'permission-denied', 'disk-error', 'no-space', 'data-corruption'];
 /** What a process said longer before its end did not end it. */
-const LAST_WORDS_MS = 3_000;
+export const LAST_WORDS_MS = 3_000;
 /** Times to the second, or the lines of a crash report, put the end too early. */
-const SAME_MS = 1_000;
+export const SAME_MS = 1_000;
 
 /** A start takes no longer. */
 const STARTING_MS = 40_000;

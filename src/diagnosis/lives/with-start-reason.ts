@@ -2,11 +2,7 @@ import type { Absence } from '../absences/absences.ts';
 import { observationsBy } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { withReason } from '../with-reason.ts';
-
-/** What a process said longer before its end did not end it. */
-const LAST_WORDS_MS = 3_000;
-/** Times to the second, or the lines of a crash report, put the end too early. */
-const SAME_MS = 1_000;
+import { LAST_WORDS_MS, SAME_MS } from './why-no-start.ts';
 
 /**
  * Starts in vain (`ends`) with the reason that their last words give. What the node also says at other times is none: many
