@@ -1882,6 +1882,7 @@
       - 'lookup <peer> on <any>: no such host'
       - 'ENOTFOUND <peer>'
       - 'name server timeout'
+      - '{failed to|unable to|cannot|could not} {lookup|look up} {host|hostname}'
     rabbitmq:
       - 'nxdomain'
     grpc:
@@ -1943,6 +1944,7 @@
     - 'failed to resolve reference'
   cases:
     says:
+      - 'WARNING: agent ''shard1:9312'': failed to lookup host name ''shard1'''
       - 'master connection module: can''t resolve master host/port (master:9420)'
       - 'defer (-36): host lookup for mx2 did not complete (DNS timeout?)'
       - 'dial tcp: lookup db.internal on 10.0.0.10:53: no such host'

@@ -94,6 +94,7 @@
       - 'scheduling was delayed'
       - 'was delayed by <ms>'
       - 'woke up <ms> later than'
+      - 'next {interval|tick|run} is <s> seconds in the past'
     java:
       - 'Detected pause in JVM or host machine'
       - 'Thread starvation or clock leap detected'
@@ -143,6 +144,7 @@
     - 'slow ops, oldest one blocked'
   cases:
     says:
+      - 'Not sleeping because the next interval is 25.150 seconds in the past!'
       - '[Warning] WSREP: last inactive check more than PT1.5S ago (PT25.3885S), skipping check'
       - '[Warning] WSREP: last inactive check more than PT1.5S ago (PT6M40.2152S), skipping check'
       - 'Sun Nov 22 19:58:16 2026: A thread timer expired 14.622116 seconds ago'

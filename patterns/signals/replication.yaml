@@ -907,6 +907,7 @@
     - 'is corrupt; found hash'
     - 'Corruption found ... truncating to offset'
     - 'corrupted index file'
+    - 'checksum mismatch ... {user|username|password}'
   cases:
     says:
       - 'raft|WARN|syntax error: /srv/stock.db: 681 bytes starting at offset 16144 have SHA-1 hash 3930710828 but should have hash 1c820f7193'
@@ -914,6 +915,7 @@
       - 'C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired'
       - '10:00:06 store: checksum does not match in block 41'
     silent:
+      - 'network plugin: Checksum mismatch. Username: sensors'
       - 'kernel: Scanning 1 areas for low memory corruption'
       - 'Failed to decrypt PA-DATA -- nfs/a@EXAMPLE.ORG error Decrypt integrity check failed'
       - 'WARN  [main] StartupChecks.java:257 - The JVM is not configured to stop on OutOfMemoryError which can cause data corruption.'

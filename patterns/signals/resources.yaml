@@ -194,6 +194,8 @@
       - 'ORA-00257'
     nfs:
       - '{NFS3ERR_NOSPC|NFS4ERR_NOSPC|NFS3ERR_DQUOT|NFS4ERR_DQUOT}'
+    monit:
+      - 'space usage 100.0% matches resource limit'
   unless:
     # Its end.
     - 'watermark ... no longer exceeded'
@@ -223,6 +225,7 @@
     - 'low disk {usage|activity}'
   cases:
     says:
+      - '''data'' space usage 100.0% matches resource limit [space usage > 90.0%]'
       - 'java.io.IOException: Auf dem Gerät ist kein Speicherplatz mehr verfügbar'
       - 'SMTP error from remote mail server after end of data: 452 Space shortage, please try later'
       - 'write /srv/data/member/snap/db: no space left on device'
@@ -238,6 +241,7 @@
       - 'Error: Storage reached its minimum free drive threshold. (*errors.errorString)'
       - '10:00:06 store: /srv/spill is over 95% full, available space: 0 GB'
     silent:
+      - '''rootfs'' space usage 80.6% matches resource limit [space usage > 80.0%]'
       - 'low disk watermark [85%] no longer exceeded on [node1]'
       - 'kernel: pci 0000:00:15.3: BAR 13: no space for [io  size 0x1000]'
       - 'Writes are rejected when the disk is full'

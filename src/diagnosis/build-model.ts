@@ -46,6 +46,7 @@ import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
 import { tellLostTime } from './naming/tell-lost-time.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withBannerTimes } from './naming/with-banner-times.ts';
+import { withKnownOwners } from './naming/with-owners.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
 import { withoutFailedLookups } from './naming/without-failed-lookups.ts';
 import { BACK } from './signal-groups.ts';
@@ -57,6 +58,7 @@ const FORMING_MS = 12_000;
 
 /** What a record means that names nobody, or names somebody in passing; each step builds on those before. */
 const NAMING: readonly ((input: Case) => Case)[] = [
+  withKnownOwners,
   withBannerTimes,
   withTrueTimes,
   nameLaggingReplica,

@@ -38,8 +38,9 @@ const CALLS_ITSELF =
 const SESSION = / session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i;
 /** Key of `self` for the sessions that a speaker has had; all of them are its own. */
 export const SESSIONS = 'sessions';
-/** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`: a word directly before an address. */
-const WORD_ADDRESS = /(?<![\w.-])([a-z][\w.-]{1,60}):? \(?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
+/** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`, `elm[10.0.0.2]` (mail), `elm[user@10.0.0.2]` (IRC): a word directly before an address. */
+const WORD_ADDRESS =
+  /(?<![\w.-])([a-z][\w.-]{1,60})(?::? \(?|\[(?:\w{1,16}@)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
 /** `name=http://host:port`, as in an initial cluster list; with a path (`url=http://host:port/write`) it is a field. */
 const NAME_URL = /(?<![\w.-])([A-Za-z][\w.-]{0,60})=https?:\/\/([\w.-]{1,80}):\d{1,5}(?![\d/])/g;
 /** `server.3=host:2888:3888`. */
@@ -64,7 +65,7 @@ const BRACED =
   /(?<![}\w])\{([\w.-]{2,60})\}(?:\{[^{}\s]{1,60}\}){1,4}?\{(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\}/g;
 /** What each match of `NAME_ADDRESS` ends with, and what each of `WORD_ADDRESS` and `ID_ADDRESS` does: soon looked for, seldom there. */
 const BEHIND_NAME = /(?:\w"?(?: \(|\/)|[( ]at )\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
-const BEHIND_WORD = /[\w.-]:? \(?\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
+const BEHIND_WORD = /[\w.-](?::? \(?|\[(?:\w{1,16}@)?)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
 /** The id of another member under a telling key. */
 const PEER_ID =
   /(?:peer|member|node|remote|server|replica|store)(?:[-_ .](?:peer|member|node|server))?[-_ .]?id"?\s{0,2}[:=]\s{0,2}"?([0-9a-f]{8,40})(?![\w-])/gi;

@@ -42,6 +42,8 @@ export function hasOwnLog({ speakers, reports = [] }: Node): boolean {
 /** Which names are one node: the answer of identity resolution. */
 export class NodeDirectory {
   readonly nodes: Node[] = [];
+  /** The node that each absorbed one has turned out to be. */
+  readonly owners = new Map<Node, Node>();
   private readonly bySpeaker = new Map<string, Node>();
   /** Lower-case names, ids and host names → node. */
   private readonly byAlias = new Map<string, Node>();
@@ -175,6 +177,7 @@ export class NodeDirectory {
     // The model of a case is built more than once.
     if (!this.nodes.includes(ghost)) return;
     this.nodes.splice(this.nodes.indexOf(ghost), 1);
+    this.owners.set(ghost, node);
     for (const name of [ghost.name, ...ghost.hosts])
       if (this.byAlias.get(name) === ghost) this.byAlias.delete(name);
     for (const host of ghost.hosts) {
@@ -184,7 +187,7 @@ export class NodeDirectory {
   }
 
   /** `stock.shop.internal` is the node `stock`, if there is one. */
-  private firstLabel(word: string): Node | undefined {
+  firstLabel(word: string): Node | undefined {
     const dot = word.indexOf('.');
     return dot < 2 || /^[\d.]+$/.test(word) ? undefined : this.byAlias.get(word.slice(0, dot));
   }

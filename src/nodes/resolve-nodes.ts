@@ -181,7 +181,7 @@ function addPairs(directory: NodeDirectory, speakers: readonly HintedSpeaker[]):
 function addWordsBefore(directory: NodeDirectory, speakers: readonly HintedSpeaker[]): void {
   const addresses = new Map<Node, Set<string>>();
   for (const [word, address] of pairsOf(speakers, 'before')) {
-    const node = directory.resolve(word);
+    const node = directory.resolve(word) ?? directory.firstLabel(word);
     if (node === undefined || node.hosts.size > 0) continue;
     if (known(directory, address) !== undefined) continue;
     addresses.set(node, (addresses.get(node) ?? new Set<string>()).add(address));

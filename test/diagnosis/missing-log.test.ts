@@ -97,4 +97,16 @@ describe('the absence of a member whose log is missing', () => {
   it('is worth a question where it is brief', () => {
     expect(firstOf(both(refused(50, 54)))).toMatchObject({ role: 'root-cause', severity: 'medium' });
   });
+  it('is so too where its log bears no times, and a fault where it is long', () => {
+    const withUntimed = (toS: number): Logs => ({
+      ...both(refused(50, toS)),
+      'kv3.log': 'job done\n'.repeat(20),
+    });
+    expect(firstOf(withUntimed(54))?.severity).toBe('medium');
+    expect(firstOf(withUntimed(90))?.severity).toBe('critical');
+  });
+  it('ends with its own refusals where another member is away after it', () => {
+    const next = says('dial tcp kv4:2380: connection refused', 60, 64);
+    expect(firstOf(both(`${refused(50, 54)}\n${next}`))?.end).toContain('10:00:52');
+  });
 });

@@ -46,3 +46,26 @@ describe('a server that comes back without a word, before the last refusals are 
     expect(told(logs(62))).not.toContain('node-crash store');
   });
 });
+
+describe('a server that one caller misses once', () => {
+  const logs = (store: string, ...more: string[]): Logs => ({
+    'planner.log': service('planner')(
+      work(0, 120),
+      '60.5 info "connect to store failed: Connection timed out"',
+      ...more,
+    ),
+    'store.log': service('store')(store),
+  });
+  const silent = `${work(0, 4)}\n${work(100, 104)}`;
+
+  it('is an unsure lead where it is silent too', () => {
+    expect(diagnoseLogs(logs(silent))).toMatchObject([
+      { pattern: 'network-partition', culprits: ['store'], role: 'background' },
+    ]);
+  });
+
+  it('is none where it writes on, or where something is surer', () => {
+    expect(told(logs(work(0, 120)))).toEqual([]);
+    expect(told(logs(silent, '20.5 error "No space left on device"'))).toEqual(['disk-full planner']);
+  });
+});

@@ -138,6 +138,24 @@ describe('resolveNodes', () => {
     expect(directory.resolve('10.1.0.2')?.name).toBe('oak');
   });
 
+  it('gives a member the address in brackets behind its full name, and none to a word that is no member', () => {
+    const told = [
+      'connect from elm.mail.example[10.1.0.1]',
+      'No response from oak[ident@10.1.0.2]',
+      'connect from unknown[10.1.0.3]',
+    ];
+    const directory = resolveNodes([
+      speaker('elm.log', []),
+      speaker('oak.log', []),
+      speaker('ash.log', told),
+    ]);
+    expect(['10.1.0.1', '10.1.0.2', '10.1.0.3'].map((address) => directory.resolve(address)?.name)).toEqual([
+      'elm',
+      'oak',
+      '10.1.0.3',
+    ]);
+  });
+
   it('takes no address from a word that stands before several, or before one that others bear', () => {
     const told = ['told oak 10.1.0.2', 'told oak 10.1.0.3', 'told elm 10.1.0.9'];
     const directory = resolveNodes([

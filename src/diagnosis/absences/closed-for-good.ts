@@ -1,11 +1,12 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, isAfter, type Observation, observationsAbout } from '../case.ts';
+import { type Case, isAfter, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { CLOSED, WAITED } from '../signal-groups.ts';
 import { cutOffWords } from './absences.ts';
 
 const AFTER_MS = 60_000;
 const CLOCKS_MS = 500;
 const LISTENS_MS = 1_500;
+const STARTING_MS = 5_000;
 const AT_LEAST = 2;
 
 /**
@@ -31,11 +32,20 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
   // Refusals that are over before its last record, or with its first, are of a process that was still starting.
   const upMs = Math.max(lastMs, (input.activity.get(node)?.firstMs ?? 0) + LISTENS_MS);
   if (first === undefined || closed.every(({ timeMs }) => timeMs < upMs)) return false;
+  if (isOfStart(input, node, lastMs, closed)) return false;
   const refused = closed.filter(({ signal }) => signal === 'connection-refused').length;
   if (refused < AT_LEAST && new Set(closed.map(({ observer }) => observer)).size < AT_LEAST) return false;
   return !observationsAbout(input, node).some(
     (seen) =>
       (seen.signal === 'peer-reachable' || seen.signal === 'connection-established') && isAfter(seen, first),
+  );
+}
+
+/** Whether the log ends with the words of a start, and the refusals with them: one that had died would be refused again. */
+function isOfStart(input: Case, observer: Node, lastMs: number, closed: readonly Observation[]): boolean {
+  return (
+    observationsOf(input, ['process-started'], { observer, fromMs: lastMs - STARTING_MS }).length > 0 &&
+    closed.every(({ signal, timeMs }) => signal === 'connection-refused' && timeMs <= lastMs + CLOCKS_MS)
   );
 }
 

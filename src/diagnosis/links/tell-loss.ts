@@ -43,7 +43,7 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
   if (silent.length > 0) return tellUnanswered(who, title, listNames(silent), what);
   const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
-  if (!isMissed || heard.some((node) => input.activity.get(node)?.count(startMs, awayToMs)))
+  if (!isMissed || heard.some((node) => wroteOn(input, node, startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
   const hasLog = heard.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
@@ -57,6 +57,18 @@ export function tellLoss(input: Case, loss: Loss): Told {
     undecided: true,
     firstMove: tellApartMove(who),
   };
+}
+
+const AROUND_MS = 2_000;
+
+/** Whether a node wrote in a time. Nobody writes in a mere moment: just before and just after one will do. */
+function wroteOn({ activity }: Case, node: Node, fromMs: number, toMs: number): boolean {
+  const wrote = (sinceMs: number, untilMs: number): boolean =>
+    (activity.get(node)?.count(sinceMs, untilMs) ?? 0) > 0;
+  return (
+    wrote(fromMs, toMs) ||
+    (fromMs === toMs && wrote(fromMs - AROUND_MS, fromMs) && wrote(fromMs, fromMs + AROUND_MS))
+  );
 }
 
 /** Those that a caller waited for, where each has a log with no word of that time and there was a route to each. */

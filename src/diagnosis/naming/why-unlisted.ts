@@ -105,6 +105,7 @@ function fellSilent(input: Case, search: Search): boolean {
   const { sought, fromMs, toMs, isOnlyName } = search;
   if (isSeenWell(input, search)) return false;
   if (isOnlyName && wentWithItsLog(input, search)) return true;
+  if (!isOnlyName && seekersOf(search).length < 2) return false;
   return isSoughtByFellow(input, search) && !wrote(input, sought, fromMs - SILENT_MS, toMs - MOMENT_MS);
 }
 

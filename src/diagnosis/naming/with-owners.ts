@@ -14,3 +14,11 @@ export function withOwners(input: Case, owners: ReadonlyMap<Node, Node>): Case {
   );
   return { ...input, observations };
 }
+
+/**
+ * The same with the owners that an earlier model of this case has found. They would not be found again: their nodes have an
+ * address now, and its records would stay with a node that is no more.
+ */
+export function withKnownOwners(input: Case): Case {
+  return withOwners(input, input.directory.owners);
+}

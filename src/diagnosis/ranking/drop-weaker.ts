@@ -25,9 +25,17 @@ export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
       (other) =>
         isSameAbsence(other, hypothesis) || isShutOut(other, hypothesis) || namesWhom(other, hypothesis),
     );
-    if (!same && !isGuise && hypothesis.strength >= 0.3 && !isTold(hypothesis)) kept.push(hypothesis);
+    if (!same && !isGuise && isWorthTelling(hypothesis, kept) && !isTold(hypothesis)) kept.push(hypothesis);
   }
   return kept;
+}
+
+const LEAST = 0.3;
+const LEAST_IF_ALONE = 0.24;
+
+/** Quiet software misses a node once or twice and says no more. Where that one is silent too, it is a lead, for want of any other. */
+function isWorthTelling({ undecided, strength }: Hypothesis, kept: readonly Hypothesis[]): boolean {
+  return strength >= (kept.length === 0 && undecided ? LEAST_IF_ALONE : LEAST);
 }
 
 /** Whether a node was away once, and the weaker of two explanations tells of a part of that time. */

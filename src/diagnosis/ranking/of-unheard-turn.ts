@@ -20,15 +20,16 @@ const CALM_MS = 10_000;
  * Softens the absence of a node without a log where it looks like its turn in a rolling restart, or a late start.
  * Its goodbye is missing too. Its absence is nothing to act upon where its fellows were stopped in
  * order for about as long just before or after, or where it was missed only while they started. After one such restart, or
- * where it was back at once, it is worth a question.
+ * where it was back at once, it is worth a question; the last also where it has a log, without times.
  */
 export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothesis {
   const { pattern, culprits, startMs, endMs, summary } = absence;
   const [node, ...others] = culprits;
-  if (!ABSENT.has(pattern) || node === undefined || others.length > 0 || node.speakers.length > 0)
+  if (!ABSENT.has(pattern) || node === undefined || others.length > 0 || model.input.activity.has(node))
     return absence;
   const backMs = endMs ?? absence.lastToldMs ?? lastMissedMs(model, node);
   const isOver = endMs !== undefined || backMs <= model.input.endMs - CALM_MS;
+  if (node.speakers.length > 0) return isOver ? ifBrief(absence, backMs) : absence;
   const fellows = fellowsOf(model, node, absence.nodes);
   const restarted = fellows.filter((fellow) => hadItsTurn(model, fellow, startMs, backMs));
   const also = `${summary} ${listNames(restarted)} had a planned restart about then`;
@@ -52,6 +53,11 @@ export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothe
     };
   if (restarted.length > 0)
     return { ...absence, mayBeBenign: true, summary: `${also}: ask whether it had, too.` };
+  return ifBrief(absence, backMs);
+}
+
+function ifBrief(absence: Hypothesis, backMs: number): Hypothesis {
+  const { pattern, startMs, summary } = absence;
   return pattern === 'node-crash' && backMs - startMs < LONG_AWAY_MS
     ? {
         ...absence,

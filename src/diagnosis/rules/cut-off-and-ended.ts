@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { lastCall } from '../absences/last-call.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
@@ -49,27 +50,44 @@ function lastComplaints({ input }: ClusterModel, { node, ending, startMs, endMs 
   return isLasting || said.some(({ signal }) => signal === 'no-route') ? said : [];
 }
 
-/** Its fellows, where these worked on and none of them missed anybody. */
-function contentFellows(
-  { input }: ClusterModel,
-  { node, endMs }: Life,
-  said: readonly Observation[],
-): Node[] {
+/** Its fellows, where these worked on and none of them missed anybody. Quiet ones count where its server is seen to run on. */
+function contentFellows(model: ClusterModel, { node, endMs }: Life, said: readonly Observation[]): Node[] {
+  const { input, lives } = model;
   const [first] = said;
   if (first === undefined) return [];
   const span = { fromMs: first.timeMs - AROUND_MS, toMs: endMs + AROUND_MS };
   const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
   if (said.some(({ subjects }) => subjects.some((other) => fellows.includes(other)))) return [];
   if (observationsOf(input, UNANSWERED, span).some(({ observer }) => fellows.includes(observer))) return [];
-  return fellows.filter((other) => input.activity.get(other)?.count(first.timeMs, span.toMs));
+  const busy = fellows.filter((other) => input.activity.get(other)?.count(first.timeMs, span.toMs));
+  if (busy.length > 0 || !servers(model, node, said).some((server) => outlives(model, server, first, endMs)))
+    return busy;
+  return fellows.filter((other) =>
+    lives.get(other)?.some(({ startMs, ending }) => startMs < span.fromMs && ending === 'running'),
+  );
 }
 
-/** The life that runs on, writes for longer than it takes to miss a server, and misses none. */
+/** Whom it names in its complaints, or in the call of which it died. */
+function servers({ input, crashes }: ClusterModel, node: Node, said: readonly Observation[]): Node[] {
+  const lastMs = said.at(-1)?.timeMs ?? 0;
+  const calls = crashes
+    .filter((crash) => crash.node === node && Math.abs(crash.fromMs - lastMs) <= AROUND_MS)
+    .flatMap((crash) => lastCall(input, crash) ?? []);
+  return distinct([...said, ...calls].flatMap(({ subjects }) => subjects));
+}
+
+/** Whether one process of a server wrote before a complaint and after the end that came of it. */
+function outlives({ lives }: ClusterModel, server: Node, first: Observation, endMs: number): boolean {
+  return (lives.get(server) ?? []).some((life) => life.startMs < first.timeMs && life.endMs > endMs);
+}
+
+/** The life that runs on for longer than it takes to miss a server, by its own log or a quiet one's by the others, and misses none. */
 function lifeAtPeace({ input }: ClusterModel, later: readonly Life[]): Life | undefined {
   return later.find(
     ({ node, ending, startMs }) =>
       ending === 'running' &&
-      (input.activity.get(node)?.lastMs ?? 0) >= startMs + MISSED.forMs &&
+      ((input.activity.get(node)?.lastMs ?? 0) >= startMs + MISSED.forMs ||
+        input.endMs >= startMs + AROUND_MS) &&
       observationsOf(input, UNANSWERED, { observer: node, fromMs: startMs + MISSED.forMs }).length === 0,
   );
 }
@@ -81,17 +99,17 @@ function cutOff(
   fellows: readonly Node[],
 ): Hypothesis {
   const { node } = life;
-  const servers = distinct(said.flatMap(({ subjects }) => subjects));
+  const named = distinct(said.flatMap(({ subjects }) => subjects));
   const startMs = said[0]?.timeMs ?? life.endMs;
   return {
     pattern: 'network-partition',
     culprits: [node],
-    nodes: [node, ...servers],
+    nodes: [node, ...named],
     startMs,
     endMs: back && (back.readyMs ?? back.startMs),
     isSeenToEnd: back !== undefined,
     title: `${node.name} was cut off and ended`,
-    summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(servers) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} worked on and missed nothing.`,
+    summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(named) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} ran on and missed nothing.`,
     proofs: [
       ...proofOfStart(back, 2),
       ...firstOfEach(said).map((seen) => proofOf(seen, 5)),

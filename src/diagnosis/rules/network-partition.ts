@@ -91,9 +91,16 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
       outage.edges.filter((edge) => edge.subject === node).map((edge) => placeOf(edge.seen)),
     );
     if (lines.size >= REFUSALS && !isNotYetUp(model, outage, node) && !runsOn(model, outage, node))
-      found.push(unreachable(model, outage, node));
+      found.push(unreachable(model, withoutLater(outage, dead, node), node));
   }
   return found;
+}
+
+/** An outage without the dead nodes that are missed only after one: members that are away in turn end each in their own time. */
+function withoutLater(outage: Outage, dead: readonly Node[], node: Node): Outage {
+  const lastMs = testimoniesOf(outage.edges, node).at(-1)?.timeMs ?? outage.endMs;
+  const later = dead.filter((other) => (testimoniesOf(outage.edges, other)[0]?.timeMs ?? 0) > lastMs);
+  return { ...outage, edges: outage.edges.filter(({ subject }) => !later.includes(subject)) };
 }
 
 /** Silence and complaints do not tell a death from a standstill. */

@@ -37,6 +37,10 @@ describe('names that are not found', () => {
       ),
     ).toEqual(['dns-failure', 'dns-failure']);
   });
+  it('are the fault of the lookup where one member alone finds none of its quiet fellows', () => {
+    const lookups = [store2, store3].map((sought): [number, Node, Node] => [60, store1, sought]);
+    expect(told(lookups, [store1])).toEqual(['dns-failure', 'dns-failure']);
+  });
   it('are the fault of the lookup where a third finds the quiet fellow in its role meanwhile', () => {
     const lookups = [60, 70].map((second) => says(second, store1, 'dns-failure', [store3]));
     const input = caseWith([store1, ledger], [...lookups, says(65, ledger, 'leader-seen', [store3])]);

@@ -14,6 +14,19 @@ const workers = (lastWords: string, others = ''): Logs => ({
   'worker-2.log': service('worker-2')(`0 ${START}`, works(1, 120), others),
   'worker-3.log': service('worker-3')(`0 ${START}`, works(1, 120)),
 });
+/** Workers that write nothing once they have started, and a queue whose log goes on until `queueUntilS`. */
+const quietWorkers = (queueUntilS: number): Logs => ({
+  'worker-1.log': service('worker-1')(
+    `0 ${START}`,
+    ...[50, 57, 64].flatMap((s) => [
+      `${s} fatal "connect to queue:5672: No route to host"`,
+      `${s + 4} ${START}`,
+    ]),
+  ),
+  'worker-2.log': service('worker-2')(`0 ${START}`),
+  'queue.log': service('queue')(`0 ${START}`, works(1, queueUntilS)),
+  'shop.log': service('shop')(`0 ${START}`, works(1, 120)),
+});
 const cutOff = { pattern: 'network-partition', culprits: ['worker-1'] };
 
 export const cutOffAndEnded: RuleCases = {
@@ -31,6 +44,7 @@ export const cutOffAndEnded: RuleCases = {
       ...cutOff,
       startS: 40,
     },
+    { name: 'its fellow is quiet, and its server runs on', logs: quietWorkers(120), ...cutOff, startS: 50 },
   ],
   quiet: [
     { name: 'a fellow misses the server too', logs: workers(`${NO_HEARTBEAT}\n${STOPS}`, NO_HEARTBEAT) },
@@ -38,6 +52,7 @@ export const cutOffAndEnded: RuleCases = {
       name: 'it misses one heartbeat as it is stopped',
       logs: workers(`55 warn "no heartbeat from the controller"\n${STOPS}`),
     },
+    { name: 'its fellow is quiet, and its server has fallen silent', logs: quietWorkers(45) },
     { name: 'it was refused', logs: workers(`${NO_HEARTBEAT}\n54 error "connection refused"\n${STOPS}`) },
   ],
 };
