@@ -87,10 +87,10 @@ function wasInTrouble(input: Case, search: Search): boolean {
 
 const LOST = [...CLOSED, 'peer-unreachable', 'member-removed'];
 
-/** Whether others, who ran on, lost their connections to it just before its name went. One that misses other names too proves nothing. */
+/** Whether others, who ran on, lost their connections to it just before its name went. */
 function wasLost(input: Case, search: Search): boolean {
-  const { sought, lookups, fromMs, isOnlyName } = search;
-  if (!isOnlyName && seekersOf(search).length < 2) return false;
+  const { sought, lookups, fromMs } = search;
+  if (isLoneSeeker(search)) return false;
   const places = placesOf(lookups);
   const before = { fromMs: fromMs - MOMENT_MS, toMs: fromMs };
   const stopping = observationsOf(input, ['process-stopping'], before).map(({ observer }) => observer);
@@ -105,7 +105,7 @@ function fellSilent(input: Case, search: Search): boolean {
   const { sought, fromMs, toMs, isOnlyName } = search;
   if (isSeenWell(input, search)) return false;
   if (isOnlyName && wentWithItsLog(input, search)) return true;
-  if (!isOnlyName && seekersOf(search).length < 2) return false;
+  if (isLoneSeeker(search)) return false;
   return isSoughtByFellow(input, search) && !wrote(input, sought, fromMs - SILENT_MS, toMs - MOMENT_MS);
 }
 
@@ -128,6 +128,11 @@ function toldUnknown(input: Case, { sought, fromMs, toMs }: Search): Node[] {
   return distinct(
     answers.filter(({ subjects }) => subjects.includes(sought)).map(({ observer }) => observer),
   );
+}
+
+/** One that alone misses a name, and others too, proves nothing of their bearers. */
+function isLoneSeeker(search: Search): boolean {
+  return !search.isOnlyName && seekersOf(search).length < 2;
 }
 
 function seekersOf({ lookups }: Search): Node[] {

@@ -81,7 +81,7 @@ function outlives({ lives }: ClusterModel, server: Node, first: Observation, end
   return (lives.get(server) ?? []).some((life) => life.startMs < first.timeMs && life.endMs > endMs);
 }
 
-/** The life that runs on for longer than it takes to miss a server, by its own log or a quiet one's by the others, and misses none. */
+/** The life that runs for longer than it takes to miss a server, and misses none. Of a quiet one the other logs tell how long. */
 function lifeAtPeace({ input }: ClusterModel, later: readonly Life[]): Life | undefined {
   return later.find(
     ({ node, ending, startMs }) =>
