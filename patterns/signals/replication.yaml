@@ -907,13 +907,15 @@
     - 'is corrupt; found hash'
     - 'Corruption found ... truncating to offset'
     - 'corrupted index file'
-    - 'checksum mismatch ... {user|username|password}'
+    # A packet that was encrypted with another password (collectd).
+    - 'checksum mismatch. username'
   cases:
     says:
       - 'raft|WARN|syntax error: /srv/stock.db: 681 bytes starting at offset 16144 have SHA-1 hash 3930710828 but should have hash 1c820f7193'
       - 'org.apache.lucene.index.CorruptIndexException: checksum failed (hardware problem?)'
       - 'C | etcdserver: read wal error (walpb: crc mismatch) and cannot be repaired'
       - '10:00:06 store: checksum does not match in block 41'
+      - 'checksum mismatch in /home/user/data/000012.sst'
     silent:
       - 'network plugin: Checksum mismatch. Username: sensors'
       - 'kernel: Scanning 1 areas for low memory corruption'

@@ -27,9 +27,10 @@ export function cutOffAndEnded(model: ClusterModel): Hypothesis[] {
   return [...model.lives.values()].flatMap((lives) =>
     lives.flatMap((life, i) => {
       const said = lastComplaints(model, life);
-      const fellows = contentFellows(model, life, said);
+      const servers = serversOf(model, said);
+      const fellows = contentFellows(model, life, said, servers);
       if (fellows.length === 0) return [];
-      const found = cutOff(life, lifeAtPeace(model, lives.slice(i + 1)), said, fellows);
+      const found = cutOff(life, lifeAtPeace(model, lives.slice(i + 1)), said, { servers, fellows });
       const isTold = networkPartition(model).some(
         (loss) => loss.culprits.includes(life.node) && overlap(loss, found, AROUND_MS),
       );
@@ -51,7 +52,12 @@ function lastComplaints({ input }: ClusterModel, { node, ending, startMs, endMs 
 }
 
 /** Its fellows, where these worked on and none of them missed anybody. Quiet ones count where its server is seen to run on. */
-function contentFellows(model: ClusterModel, { node, endMs }: Life, said: readonly Observation[]): Node[] {
+function contentFellows(
+  model: ClusterModel,
+  { node, endMs }: Life,
+  said: readonly Observation[],
+  servers: readonly Node[],
+): Node[] {
   const { input, lives } = model;
   const [first] = said;
   if (first === undefined) return [];
@@ -60,18 +66,18 @@ function contentFellows(model: ClusterModel, { node, endMs }: Life, said: readon
   if (said.some(({ subjects }) => subjects.some((other) => fellows.includes(other)))) return [];
   if (observationsOf(input, UNANSWERED, span).some(({ observer }) => fellows.includes(observer))) return [];
   const busy = fellows.filter((other) => input.activity.get(other)?.count(first.timeMs, span.toMs));
-  if (busy.length > 0 || !servers(model, node, said).some((server) => outlives(model, server, first, endMs)))
-    return busy;
+  if (busy.length > 0 || !servers.some((server) => outlives(model, server, first, endMs))) return busy;
   return fellows.filter((other) =>
     lives.get(other)?.some(({ startMs, ending }) => startMs < span.fromMs && ending === 'running'),
   );
 }
 
-/** Whom it names in its complaints, or in the call of which it died. */
-function servers({ input, crashes }: ClusterModel, node: Node, said: readonly Observation[]): Node[] {
-  const lastMs = said.at(-1)?.timeMs ?? 0;
+/** Whom a node names in its complaints, or in the calls of which it died about then. */
+function serversOf({ input, crashes }: ClusterModel, said: readonly Observation[]): Node[] {
+  const last = said.at(-1);
+  if (last === undefined) return [];
   const calls = crashes
-    .filter((crash) => crash.node === node && Math.abs(crash.fromMs - lastMs) <= AROUND_MS)
+    .filter((crash) => crash.node === last.observer && Math.abs(crash.fromMs - last.timeMs) <= AROUND_MS)
     .flatMap((crash) => lastCall(input, crash) ?? []);
   return distinct([...said, ...calls].flatMap(({ subjects }) => subjects));
 }
@@ -96,20 +102,19 @@ function cutOff(
   life: Life,
   back: Life | undefined,
   said: readonly Observation[],
-  fellows: readonly Node[],
+  { servers, fellows }: { servers: readonly Node[]; fellows: readonly Node[] },
 ): Hypothesis {
   const { node } = life;
-  const named = distinct(said.flatMap(({ subjects }) => subjects));
   const startMs = said[0]?.timeMs ?? life.endMs;
   return {
     pattern: 'network-partition',
     culprits: [node],
-    nodes: [node, ...named],
+    nodes: [node, ...servers],
     startMs,
     endMs: back && (back.readyMs ?? back.startMs),
     isSeenToEnd: back !== undefined,
     title: `${node.name} was cut off and ended`,
-    summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(named) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} ran on and missed nothing.`,
+    summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(servers) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} ran on and missed nothing.`,
     proofs: [
       ...proofOfStart(back, 2),
       ...firstOfEach(said).map((seen) => proofOf(seen, 5)),
