@@ -418,10 +418,11 @@
 - signal: peer-unreachable
   words:
     - [error, lost, losing, down, dead, died, offline, unreachable, unavailable, unhealthy, gone, fail, fails, failed, failing,
-       failure, suspect*, broken, missing, expired, evicted, evicting, expel*, cannot, cant, could not, couldnt, unable,
+       failure, suspect*, broken, missing$, is missing, are missing, went missing, missing heartbeat*, expired,
+       evicted, evicting, expel*, cannot, cant, could not, couldnt, unable,
        giving up, gave up, not reachable, not available, not connected, no longer]
   says: [remote node pool2 is lost]
-  silent: ['synced with pool2: 12 done, 0 failed']
+  silent: ['synced with pool2: 12 done, 0 failed', fetching 3 missing blocks from pool2]
 
 - signal: peer-reachable
   words:

@@ -188,8 +188,8 @@ advice:
   lasting: find the cut (ping and TCP to the cluster ports, from <node> to the others and back) and undo the last network or firewall change
   over:
     - find what cut <node> off at <time> (firewall or route changes, link events in the kernel log, the switch), or it will come again
-    - check that every replica has caught up before failing anything back
-    - look for writes that the smaller side took meanwhile
+    - if <node> holds a replica, check that it has caught up before failing anything back
+    - look for work that failed meanwhile, and for writes that the smaller side took
 verify:
   - every node lists all others as reachable, and replication is level on all of them
   - writes taken on both sides and clients left on the wrong side; the same cut may come back with the next change of rules

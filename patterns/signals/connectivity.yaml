@@ -1987,6 +1987,7 @@
   about: either
   phrases:
     any:
+      - 'Read timeout on endpoint URL'
       - 'timed out ...step=RoundStepPropose'
       - 'timed out on'
       - '{request|requests|query|operation|transaction|command|call|rpc|response|Task|send|job} timed out'

@@ -1164,6 +1164,7 @@
   about: self
   phrases:
     any:
+      - 'switching to state: {primary|master|leader}'
       - '{promoted|promoting|transition|transitioned|transitioning} to primary'
       - '{promoted|promoting|transition|switched|transitioned|transitioning} to master'
       - '{promoted|transition|switching|transitioned|moving|moved} to leader'
@@ -1313,6 +1314,7 @@
   about: self
   phrases:
     any:
+      - 'switching to state: {backup|standby|follower}'
       - 'demoted to replica'
       - 'demoted to slave'
       - 'demoted to secondary'

@@ -135,6 +135,8 @@
       - 'start of service (unbound'
     keepalived:
       - 'Starting Keepalived <any>'
+    ucarp:
+      - 'Local advertised ethernet address is'
     yugabyte:
       - 'Node information: { hostname:'
     hazelcast:
@@ -544,6 +546,8 @@
       - 'service stopped (unbound'
     keepalived:
       - 'Stopped Keepalived <any>'
+    orthanc:
+      - 'Orthanc is stopping'
     pacemaker:
       - 'Caught ''Terminated'' signal'
       - 'notice: Shutting down Pacemaker'

@@ -197,6 +197,7 @@
     monit:
       - 'space usage 100.0% matches resource limit'
   unless:
+    - 'Storage resources are insufficient for the {read|write} operation'
     # Its end.
     - 'watermark ... no longer exceeded'
     # Addresses of a bus, at the start of many virtual machines.
@@ -1756,6 +1757,7 @@
     docker:
       - 'Error response from daemon'
     any:
+      - '{RemoteError|RemoteException|RemoteTraceback}'
       - 'The requested URL returned error:'
     elasticsearch:
       - '"error":{"root_cause"'

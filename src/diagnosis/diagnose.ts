@@ -51,7 +51,7 @@ export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis 
       hypotheses.some((one) => test(one, input) && touches(model, one, asked)),
     );
   const calm = systems.map(partEveryday).map((parted) => ({ parted, proposal: propose(parted.input) }));
-  const fresh = holds(calm, ({ strength }) => strength >= CONVINCING)
+  const fresh = holds(calm, ({ strength, unspecific }) => strength >= CONVINCING && !unspecific)
     ? calm
     : calm.map(({ parted, proposal }) => ({ parted, proposal: withGuesses(withSteady(proposal)) }));
   const withOld = holds(fresh, isNew) ? withOldBeside : withOldInFull;

@@ -128,16 +128,14 @@ function namedByAll({ input }: ClusterModel, { signal, timeMs, templateId }: Obs
 }
 
 /** The server that a client named with the same words shortly before or after, where it names nobody: it sums up. */
-function namedBefore(
-  model: ClusterModel,
-  { signal, observer, subjects, timeMs }: Observation,
-): Node | undefined {
+function namedBefore(model: ClusterModel, seen: Observation): Node | undefined {
+  const { signal, observer, subjects, timeMs } = seen;
   if (!PASSED_ON.has(signal) || subjects.length > 0 || !isMereClient(model, observer)) return undefined;
   const near = { observer, fromMs: timeMs - SAME_MATTER_MS, toMs: timeMs + SAME_MATTER_MS };
   const [named, ...others] = distinct(
-    observationsOf(model.input, [signal], near).flatMap((seen) => seen.subjects),
+    observationsOf(model.input, [signal], near).flatMap((other) => other.subjects),
   );
-  return others.length === 0 ? named : undefined;
+  return others.length === 0 && !namesByChance(model, seen) ? named : undefined;
 }
 
 /** Whoever dies of it means itself. */
@@ -212,8 +210,35 @@ function followedByMost({ input }: ClusterModel, toMs: number): Node | undefined
 /** Answers that a client only passes on: nobody ever speaks of it, others speak of the node it names. */
 function isToldByClient(model: ClusterModel, seen: Observation): boolean {
   const [subject] = seen.subjects;
-  if (subject === undefined || isAcceptedCaller(subject, seen)) return false;
-  return PASSED_ON.has(seen.signal) && isMereClient(model, seen.observer);
+  if (subject === undefined || subject.family === seen.observer.family || isAcceptedCaller(subject, seen))
+    return false;
+  return (
+    PASSED_ON.has(seen.signal) &&
+    isMereClient(model, seen.observer) &&
+    !namesByChance(model, seen) &&
+    !failsWithAll(model, seen)
+  );
+}
+
+const MOSTLY = 2 / 3;
+
+/** Whether a node mostly states a trouble without any name: one in a few records is of its data (a label, a key). */
+function namesByChance({ input }: ClusterModel, { signal, observer, timeMs }: Observation): boolean {
+  const near = { observer, fromMs: timeMs - PASSED_ON_MS, toMs: timeMs + PASSED_ON_MS };
+  const alike = observationsOf(input, [signal], near);
+  return alike.filter(({ subjects }) => subjects.length === 0).length > alike.length * MOSTLY;
+}
+
+/** Whether a node finds no room in its work with several, whose logs know nothing of it: it stores what it fetches from them. */
+function failsWithAll({ input }: ClusterModel, { signal, observer, timeMs }: Observation): boolean {
+  if (!LASTING.has(signal)) return false;
+  const told = observationsOf(input, [signal], { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS });
+  const named = distinct(told.flatMap(({ subjects }) => subjects.slice(0, 1)));
+  return (
+    named.length > 1 &&
+    named.every((node) => input.activity.has(node)) &&
+    told.every((seen) => seen.observer === observer)
+  );
 }
 
 /** Whether a record names one as a socket does that has accepted its connection: mapped into IPv6 (RFC 4291, 2.5.5.2). */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { describeRule } from './describe-rule.ts';
-import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
+import { caseOf, diagnoseLogs, type Logs, nodeNamed } from './diagnose-logs.ts';
 import { app } from './everyday-logs.ts';
 import { every, mysql, postgres, redis, service } from './write-log.ts';
 
@@ -187,4 +187,43 @@ it('takes the last words of a database for its death, and not for that of the cl
     'shop.log': app('shop'),
   }).flatMap(({ pattern, culprits }) => (pattern === 'node-crash' ? culprits : []));
   expect(dead).toEqual(['db']);
+});
+
+describe('a node that names others in its own shortage', () => {
+  const fails = (what: string, fromS: number, stepS = 4): string =>
+    every(stepS, fromS, 90, `error "${what}: No space left on device"`);
+  const others = { 'orders.log': app('orders'), 'members.log': app('members') };
+
+  it('has it itself where it fails with several, which know nothing of it', () => {
+    const backup = app('backup', fails('copy from orders', 50), fails('copy from members', 51));
+    expect(fullAt({ ...others, 'backup.log': backup })).toEqual(['backup']);
+  });
+  it('has it itself where most records name nobody', () => {
+    const backup = app(
+      'backup',
+      fails('cannot write', 50, 1),
+      fails('cannot write the part of orders', 55, 10),
+    );
+    expect(fullAt({ ...others, 'backup.log': backup })).toEqual(['backup']);
+  });
+  it('passes it on where it always names the same', () => {
+    expect(fullAt({ ...others, 'backup.log': app('backup', fails('copy to orders', 50)) })).toEqual([
+      'orders',
+    ]);
+  });
+});
+
+describe('a log with lines in the format of PostgreSQL', () => {
+  const kindOf = (log: string): string | undefined => nodeNamed(caseOf({ 'shop.log': log }), 'shop').kind;
+  const orders = Array.from({ length: 40 }, (_, i) => `10:00:${10 + i}.000 | INFO    | order ${i} taken`);
+
+  it('is no database where a few of them are errors that it quotes', () => {
+    const quoted = '10:00:50.000 | order 40 failed: PG::UniqueViolation: ERROR:  duplicate key';
+    expect(kindOf(`${orders.join('\n')}\n${quoted}\n`)).toBeUndefined();
+  });
+  it('is one where they are its own', () => {
+    expect(kindOf(postgres(7)(every(5, 2, 120, 'LOG:  checkpoint complete: wrote # buffers')))).toBe(
+      'database',
+    );
+  });
 });

@@ -1,7 +1,8 @@
 // What holds of software whose own words are not known; written for the tests.
 import { describe, expect, it } from 'vitest';
+import { guessedTroubles } from '../../src/diagnosis/guesses/guessed-troubles.ts';
 import { diagnoseLogs, type Logs, modelOf } from './diagnose-logs.ts';
-import { every, service } from './write-log.ts';
+import { every, mongodb, service } from './write-log.ts';
 
 const hive = service('hive');
 const starts = (s: number): string => `${s} info "service starting"\n${s + 0.3} info "listening"`;
@@ -62,4 +63,75 @@ describe('a silent member that wakes to broken connections', () => {
 
   it('stood still where others waited for it', () => expect(pausesWith('request timed out')).toBe(1));
   it('did not where no route led to it', () => expect(pausesWith('no route to host')).toBe(0));
+});
+
+describe('a failed initialization in unknown words', () => {
+  const guessedOf = (words: string): string[] => {
+    const model = modelOf({
+      'hive1.log': member(every(4, 51.5, 80, `error "${words}: bootstrap of the comb aborted"`)),
+      'hive2.log': member(),
+    });
+    return [...new Set(guessedTroubles(model, model.input.unworded?.() ?? []).map(({ signal }) => signal))];
+  };
+
+  it('is of a call where it names another node', () => expect(guessedOf('send to hive2')).toEqual([]));
+  it('is of the process where it names none', () =>
+    expect(guessedOf('the queen')).toEqual(['startup-failed']));
+});
+
+describe('a process that is missed and then says what its log began with', () => {
+  const opening = (s: number, level: string, steps: number): string[] =>
+    ['hived version 4.2', 'hived is starting', 'Initializing combs', 'Loading configuration']
+      .slice(0, steps)
+      .map((words, i) => `${s + i / 10} ${level} "${words}"`);
+  const livesOf = (level: string, steps: number): number | undefined => {
+    const { lives } = modelOf({
+      'hive1.log': hive(
+        '0 info "smoke blown"\n0.01 info "lid lifted"\n0.02 info "frames set"',
+        ...opening(0.1, level, steps),
+        works(1, 50),
+        ...opening(80, level, steps),
+        works(81, 120),
+      ),
+      'hive2.log': member(every(3, 52, 80, 'warn "hive1: i/o timeout"')),
+    });
+    return [...lives].find(([{ name }]) => name === 'hive1')?.[1].length;
+  };
+
+  it.each(['info', 'warn'])('is a new one after several steps of a start, at level %s', (level) =>
+    expect(livesOf(level, 4)).toBe(2),
+  );
+  it('is the same where they are errors', () => expect(livesOf('error', 4)).toBe(1));
+  it('is the same after one', () => expect(livesOf('info', 1)).toBe(1));
+});
+
+describe('a connection that is lost just before a first banner', () => {
+  const livesOf = (...before: string[]): number | undefined => {
+    const { lives } = modelOf({
+      'hive1.log': hive(
+        '0 info "keeper started"',
+        '10 info "drone runner started"',
+        starts(14),
+        works(15, 90),
+      ),
+      'door.log': service('door')(...before, '10 info "hive1: connection reset by peer"', works(15, 90)),
+    });
+    return [...lives].find(([{ name }]) => name === 'hive1')?.[1].length;
+  };
+
+  it('is of the start where the witness opens its log with it', () => expect(livesOf()).toBe(1));
+  it('is of a life before where the witness was at work', () => expect(livesOf(works(0, 10))).toBe(2));
+});
+
+describe('a failed login whose reason stands deep in its record', () => {
+  const fails = (reason: string): Logs => ({
+    'db1.log': mongodb(
+      every(2, 0, 120, 'I STORAGE "Checkpoint taken"'),
+      every(2, 50.5, 90, `I ACCESS "Could not check the cookie" "error":"${reason}"`),
+    ),
+  });
+
+  it('is not guessed to be a refusal where that reason is known to be harmless', () =>
+    expect(firstOf(fails('Authentication session abandoned'))).toBeUndefined());
+  it('is where it is not', () => expect(firstOf(fails('it has crumbled'))).toBe('tls-auth-failure'));
 });

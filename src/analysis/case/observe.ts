@@ -206,7 +206,7 @@ export function kindSigns(speakersOf: ReadonlyMap<Node, SpeakerScan[]>): KindSig
     node,
     signs: [
       node.name,
-      ...speakers.flatMap((speaker) => [...speaker.formats.keys()]),
+      ...speakers.flatMap(usualFormats),
       ...speakers
         .flatMap((speaker) => speaker.sightings.all())
         .filter((sighting) => sighting.signal === 'process-started')
@@ -214,4 +214,12 @@ export function kindSigns(speakersOf: ReadonlyMap<Node, SpeakerScan[]>): KindSig
         .map((sighting) => sighting.text),
     ],
   }));
+}
+
+/** A smaller share of a log may be quoted: a client's traceback ends with the `DETAIL:` or `HINT:` of its database. */
+const OWN_FORMAT = 0.25;
+
+function usualFormats({ formats }: SpeakerScan): string[] {
+  const most = Math.max(...formats.values());
+  return [...formats].filter(([, records]) => records >= most * OWN_FORMAT).map(([format]) => format);
 }

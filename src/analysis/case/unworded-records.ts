@@ -65,7 +65,7 @@ export function unwordedRecords(
     firstMs: activity.firstMs,
     sightings: rarestOf(kinds).flatMap(([templateId, kind]) =>
       recordsOf(kind, texts.get(templateId) ?? '').flatMap(({ spot, words }) => {
-        const meanings = meaningsOf(words, kind);
+        const meanings = meaningsOf(words, spot.text, kind);
         if (meanings.length === 0 || spot.timeMs === undefined || quotedFrom(spot.text) >= 0) return [];
         if (explained.has(placeOf(spot)) || excused.has(momentOf(spot))) return [];
         const speaker = observer.speakers[0] ?? '';
@@ -79,19 +79,21 @@ export function unwordedRecords(
 
 type Meaning = Pick<SignalSighting, 'signal' | 'attrs' | 'step'>;
 
-/** A function that says what the words of a record may mean; most mean nothing. */
+/** A function that says what the words of a record may mean, unless its whole line rules that out; most mean nothing. */
 function wordReader(
   hints: Catalogue['hints'],
   matcher: SignalMatcher,
-): (words: string, kind: Kind) => Meaning[] {
+): (words: string, line: string, kind: Kind) => Meaning[] {
   const hintIn = hintFinder(hints.filter(({ signal }) => signal !== OF_TIMERS && !OF_STARTS.has(signal)));
   const startIn = hintFinder(hints.filter(({ signal }) => OF_STARTS.has(signal)));
   const isOfTimer = hintFinder(hints.filter(({ signal }) => signal === OF_TIMERS));
-  return (words, { level, count }) => {
+  return (words, line, { level, count }) => {
     const hinted = hintIn(words)?.signal;
-    const isMeant = hinted !== undefined && !matcher.rulesOut(hinted, words);
+    const isMeant = hinted !== undefined && ![words, line].some((text) => matcher.rulesOut(hinted, text));
     const signal = isMeant ? hinted : isProblem(level) ? PROBLEM : undefined;
-    const hint = count <= RARE && !isProblem(level) ? startIn(words) : undefined;
+    // Some tell of their start as a warning, so that it is written at any setting.
+    const isNews = !isProblem(level) || (level === 'warn' && !isMeant);
+    const hint = count <= RARE && isNews ? startIn(words) : undefined;
     const start = hint && OF_STARTS.get(hint.signal);
     const ms = longestDurationMs(words) ?? 0;
     return [

@@ -14,6 +14,7 @@ import { lostOthersBefore } from './lost-others-before.ts';
 import { missedIn } from './missed-in.ts';
 import { muteSpans } from './mute-nodes.ts';
 import { standstillsOf } from './quiet-servers.ts';
+import { wasClosedIn } from './refused-silences.ts';
 import { restedWithFellow } from './rested-with-fellow.ts';
 import {
   AT_ONCE_MS,
@@ -110,6 +111,7 @@ function pauseIn(
   if (!hasWords && isTailedAfter(input, node, fromMs)) return undefined;
   const missed = missedIn(input, node, span);
   if (missed.some(({ signal }) => signal === 'connection-refused')) return undefined;
+  if (!hasWords && wasClosedIn(input, node, span)) return undefined;
   // The machine of a process that stands still answers for its address.
   if (!hasWords && routesLost(input, node, span).length > 0) return undefined;
   const isOfOwnStart = (seen: Observation): boolean => isOfStart(lives.get(node) ?? [], seen);

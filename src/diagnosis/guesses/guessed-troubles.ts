@@ -12,22 +12,33 @@ export function guessedTroubles(
   { input, isExcused }: ClusterModel,
   unworded: readonly Observation[],
 ): Observation[] {
-  const hinted = unworded.filter(({ tone, signal }) => tone === 'bad' && !UNREACHABLE.includes(signal));
+  const hinted = unworded.filter(
+    (seen) => seen.tone === 'bad' && !UNREACHABLE.includes(seen.signal) && !isOfCall(seen),
+  );
   const spells = spellsOf(input, hinted, ({ signal }) => signal);
+  const isUnplanned = (timeMs: number): boolean => !input.nodes.some((node) => isExcused(node, timeMs));
   const troubles = spells
     .filter((spell) => !isHearsay(input, spell, spells))
     .filter(
       (spell) =>
         isMutualRefusal(spell, spells) ||
         spell.records.some(isFoundAtStart) ||
-        (!input.nodes.some((node) => isExcused(node, spell.toMs)) &&
-          (isLasting(spell) || spell.records.some(isAlarm))),
+        (isUnplanned(spell.toMs) && spell.records.some(isAlarm)) ||
+        (isLasting(spell) && (isUnplanned(spell.toMs) || spell.toMs - spell.fromMs >= OUTLASTS_MS)),
     )
     .flatMap(({ records }) => records);
   const reliefs = observationsOf({ observations: unworded }, RELIEFS).filter((relief) =>
     troubles.some(({ observer, timeMs }) => observer === relief.observer && timeMs < relief.timeMs),
   );
   return [...troubles, ...reliefs];
+}
+
+/** What lasts so long is no passing trouble of a restart, though one may have brought it and another ends it. */
+const OUTLASTS_MS = 20_000;
+
+/** What does not start and names another node is a call to it, not the speaker's process. */
+function isOfCall({ signal, subjects }: Observation): boolean {
+  return signal === 'startup-failed' && subjects.length > 0;
 }
 
 const RELIEFS = ['memory-relieved', 'overload-relieved', 'space-relieved'];

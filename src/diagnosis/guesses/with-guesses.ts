@@ -1,7 +1,7 @@
 import { partEveryday } from '../background/old-trouble.ts';
 import { caseWith, placeOf, placesOf } from '../case.ts';
 import { lapsedNodes } from '../exchanges/lapsed-nodes.ts';
-import { type Hypothesis, overlap } from '../hypothesis.ts';
+import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
 import { guessedEnds } from './guessed-ends.ts';
 import { guessedLosses } from './guessed-losses.ts';
@@ -47,10 +47,11 @@ function withHints(known: Proposal): Proposal {
   return { ...known, hypotheses: [...standing, ...guessed] };
 }
 
-/** What a rule said of a node for want of a reason, and says no more once the guessed lines give one. */
+/** What a rule said of a node for want of a reason, and is not said any more once the guessed lines give one. */
 function isSuperseded(one: Hypothesis, anew: readonly Hypothesis[], guessed: readonly Hypothesis[]): boolean {
   const isThere = (other: Hypothesis): boolean =>
     overlap(one, other, 0) && other.culprits.some((node) => one.culprits.includes(node));
+  if (one.unspecific) return guessed.some((guess) => isThere(guess) && !AWAY.has(guess.pattern));
   return (
     guessed.some((guess) => isThere(guess) && guess.strength >= one.strength) &&
     !anew.some((other) => other.pattern === one.pattern && isThere(other))

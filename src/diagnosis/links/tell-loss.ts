@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { routesLost } from '../absences/silent-nodes.ts';
-import { type Case, isKeptOnlyAfter, isTailedAfter } from '../case.ts';
+import { type Case, isKeptOnlyAfter, isTailedAfter, observationsOf, placeOf, placesOf } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
@@ -42,6 +42,8 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const isMissed = edges.some(({ subject }) => cut.includes(subject));
   const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
   if (silent.length > 0) return tellUnanswered(who, title, listNames(silent), what);
+  if (!isMissed && !isPair && areOfRequests(input, edges))
+    return tellTimedOut(who, listNames(distinct(edges.map(({ subject }) => subject))), startMs);
   const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
   if (!isMissed || heard.some((node) => wroteOn(input, node, startMs, awayToMs)))
     return { title, summary: `${what}; the processes went on running.` };
@@ -85,10 +87,31 @@ function tellUnanswered(caller: string, cutOff: string, callees: string, what: s
     title: `${cutOff}, or ${callees} stood still`,
     summary: `${what}, which wrote nothing meanwhile: a cut link looks so, and so do servers that stand still together.`,
     undecided: true,
-    firstMove: {
-      lasting: `call ${callees} from another machine than ${caller}: if they answer, look at its link; if not, at what they share (hypervisor, storage)`,
-      over: `see in the metrics of ${callees} whether they ran at <time>: if so, look at the link of ${caller}; if not, at what they share (hypervisor, storage)`,
-    },
+    firstMove: whereHeldUp(caller, callees),
+  };
+}
+
+function areOfRequests(input: Case, edges: readonly Edge[]): boolean {
+  const span = { fromMs: edges[0]?.timeMs ?? 0, toMs: edges.at(-1)?.timeMs ?? 0 };
+  const waits = placesOf(observationsOf(input, ['request-timeout'], span));
+  const unconnected = observationsOf(input, ['connect-unanswered', 'no-route'], span);
+  return unconnected.length === 0 && edges.every(({ seen }) => waits.has(placeOf(seen)));
+}
+
+/** Requests that time out do not show where they were held up. */
+function tellTimedOut(caller: string, callees: string, startMs: number): Told {
+  return {
+    title: `${caller} got no answer from ${callees}`,
+    summary: `From ${clock(startMs)} its requests timed out, and no line tells of a connection that could not be made: a cut link looks so, and so do servers that are slow or stand still.`,
+    undecided: true,
+    firstMove: whereHeldUp(caller, callees),
+  };
+}
+
+function whereHeldUp(caller: string, callees: string): Told['firstMove'] {
+  return {
+    lasting: `call ${callees} from another machine than ${caller}: if they answer, look at its link; if not, at what they share (hypervisor, storage)`,
+    over: `see in the metrics of ${callees} whether they ran at <time>: if so, look at the link of ${caller}; if not, at what they share (hypervisor, storage)`,
   };
 }
 

@@ -1,7 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { isClosedAtOneBlow } from '../absences/closed-at-one-blow.ts';
 import { isGoneSince } from '../absences/gone-silent.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
-import { CLOSED, GIVEN_UP, WAITED } from '../signal-groups.ts';
+import { GIVEN_UP } from '../signal-groups.ts';
 import type { Edge, Outage } from './reachability.ts';
 
 /** Who writes so many records meanwhile does its work. */
@@ -43,23 +44,12 @@ export function looksDead(model: ClusterModel, outage: Outage, node: Node): bool
   return refused >= about.length * 0.3 && refused > 0 && !spoke;
 }
 
-/** A kernel closes all connections of a process as that ends; clocks differ a little. */
-const ONE_BLOW_MS = 1_000;
-/** Who closed a connection itself, for want of an answer, soon waits in vain for a new one. */
-const REDIAL_MS = 5_000;
-
-/** Whether the first that several fellows hear of one's loss is that its connections are closed: a cut or a standstill closes none. */
+/** Whether its fellows, and not mere callers, found their connections closed at one blow. */
 function wasClosedForAll(about: readonly Edge[]): boolean {
-  const within = (ms: number): Edge[] => about.filter(({ timeMs }) => timeMs <= (about[0]?.timeMs ?? 0) + ms);
-  const closed = within(ONE_BLOW_MS).filter(({ seen }) => CLOSED.includes(seen.signal));
   const isMember = about.some(
     ({ observer, subject, seen }) => observer.family === subject.family || GIVEN_UP.includes(seen.signal),
   );
-  return (
-    isMember &&
-    distinct(closed.map(({ observer }) => observer)).length > 1 &&
-    !within(REDIAL_MS).some(({ seen }) => WAITED.includes(seen.signal) || seen.signal === 'no-route')
-  );
+  return isMember && isClosedAtOneBlow(about.map(({ seen }) => seen));
 }
 
 /** How much a node wrote while others were missed. */

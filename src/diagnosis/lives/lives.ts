@@ -22,7 +22,7 @@ import { quietBefore } from './quiet-before.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, unseenLife, wasResetBefore } from './unseen-life.ts';
-import { withHintedGoodbye } from './with-hinted-goodbye.ts';
+import { windsDownIn, withHintedGoodbye } from './with-hinted-goodbye.ts';
 import { withHintedStarts } from './with-hinted-starts.ts';
 import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
@@ -85,10 +85,12 @@ export function livesOf(input: Case, node: Node): Life[] {
     if (quiet === undefined) return undefined;
     // What cries or says goodbye after a silence was still running.
     const since = { fromMs: quiet.toMs, toMs: start.timeMs };
-    return observationsOf({ observations: own }, ['panic', 'process-killed', 'process-stopping'], since)
-      .length > 0
-      ? undefined
-      : quiet;
+    const ends = observationsOf(
+      { observations: own },
+      ['panic', 'process-killed', 'process-stopping'],
+      since,
+    );
+    return ends.length > 0 || windsDownIn(input, node, since) ? undefined : quiet;
   };
   const seen = bounds.map((start, i): Life => {
     const next = bounds[i + 1];

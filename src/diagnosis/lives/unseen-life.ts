@@ -11,7 +11,7 @@ import {
 } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
-import { wasRunning } from './openings.ts';
+import { mayOpenWithStart, wasRunning } from './openings.ts';
 import { quietBefore } from './quiet-before.ts';
 
 /** What only a node that ran can be lost by: a connection that stood, the lead that it had. */
@@ -47,7 +47,8 @@ function firstLoss(input: Case, node: Node, span: { fromMs: number; toMs: number
       seen.subjects[0] === node &&
       !seen.untimed &&
       !refused.has(placeOf(seen)) &&
-      !isJustStarted(input, seen),
+      !isJustStarted(input, seen) &&
+      !isAmidOpening(input, node, seen),
   )?.timeMs;
 }
 
@@ -57,6 +58,17 @@ const JUST_MS = 2_000;
 function isJustStarted(input: Case, { observer, timeMs }: Observation): boolean {
   const just = { observer, fromMs: timeMs - JUST_MS, toMs: timeMs };
   return observationsOf(input, ['process-started'], just).length > 0;
+}
+
+/** Whether a witness opens its log with the loss, while the node's own log has just opened with a start: they come up together. */
+function isAmidOpening(input: Case, node: Node, { observer, timeMs }: Observation): boolean {
+  const sinceOpening = (one: Node): number => timeMs - (input.activity.get(one)?.firstMs ?? 0);
+  return (
+    sinceOpening(observer) <= JUST_MS &&
+    sinceOpening(node) > 0 &&
+    sinceOpening(node) <= BOOTING_MS &&
+    mayOpenWithStart(input, node)
+  );
 }
 
 const AWAY_MS = 8_000;

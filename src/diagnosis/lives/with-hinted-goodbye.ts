@@ -1,5 +1,7 @@
 import { isProblem } from '../../logs/is-problem.ts';
+import type { Node } from '../../nodes/node-directory.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
+import type { Span } from '../absences/silent-nodes.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { UNREACHABLE, WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import type { Life } from './lives.ts';
@@ -61,9 +63,18 @@ function woundDown(input: Case, { node, startMs, endMs }: Life): boolean {
   if (wasTold && observationsOf(input, [...WAITED_OR_UNROUTED, 'quorum-lost'], before).length === 0)
     return true;
   if (new Set(last.map(kindOf)).size < PARTS) return false;
+  // Some write all that they have to say as warnings, their goodbye too.
   return ![...own, ...observationsBy(input, node)].some(
-    ({ level, timeMs }) => isProblem(level) && timeMs >= first.timeMs - CALM_MS && timeMs <= first.timeMs,
+    ({ level, timeMs }) =>
+      isProblem(level) && level !== first.level && timeMs >= first.timeMs - CALM_MS && timeMs <= first.timeMs,
   );
+}
+
+/** Whether a node stops several parts in a time, in unknown words. */
+export function windsDownIn(input: Case, observer: Node, span: Span): boolean {
+  const unworded = { observations: input.unworded?.() ?? [] };
+  const stops = observationsOf(unworded, ['process-stopping'], { observer, ...span });
+  return new Set(stops.map(kindOf)).size >= PARTS;
 }
 
 const kindOf = ({ templateId }: Observation): number => templateId;

@@ -3,7 +3,7 @@ import type { Span } from '../absences/silent-nodes.ts';
 import { byTime, type Case, type NodeActivity, type Observation, observationsOf } from '../case.ts';
 import { isNewProcess } from './is-new-process.ts';
 import { openingWordsOf, wasRunning } from './openings.ts';
-import { isOnlyOfStart, STARTING_MS, SURE_START, startWordsOf, weightOfStart } from './start-words.ts';
+import { isOnlyOfStart, STARTING_MS, startWordsOf, weightOfStart } from './start-words.ts';
 
 /** A process is away for so long at the least, unless it has said goodbye. */
 const QUIET_MS = 1_000;
@@ -14,6 +14,8 @@ const OPENING_MS = 3_000;
 const PREAMBLE_MS = 12_000;
 /** What comes so long after a start is still of it. */
 const SLOW_START_MS = 30_000;
+/** What the words weigh that a log opens with, if they are of a start: less than a banner, for the place speaks for it too. */
+const SHOWN_START = 8;
 
 /**
  * The starts of a node, and those that the beginning of its log does not teach: it breaks a silence with words of a start
@@ -64,7 +66,7 @@ function startShown(input: Case, node: Node, { firstMs }: NodeActivity): readonl
     ...words,
     ...observationsOf(input, ['process-started'], { observer: node, toMs: firstMs + SLOW_START_MS }),
   ];
-  return words.some(isOnlyOfStart) && weightOfStart(all) >= SURE_START && !wasRunning(input, firstMs)
+  return words.some(isOnlyOfStart) && weightOfStart(all) >= SHOWN_START && !wasRunning(input, firstMs)
     ? all
     : undefined;
 }

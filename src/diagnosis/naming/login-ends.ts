@@ -63,6 +63,18 @@ function whoCame(server: Node, caller: Node, episode: readonly Observation[]): N
   return client !== undefined && others.length === 0 && client.hosts.size === 0 ? client : caller;
 }
 
+const STARTING_MS = 10_000;
+/** After a restart the next try to connect may be so long in coming. */
+const NEXT_TRY_MS = 60_000;
+
+/** Whether a node starts about a time, or was restarted not long before it. */
+function startedAbout({ lives }: ClusterModel, node: Node, timeMs: number): boolean {
+  return (lives.get(node) ?? []).some(
+    ({ startBy, startMs }, i) =>
+      startBy && startMs < timeMs + STARTING_MS && startMs > timeMs - (i > 0 ? NEXT_TRY_MS : STARTING_MS),
+  );
+}
+
 const MANY = 50;
 
 /** Nodes that one record among many names beside another: two writers may have run into one line. */
@@ -96,19 +108,17 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
   }
   const startMs = episode[0]?.timeMs ?? 0;
   const score = (node: Node): number => {
-    const restarted = (model.lives.get(node) ?? []).some(
-      (life) => life.startBy && Math.abs(life.startMs - startMs) < 10_000,
-    );
     const named = episode.filter((seen) => seen.subjects.includes(node)).length / episode.length;
     const initiates = episode.some(
       (seen) => seen.observer === node && seen.signal === 'auth-failure' && seen.subjects.length > 0,
     );
     return (
       (partners.get(node)?.size ?? 0) +
-      (restarted ? 0.6 : 0) +
+      (startedAbout(model, node, startMs) ? 0.6 : 0) +
       named * 0.3 +
       (initiates ? 0.6 : 0) +
-      (hasSiblingLetIn(model, node, episode) ? (isReplica(model, node, episode) ? 0.8 : 0.4) : 0) -
+      (hasSiblingLetIn(model, node, episode) ? 0.4 : 0) +
+      (isReplica(model, node, episode) ? 0.4 : 0) -
       (looksAtCertificates(model, node, episode) ? 0.6 : 0)
     );
   };

@@ -205,9 +205,20 @@ function withoutLateMessages(words: readonly Observation[]): readonly Observatio
   });
 }
 
+const SAME_MATTER_MS = 60_000;
+
+/** The node that a record names; else the one alone that its speaker names in such words about then; else the speaker. */
+function whoseClock({ observer, subjects, timeMs }: Observation, words: readonly Observation[]): Node {
+  const near = words.filter(
+    (other) => other.observer === observer && Math.abs(other.timeMs - timeMs) <= SAME_MATTER_MS,
+  );
+  const [named = observer, ...others] = distinct(near.flatMap((other) => other.subjects.slice(0, 1)));
+  return subjects[0] ?? (others.length === 0 ? named : observer);
+}
+
 function fromWords(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const words = withoutLateMessages(observationsOf(model.input, ['clock-difference']));
-  const byNode = groupBy(words, ({ subjects, observer }) => subjects[0] ?? observer);
+  const byNode = groupBy(words, (seen) => whoseClock(seen, words));
   return [...byNode].flatMap(([node, list]) => {
     const first = list[0];
     const last = list.at(-1);

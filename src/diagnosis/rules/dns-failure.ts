@@ -28,6 +28,7 @@ export function dnsFailure(model: ClusterModel): Hypothesis[] {
   const found = statedFaults(model, LOOKUPS);
   const servers = model.input.nodes.filter((node) => node.kind === 'nameserver');
   return groupsOf(found).flatMap((group) => {
+    if (servers.some((server) => isOfRestart(model, server, group))) return [];
     const server = serverAtFault(model, servers, group);
     if (server !== undefined) return [failureOf(model, server, group)];
     const unknown = saidUnknown(model, group);
@@ -36,6 +37,22 @@ export function dnsFailure(model: ClusterModel): Hypothesis[] {
     if (clients.length > 1 && (unknown.length === 0 || missEachOther)) return [sharedFailure(model, group)];
     return unknown.length === 0 ? group : [missingName(model, group, unknown)];
   });
+}
+
+/** Resolvers remember for some seconds that a server did not answer. */
+const REMEMBERED_MS = 10_000;
+
+/** Whether lookups fail only for the moment that a planned restart of a name server takes. */
+function isOfRestart(model: ClusterModel, server: Node, group: readonly Hypothesis[]): boolean {
+  const { startMs, endMs } = spanOf(model, group);
+  const lives = model.lives.get(server) ?? [];
+  return (
+    endMs - startMs <= REMEMBERED_MS &&
+    lives.some(
+      ({ ending, endMs: stoppedMs }, i) =>
+        ending === 'orderly' && i < lives.length - 1 && Math.abs(stoppedMs - startMs) <= REMEMBERED_MS / 2,
+    )
+  );
 }
 
 function groupsOf(found: readonly Hypothesis[]): Hypothesis[][] {

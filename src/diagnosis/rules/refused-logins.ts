@@ -30,6 +30,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
       (episode.every((seen) => isOfStop(model, seen)) && !rejectsCertificate(model.input, first, last)) ||
       (areMoments(episode) && episode.every((seen) => isOfHandover(model, seen))) ||
       cameTooLate(model, first, last) ||
+      isBacklog(model.input, episode, first, last) ||
       isGuessing(model.input, episode) ||
       isScan(model.input, episode)
     )
@@ -184,6 +185,24 @@ function cameTooLate(
     [...outages, ...away].some(
       ({ startMs, endMs }) => startMs <= first.timeMs - HELD_UP_MS && first.timeMs <= endMs + MOMENT_MS,
     )
+  );
+}
+
+const BACKLOG = 10;
+
+/** Many handshakes that fail in the moment in which a server ends a silence: their callers have long given up. */
+function isBacklog(
+  input: Case,
+  episode: readonly Observation[],
+  first: Observation,
+  last: Observation,
+): boolean {
+  return (
+    countOf(episode) >= BACKLOG &&
+    last.timeMs - first.timeMs <= MOMENT_MS &&
+    episode.every(({ signal, observer }) => signal === 'tls-failure' && observer === first.observer) &&
+    input.activity.get(first.observer)?.count(first.timeMs - HELD_UP_MS, first.timeMs - MOMENT_MS) === 0 &&
+    !rejectsCertificate(input, first, last)
   );
 }
 

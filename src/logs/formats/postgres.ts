@@ -30,6 +30,8 @@ export function readPostgres(text: string, pos: number, context: FormatContext):
   const level = SEVERITIES.get(text.slice(start, colon).replace(/[1-5]$/, ''));
   if (level === undefined) return undefined;
   const prefix = text.slice(pos, start);
+  // A client's record that quotes an error of several lines in one.
+  if (prefix.endsWith('\\n')) return undefined;
   const pid = /\[(\d+)(?:-\d+)?\]|\bpid[= :]*(\d+)|:(\d+)(?:-\d+)?:? *$/i.exec(prefix);
   const digits = pid?.[1] ?? pid?.[2] ?? pid?.[3];
   return createEvent('postgres', trimEnd(text.slice(colon + 3)), {

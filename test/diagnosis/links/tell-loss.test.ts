@@ -78,3 +78,23 @@ describe('a caller that reaches none of its servers', () => {
     expect(told('n1>n2 n1>n3', { ofOthers, ofSecond: work(30, 40) }).title).toBe('n1 was cut off');
   });
 });
+
+describe('a caller whose servers write on', () => {
+  const fails = (error: string) => `${work(0, 90)}\n20 error "call to n2 and n3 failed: ${error}"`;
+  const titleOf = (error: string): string | undefined => {
+    const input = caseOf({
+      'n1.log': service('n1')(fails(error)),
+      'n2.log': service('n2')(work(0, 90)),
+      'n3.log': service('n3')(work(0, 90)),
+    });
+    const edges = input.observations
+      .filter(({ tone }) => tone === 'bad')
+      .flatMap((seen) => seen.subjects.map((subject) => ({ ...seen, subject, seen })));
+    const loss = { edges, cut: [nodeNamed(input, 'n1')], startMs: atSecond(20), endMs: atSecond(60) };
+    return tellLoss(input, { ...loss, isPair: false }).title;
+  };
+
+  it('only got no answer where its requests timed out', () =>
+    expect(titleOf('request timed out')).toBe('n1 got no answer from n2 and n3'));
+  it('was cut off where it found no route', () => expect(titleOf('no route to host')).toBe('n1 was cut off'));
+});

@@ -29,3 +29,31 @@ describe('a last word that no phrase knows', () => {
     expect(endingAfter(words, lostS)).toBe('unclean');
   });
 });
+
+describe('a process that stops its parts one after the other, in unknown words', () => {
+  const endingOf = (level: string, ...before: string[]): string | undefined => {
+    const starts = (s: number): string => `${s} info "service starting"\n${s + 0.3} info "listening"`;
+    const parts = [
+      'sorter has stopped',
+      'the belt to bay has stopped',
+      'all label printers have now stopped',
+    ];
+    const stops = parts.map((words, i) => `${52 + i / 5} ${level} "${words}"`);
+    const log = service('depot')(
+      starts(0),
+      every(1, 1, 50, 'info "parcel sorted" "n":#'),
+      ...before,
+      ...stops,
+      starts(52.6),
+      every(1, 54, 90, 'info "parcel sorted" "n":#'),
+    );
+    return [...modelOf({ 'depot.log': log }).lives.values()][0]?.[0]?.ending;
+  };
+
+  it.each(['info', 'warn'])('ends in order, told at level %s', (level) =>
+    expect(endingOf(level)).toBe('orderly'),
+  );
+  it.each(['info', 'warn'])('gives up after an error, told at level %s', (level) =>
+    expect(endingOf(level, '49.5 error "the belt is torn"')).toBe('unclean'),
+  );
+});

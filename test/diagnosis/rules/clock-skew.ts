@@ -18,6 +18,21 @@ export const clockSkew: RuleCases = {
   patterns: ['clock-skew'],
   fires: [
     {
+      name: 'the one that a speaker names, also where most of its complaints name nobody',
+      pattern: 'clock-skew',
+      culprits: ['worker2'],
+      startS: 50,
+      logs: {
+        'worker1.log': service('worker1')(
+          start,
+          job(1, 110),
+          every(5, 50, 90, 'warn "a message came from the future, clocks are out of sync"'),
+          findsOld(62, 2),
+        ),
+        'worker2.log': service('worker2')(start, job(1, 110)),
+      },
+    },
+    {
       name: 'times of a log that leap back and later forward again',
       pattern: 'clock-skew',
       culprits: ['payment'],

@@ -20,6 +20,20 @@ export const dnsFailure: RuleCases = {
   patterns: ['dns-failure'],
   fires: [
     {
+      name: 'lookups that go on failing after a planned restart of the name server',
+      pattern: 'dns-failure',
+      culprits: ['resolver'],
+      startS: 50,
+      logs: {
+        'checkout.log': app('checkout', fails(50, 90)),
+        'cart.log': app('cart', fails(51, 90)),
+        'resolver.log': resolver(
+          '49.5 unbound[9:0] info: service stopped (unbound 1.17.1).',
+          '52 unbound[10:0] info: start of service (unbound 1.17.1).',
+        ),
+      },
+    },
+    {
       name: 'a service that cannot resolve names, and no name server among the logs',
       pattern: 'dns-failure',
       culprits: ['checkout'],
@@ -91,6 +105,18 @@ export const dnsFailure: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'lookups that fail for the seconds of a planned restart of the name server',
+      healthy: true,
+      logs: {
+        'checkout.log': app('checkout', fails(50, 56)),
+        'cart.log': app('cart', fails(51, 56)),
+        'resolver.log': resolver(
+          '49.5 unbound[9:0] info: service stopped (unbound 1.17.1).',
+          '52 unbound[10:0] info: start of service (unbound 1.17.1).',
+        ),
+      },
+    },
     {
       name: 'the name of a container that is stopped in order and started again',
       healthy: true,

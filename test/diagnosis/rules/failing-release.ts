@@ -23,6 +23,15 @@ export const failingRelease: RuleCases = {
   patterns: ['version-skew'],
   fires: [
     {
+      name: 'the reason that unknown words give, in place of a release that only fails',
+      pattern: 'tls-auth-failure',
+      culprits: ['shop-2'],
+      startS: 64,
+      logs: shops(
+        `${restart(60)}\n${fails(64, 100)}\n${every(2, 64, 100, 'error "the till sent a bad cookie"')}`,
+      ),
+    },
+    {
       name: 'one of three servers fails requests since it was started anew',
       pattern: 'version-skew',
       culprits: ['shop-2'],

@@ -435,6 +435,13 @@ const SAMPLES: Sample[] = [
     events: 2,
   },
   {
+    name: 'a client that quotes the hint of pg in its line',
+    text: '2024-01-15 10:30:45.123 ERROR save failed: disk full\\nHINT:  Check free disk space.',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'error',
+    message: 'save failed: disk full\\nHINT:  Check free disk space.',
+  },
+  {
     name: 'mysql mariadb',
     text: '2024-01-15  9:30:45 0 [Warning] Aborted connection 7 to db',
     time: '2024-01-15T09:30:45.000Z',
