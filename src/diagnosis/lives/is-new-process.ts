@@ -58,6 +58,7 @@ function weightNeeded(input: Case, resumption: Resumption): number {
   const missed = lossesOf(input, resumption);
   const closed = missed.filter(({ signal, subjects }) => CLOSED.includes(signal) && subjects.includes(node));
   const saidEnd = (withinMs: number): boolean => endsWithGoodbye(input, resumption, withinMs);
+  if (saidEnd(2 * NOTICED_MS) && tookFullLeave(input, resumption)) return WEIGHT_AFTER.refusal;
   if (toMs === fromMs && resumption.words.length < MANY_WORDS) return Number.POSITIVE_INFINITY;
   if (toMs === fromMs) return saidEnd(GOODBYE_MS) ? WEIGHT_AFTER.loss : WEIGHT_AFTER.nothing;
   // One that has just been elected refuses for a moment, and writes on.
@@ -75,6 +76,21 @@ function weightNeeded(input: Case, resumption: Resumption): number {
 function endsWithGoodbye(input: Case, { node, fromMs, toMs }: Resumption, withinMs: number): boolean {
   const last = { observer: node, fromMs: fromMs - withinMs, toMs: Math.min(toMs - 1, fromMs + NOTICED_MS) };
   return ENDS.includes(observationsOf(input, [...ENDS, 'process-started'], last).at(-1)?.signal ?? '');
+}
+
+const GOODBYES = 3;
+
+/** Whether it said goodbye in several known ways and has since been away for a moment: a part that ends has one such way. */
+function tookFullLeave(input: Case, { node, fromMs, toMs }: Resumption): boolean {
+  const goodbyes = observationsOf(input, ['process-stopping'], {
+    observer: node,
+    fromMs: fromMs - GOODBYE_MS,
+    toMs,
+  });
+  return (
+    new Set(goodbyes.map(({ templateId }) => templateId)).size >= GOODBYES &&
+    goodbyes.every(({ timeMs }) => timeMs <= toMs - NOTICED_MS)
+  );
 }
 
 /** What others say of missing it meanwhile, in whatever words; of an address that is nobody's too, where its own is not known. */

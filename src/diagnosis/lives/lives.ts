@@ -97,7 +97,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     const startMs = (start && (quietBy(start)?.toMs ?? start.timeMs)) ?? activity.firstMs;
     const opening = start
       ? undefined
-      : (readyAtOnce(own, startMs, opensLate(input, node)) ?? openingStart(input, node, starts));
+      : (readyAtOnce(own, startMs, opensLate(input, node), next) ?? openingStart(input, node, starts));
     const quiet = next && quietBy(next);
     const endMs = next ? (quiet?.fromMs ?? lastRecordBefore(activity, next, startMs)) : activity.lastMs;
     const ready = observationsOf({ observations: own }, ['process-ready'], {
@@ -183,10 +183,16 @@ const READY_SOON_MS = 30_000;
 const READY_AT_ONCE_MS = 3_000;
 
 /** A log that says early on that its process is ready begins with a start, whatever words it has for it. */
-function readyAtOnce(own: readonly Observation[], firstMs: number, isLate: boolean): Observation | undefined {
+function readyAtOnce(
+  own: readonly Observation[],
+  firstMs: number,
+  isLate: boolean,
+  next: Observation | undefined,
+): Observation | undefined {
   const [ready] = observationsOf({ observations: own }, ['process-ready'], {
     fromMs: firstMs,
     toMs: firstMs + (isLate ? READY_AT_ONCE_MS : READY_SOON_MS),
   });
-  return ready && !ranBefore(own, ready) ? ready : undefined;
+  const isOfNext = ready && next && ready.timeMs >= next.timeMs;
+  return ready && !isOfNext && !ranBefore(own, ready) ? ready : undefined;
 }
