@@ -2155,6 +2155,7 @@
     - 'connection to server at'
   cases:
     says:
+      - 'Read timeout on endpoint URL: "http://store:9000/letters/7.pdf"'
       - 'Timed out dur=1000 height=12 round=5 step=RoundStepPropose'
       - '{"level":"error","err":{"message":"timeout of 800ms exceeded calling notify","code":"ETIMEDOUT"},"msg":"retrying"}'
       - '2026-11-22 16:53:11,101 ERROR: ''Exceeded retry deadline'''

@@ -1294,6 +1294,7 @@
     - 'not becoming {primary|leader|master}'
   cases:
     says:
+      - 'front2 ucarp[23]: [WARNING] Switching to state: MASTER'
       - 'INFO [Controller id=1] 1 successfully elected as the controller. Epoch incremented to 2 and epoch zk version is now 2'
       - '11528:M 22 Nov 2026 16:29:26.123 * MASTER MODE enabled (user request from ''id=4 addr=10.0.0.1:52802'')'
       - '2026-11-22 16:52:28,120 INFO: promoted self to leader by acquiring session lock'
@@ -1406,6 +1407,7 @@
       - 'S_PENDING -> S_NOT_DC'
   cases:
     says:
+      - 'front2 ucarp[23]: [WARNING] Switching to state: BACKUP'
       - '14888:S 22 Nov 2026 16:29:52.579 * REPLICAOF 10.0.0.3:6379 enabled (user request from ''id=3'')'
       - '{"msg":"f8cb90cb11127542 became follower at term 8"}'
       - '16/11/01 00:01:27 INFO ha.ZKFailoverController: ZK Election indicated that NameNode at namenode-1.hdfs/10.0.2.169:9001 should become standby'

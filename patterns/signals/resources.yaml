@@ -242,6 +242,7 @@
       - 'Error: Storage reached its minimum free drive threshold. (*errors.errorString)'
       - '10:00:06 store: /srv/spill is over 95% full, available space: 0 GB'
     silent:
+      - 'saving pool.bin failed with: Storage resources are insufficient for the write operation'
       - '''rootfs'' space usage 80.6% matches resource limit [space usage > 80.0%]'
       - 'low disk watermark [85%] no longer exceeded on [node1]'
       - 'kernel: pci 0000:00:15.3: BAR 13: no space for [io  size 0x1000]'
@@ -1767,6 +1768,7 @@
       - '"err_code":'
   cases:
     says:
+      - 'ensemble 7 member 0 failed: <RemoteError[1]:MemoryError()>'
       - 'org.postgresql.util.PSQLException: ERROR: out of memory'
       - 'panic: pq: nextval: reached maximum value of sequence "objects_id_seq" (2147483647)'
       - 'Data source rejected establishment of connection,  message from server: "Too many connections"'

@@ -206,6 +206,10 @@ describe('a node that names others in its own shortage', () => {
     );
     expect(fullAt({ ...others, 'backup.log': backup })).toEqual(['backup']);
   });
+  it('has it itself where the one that it names is its fellow', () => {
+    const logs = { 'store1.log': app('store1', fails('copy from store2', 50)), 'store2.log': app('store2') };
+    expect(fullAt(logs)).toEqual(['store1']);
+  });
   it('passes it on where it always names the same', () => {
     expect(fullAt({ ...others, 'backup.log': app('backup', fails('copy to orders', 50)) })).toEqual([
       'orders',
