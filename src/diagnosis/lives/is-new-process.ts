@@ -15,7 +15,7 @@ interface Resumption extends Span {
 }
 
 /** The surer it is that a process had ended, the less the words of its start need weigh. */
-const WEIGHT_AFTER = { refusal: 2, goodbye: 6, closing: 5, loss: 7, nothing: 12 };
+const WEIGHT_AFTER = { refusal: 2, fullLeave: 2, goodbye: 6, closing: 5, loss: 7, nothing: 12 };
 /** What it adds that a telling word is the very first. */
 const FIRST_WORD = 3;
 
@@ -58,7 +58,7 @@ function weightNeeded(input: Case, resumption: Resumption): number {
   const missed = lossesOf(input, resumption);
   const closed = missed.filter(({ signal, subjects }) => CLOSED.includes(signal) && subjects.includes(node));
   const saidEnd = (withinMs: number): boolean => endsWithGoodbye(input, resumption, withinMs);
-  if (saidEnd(2 * NOTICED_MS) && tookFullLeave(input, resumption)) return WEIGHT_AFTER.refusal;
+  if (saidEnd(2 * NOTICED_MS) && tookFullLeave(input, resumption)) return WEIGHT_AFTER.fullLeave;
   if (toMs === fromMs && resumption.words.length < MANY_WORDS) return Number.POSITIVE_INFINITY;
   if (toMs === fromMs) return saidEnd(GOODBYE_MS) ? WEIGHT_AFTER.loss : WEIGHT_AFTER.nothing;
   // One that has just been elected refuses for a moment, and writes on.

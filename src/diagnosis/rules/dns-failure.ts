@@ -47,6 +47,7 @@ function isOfRestart(model: ClusterModel, server: Node, group: readonly Hypothes
   const { startMs, endMs } = spanOf(model, group);
   const lives = model.lives.get(server) ?? [];
   return (
+    group.every((one) => one.endMs !== undefined) &&
     endMs - startMs <= REMEMBERED_MS &&
     lives.some(
       ({ ending, endMs: stoppedMs }, i) =>

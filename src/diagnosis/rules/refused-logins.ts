@@ -197,11 +197,15 @@ function isBacklog(
   first: Observation,
   last: Observation,
 ): boolean {
+  const activity = input.activity.get(first.observer);
+  const sinceMs = first.timeMs - HELD_UP_MS;
+  // The time before a log is no silence, and at its end nothing shows that they are over.
+  if (!activity || activity.firstMs >= sinceMs || input.endMs <= last.timeMs + HELD_UP_MS) return false;
   return (
     countOf(episode) >= BACKLOG &&
     last.timeMs - first.timeMs <= MOMENT_MS &&
     episode.every(({ signal, observer }) => signal === 'tls-failure' && observer === first.observer) &&
-    input.activity.get(first.observer)?.count(first.timeMs - HELD_UP_MS, first.timeMs - MOMENT_MS) === 0 &&
+    activity.count(sinceMs, first.timeMs - MOMENT_MS) === 0 &&
     !rejectsCertificate(input, first, last)
   );
 }

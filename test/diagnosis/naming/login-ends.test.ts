@@ -37,16 +37,18 @@ describe('the end at fault where a hub alone tells of a wrong password', () => {
 });
 
 describe('handshakes that all fail in one moment', () => {
-  const patternsOf = (worksToS: number): string[] =>
+  const patternsOf = (worksToS: number, endS = 120): string[] =>
     diagnoseLogs({
       'gate.log': service('gate')(
         every(1, 0, worksToS, 'info "request done" "n":#'),
         every(0.01, 80, 80.2, 'error "TLS handshake error from 10.0.0.7:4#: bad record MAC"'),
-        every(1, 81, 120, 'info "request done" "n":#'),
+        every(1, 81, endS, 'info "request done" "n":#'),
       ),
     }).map(({ pattern }) => pattern);
 
   it('were left by their callers where the server ends a silence with them', () =>
     expect(patternsOf(50)).not.toContain('tls-auth-failure'));
+  it('count where the log begins with them', () => expect(patternsOf(0)).toContain('tls-auth-failure'));
+  it('count where the log ends with them', () => expect(patternsOf(50, 81)).toContain('tls-auth-failure'));
   it('count where it was at work', () => expect(patternsOf(80)).toContain('tls-auth-failure'));
 });

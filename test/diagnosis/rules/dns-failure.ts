@@ -20,6 +20,19 @@ export const dnsFailure: RuleCases = {
   patterns: ['dns-failure'],
   fires: [
     {
+      name: 'lookups that still fail where the logs end, just after a planned restart of the name server',
+      pattern: 'dns-failure',
+      startS: 112,
+      logs: {
+        'checkout.log': app('checkout', fails(112, 120)),
+        'cart.log': app('cart', fails(113, 120)),
+        'resolver.log': resolver(
+          '111.5 unbound[9:0] info: service stopped (unbound 1.17.1).',
+          '114 unbound[10:0] info: start of service (unbound 1.17.1).',
+        ),
+      },
+    },
+    {
       name: 'lookups that go on failing after a planned restart of the name server',
       pattern: 'dns-failure',
       culprits: ['resolver'],
@@ -105,6 +118,17 @@ export const dnsFailure: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'a planned restart of the name server at the end of the logs, with no lookup that fails',
+      healthy: true,
+      logs: {
+        'checkout.log': app('checkout'),
+        'resolver.log': resolver(
+          '111.5 unbound[9:0] info: service stopped (unbound 1.17.1).',
+          '114 unbound[10:0] info: start of service (unbound 1.17.1).',
+        ),
+      },
+    },
     {
       name: 'lookups that fail for the seconds of a planned restart of the name server',
       healthy: true,
