@@ -405,6 +405,7 @@
       - 'failed {outgoing|outbound} connection to <peer>'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down:'
       - 'marking {host|server|node|backend|destination} {down|dead|offline}'
+      - 'connection with ... disestablished'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -426,7 +427,7 @@
       - 'cannot open channel to <peer> at election address'
       - 'connection broken for id <peer>, my id = <n>'
       - 'disconnected from leader'
-      - 'GOODBYE <peer>'
+      - '* GOODBYE <peer>'
       - 'Unexpected exception causing shutdown while sock still open'
       - 'Unexpected exception in LearnerHandler'
       - 'Unexpected exception, tries=<n>, remaining init limit=<n>, connecting to <peer>'
@@ -789,6 +790,7 @@
       - 'I REPL [replexec-5] Member db2:27017 is now in state RS_DOWN'
       - 'I storage/node_liveness.go:729 [n4,s4] incremented n6 liveness epoch to 252'
       - 'WARN  2026-11-22 10:00:06,000 [shard 0:main] r/heartbeat - heartbeat_manager.cc:280 - Closing unresponsive connection to {2}'
+      - 'fastd[20]: connection with <ridge> disestablished.'
     silent:
       - 'FATAL:  connection to client lost'
       - 'named[41]: network unreachable resolving ''example.com/A/IN'': 2001:500:2::c#53'
@@ -821,6 +823,8 @@
       - 'core_worker_client_pool.cc:55: Disconnecting core worker client because the worker is dead worker_id=01000000ff'
       - 'tuples: 0 removed, 86 remain, 0 are dead but not yet removable'
       - 'memberlist: TCP-first lookup failed for ''lb-01:7946'', falling back to UDP: dial tcp 10.0.0.53:53: connect: network is unreachable'
+      - 'fastd[20]: connection with <ridge> established.'
+      - 'goodbye to uWSGI.'
 
 - signal: peer-reachable
   summary: Another member is reachable again or has become so.
@@ -941,6 +945,7 @@
       - '{marking|marked} ... alive'
       - 'detected revived'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} up:'
+      - 'host is up'
     etcd:
       - 'peer became active'
       - 'peer became active","peer-id":"<peer>"'
@@ -1023,11 +1028,13 @@
       - '10:00:15 coord: re-established connection with depot-2:7080'
       - '10:00:15 gate: link down -> up on port 3'
       - '10:00:15 coord: worker w-3 has reconnected'
+      - '{"level":"info","msg":"host is up","host":"maps1:443"}'
     silent:
       - '+sdown slave 10.0.0.1:6379 10.0.0.1 6379 @ mymaster 10.0.0.3 6379'
       - 'peer became inactive (message send to peer failed)'
       - '10:00:15 coord: worker w-3 disconnected'
       - '10:00:15 gate: link up -> down on port 3'
+      - '{"level":"info","msg":"host is updated","host":"maps1:443"}'
 
 - signal: connection-refused
   summary: The host answered, but nothing listens on the port.

@@ -589,6 +589,8 @@
       - 'signal_shutdown [external shutdown request'
     jupyterhub:
       - '[ConfigProxy] warn: Terminated'
+    fastd:
+      - 'terminating fastd'
   unless:
     - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
@@ -640,6 +642,7 @@
       - '10:00:04 agent: the scheduler has shut down'
       - '==> Vault shutdown triggered'
       - '{"component": "o.e.n.Node", "node.name": "es1", "message": "stopping ...", "cluster.uuid": "hG2"}'
+      - 'fastd[20]: terminating fastd'
     silent:
       - 'INFO ContainerManagerImpl: Stopping container with container Id: container_17_0001_01_000002'
       - 'INFO [Broker id=2] Stopped fetchers as part of become-follower for 3 partitions (state.change.logger)'
@@ -652,6 +655,7 @@
       - '2026-11-20 10:00:00.528 <TRACE> peer_b: Shutting down'
       - 'INFO Attempting recovery for all logs since no clean shutdown file was found'
       - '2026-11-22 10:00:00,001 - INFO  [QuorumPeer[myid=1]:Follower@286] - shutdown Follower'
+      - 'fastd[20]: terminating handshake with ridge'
 
 - signal: stops-unannounced
   summary: The banner of software that may write nothing when it is stopped on purpose.
@@ -1047,6 +1051,7 @@
       - 'unrecognized option ''--'
       - '{.conf|.cfg|.ini|.toml}:<n>: syntax error'
       - 'line <n>: unknown {keyword|directive|option}'
+      - 'config error:'
     java:
       - 'Unrecognized VM option'
       - 'Could not create the Java Virtual Machine'
@@ -1171,6 +1176,7 @@
       - '2026-11-22 10:00:05 0 [ERROR] mariadbd: unknown variable ''max_conections=10'''
       - 'systemd[1]: Failed to start Distributed key-value store.'
       - 'ERROR com.zaxxer.hikari.pool.HikariPool - HikariPool-1 - Exception during pool initialization.'
+      - 'Error: config error: unterminated string at secret.conf:1:8'
     silent:
       - '[8] LOG:  configuration file "/etc/postgresql/postgresql.conf" contains errors; unaffected changes were applied'
       - 'server startup complete'
@@ -1178,6 +1184,7 @@
       - '0 servers failed to begin: []'
       - 'level=info msg="skip loading plugin" error="exec: \"modprobe\": executable file not found in $PATH: skip plugin"'
       - 'The user is disabled. Make sure this is not a configuration error.'
+      - 'config errors: 0'
 
 - signal: crash-loop-noted
   summary: A supervisor says that a process is restarted again and again.
@@ -1582,6 +1589,8 @@
       - '{topic|message} types do not match'
     java:
       - 'local class incompatible'
+    arq:
+      - 'job <any> function <any> not found'
   unless:
     - 'tls'
     - 'ssl'
@@ -1593,6 +1602,8 @@
       - 'C | membership: cluster cannot be downgraded (current version: 3.0.17 is lower than determined cluster version: 3.2).'
       - '# Can''t handle RDB format version 12'
       - 'remote error reported: topic types do not match: [std_msgs/Float32MultiArray] vs. [std_msgs/Float64MultiArray]'
+      - 'job 2aad4108c500446b8c9205fb593fd76a, function ''print_card'' not found'
     silent:
       - 'tls: client offered only unsupported versions: [301]'
       - 'server version 3.5.9, cluster version 3.5'
+      - 'function ''print_card'' not found in the cache'

@@ -199,13 +199,16 @@
       - '{failed to|could not|cannot|unable to} load {certificate|server certificate|private key}'
       - 'private key does not match public key'
       - 'key values mismatch'
+      - 'failed to find any PEM data in'
   cases:
     says:
       - 'level=error msg="Failed to load certificate from config" error="input did not contain a valid PEM encoded block"'
       - 'tls: private key does not match public key'
+      - 'loading certificates: tls: failed to find any PEM data in key input'
     silent:
       - 'loaded certificate from config'
       - 'remote error: tls: bad certificate'
+      - 'found PEM data in key input'
 
 - signal: no-access-rule
   summary: A login was refused for where it came from, before any password was looked at.
@@ -364,15 +367,18 @@
       - 'unexpected keyword ... config'
       - '{.conf|.cfg|.ini|.toml}:<n>: syntax error'
       - 'line <n>: unknown {keyword|directive|option}'
+      - 'config error:'
   cases:
     says:
       - 'mariadbd: unknown variable ''innodb-bufer-pool-size=64M'''
       - 'FATAL: configuration file "/srv/pg/postgresql.conf" contains errors'
       - '*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***'
+      - 'Error: config error: unterminated string at secret.conf:1:8'
     silent:
       - 'Reading configuration from: /etc/zookeeper/zoo.cfg'
       - 'configuration file loaded'
       - 'unknown peer 8e9e05c52164694d'
+      - 'config errors: 0'
 
 - signal: library-missing
   summary: A process lacks a module or a library that it needs.

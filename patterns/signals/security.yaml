@@ -416,6 +416,7 @@
       - 'failed to load certificate'
       - 'handshake failed: tls'
       - 'handshake error ... {client hello|server hello|shared secret|signature}'
+      - 'handshake ... failed ... no common {methods|cipher|ciphers|algorithm|algorithms}'
     erlang:
       - 'TLS server: In state'
       - 'TLS client: In state'
@@ -459,6 +460,7 @@
       - '{"err":{"message":"certificate has expired","code":"CERT_HAS_EXPIRED"},"msg":"request failed"}'
       - 'javax.net.ssl.SSLHandshakeException: PKIX path building failed'
       - '10:00:06 gate: cert has expired'
+      - 'Handshake with 10.0.0.3:10000 failed: received error: no common methods are configured'
     silent:
       - 'LOG:  could not accept SSL connection: EOF detected'
       - 'check_login failed: SSLError: HTTPSConnectionPool(host=''db1'', port=8200): (Caused by SSLError(SSLZeroReturnError(6, ''TLS/SSL connection has been closed (EOF)'')))'
@@ -474,6 +476,7 @@
       - 'grpc: createTransport failed to connect to {Addr: "10.0.0.7:2379"}. Err: connection error: desc = "transport: authentication handshake failed: context canceled"'
       - 'LOG process up: PgBouncer 1.18.0, adns: c-ares 1.18.1, tls: OpenSSL 3.0.22'
       - 'remote error: tls: internal error'
+      - 'Handshake with 10.0.0.3:10000 done, 2 common methods'
 
 - signal: permission-denied
   summary: An operation was refused for lack of rights.

@@ -125,6 +125,7 @@
       - 'sent to dead letter'
       - 'sending to dead letter'
       - 'sending to DLQ'
+      - 'max <n> retries exceeded'
     flink:
       - 'Exceeded checkpoint tolerable failure threshold'
       - 'Recovery is suppressed by'
@@ -140,10 +141,12 @@
       - '{"level":"error","msg":"event dropped after 4 attempts"}'
       - 'ERROR: ''Exceeded retry deadline'''
       - 'org.apache.flink.util.FlinkRuntimeException: Exceeded checkpoint tolerable failure threshold.'
+      - 'JobExecutionFailed(''max 8 retries exceeded'')'
     silent:
       - 'HTTPConnectionPool(host=''10.0.0.4'', port=2379): Max retries exceeded with url: /v3/cluster/member'
       - 'retry attempt 1 of 5'
       - 'max retries = 3'
+      - 'max 8 retries configured'
 
 - signal: unreadable-data
   summary: A message, record or field has a form that whoever takes it cannot read.

@@ -8,6 +8,7 @@ import { stoppedWhenAlone } from './absences/stopped-when-alone.ts';
 import { wokeTogether } from './absences/woke-together.ts';
 import { type Case, observationsOf } from './case.ts';
 import { neverReached } from './forming/never-reached.ts';
+import { untilLost } from './forming/until-lost.ts';
 import type { ClusterModel } from './hypothesis.ts';
 import { handoversOf } from './leaders/handovers.ts';
 import { leadershipOf } from './leaders/leadership.ts';
@@ -100,7 +101,8 @@ export function buildModel(given: Case): ClusterModel {
   const excused = new Map<Node, { fromMs: number; toMs: number }[]>();
   for (const [node, own] of lives) {
     const known = own.length > 0 ? benignAbsences(input, own, input.endMs) : benignWithoutTimes(input, node);
-    excused.set(node, [...known, ...silentAfterGoodbye(input, own[0])]);
+    const settling = known.map((excuse) => untilLost(input, lives, node, excuse));
+    excused.set(node, [...settling, ...silentAfterGoodbye(input, own[0])]);
   }
   const isExcused = (node: Node, timeMs: number): boolean =>
     (excused.get(node) ?? []).some((span) => timeMs >= span.fromMs && timeMs <= span.toMs);

@@ -11,7 +11,15 @@ const VIEW = /view_id\(\w{1,12},[\w-]{1,40},\d{1,12}\)/g;
 /** `lookup db1 on 10.96.0.10:53`: the name server that was asked is not who is sought. */
 const RESOLVER = / on [\d.]{7,15}:53(?=:)(?:: \w{4,5} (?:udp|tcp) \S{1,60})?/g;
 
+/** `"request":{"remote_ip":"10.0.0.9","remote_port":"5751","client_ip":"10.0.0.9"`: who asked Caddy for what failed. */
+const CALLER = /"request":\{(?:"(?:remote_ip|remote_port|client_ip)":"[\w.:]{1,45}",){1,3}/;
+
 /** A record without the names that stand in it only in passing: it does not speak of their bearers. */
 export function withoutBystanders(text: string): string {
-  return text.replace(REQUEST, '').replace(REPORTER, '').replace(VIEW, '').replace(RESOLVER, '');
+  return text
+    .replace(REQUEST, '')
+    .replace(REPORTER, '')
+    .replace(VIEW, '')
+    .replace(RESOLVER, '')
+    .replace(CALLER, '');
 }

@@ -110,7 +110,7 @@ export class SignalMatcher {
       const line = rest[k] ?? '';
       if (!line.startsWith('\t')) isQuoted = quotedFrom(line) >= 0;
       else if (isQuoted) continue;
-      if (!SETTING_NAME.test(line)) this.#matchLine(line, k + 1, rules);
+      if (!SETTING_NAME.test(line) && !isSourceLine(line, rest[k - 1])) this.#matchLine(line, k + 1, rules);
     }
   }
 
@@ -210,4 +210,9 @@ function isAttribute(part: { kind: string; capture?: CaptureName }): boolean {
 
 function byPosition(a: SignalMatch, b: SignalMatch): number {
   return a.lineOffset - b.lineOffset || a.start - b.start || b.end - a.end;
+}
+
+/** Python shows the code of each frame of a trace: `raise TimeoutError(f"no answer from {host}")` is not yet the error. */
+function isSourceLine(line: string, before = ''): boolean {
+  return before.startsWith('  File "') && line.startsWith('    ');
 }

@@ -19,6 +19,16 @@ const matcher = matcherOf(
 const names = (matches: SignalMatch[]) => matches.map(({ signal }) => signal);
 
 describe('match', () => {
+  it('finds the error of a trace of Python, not the code that raises it', () => {
+    const code = [
+      '  File "/srv/db.py", line 7, in open',
+      '    raise OSError(f"connection refused by {host}")',
+    ];
+    const offsets = (...rest: string[]): number[] =>
+      matcher.match({ raw: 'failed', message: 'failed', rest }).map(({ lineOffset }) => lineOffset);
+    expect(offsets(...code, 'OSError: connection refused by db2')).toEqual([3]);
+    expect(offsets(...code, 'NameError: host')).toEqual([]);
+  });
   it.each([
     [' on_econnrefused_sleep   => 0.5', []],
     [' socket.econnrefused.retries = 3', []],

@@ -25,6 +25,22 @@ export function lastCall(input: Case, { node, life }: Absence): Observation | un
   );
 }
 
+/** The same, or the error with which another node answered, or hung up on, a process that then cried and ended. */
+export function fatalCall(input: Case, death: Absence): Observation | undefined {
+  const cry = death.life?.ending === 'panic' ? death.life.endBy : undefined;
+  const answers = cry
+    ? observationsOf(input, ['connection-reset', 'server-answer'], {
+        observer: death.node,
+        fromMs: cry.timeMs,
+        toMs: cry.timeMs,
+      })
+    : [];
+  return (
+    lastCall(input, death) ??
+    answers.find(({ subjects: [server, ...more] }) => server?.kind && !death.node.kind && more.length === 0)
+  );
+}
+
 /** Programs in C write the error of the system in a record of its own, and whom they called in the next. */
 function withCallee(
   calls: readonly Observation[],

@@ -46,6 +46,7 @@ export function muteSpans(input: Case, node: Node): Span[] {
     const last = episode.at(-1);
     if (!first || !last || !episode.some((seen) => missed.includes(seen))) return [];
     if (new Set(episode.map(({ observer }) => observer)).size < WITNESSES) return [];
+    if (wasBackBetween(told, episode)) return [];
     // Members give one up for good, however long it stands still.
     const silentUntilMs = input.activity.get(node)?.firstAfter(first.timeMs + MISSED_FOR_MS);
     const back =
@@ -69,6 +70,16 @@ export function muteSpans(input: Case, node: Node): Span[] {
       ({ signal, timeMs }) => ANSWERED_OR_CUT.has(signal) && timeMs >= span.fromMs && timeMs <= span.toMs,
     );
     return otherwise ? [] : [span];
+  });
+}
+
+const AGAIN_MS = 3_000;
+
+/** Whether one who missed a node says that it answers, and misses it again later: that was more than one absence. */
+function wasBackBetween(told: readonly Observation[], episode: readonly Observation[]): boolean {
+  return told.some(({ signal, observer, timeMs }) => {
+    const own = signal === 'peer-reachable' ? episode.filter((seen) => seen.observer === observer) : [];
+    return own.some((seen) => seen.timeMs < timeMs) && own.some((seen) => seen.timeMs > timeMs + AGAIN_MS);
   });
 }
 

@@ -59,7 +59,8 @@ export function partitionStrength(
     strength -= 0.25;
   if (edges.length < 3 && named.length === 0 && !removed && !ownNoRoute)
     strength -= isFelt || edges.some(({ seen }) => isProblem(seen.level)) ? 0.1 : 0.2;
-  if (edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;
+  // Who tells each return of a node watches it: those requests are its probes.
+  if (!flapping && edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;
   return Math.max(0.05, Math.min(0.96, strength));
 }
 

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { routesLost } from '../absences/silent-nodes.ts';
 import { type Case, isKeptOnlyAfter, isTailedAfter, observationsOf, placeOf, placesOf } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { MET } from '../signal-groups.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 import { SURELY_AWAY } from './proofs-of-loss.ts';
@@ -45,8 +46,9 @@ export function tellLoss(input: Case, loss: Loss): Told {
   if (!isMissed && !isPair && areOfRequests(input, edges))
     return tellTimedOut(who, listNames(distinct(edges.map(({ subject }) => subject))), startMs);
   const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
-  if (!isMissed || heard.some((node) => wroteOn(input, node, startMs, awayToMs)))
-    return { title, summary: `${what}; the processes went on running.` };
+  const ran = (node: Node): boolean =>
+    wroteOn(input, node, startMs, Math.min(awayToMs, inTouchMs(input, node, span) - AT_ONCE_MS));
+  if (!isMissed || heard.some(ran)) return { title, summary: `${what}; the processes went on running.` };
   const hasLog = heard.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
     ? `${who} wrote nothing for most of that time`
@@ -62,6 +64,14 @@ export function tellLoss(input: Case, loss: Loss): Told {
 }
 
 const AROUND_MS = 2_000;
+/** What one that wakes finds broken it tells in the moment in which it meets the others again. */
+const AT_ONCE_MS = 500;
+
+/** When a lost node first says that it has reached another: the others may tell of its return much later. */
+function inTouchMs(input: Case, observer: Node, span: { fromMs: number; toMs: number }): number {
+  const since = { ...span, observer, fromMs: span.fromMs + AT_ONCE_MS };
+  return observationsOf(input, MET, since).find(({ subjects }) => subjects.length > 0)?.timeMs ?? Infinity;
+}
 
 /** Whether a node wrote in a time. Nobody writes in a mere moment: just before and just after one will do. */
 function wroteOn({ activity }: Case, node: Node, fromMs: number, toMs: number): boolean {

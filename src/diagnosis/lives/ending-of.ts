@@ -29,8 +29,9 @@ export function endingOf(
       (!wasReady(own, startMs, timeMs) || (restarted && !untimed && timeMs >= endMs)) &&
       !getsReady(own, timeMs, endMs),
   );
-  // One of its processes may die and the node live on.
-  const isFatal = panic !== undefined && (restarted || endMs - panic.timeMs < 2_000);
+  // One of its processes or threads may die and the node live on.
+  const isFatal =
+    panic !== undefined && (restarted || (endMs - panic.timeMs < 2_000 && !isReadyAfter(own, panic)));
   if (isFatal && (!stop || !isAfter(panic, stop))) return { ending: 'panic', endBy: panic };
   const stillborn = failed ?? fatalFirstWord(own, startMs, endMs);
   if (stillborn && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: stillborn };
@@ -42,6 +43,12 @@ export function endingOf(
   if (next !== undefined && isFarewell(own, next, endMs) && !servedOn(complaints, endMs, next))
     return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
+}
+
+function isReadyAfter(own: readonly Observation[], cry: Observation): boolean {
+  return observationsOf({ observations: own }, ['process-ready'], { fromMs: cry.timeMs }).some(
+    (ready) => ready.file === cry.file && isAfter(ready, cry),
+  );
 }
 
 /** The fatal error with which a new process breaks a silence, where it is about its last word too: it ends before its banner. */

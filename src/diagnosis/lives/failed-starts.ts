@@ -59,7 +59,18 @@ function withManyEnds(own: readonly Observation[], activity: NodeActivity, life:
   if (ends === undefined || first === undefined || ends.length < LEAST_ENDS) return [life];
   const endMs = activity.lastBefore(first.timeMs - APART_MS) ?? first.timeMs;
   const death = { ending: 'unclean', endMs, endBy: undefined, lastLine: undefined } as const;
-  return [{ ...life, ...death }, ...ends.map((end) => stillborn({ ...life, endMs: end.timeMs }, end))];
+  const failed = ends.map((end) => stillborn({ ...life, endMs: end.timeMs }, end));
+  return [{ ...life, ...death }, ...failed, ...survivorOf(activity, life, ends)];
+}
+
+/** The process after the last of those that failed, where it writes on for longer than any of them did. */
+function survivorOf(activity: NodeActivity, life: Life, ends: readonly Observation[]): Life[] {
+  const startMs = activity.firstAfter((ends.at(-1)?.timeMs ?? life.endMs) + APART_MS);
+  if (life.ending !== 'running' || startMs === undefined) return [];
+  const most = Math.max(MOST_WORDS, ...(recordsBetween(activity, ends) ?? []));
+  return activity.count(startMs, life.endMs) > most
+    ? [{ ...life, startMs, startBy: undefined, readyMs: undefined, endBy: undefined }]
+    : [];
 }
 
 /** The same end, said by one process after the other and with little else between. */

@@ -65,7 +65,7 @@ export function isSinceLost(
 }
 
 const FEW_COMPLAINTS = 2;
-const LONG_QUIET_MS = 10_000;
+export const LONG_QUIET_MS = 10_000;
 /** Where others miss a node, a shorter silence says as much. */
 const MISSED_MS = 5_000;
 export const SURE_FIRST = 3;

@@ -15,6 +15,7 @@ import {
   isAfterDeath,
   isOpening,
   isSinceLost,
+  LONG_QUIET_MS,
   SURE_FIRST,
 } from './first-lines-again.ts';
 import { HAS_RUN } from './has-run.ts';
@@ -245,11 +246,16 @@ function isNeighbour(own: readonly Observation[], first: Observation): boolean {
   return placesOf(observationsOf({ observations: own }, HAS_RUN, then)).has(placeOf(first));
 }
 
-/** Whether the record before is the last word of a process: what its runtime reports of an error that nobody handled. */
-function isAfterReport(own: readonly Observation[], { previous }: Observation): boolean {
+/**
+ * Whether the record before is the last word of a process: what its runtime reports of an error that nobody handled. Behind
+ * a record of the program's own it may have been logged and survived: only a silence after it shows an end.
+ */
+function isAfterReport(own: readonly Observation[], { previous, timeMs }: Observation): boolean {
   return observationsOf({ observations: own }, [CRASH_REPORT]).some(
-    ({ file, line, level, untimed }) =>
-      untimed && level === 'fatal' && file === previous?.file && line === previous.line,
+    (report) =>
+      report.file === previous?.file &&
+      report.line === previous.line &&
+      (report.untimed ? report.level === 'fatal' : timeMs - report.timeMs >= LONG_QUIET_MS),
   );
 }
 

@@ -8,8 +8,8 @@ const WITNESSES = 2;
 const MOSTLY = 0.5;
 
 /**
- * An address that no log claims, which several who miss it name beside one and the same node, is a second address of that
- * node: of an overlay, a pod, a service. It is no member that was lost with it.
+ * An address that no log claims, which those who miss it name beside one and the same node (a lone witness: always), is a
+ * second address of that node: of an overlay, a pod, a service. It is no member that was lost with it.
  */
 export function nameSecondAddresses(input: Case): Case {
   const unheard = distinct(observationsOf(input, UNREACHABLE).flatMap(({ subjects }) => subjects)).filter(
@@ -37,7 +37,8 @@ function ownerIn(records: readonly Observation[]): Node | undefined {
   if (owner === undefined || others.length > 0) return undefined;
   const beside = records.filter(({ subjects }) => subjects.includes(owner));
   const witnesses = new Set(beside.map(({ observer }) => observer));
-  return witnesses.size >= WITNESSES && beside.length >= records.length * MOSTLY ? owner : undefined;
+  const share = witnesses.size >= WITNESSES ? MOSTLY : 1;
+  return beside.length >= records.length * share ? owner : undefined;
 }
 
 const SAME_TROUBLE_MS = 15_000;

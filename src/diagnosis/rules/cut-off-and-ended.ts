@@ -48,7 +48,9 @@ function lastComplaints({ input }: ClusterModel, { node, ending, startMs, endMs 
   if (!first || !last || endMs - last.timeMs > GIVES_UP_MS) return [];
   if (observationsOf(input, CLOSED, span).length > 0) return [];
   const isLasting = placesOf(said).size >= MISSED.times && last.timeMs - first.timeMs >= MISSED.forMs;
-  return isLasting || said.some(({ signal }) => signal === 'no-route') ? said : [];
+  const isOfNetwork = ({ signal }: Observation): boolean =>
+    signal === 'no-route' || (signal === 'connect-unanswered' && ending === 'panic');
+  return isLasting || said.some(isOfNetwork) ? said : [];
 }
 
 /** Its fellows, where these worked on and none of them missed anybody. Quiet ones count where its server is seen to run on. */

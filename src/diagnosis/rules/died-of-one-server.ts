@@ -11,13 +11,15 @@ import { networkPartition } from './network-partition.ts';
 const CALLERS = 2;
 /** What dies at once is started anew ever later. */
 const CALM_MS = 310_000;
+/** A call is given up so long after its server fell silent. */
+const AROUND_MS = 2_000;
 const STRENGTH = 0.8;
 /** Where those who live on tell so surely of the server, their word stands. */
 const TOLD = 0.6;
 
 /**
- * Several processes die of calls to one server that has no log here: it is that server which is gone, however much louder
- * their crashes are.
+ * Several processes die of calls to one server that has no log here, or no word of it in its log: it is that server which
+ * is gone, however much louder their crashes are.
  */
 export function diedOfOneServer(model: ClusterModel): Hypothesis[] {
   const calls = model.crashes
@@ -29,17 +31,23 @@ export function diedOfOneServer(model: ClusterModel): Hypothesis[] {
     );
   return [...groupBy(calls, ({ subjects }) => subjects[0])]
     .flatMap(([server, own]) =>
-      server?.speakers.length === 0
+      server && ![...model.crashes, ...model.pauses].some(({ node }) => node === server)
         ? episodesOf(own, CALM_MS).flatMap((episode) => gone(model, server, episode))
         : [],
     )
     .filter((found) => !isTold(found));
 }
 
-function gone({ crashes, lives }: ClusterModel, server: Node, calls: readonly Observation[]): Hypothesis[] {
+function gone(
+  { input, crashes, lives }: ClusterModel,
+  server: Node,
+  calls: readonly Observation[],
+): Hypothesis[] {
   const callers = distinct(calls.map(({ observer }) => observer));
   const [first, last] = [calls[0], calls.at(-1)];
   if (!first || !last || callers.length < CALLERS) return [];
+  const hasLog = server.speakers.length > 0;
+  if (hasLog && input.activity.get(server)?.count(first.timeMs - AROUND_MS, last.timeMs) !== 0) return [];
   const isRefused = calls.some(({ signal }) => signal === 'connection-refused');
   const endMs = crashes.findLast(
     ({ node, fromMs }) => node === last.observer && fromMs <= last.timeMs + 1_000,
@@ -53,7 +61,7 @@ function gone({ crashes, lives }: ClusterModel, server: Node, calls: readonly Ob
       startMs: first.timeMs,
       endMs: runsAgain ? endMs : undefined,
       title: `${server.name} ${isRefused ? 'was down' : 'did not answer'}, and its callers died of that`,
-      summary: `From ${clock(first.timeMs)} on ${listNames(callers)} ended, each as a call to ${server.name} ${isRefused ? 'was refused' : 'got no answer'}. Its own log is not among the files.`,
+      summary: `From ${clock(first.timeMs)} on ${listNames(callers)} ended, each as a call to ${server.name} ${isRefused ? 'was refused' : 'got no answer'}. Its own log ${hasLog ? 'has no word of that time' : 'is not among the files'}.`,
       undecided: !isRefused,
       proofs: firstOfEach(calls).map((seen) => proofOf(seen, 5)),
       support: calls.length,

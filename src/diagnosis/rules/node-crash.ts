@@ -1,6 +1,6 @@
 import { isOfDeployment } from '../../nodes/family-of.ts';
 import type { Absence } from '../absences/absences.ts';
-import { lastCall } from '../absences/last-call.ts';
+import { fatalCall } from '../absences/last-call.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
 import { type TimeOfDeath, timeOfDeath } from '../absences/time-of-death.ts';
 import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
@@ -50,7 +50,7 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
 
 /** A death, or a loop of them, with the call that failed at (most of) its ends. */
 function withLastCall({ input }: ClusterModel, death: Hypothesis, ends: readonly Absence[]): Hypothesis {
-  const calls = ends.flatMap((end) => lastCall(input, end) ?? []);
+  const calls = ends.flatMap((end) => fatalCall(input, end) ?? []);
   const [call] = calls;
   const wanted = call?.subjects[0];
   if (!call || !wanted || calls.length * 2 < ends.length) return death;
@@ -282,11 +282,14 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
   };
 }
 
-/** Whether the logs end with a start that has not outlived those before it: nothing shows that the loop is over. */
+/** Whether the logs end with a start that has neither outlived nor outdone those before it: nothing shows that the loop is over. */
 function isLastTry(model: ClusterModel, series: readonly Absence[]): boolean {
   const [before, last] = series.slice(-2);
   const life = last && nextLife(model, last);
   if (!before || !last || life?.ending !== 'running' || life.readyMs !== undefined) return false;
   const stepMs = last.fromMs - before.fromMs;
-  return model.input.endMs - life.startMs <= stepMs && life.endMs - life.startMs <= stepMs;
+  const wrote = (fromMs: number, toMs: number): number =>
+    model.input.activity.get(life.node)?.count(fromMs, toMs) ?? 0;
+  const gotFurther = wrote(life.startMs, life.endMs) > 2 * wrote(before.fromMs, last.fromMs);
+  return model.input.endMs - life.startMs <= stepMs && !gotFurther;
 }

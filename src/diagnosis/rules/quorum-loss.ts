@@ -139,16 +139,17 @@ function unlessRestarted(
   return { ...lost, summary, undecided: true, mayBeBenign: true };
 }
 
-/** Workers that stand still together are no quorum: nothing says that they are servers, or have a leader. */
+/** Workers that stand still together, or die and are missed by nobody, are no quorum: nothing says that they are servers, or have a leader. */
 function decidesAnything(
-  { input }: ClusterModel,
+  model: ClusterModel,
   group: readonly Hypothesis[],
   members: readonly Node[],
 ): boolean {
+  const areKnown = members.some((node) => isSpokenOf(model, node));
   return (
-    group.some(({ pattern }) => pattern !== 'process-pause') ||
+    (areKnown && group.some(({ pattern }) => pattern !== 'process-pause')) ||
     members.some(({ kind }) => kind !== undefined) ||
-    observationsOf(input, [...VOTING, ...UNREST]).some(({ observer }) => members.includes(observer))
+    observationsOf(model.input, [...VOTING, ...UNREST]).some(({ observer }) => members.includes(observer))
   );
 }
 

@@ -1,6 +1,6 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsOf, recordOf } from '../case.ts';
+import { type Observation, observationsOf, placesOf, recordOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
@@ -62,13 +62,18 @@ function unreached({ input, outages, crashes, pauses, isExcused }: ClusterModel)
     ...outages,
   ];
   return input.nodes.flatMap((observer) => {
-    const tries = observationsOf(input, ['connect-unanswered'], { observer }).filter(
+    const failed = observationsOf(input, ['connect-unanswered', 'request-timeout'], { observer }).filter(
       ({ subjects, untimed, timeMs }) => subjects.length === 0 && !untimed && !isExcused(observer, timeMs),
     );
-    return episodesOf(tries, CALM_MS).flatMap((episode) => {
-      const span = { startMs: episode[0]?.timeMs ?? 0, endMs: endOfTrouble(input, episode) };
+    return episodesOf(failed, CALM_MS).flatMap((all) => {
+      const episode = all.filter(({ signal }) => signal === 'connect-unanswered');
       const count = countOf(episode);
-      if (count < AT_LEAST || known.some((other) => overlap(other, span, 0))) return [];
+      // A pool that makes no connection lets its users wait, and they tell of that alone.
+      const told =
+        count >= AT_LEAST ? episode : all.filter(({ timeMs }) => timeMs >= (episode[0]?.timeMs ?? 0));
+      const span = { startMs: episode[0]?.timeMs ?? 0, endMs: endOfTrouble(input, told) };
+      const isMuch = count >= AT_LEAST || (count >= SEVERAL && placesOf(told).size >= AT_LEAST);
+      if (!isMuch || known.some((other) => overlap(other, span, 0))) return [];
       return {
         ...span,
         pattern: 'network-partition',
@@ -162,14 +167,16 @@ function ofSharedServer(
 }
 
 /**
- * Whether one of several alike wrote nothing while it was waited for, and is not known to be gone. What its callers get done
- * meanwhile may be the work of its fellows; of the only server it would show that it is merely slow.
+ * Whether one of several alike wrote nothing while it was waited for, and is known neither to be gone nor to have answered. What
+ * its callers get done meanwhile may be the work of its fellows; of the only server it would show that it is merely slow.
  */
 function isStill({ input, crashes }: ClusterModel, node: Node, fromMs: number, toMs: number): boolean {
   return (
     input.activity.get(node)?.count(fromMs, toMs) === 0 &&
     input.nodes.some((other) => other !== node && other.family === node.family) &&
     !crashes.some((crash) => crash.node === node) &&
-    !observationsOf(input, UNCONNECTED, { fromMs, toMs }).some(({ subjects }) => subjects.includes(node))
+    !observationsOf(input, [...UNCONNECTED, 'peer-reachable'], { fromMs, toMs }).some(({ subjects }) =>
+      subjects.includes(node),
+    )
   );
 }

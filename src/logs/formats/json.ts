@@ -178,11 +178,14 @@ function levelOfFoundationDb(severity: number): Level {
   return severity >= 10 ? 'info' : 'debug';
 }
 
-/** Whether `host` is that of a request, as web servers and routers log it beside method and path. */
+/** Whether `host` is that of a request, as web servers and routers log it: with its port, or beside method and path. */
 function isTargetHost(found: Found | undefined, object: JsonObject): boolean {
-  if (found?.key !== 'host' || typeof object.method !== 'string') return false;
-  return 'path' in object || 'uri' in object || 'url' in object;
+  if (found?.key !== 'host') return false;
+  if (typeof found.value === 'string' && WITH_PORT.test(found.value)) return true;
+  return typeof object.method === 'string' && ('path' in object || 'uri' in object || 'url' in object);
 }
+
+const WITH_PORT = /^[\w.-]{1,253}:\d{2,5}$/;
 
 /** The speaker; in Raft's own messages the member id that they begin with. */
 function nodeOf(members: Members, object: JsonObject, message: string): string | undefined {

@@ -57,14 +57,15 @@ export class ClockReader {
     return this.#addHalfOfDay(text, at, hour, ms);
   }
 
-  /** `203615` with an optional fraction; milliseconds of the day, or -1. */
+  /** `203615` or Traffic Server's `20h36m15s`, with an optional fraction; milliseconds of the day, or -1. */
   readPacked(text: string, pos: number): number {
+    const step = text[pos + 2] === 'h' && text[pos + 5] === 'm' && text[pos + 8] === 's' ? 3 : 2;
     const hour = twoDigits(text, pos);
-    const minute = twoDigits(text, pos + 2);
-    const second = twoDigits(text, pos + 4);
+    const minute = twoDigits(text, pos + step);
+    const second = twoDigits(text, pos + 2 * step);
     if (hour < 0 || hour > 23 || minute < 0 || minute > 59 || second < 0 || second > 60) return -1;
-    if (isDigit(codeAt(text, pos + 6))) return -1;
-    this.end = this.#addFraction(text, pos + 6);
+    if (isDigit(codeAt(text, pos + 3 * step))) return -1;
+    this.end = this.#addFraction(text, pos + 3 * step);
     return hour * HOUR_MS + minute * MINUTE_MS + second * 1000 + this.#fraction;
   }
 

@@ -206,12 +206,12 @@ export class TimestampParser {
     );
   }
 
-  /** `20240131T101112`, `20240131-10:11:12:123`, `081109 203615`, `240131  9:05:01`. */
+  /** `20240131T101112`, `20240131-10:11:12:123`, `081109 203615`, `240131  9:05:01`, `20240131.10h11m12s`. */
   #readPacked(text: string, pos: number, year: number, monthDay: number, next: number): boolean {
     const month = Math.floor(monthDay / 100);
     const day = monthDay % 100;
     if (!isDate(year, month, day)) return false;
-    if (![SPACE, MINUS, COLON, UPPER_T, UNDERSCORE].includes(next)) return false;
+    if (![SPACE, MINUS, DOT, COLON, UPPER_T, UNDERSCORE].includes(next)) return false;
     let at = pos + 1;
     if (next === SPACE && codeAt(text, at) === SPACE) at++;
     let clock = this.#clock.read(text, at, false, true);

@@ -59,6 +59,11 @@ describe('a cut', () => {
     expect(firstMove?.lasting).toContain('ping n1');
   });
 
+  it('is not claimed of one whose first words come as it meets the others again, long before they say so', () => {
+    const back = `${work(0, 18)}\n30 info "connection established" "peer":"n2"\n${work(30, 90)}`;
+    expect(told('n2>n1', { ofFirst: back }).title).toBe('n1 did not answer');
+  });
+
   it('is claimed of a silent one to which no route leads', () => {
     const ofSecond = '25 error "dial tcp n1:7000: connect: no route to host"';
     expect(told('n2>n1', { ofFirst, ofSecond }).title).toBe('n1 was cut off');
