@@ -1086,6 +1086,8 @@
       - '拒绝连接'
       - '接続を拒否されました'
       - '연결이 거부됨'
+    mosquitto:
+      - 'Error creating bridge: Broken pipe'
   unless:
     - 'connection refused: not authori'
     - 'connection refused: bad user'
@@ -1100,9 +1102,11 @@
       - '2026/11/22 19:37:51 [error] 162#162: *129 connect() failed (111: Connection refused) while connecting to upstream, client: 10.0.0.1, server: , request: "GET /order?id=108 HTTP/1.1", upstream: "http://10.0.0.5:8080/order?id=108", host: "shop"'
       - 'Can''t connect to MySQL server on ''db1:3306'' (111), Error_code: MY-002003'
       - 'org.postgresql.util.PSQLException: Connection to db:5432 refused. Check that the hostname and port are correct'
+      - '1798329420: Error creating bridge: Broken pipe.'
     silent:
       - 'connection reset by peer'
       - 'the refund connection was closed'
+      - '1798329420: Socket error on client north: Broken pipe.'
 
 - signal: connection-reset
   summary: An established connection was cut by the other side or by something between.
@@ -2405,13 +2409,17 @@
       - '{opening|initiating} connection to <peer>'
     redis:
       - 'Connecting to {MASTER|PRIMARY} <peer>'
+    mosquitto:
+      - 'Connecting bridge (step 2) <any> (<peer>)'
   cases:
     says:
       - 'Connecting to 10.0.0.4(10.0.0.4):2181, use_ssl: False'
       - 'Opening socket connection to server kv-2/10.0.0.2:2181.'
+      - '1798329420: Connecting bridge (step 2) to-centre (10.0.0.1:1883)'
     silent:
       - 'connected to kv-2:2181'
       - 'clients connecting too fast'
+      - '1798329420: Bridge to-centre sending CONNECT'
 
 - signal: repeats-suppressed
   summary: A program no longer writes an error each time that it occurs.

@@ -1,7 +1,7 @@
 // Logs that tell their times to the second, or not at all: the order of lines is all that parts their records.
 
 import { describe, expect, it } from 'vitest';
-import { diagnoseLogs } from './diagnose-logs.ts';
+import { diagnoseLogs, modelOf } from './diagnose-logs.ts';
 import { every, mysql, skewed } from './write-log.ts';
 
 const work = (fromS: number, toS: number): string => every(1, fromS, toS, '[Note] request # done');
@@ -47,4 +47,21 @@ it('reports lost updates in a log without times, and tells no time', () => {
 it('tells no end of a clock that stepped back and was not put right', () => {
   const [first] = diagnoseLogs({ 'mill.log': mysql(work(0, 100), skewed(-47, work(100, 200))) });
   expect([first?.pattern, first?.end]).toEqual(['clock-skew', null]);
+});
+
+describe('a first line that comes again in the second of a goodbye', () => {
+  const AGAIN = '50 [Note] cache_version=7 keys=3';
+  const GOODBYE = '50 [Note] Received signal SIGTERM, shutting down';
+  const livesOf = (...lines: string[]): number | undefined => {
+    const log = mysql(
+      '0 [Note] Worker for print_card\n0 [Note] cache_version=7 keys=3',
+      every(7, 7, 50, '[Note] card # taken'),
+      ...lines,
+      every(1, 51, 90, '[Note] no such function'),
+    );
+    return [...modelOf({ 'mill.log': log }).lives.values()][0]?.length;
+  };
+
+  it('begins a new life where it stands behind it', () => expect(livesOf(GOODBYE, AGAIN)).toBe(2));
+  it('begins none where it stands before it', () => expect(livesOf(AGAIN, GOODBYE)).toBe(1));
 });

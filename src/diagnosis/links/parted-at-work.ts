@@ -3,6 +3,7 @@ import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
 import type { BrokenLink } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
+import { unroutedEnd } from './unrouted-end.ts';
 import { isSlow, shareOfUsual, shareOfUsualWork } from './usual-rate.ts';
 
 const NO_CONNECTION = ['connection-timeout', 'no-route', 'peer-unreachable'];
@@ -57,6 +58,7 @@ export function partedAtWork(model: ClusterModel, edges: readonly Edge[]): Broke
       observationsOf(model.input, ALONE, { observer: end, fromMs, toMs }).length > 0,
   );
   if (!areHeard || !workOn || isOtherwise) return undefined;
+  if (isMutual && unroutedEnd(model.input, ends, { fromMs, toMs })) return undefined;
   const rest = [...shares.keys()].filter((node) => !ends.includes(node));
   const seers = isMutual ? rest : rest.filter(({ family }) => family === caller.family);
   return seers.length > 0 ? { ends, seers, kept: 'had no trouble', shown: [], strength: SURE } : undefined;

@@ -171,12 +171,16 @@ function clustersOf(
   return starts;
 }
 
-/** Whether a process that was ready said goodbye before a banner: however soon that comes, the two are of different lives. */
-function stoppedBetween(own: readonly Observation[], ready: Observation, banner: Observation): boolean {
-  if (ready.signal !== 'process-ready' || banner.signal !== 'process-started') return false;
-  const between = { fromMs: ready.timeMs, toMs: banner.timeMs };
+/**
+ * Whether a goodbye stands between the word that a process is ready and a banner, or between two of a log's first lines:
+ * however soon the second comes, the two are of different lives.
+ */
+function stoppedBetween(own: readonly Observation[], last: Observation, next: Observation): boolean {
+  const areFirstLines = last.signal === FIRST_LINES_AGAIN && next.signal === FIRST_LINES_AGAIN;
+  if (!areFirstLines && (last.signal !== 'process-ready' || next.signal !== 'process-started')) return false;
+  const between = { fromMs: last.timeMs, toMs: next.timeMs };
   return observationsOf({ observations: own }, ['process-stopping'], between).some(
-    ({ file, position }) => file === banner.file && position > ready.position && position < banner.position,
+    ({ file, position }) => file === next.file && position > last.position && position < next.position,
   );
 }
 

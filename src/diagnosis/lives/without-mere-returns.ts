@@ -5,6 +5,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import {
   type Case,
   factsOf,
+  isAfter,
   type Observation,
   observationsAbout,
   observationsBy,
@@ -98,9 +99,10 @@ function followsEnd(input: Case, seen: Observation): boolean {
   // A runtime's report of a crash has no time.
   if (lastMs === undefined || seen.untimed || seen.before === 'farewell' || seen.level === 'fatal')
     return true;
-  const before = { observer, fromMs: lastMs - ENDED_MS, toMs: timeMs - 1 };
+  const before = { observer, fromMs: lastMs - ENDED_MS, toMs: timeMs };
+  const last = observationsOf(input, [...ENDS, ...STARTS], before).findLast((other) => isAfter(seen, other));
   return (
-    ENDS.includes(observationsOf(input, [...ENDS, ...STARTS], before).at(-1)?.signal ?? '') ||
+    ENDS.includes(last?.signal ?? '') ||
     observationsAbout(input, observer).some(
       (other) => other.signal === 'connection-refused' && other.timeMs >= lastMs && other.timeMs <= timeMs,
     )

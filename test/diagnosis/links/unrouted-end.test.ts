@@ -4,8 +4,10 @@ import type { Observation } from '../../../src/diagnosis/case.ts';
 import { outcastOf } from '../../../src/diagnosis/links/outcast.ts';
 import { unroutedEnd } from '../../../src/diagnosis/links/unrouted-end.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
+import { diagnoseLogs } from '../diagnose-logs.ts';
+import { app } from '../everyday-logs.ts';
 import { caseWith, says, speaker } from '../observe.ts';
-import { atSecond } from '../write-log.ts';
+import { atSecond, every } from '../write-log.ts';
 
 const [a, b, c] = ['db1', 'db2', 'db3'].map(speaker) as [Node, Node, Node];
 const endOf = (nodes: Node[], ...said: Observation[]) =>
@@ -34,4 +36,18 @@ describe('of a primary that one of its standbys misses', () => {
 
   it('blames the primary where the standby only waits for it', () =>
     expect(blamed('connection-timeout')).toEqual(['db1']));
+});
+
+describe('of two that lose each other while all work on', () => {
+  const found = (error: string): string | undefined =>
+    diagnoseLogs({
+      'hub1.log': app('hub1', '50 warn "connection timed out" "peer":"hub2"'),
+      'hub2.log': app('hub2', every(6, 55, 80, `warn "${error}" "peer":"hub1"`)),
+      'hub3.log': app('hub3'),
+    })[0]?.pattern;
+
+  it('tells the link between them as cut', () =>
+    expect(found('connection timed out')).toBe('asymmetric-partition'));
+  it('tells the one as cut off that finds no route', () =>
+    expect(found('no route to host')).toBe('network-partition'));
 });
