@@ -48,6 +48,7 @@ import { resyncLoop } from './rules/resync-loop.ts';
 import { sharedStandstill } from './rules/shared-standstill.ts';
 import { splitBrain } from './rules/split-brain.ts';
 import { staleReads } from './rules/stale-reads.ts';
+import { startedTwice } from './rules/started-twice.ts';
 import { statedQuorumLoss } from './rules/stated-quorum-loss.ts';
 import { stillAway } from './rules/still-away.ts';
 import { throughput } from './rules/throughput.ts';
@@ -101,6 +102,7 @@ const CASES: Record<string, RuleCases> = {
   'shared-standstill': sharedStandstill,
   'split-brain': splitBrain,
   'stale-reads': staleReads,
+  'started-twice': startedTwice,
   'stated-quorum-loss': statedQuorumLoss,
   'still-away': stillAway,
   'idle-worker': idleWorker,

@@ -48,7 +48,8 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
   const ran = (node: Node): boolean =>
     wroteOn(input, node, startMs, Math.min(awayToMs, inTouchMs(input, node, span) - AT_ONCE_MS));
-  if (!isMissed || heard.some(ran)) return { title, summary: `${what}; the processes went on running.` };
+  if (!isMissed || heard.some(ran))
+    return { title, summary: `${what}; ${isRepeated ? RAN_BETWEEN : 'the processes went on running'}.` };
   const hasLog = heard.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
     ? `${who} wrote nothing for most of that time`
@@ -62,6 +63,9 @@ export function tellLoss(input: Case, loss: Loss): Told {
     firstMove: tellApartMove(who),
   };
 }
+
+/** What one writes between its absences does not show that it ran during them. */
+const RAN_BETWEEN = 'a link that comes and goes looks so, and so does a process that stands still each time';
 
 const AROUND_MS = 2_000;
 /** What one that wakes finds broken it tells in the moment in which it meets the others again. */

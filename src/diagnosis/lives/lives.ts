@@ -19,6 +19,7 @@ import { missedByRunning } from './missed-by-running.ts';
 import { beginsLikeFellows, openingStart } from './opening-start.ts';
 import { opensLate } from './openings.ts';
 import { quietBefore } from './quiet-before.ts';
+import { withoutSecondProcesses } from './second-processes.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
 import { startsOf } from './starts.ts';
 import { isAfterLoss, lostBeforeStart, unseenLife, wasResetBefore } from './unseen-life.ts';
@@ -64,7 +65,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
   const own = withoutJobLogs(
-    withoutReportedStarts(withoutMereReturns(input, node)),
+    withoutSecondProcesses(withoutReportedStarts(withoutMereReturns(input, node))),
     activity.lastMs - activity.firstMs,
     complaints,
   );

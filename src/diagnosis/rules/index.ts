@@ -45,6 +45,7 @@ import { resyncLoop } from './resync-loop.ts';
 import { sharedStandstill } from './shared-standstill.ts';
 import { splitBrain } from './split-brain.ts';
 import { staleReads } from './stale-reads.ts';
+import { startedTwice } from './started-twice.ts';
 import { statedQuorumLoss } from './stated-quorum-loss.ts';
 import { stillAway } from './still-away.ts';
 import { throughput } from './throughput.ts';
@@ -74,6 +75,7 @@ export const RULES: readonly Rule[] = [
   leaderElectionChurn,
   leftBehind,
   linkDown,
+  startedTwice,
   loneCaller,
   loneSilence,
   lostTogether,
