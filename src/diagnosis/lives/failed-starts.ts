@@ -60,13 +60,19 @@ function withManyEnds(own: readonly Observation[], activity: NodeActivity, life:
   const endMs = activity.lastBefore(first.timeMs - APART_MS) ?? first.timeMs;
   const death = { ending: 'unclean', endMs, endBy: undefined, lastLine: undefined } as const;
   const failed = ends.map((end) => stillborn({ ...life, endMs: end.timeMs }, end));
-  return [{ ...life, ...death }, ...failed, ...survivorOf(activity, life, ends)];
+  return [{ ...life, ...death }, ...failed, ...survivorOf(own, activity, life, ends)];
 }
 
-/** The process after the last of those that failed, where it writes on for longer than any of them did. */
-function survivorOf(activity: NodeActivity, life: Life, ends: readonly Observation[]): Life[] {
+/** The process after the last of those that failed, where it writes more than any of them did, and no last words. */
+function survivorOf(
+  own: readonly Observation[],
+  activity: NodeActivity,
+  life: Life,
+  ends: readonly Observation[],
+): Life[] {
   const startMs = activity.firstAfter((ends.at(-1)?.timeMs ?? life.endMs) + APART_MS);
   if (life.ending !== 'running' || startMs === undefined) return [];
+  if (observationsOf({ observations: own }, LAST_WORDS, { fromMs: startMs }).length > 0) return [];
   const most = Math.max(MOST_WORDS, ...(recordsBetween(activity, ends) ?? []));
   return activity.count(startMs, life.endMs) > most
     ? [{ ...life, startMs, startBy: undefined, readyMs: undefined, endBy: undefined }]

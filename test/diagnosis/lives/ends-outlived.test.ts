@@ -35,6 +35,11 @@ describe('a crash loop that the logs end soon after', () => {
     expect(endOf(fatal, every(0.3, 84, 88, 'info "order taken" "n":#'))).toMatch(/10:01:2/);
   });
 
+  it('is not over where that process fails in other words', () => {
+    const talk = every(0.3, 84, 88, 'info "order taken" "n":#');
+    expect(endOf(fatal, talk, '84.5 error "panic: nil map"')).toBeNull();
+  });
+
   it('is not over where only a word follows the last end', () => {
     expect(endOf(fatal, '84 info "order taken" "n":1')).toBeNull();
   });
