@@ -4,6 +4,9 @@ import { writeFile } from './network.mjs';
 const SOCKET = '/srv/syslog.sock';
 const FILE = '/srv/syslog';
 
+/** A shell command that gives a host a /dev of its own, so that /dev/log leads to its rsyslog. */
+export const OWN_DEVICES = `mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/fd /dev/*random $(ls -d /dev/net 2>/dev/null) /srv/dev/ && mount --bind /srv/dev /dev && ln -s ${SOCKET} /dev/log`;
+
 /** Starts rsyslog on a host, also on UDP port 514; what it writes by `template` is the host's log. */
 export async function startSyslog(lab, host, template) {
   const settings = `module(load="imuxsock" SysSock.Name="${SOCKET}")

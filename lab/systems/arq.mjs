@@ -1,10 +1,12 @@
 // arq (Python): three workers that print postcards, a shop that orders them, a Redis server between them.
+
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { installFromConda } from '../conda.mjs';
 import { crash, crashLoop, cutOff, cutPair, flap, pause, planned, restartEach } from '../faults.mjs';
-import { pidsOn, run, writeFile } from '../network.mjs';
+import { run, writeFile } from '../network.mjs';
 import { terminate } from '../operations.mjs';
+import { revivedAmong } from '../responses.mjs';
 
 const CODE = readFileSync(fileURLToPath(new URL('../services/postcards.py', import.meta.url)), 'utf8');
 const PROGRAM = '/srv/postcards.py';
@@ -20,19 +22,7 @@ const atWork = (scenario) => ({
   leadUp: (lab, [host]) => lab.until('a job runs', () => /→.*\n$/.test(logOf(lab, host))),
 });
 
-/** Workers that have given up meanwhile are started again after the healing. */
-const revived = (scenario) => ({
-  ...scenario,
-  heal: async (lab, hosts) => {
-    await scenario.heal(lab, hosts);
-    await lab.sleep(3);
-    for (const host of WORKERS.map((name) => lab.host(name))) {
-      if (pidsOn(host, 'WorkerSettings').length > 0) continue;
-      lab.say(`${host.name} has ended and is started again`);
-      await lab.startHost(host);
-    }
-  },
-});
+const revived = revivedAmong(WORKERS, 'WorkerSettings');
 
 export const system = {
   name: 'arq',

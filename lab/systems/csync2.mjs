@@ -14,7 +14,7 @@ import {
 } from '../faults.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
-import { intoSyslog, startSyslog } from '../syslog.mjs';
+import { intoSyslog, OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 const SERVERS = ['web1', 'web2', 'web3'];
 const PAGES = '/srv/pages';
@@ -28,9 +28,6 @@ const OURS = 'csync2 -';
 const DAEMON = 'csync2 -ii';
 const JOB = 'csync2 -xv';
 const SQUATTER = portTaken(30865);
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/fd /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 const stop = stopBy('SIGTERM', DAEMON);
 
 export const system = {

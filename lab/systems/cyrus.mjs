@@ -2,7 +2,7 @@
 import { runErrands } from '../errands.mjs';
 import { crash, cutOff, fillDisk, oneWay, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { mountFile, pidsOn, run, signal } from '../network.mjs';
-import { startSyslog } from '../syslog.mjs';
+import { OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 const MASTER = 'imap1';
 const REPLICAS = ['imap2', 'imap3'];
@@ -10,9 +10,6 @@ const USERS = ['ada', 'ben', 'cleo'];
 const BIN = '/usr/lib/cyrus/bin';
 const PASSWORD = 'of-this-year';
 const TIMES = { before: 25, seconds: 40, after: 25 };
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 
 export const system = {
   name: 'cyrus',

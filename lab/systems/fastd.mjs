@@ -3,7 +3,7 @@ import { runErrands } from '../errands.mjs';
 import { crash, crashLoop, cutOff, cutPair, flap, pause, planned, restartEach } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
-import { intoSyslog, startSyslog } from '../syslog.mjs';
+import { intoSyslog, OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 const HUTS = ['valley', 'ridge', 'tarn', 'saddle'];
 const TUNNELS = '172.31.0';
@@ -12,9 +12,6 @@ const DAEMON = '/usr/bin/fastd';
 /** A silent peer is given up after 90 s, which cannot be set; handshakes are tried every 20 s. */
 const LONG = { seconds: 105, after: 25 };
 const SHORT = { seconds: 45, after: 22 };
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/fd /dev/net /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 const stop = stopBy('SIGTERM', DAEMON);
 
 export const system = {

@@ -13,7 +13,7 @@ import {
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
-import { intoSyslog, startSyslog } from '../syslog.mjs';
+import { intoSyslog, OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 const MAILERS = ['mx', 'outbox'];
 const BIN = '/usr/lib/postgresql/15/bin';
@@ -26,9 +26,6 @@ const PASSWORD = 'descant';
 const LIST = 'altos@choir.example';
 const REST = 'curl -sSf -u office:tenor http://lists:8001/3.1';
 const TIMES = { seconds: 30, after: 22 };
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/fd /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 const STOPS = {
   lists: stopBy('SIGTERM', 'bin/master'),
   mx: stopBy('SIGTERM', 'smtpd -F'),

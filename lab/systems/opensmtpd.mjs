@@ -14,7 +14,7 @@ import {
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
-import { intoSyslog, startSyslog } from '../syslog.mjs';
+import { intoSyslog, OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 const BOXES = ['store1', 'store2'];
 const RELAYS = ['out1', 'out2'];
@@ -22,9 +22,6 @@ const SERVERS = [...BOXES, ...RELAYS];
 const SPOOL = '/var/spool/smtpd';
 const SETTINGS = '/srv/smtpd.conf';
 const LONG = { seconds: 35, after: 22 };
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/fd /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 /** Its parent process alone: the others have renamed themselves. */
 const stop = stopBy('SIGTERM', 'smtpd -F');
 

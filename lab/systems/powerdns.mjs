@@ -11,7 +11,7 @@ import {
   smallDisk,
 } from '../faults.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
-import { startSyslog } from '../syslog.mjs';
+import { OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 const PRIMARY = 'ns0';
 const SECONDARIES = ['ns1', 'ns2', 'ns3'];
@@ -19,9 +19,6 @@ const ZONE = 'orchard.example';
 const SERVER = 'pdns_server';
 const SCHEMA = '/usr/share/pdns-backend-sqlite3/schema/schema.sqlite3.sql';
 const TIMES = { before: 25, seconds: 35, after: 22 };
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 
 export const system = {
   name: 'powerdns',

@@ -1,4 +1,5 @@
 // RQ (Python): three workers that render diplomas, a registry that orders them, a Redis server between them.
+
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -6,6 +7,7 @@ import { installFromConda } from '../conda.mjs';
 import { crash, cutOff, fillDisk, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { outOfMemory } from '../limits.mjs';
 import { pidsOn } from '../network.mjs';
+import { revivedAmong } from '../responses.mjs';
 
 const CODE = fileURLToPath(new URL('../services/diplomas.py', import.meta.url));
 const WORKERS = ['render1', 'render2', 'render3'];
@@ -19,19 +21,7 @@ const atWork = (scenario) => ({
   leadUp: (lab, [host]) => lab.until('a job runs', () => /: diplomas\.render\(.*\n$/.test(logOf(lab, host))),
 });
 
-/** Workers that have given up meanwhile are started again after the healing. */
-const revived = (scenario) => ({
-  ...scenario,
-  heal: async (lab, hosts) => {
-    await scenario.heal(lab, hosts);
-    await lab.sleep(3);
-    for (const host of WORKERS.map((name) => lab.host(name))) {
-      if (pidsOn(host, WORK).length > 0) continue;
-      lab.say(`${host.name} has ended and is started again`);
-      lab.startHost(host);
-    }
-  },
-});
+const revived = revivedAmong(WORKERS, WORK);
 
 export const system = {
   name: 'rq',

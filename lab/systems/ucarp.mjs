@@ -3,7 +3,7 @@ import { runErrands } from '../errands.mjs';
 import { crash, crashLoop, cutOff, cutPair, flap, pause, planned, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { stopBy } from '../operations.mjs';
-import { startSyslog } from '../syslog.mjs';
+import { OWN_DEVICES, startSyslog } from '../syslog.mjs';
 
 /** The first is the preferred master. */
 const SERVERS = ['front1', 'front2', 'front3'];
@@ -11,9 +11,6 @@ const ADDRESS = '10.90.1.50';
 const SECRET = 'deep-end';
 const PASSWORD_FILE = '/srv/password';
 const TIMES = { seconds: 28, after: 18 };
-/** A /dev of the host's own, so that /dev/log is too. */
-const OWN_DEVICES =
-  'mkdir /srv/dev && cp -a /dev/null /dev/zero /dev/fd /dev/*random /srv/dev/ && mount --bind /srv/dev /dev && ln -s /srv/syslog.sock /dev/log';
 const stop = stopBy('SIGTERM', 'ucarp');
 
 export const system = {

@@ -51,6 +51,16 @@ describe('a worker that dies of a connection which gets no answer', () => {
   it('shows its quiet server to be out of reach where they die too', () => {
     const logs = { 'press1.log': dying(NO_ANSWER), 'press2.log': dying(NO_ANSWER) };
     expect(told(logs)).toEqual(['network-partition queue']);
+    const [found] = diagnoseLogs({ ...logs, 'queue.log': redis(7)(up(0)) });
+    expect(found?.recommendations[0]).toContain('whether queue stood still');
+  });
+
+  it('shows so too where that server had crashed once before, and ends as they run again', () => {
+    const queue = redis(7)(up(0), every(1, 1, 10, 'M * DB saved on disk')) + redis(9)(up(25));
+    const logs = { 'press1.log': dying(NO_ANSWER), 'press2.log': dying(NO_ANSWER), 'queue.log': queue };
+    const found = diagnoseLogs(logs).find(({ pattern }) => pattern === 'network-partition');
+    expect(found).toMatchObject({ culprits: ['queue'], end: expect.stringContaining('10:01:35') });
+    expect(found?.end_unconfirmed).toBeFalsy();
   });
 
   it('does not where the server writes meanwhile; nor are the dead a lost quorum', () => {

@@ -1,13 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import type { Span } from '../absences/silent-nodes.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { isBetween } from '../links/link-testimony.ts';
 import type { Life } from '../lives/lives.ts';
 import { MET } from '../signal-groups.ts';
-
-interface Excuse {
-  fromMs: number;
-  toMs: number;
-}
 
 /** Who has met another so long before has waited for it in vain, and is not telling of a try from before. */
 const WAITED_MS = 2_000;
@@ -20,8 +16,8 @@ export function untilLost(
   input: Case,
   lives: ReadonlyMap<Node, readonly Life[]>,
   node: Node,
-  excuse: Excuse,
-): Excuse {
+  excuse: Span,
+): Span {
   const startMs = lives.get(node)?.findLast((life) => life.startMs <= excuse.toMs)?.startMs;
   if (startMs === undefined || startMs < excuse.fromMs) return excuse;
   const timeouts = observationsOf(input, ['connection-timeout'], { fromMs: startMs, toMs: excuse.toMs });

@@ -60,11 +60,11 @@ function withManyEnds(own: readonly Observation[], activity: NodeActivity, life:
   const endMs = activity.lastBefore(first.timeMs - APART_MS) ?? first.timeMs;
   const death = { ending: 'unclean', endMs, endBy: undefined, lastLine: undefined } as const;
   const failed = ends.map((end) => stillborn({ ...life, endMs: end.timeMs }, end));
-  return [{ ...life, ...death }, ...failed, ...survivorOf(own, activity, life, ends)];
+  return [{ ...life, ...death }, ...failed, ...lifeAfter(own, activity, life, ends)];
 }
 
 /** The process after the last of those that failed, where it writes more than any of them did, and no last words. */
-function survivorOf(
+function lifeAfter(
   own: readonly Observation[],
   activity: NodeActivity,
   life: Life,

@@ -14,8 +14,8 @@ const CUT = new Set(['network-partition', 'asymmetric-partition']);
 const LEAST = 0.5;
 
 /**
- * Whether a process died for want of one that was gone, out of reach or out of something just then, as its last words say. However often it
- * dies of that, and however loudly, it is not what broke.
+ * Whether a process died for want of one that was gone, out of reach or out of something just then, as its last words say.
+ * However often it dies of that, and however loudly, it is not what broke.
  */
 export function isDeathForWant(cause: Hypothesis, death: Hypothesis): boolean {
   const { wanted, culprits, startMs, endMs = startMs, pattern } = death;

@@ -5,6 +5,7 @@ import type { Observation } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 
@@ -31,28 +32,22 @@ export function diedOfOneServer(model: ClusterModel): Hypothesis[] {
     );
   return [...groupBy(calls, ({ subjects }) => subjects[0])]
     .flatMap(([server, own]) =>
-      server && ![...model.crashes, ...model.pauses].some(({ node }) => node === server)
-        ? episodesOf(own, CALM_MS).flatMap((episode) => gone(model, server, episode))
-        : [],
+      server ? episodesOf(own, CALM_MS).flatMap((episode) => gone(model, server, episode)) : [],
     )
     .filter((found) => !isTold(found));
 }
 
-function gone(
-  { input, crashes, lives }: ClusterModel,
-  server: Node,
-  calls: readonly Observation[],
-): Hypothesis[] {
+function gone(model: ClusterModel, server: Node, calls: readonly Observation[]): Hypothesis[] {
   const callers = distinct(calls.map(({ observer }) => observer));
   const [first, last] = [calls[0], calls.at(-1)];
   if (!first || !last || callers.length < CALLERS) return [];
   const hasLog = server.speakers.length > 0;
-  if (hasLog && input.activity.get(server)?.count(first.timeMs - AROUND_MS, last.timeMs) !== 0) return [];
+  if (hasLog && isAccountedFor(model, server, first.timeMs - AROUND_MS, last.timeMs)) return [];
   const isRefused = calls.some(({ signal }) => signal === 'connection-refused');
-  const endMs = crashes.findLast(
+  const endMs = model.crashes.findLast(
     ({ node, fromMs }) => node === last.observer && fromMs <= last.timeMs + 1_000,
   )?.toMs;
-  const runsAgain = lives.get(last.observer)?.at(-1)?.ending === 'running';
+  const runsAgain = model.lives.get(last.observer)?.at(-1)?.ending === 'running';
   return [
     {
       pattern: isRefused ? 'node-crash' : 'network-partition',
@@ -60,12 +55,29 @@ function gone(
       nodes: [server, ...callers],
       startMs: first.timeMs,
       endMs: runsAgain ? endMs : undefined,
+      isSeenToEnd: runsAgain,
       title: `${server.name} ${isRefused ? 'was down' : 'did not answer'}, and its callers died of that`,
       summary: `From ${clock(first.timeMs)} on ${listNames(callers)} ended, each as a call to ${server.name} ${isRefused ? 'was refused' : 'got no answer'}. Its own log ${hasLog ? 'has no word of that time' : 'is not among the files'}.`,
       undecided: !isRefused,
+      firstMove: isRefused ? undefined : tellApartMove(server.name),
       proofs: firstOfEach(calls).map((seen) => proofOf(seen, 5)),
       support: calls.length,
       strength: STRENGTH,
     },
   ];
+}
+
+/** Whether a server wrote in a time, or is known to have been dead or paused in it. */
+function isAccountedFor(
+  { input, crashes, pauses }: ClusterModel,
+  server: Node,
+  fromMs: number,
+  toMs: number,
+): boolean {
+  return (
+    input.activity.get(server)?.count(fromMs, toMs) !== 0 ||
+    [...crashes, ...pauses].some(
+      (away) => away.node === server && away.fromMs <= toMs && (away.toMs ?? toMs) >= fromMs,
+    )
+  );
 }

@@ -92,7 +92,10 @@ function lossOf(
   const way = WAYS.find(({ signals }) => episode.some(({ signal }) => signals.includes(signal)));
   if (way === undefined) return [];
   // Servers of a known kind name a fellow that they lose: who hangs up unnamed is a client.
-  if (way === WAYS.at(-1) && witnesses.every(({ kind }) => kind !== undefined && kind === mute.kind))
+  if (
+    way.signals.includes('connection-reset') &&
+    witnesses.every(({ kind }) => kind !== undefined && kind === mute.kind)
+  )
     return [];
   const mayServe =
     mute.kind !== undefined || mute.ports.size > 0 || witnesses.some(({ family }) => family === mute.family);
