@@ -51,6 +51,7 @@ import { withKnownOwners } from './naming/with-owners.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
 import { withoutFailedLookups } from './naming/without-failed-lookups.ts';
 import { BACK } from './signal-groups.ts';
+import type { Span } from './span.ts';
 
 /** Testimonies of a dead or paused node come a little before and long after its absence. */
 const BEFORE_MS = 2_000;
@@ -98,7 +99,7 @@ export function buildModel(given: Case): ClusterModel {
   for (const life of rollingRestarts(told, lives)) life.ending = 'orderly';
   const heard = withoutSettings(withoutSaidAtEachStart(told, lives), lives);
   const input = placeGhosts(heard, [...crashesOf(heard, lives), ...stopsOf(lives)]);
-  const excused = new Map<Node, { fromMs: number; toMs: number }[]>();
+  const excused = new Map<Node, Span[]>();
   for (const [node, own] of lives) {
     const known = own.length > 0 ? benignAbsences(input, own, input.endMs) : benignWithoutTimes(input, node);
     const settling = known.map((excuse) => untilLost(input, lives, node, excuse));
@@ -169,7 +170,7 @@ function stopsOf(lives: ReadonlyMap<Node, readonly Life[]>): Away[] {
   );
 }
 
-function isDuring(span: { fromMs: number; toMs: number }, timeMs: number): boolean {
+function isDuring(span: Span, timeMs: number): boolean {
   return timeMs >= span.fromMs && timeMs <= span.toMs;
 }
 

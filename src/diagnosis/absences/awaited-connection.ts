@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, isAfter, observationsOf } from '../case.ts';
 import { MET } from '../signal-groups.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const ATTEMPTS = ['connection-attempt', 'retry'];
 /** Some clocks tell whole seconds only. */

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
 import { BACK } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 
 const SETTLING_MS = 12_000;
 /** By the clock of another machine a node may be missed so long before it says goodbye. */
@@ -12,8 +13,8 @@ export function benignAbsences(
   input: Pick<Case, 'observations'>,
   lives: readonly Life[],
   endMs: number,
-): { fromMs: number; toMs: number }[] {
-  const absences: { fromMs: number; toMs: number }[] = [];
+): Span[] {
+  const absences: Span[] = [];
   lives.forEach((life, i) => {
     const settledMs = Math.max(life.readyMs ?? life.startMs, life.startMs) + SETTLING_MS;
     if (i === 0 && life.startBy) absences.push({ fromMs: Number.NEGATIVE_INFINITY, toMs: settledMs });
@@ -31,7 +32,7 @@ const LAST_WORDS_MS = 1_000;
 const AWAY_MS = 3_000;
 
 /** A goodbye and a silence within what seems one life: where a log lacks its first start, the words of the next may be unknown. */
-export function silentAfterGoodbye(input: Case, life: Life | undefined): { fromMs: number; toMs: number }[] {
+export function silentAfterGoodbye(input: Case, life: Life | undefined): Span[] {
   if (life === undefined || life.startBy !== undefined) return [];
   return observationsOf(input, ['process-stopping'], { observer: life.node, toMs: life.endMs }).flatMap(
     (stop) => {
@@ -115,10 +116,7 @@ function troubleBefore(
  * The same for a node whose records bear no times: where each new start in its log comes after a farewell, it was only
  * ever away because somebody stopped it, whenever that was.
  */
-export function benignWithoutTimes(
-  input: Pick<Case, 'observations'>,
-  node: Node,
-): { fromMs: number; toMs: number }[] {
+export function benignWithoutTimes(input: Pick<Case, 'observations'>, node: Node): Span[] {
   const turns = observationsOf(input, ['process-started', 'process-stopping'], { observer: node }).sort(
     (a, b) => (a.file === b.file ? a.position - b.position : a.file < b.file ? -1 : 1),
   );

@@ -2,7 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placesOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const LEAST_SILENCE_MS = 5_000;
 const AT_ONCE_MS = 1_500;

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const LEADS = ['role-primary', 'leader-elected'];
 const FOLLOWS = ['role-replica', 'leader-stepped-down'];

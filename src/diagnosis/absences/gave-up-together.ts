@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const AT_ONCE_MS = 500;
 /** Who looks after its peers in turns gives up a little later, but does so each time. */

@@ -1,7 +1,7 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsBy } from '../case.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const SURE = 3;
 /** Records that the node would have written at its usual rate. */

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, observationsAbout, observationsOf } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 import { toldMs } from './told-duration.ts';
 
 /** Signals of a process that noticed lost time. */

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const GAVE_UP = ['connection-timeout', 'member-suspected'];
 /** Clocks that tell whole seconds make two of what happens in one moment. */

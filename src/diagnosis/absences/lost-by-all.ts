@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
 import { LINKED } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { episodesOf } from '../stated-fault.ts';
-import type { Span } from './silent-nodes.ts';
 
 const SAME_TROUBLE_MS = 15_000;
 const BACK_WITHIN_MS = 60_000;

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import type { Span } from '../span.ts';
 import { MISSING } from './long-silences.ts';
-import type { Span } from './silent-nodes.ts';
 
 const JUST_BEFORE_MS = 2_000;
 const MISSED_NEAR_MS = 5_000;

@@ -3,7 +3,8 @@ import { type Case, type Observation, observationsAbout, observationsOf } from '
 import { lostMinority } from '../links/lost-minority.ts';
 import { quotesServerError } from '../server-error.ts';
 import { LINKED } from '../signal-groups.ts';
-import { AT_ONCE_MS, BORDER_MS, HEALED_MS, type Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
+import { AT_ONCE_MS, BORDER_MS, HEALED_MS } from './silent-nodes.ts';
 
 // A silent node that a single fellow misses: the trouble may be that of their link, or of the fellow.
 

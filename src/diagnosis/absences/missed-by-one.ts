@@ -2,7 +2,8 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type Observation, observationsAbout } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { GIVEN_UP } from '../signal-groups.ts';
-import { BORDER_MS, type Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
+import { BORDER_MS } from './silent-nodes.ts';
 
 const LASTING_MS = 10_000;
 const AT_WORK = 3;

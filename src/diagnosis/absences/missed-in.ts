@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, placeOf, placesOf } from '../case.ts';
+import type { Span } from '../span.ts';
 import { MISSING } from './long-silences.ts';
-import type { Span } from './silent-nodes.ts';
 
 /** Connections that an operator has ended, and idle ones that a server has. */
 const NO_LOSS = new Set(['planned-maintenance', 'connection-probe']);

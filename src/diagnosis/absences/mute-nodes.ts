@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { BACK } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { episodesOf } from '../stated-fault.ts';
-import type { Span } from './silent-nodes.ts';
 import { toldMs } from './told-duration.ts';
 
 /** What members say of one that does not answer, and of one whose machine does or that has no way to it. */

@@ -1,7 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { GIVEN_UP } from '../signal-groups.ts';
-import { BORDER_MS, type Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
+import { BORDER_MS } from './silent-nodes.ts';
 
 const MACHINES = 2;
 

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { outsetOf } from '../background/old-complaints.ts';
 import { type Case, factsOf, isTailedAfter, type Observation, observationsOf } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
+import type { Span } from '../span.ts';
 import type { Absence } from './absences.ts';
 import { foundCallersGone } from './callers-gone.ts';
 import { lostClaims } from './claims-lost.ts';
@@ -22,7 +23,6 @@ import {
   isUnharmed,
   lostMessages,
   routesLost,
-  type Span,
   sentMeanwhile,
   wasMissedBefore,
 } from './silent-nodes.ts';

@@ -1,8 +1,8 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsAbout } from '../case.ts';
+import type { Span } from '../span.ts';
 import { episodesOf } from '../stated-fault.ts';
-import type { Span } from './silent-nodes.ts';
 
 /** What says that no connection came about, or that somebody refused it; one that stands still is connected to. */
 const UNCONNECTED = new Set([

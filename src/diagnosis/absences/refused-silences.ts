@@ -1,10 +1,10 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, observationsAbout } from '../case.ts';
 import type { Life } from '../lives/lives.ts';
+import type { Span } from '../span.ts';
 import type { Absence } from './absences.ts';
 import { isClosedAtOneBlow } from './closed-at-one-blow.ts';
 import { missedIn } from './missed-in.ts';
-import type { Span } from './silent-nodes.ts';
 
 const AWAY_MS = 8_000;
 const SURPRISE = 2;

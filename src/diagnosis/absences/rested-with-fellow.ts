@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Case, NodeActivity, Observation } from '../case.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 /** Of the silence of both, so much at either end may be that of one alone. */
 const ALONE = 0.1;

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Case } from '../case.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 /**
  * The one server that all of a group may depend on: a broker, a store or the like of another software, whose log says

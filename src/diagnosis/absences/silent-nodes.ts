@@ -10,15 +10,10 @@ import {
 } from '../case.ts';
 import { quotesServerError } from '../server-error.ts';
 import { WAITED_OR_UNROUTED } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { toldMs } from './told-duration.ts';
 
 // What tells a process that stood still from one that nobody could reach: both are silent and missed.
-
-/** A time in which a node was silent. */
-export interface Span {
-  fromMs: number;
-  toMs: number;
-}
 
 /** Times of two nodes are compared with so much room. */
 export const BORDER_MS = 2_000;

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { BACK, UNREACHABLE } from '../signal-groups.ts';
-import type { Span } from './silent-nodes.ts';
+import type { Span } from '../span.ts';
 
 const MOMENT_MS = 1_500;
 /** One that woke is connected again so soon. */

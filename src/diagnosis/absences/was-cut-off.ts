@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Case, Observation } from '../case.ts';
+import type { Span } from '../span.ts';
 import { awaitedConnection } from './awaited-connection.ts';
 import { gaveUpTogether, gaveUpWithFellow } from './gave-up-together.ts';
 import { lostOthersBefore } from './lost-others-before.ts';
@@ -10,7 +11,6 @@ import {
   isStillAlone,
   isStillMissed,
   isUnconnected,
-  type Span,
   saidItLostAll,
   triedMeanwhile,
   waitedThrough,

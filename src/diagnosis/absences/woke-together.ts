@@ -2,10 +2,10 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { WAITED } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { episodesOf } from '../stated-fault.ts';
 import type { Absence } from './absences.ts';
 import { PAUSE_WORDS } from './long-silences.ts';
-import type { Span } from './silent-nodes.ts';
 
 const LEAST_MS = 8_000;
 /** Processes that are woken as one write within so long of each other. */

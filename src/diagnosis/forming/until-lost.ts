@@ -1,9 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Span } from '../absences/silent-nodes.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { isBetween } from '../links/link-testimony.ts';
 import type { Life } from '../lives/lives.ts';
 import { MET } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 
 /** Who has met another so long before has waited for it in vain, and is not telling of a try from before. */
 const WAITED_MS = 2_000;

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead } from '../hypothesis.ts';
 import { LINKED, UNREACHABLE } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { type BrokenLink, endsOf, HEARD, isBetween, isMember, LEARNS, UNHEARD_MS } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
 import { unroutedEnd } from './unrouted-end.ts';
@@ -103,11 +104,6 @@ function contentFellows(model: ClusterModel, ends: readonly Node[], around: Span
 function machineOf({ hosts, name }: Node): string {
   const [host] = hosts;
   return host ?? name;
-}
-
-interface Span {
-  fromMs: number;
-  toMs: number;
 }
 
 /** Whether a node complains of others meanwhile; a caller without a log that hangs up is nobody. */

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 
 /** What a member says that has lost the cluster. */
 export const OUTCAST_WORDS = [
@@ -16,7 +17,7 @@ export const OUTCAST_WORDS = [
  * The fellows that a member lost in a time, where they are several and yet a minority, and neither it nor the rest look for
  * a leader: where all follow one, its links are the only ones, and it is they who are gone. Else none.
  */
-export function lostMinority(input: Case, hub: Node, span: { fromMs: number; toMs: number }): Node[] {
+export function lostMinority(input: Case, hub: Node, span: Span): Node[] {
   const members = input.nodes.filter(({ family }) => family === hub.family);
   const missed = distinct(
     observationsOf(input, UNREACHABLE, { ...span, observer: hub }).flatMap(({ subjects }) => subjects),

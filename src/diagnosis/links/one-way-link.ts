@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import type { Span } from '../span.ts';
 import { heardBothWays } from './heard-both-ways.ts';
 import { type BrokenLink, backAt, endsOf, HEARD, LEARNS, UNHEARD_MS } from './link-testimony.ts';
 import type { Edge } from './reachability.ts';
@@ -31,7 +32,7 @@ export function heardByLost(model: ClusterModel, links: readonly Edge[]): Broken
   const lastMs = links.at(-1)?.timeMs ?? 0;
   for (const centre of centresOf(links)) {
     const lost = distinct(links.filter(({ observer }) => observer === centre).map(({ subject }) => subject));
-    const heardBy = (signal: string, span: { fromMs: number; toMs: number }) =>
+    const heardBy = (signal: string, span: Span) =>
       observationsOf(model.input, [signal], span).filter(
         // Behind the one who called, a record may name the leader that its speaker still follows.
         ({ observer, subjects }) => lost.includes(observer) && subjects[0] === centre,

@@ -3,6 +3,7 @@ import { routesLost } from '../absences/silent-nodes.ts';
 import { type Case, isKeptOnlyAfter, isTailedAfter, observationsOf, placeOf, placesOf } from '../case.ts';
 import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { MET } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 import { SURELY_AWAY } from './proofs-of-loss.ts';
@@ -72,7 +73,7 @@ const AROUND_MS = 2_000;
 const AT_ONCE_MS = 500;
 
 /** When a lost node first says that it has reached another: the others may tell of its return much later. */
-function inTouchMs(input: Case, observer: Node, span: { fromMs: number; toMs: number }): number {
+function inTouchMs(input: Case, observer: Node, span: Span): number {
   const since = { ...span, observer, fromMs: span.fromMs + AT_ONCE_MS };
   return observationsOf(input, MET, since).find(({ subjects }) => subjects.length > 0)?.timeMs ?? Infinity;
 }

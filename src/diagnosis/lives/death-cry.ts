@@ -1,14 +1,12 @@
 import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import type { Span } from '../span.ts';
 
 /**
  * The first record in a time by which a node says that it dies: in known words, or as its runtime's report of an error that
  * nobody handled. Several reports in a row, or one behind a goodbye, may all be of starts that failed.
  */
-export function deathCryIn(
-  own: readonly Observation[],
-  within: { fromMs: number; toMs: number },
-): Observation | undefined {
+export function deathCryIn(own: readonly Observation[], within: Span): Observation | undefined {
   const stated = (...signals: string[]): Observation[] =>
     observationsOf({ observations: own }, signals, within);
   // A client passes on the last words of its server.

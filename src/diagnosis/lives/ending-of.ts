@@ -1,6 +1,7 @@
 import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { isAfter, type Observation, observationsOf } from '../case.ts';
 import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { deathCryIn } from './death-cry.ts';
 import { DIES_WITHIN_MS } from './failed-starts.ts';
 import { OVERTAKEN_MS } from './last-record-before.ts';
@@ -121,7 +122,7 @@ function isFarewell(own: readonly Observation[], next: Observation, endMs: numbe
 /** Where a process begins to stop for the last time: one that says later that it serves has only handed over to its own successor. */
 function lastStop(
   own: readonly Observation[],
-  within: { fromMs: number; toMs: number },
+  within: Span,
   next: Observation | undefined,
 ): Observation | undefined {
   const stops = observationsOf({ observations: own }, ['process-stopping'], within);

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Span } from '../absences/silent-nodes.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { CLOSED, UNREACHABLE, UNREST } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { HAS_RUN } from './has-run.ts';
 import { mayOpenWithStart, opensLate } from './openings.ts';
 import { isOnlyOfStart, STARTING_MS, weightOfStart } from './start-words.ts';

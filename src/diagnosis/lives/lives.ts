@@ -10,6 +10,7 @@ import {
   observationsBy,
   observationsOf,
 } from '../case.ts';
+import type { Span } from '../span.ts';
 import { endingOf, STOP_BEFORE_END_MS } from './ending-of.ts';
 import { withFailedStarts } from './failed-starts.ts';
 import { goneBeforeItsLog } from './gone-before-its-log.ts';
@@ -81,7 +82,7 @@ export function livesOf(input: Case, node: Node): Life[] {
   const begins = first !== undefined && !wasSeen && isPreamble(observationsBy(input, node), activity, first);
   const known = withoutSettingUp(own, activity, starts, begins);
   const bounds = begins ? known : [undefined, ...known];
-  const quietBy = (start: Observation): { fromMs: number; toMs: number } | undefined => {
+  const quietBy = (start: Observation): Span | undefined => {
     const quiet = isRefusedBefore(start, complaints) ? undefined : quietBefore(activity, start);
     if (quiet === undefined) return undefined;
     // What cries or says goodbye after a silence was still running.

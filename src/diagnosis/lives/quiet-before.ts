@@ -1,5 +1,6 @@
 import { isKnown } from '../../scan/words-before.ts';
 import type { NodeActivity, Observation } from '../case.ts';
+import type { Span } from '../span.ts';
 
 const QUIET_MS = 1_000;
 const STEP_MS = 250;
@@ -9,10 +10,7 @@ const CHATTER_MS = 20_000;
  * The silence before the lines that lead up to a start banner (settings, versions): there the process before ended, and
  * the new one began. Undefined where the banner itself follows a silence (`before` tells what came before that), or none is near.
  */
-export function quietBefore(
-  activity: NodeActivity,
-  banner: Observation,
-): { fromMs: number; toMs: number } | undefined {
+export function quietBefore(activity: NodeActivity, banner: Observation): Span | undefined {
   const previousMs = banner.previous?.timeMs;
   if (previousMs === undefined || banner.timeMs - previousMs >= QUIET_MS || isKnown(banner.before))
     return undefined;

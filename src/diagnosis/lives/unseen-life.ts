@@ -10,6 +10,7 @@ import {
   placesOf,
 } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import type { Life } from './lives.ts';
 import { mayOpenWithStart, wasRunning } from './openings.ts';
 import { quietBefore } from './quiet-before.ts';
@@ -38,7 +39,7 @@ export function lostBeforeStart(input: Case, node: Node, startMs: number): numbe
   return firstLoss(input, node, { fromMs: sinceMs, toMs: recentMs });
 }
 
-function firstLoss(input: Case, node: Node, span: { fromMs: number; toMs: number }): number | undefined {
+function firstLoss(input: Case, node: Node, span: Span): number | undefined {
   // Who was refused had no connection to lose.
   const refused = placesOf(observationsOf(input, ['connection-refused'], span));
   return observationsOf(input, HAD_IT, span).find(

@@ -1,9 +1,9 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
-import type { Span } from '../absences/silent-nodes.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { UNREACHABLE, WAITED_OR_UNROUTED } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import type { Life } from './lives.ts';
 
 const MOMENT_MS = 2_000;

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Span } from '../absences/silent-nodes.ts';
 import { byTime, type Case, type NodeActivity, type Observation, observationsOf } from '../case.ts';
+import type { Span } from '../span.ts';
 import { isNewProcess } from './is-new-process.ts';
 import { openingWordsOf, wasRunning } from './openings.ts';
 import { isOnlyOfStart, STARTING_MS, startWordsOf, weightOfStart } from './start-words.ts';

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { type NodeActivity, type Observation, observationsAbout, placeOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import type { Span } from '../span.ts';
 import { clock, during } from '../wording.ts';
 
 /** What the logs show of a culprit while its fault lasted. */
@@ -10,7 +11,7 @@ interface Conduct {
   /** Records that it wrote; undefined where it has no log. */
   wrote: number | undefined;
   /** Since and until when it wrote nothing, where that is half the time or more and it missed nobody before. */
-  silence: { fromMs: number; toMs: number } | undefined;
+  silence: Span | undefined;
   /** The first line of each start. */
   starts: Observation[];
   /** What it said as it died. */

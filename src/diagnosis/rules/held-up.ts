@@ -3,6 +3,7 @@ import { inOnePhase } from '../absences/in-one-phase.ts';
 import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
+import type { Span } from '../span.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 
@@ -31,11 +32,6 @@ export function heldUp(model: ClusterModel): Hypothesis[] {
     const shown = throttled(model, loss, node, span);
     return shown ? { ...shown, startMs: said?.startMs ?? startMs } : (said ?? []);
   });
-}
-
-interface Span {
-  fromMs: number;
-  toMs: number;
 }
 
 function throttled(

@@ -3,6 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { observationsAbout, observationsBy } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import { doneBetween, listTasks, proofsOfAttempts, whoNames, workersOf } from '../services/task-attempts.ts';
+import type { Span } from '../span.ts';
 import { clock, duration } from '../wording.ts';
 
 const IDLE_MS = 20_000;
@@ -12,11 +13,6 @@ const EXPECTED = 8;
 /** Records without a task by which it shows that it runs. */
 const ALIVE = 2;
 const EDGE_MS = 2_000;
-
-interface Span {
-  fromMs: number;
-  toMs: number;
-}
 
 /** A worker that runs, writes and is missed by nobody, but has no word of any task while its fellows do them all. */
 export function idleWorker(model: ClusterModel): Hypothesis[] {

@@ -1,10 +1,10 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import type { Span } from '../absences/silent-nodes.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import type { Span } from '../span.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { during } from '../wording.ts';
 import { replicationLags } from './conflicts.ts';

@@ -2,10 +2,10 @@ import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { sharedServerOf } from '../absences/shared-server.ts';
-import type { Span } from '../absences/silent-nodes.ts';
 import { factsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import type { Span } from '../span.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 

@@ -3,6 +3,7 @@ import { type Case, type Observation, observationsOf } from '../case.ts';
 import { isExcerpt } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
 import { quotesUnnamedServer } from '../whose-fault.ts';
 import { clock } from '../wording.ts';
@@ -97,7 +98,7 @@ function isCandidateInVain(input: Case, startMs: number, chosen: readonly Observ
 }
 
 /** Where some members are missed all the time (retired ones that are still voters), those that are missed only now. */
-function newlyLost({ input }: ClusterModel, span: { fromMs: number; toMs: number }): Observation[] {
+function newlyLost({ input }: ClusterModel, span: Span): Observation[] {
   const near = { fromMs: span.fromMs - CALM_MS, toMs: span.toMs };
   const missed = observationsOf({ observations: input.steady() }, UNREACHABLE, near);
   const usual = new Set(

@@ -1,6 +1,7 @@
 import { episodesOf } from '../../facts/episodes.ts';
 import { type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import type { Span } from '../span.ts';
 import { clock } from '../wording.ts';
 
 /** How far behind a record says that a replica is: `"replayLagSec":3.05`, `behind by 7`. */
@@ -83,7 +84,7 @@ function behindOf(model: ClusterModel, { culprits }: Hypothesis): { timeMs: numb
 function isExplained(
   { input, crashes, pauses }: ClusterModel,
   source: Hypothesis['culprits'][number],
-  { fromMs, toMs }: { fromMs: number; toMs: number },
+  { fromMs, toMs }: Span,
 ): boolean {
   const isThen = ({ tone, timeMs }: Observation): boolean =>
     tone === 'bad' && timeMs >= fromMs - 5_000 && timeMs <= toMs;
