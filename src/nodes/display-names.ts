@@ -113,7 +113,24 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     const path = own.slice(0, depth + 1).join('/');
     if (!ofSeveral && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
   }
-  return tellApart(joinMachines(nameAsSiblings(names, machines, stemsIn), machines));
+  return tellApart(joinConsoles(joinMachines(nameAsSiblings(names, machines, stemsIn), machines), stemsIn));
+}
+
+const CONSOLE = /(?:\.out|\/(?:stdout|stderr|console)(?:\.\w+)?)$/;
+
+/** Beside files that are nodes, a folder with a log or two and what a process printed is one too: `db/console.log`, `db/engine.log`. */
+function joinConsoles(
+  names: ReadonlyMap<string, string>,
+  stemsIn: ReadonlyMap<string, ReadonlySet<string>>,
+): Map<string, string> {
+  const folders = new Set(
+    [...names].flatMap(([source, name]) => (CONSOLE.test(source) && folderOf(source) === name ? name : [])),
+  );
+  const isOfProcess = (folder: string): boolean =>
+    stemsIn.has('') && folders.has(folder) && (stemsIn.get(folder)?.size ?? 0) <= 3;
+  return new Map(
+    [...names].map(([source, name]) => [source, isOfProcess(folderOf(source)) ? folderOf(source) : name]),
+  );
 }
 
 /**

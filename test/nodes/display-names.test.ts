@@ -23,6 +23,15 @@ describe('names of nodes by their files', () => {
     expect(namesOf(...bundles.map((name) => `sosreport-${name}/var/log/messages`))).toEqual(['db-1', 'db-2']);
   });
 
+  it('are the folder of a log and a console, beside files that are nodes', () => {
+    expect(namesOf('db/server.out', 'db/engine.log', 'web.log')).toEqual(['db', 'db', 'web']);
+  });
+
+  it('stay the stems in a folder without a console, and where nothing lies beside it', () => {
+    expect(namesOf('prod/app.log', 'prod/engine.log', 'web.log')).toEqual(['prod', 'engine', 'web']);
+    expect(namesOf('run/server.out', 'run/engine.log')).toEqual(['run', 'engine']);
+  });
+
   it('are the folders where each node has one', () => {
     expect(namesOf('a/server.log', 'a/gc.log', 'b/server.log')).toEqual(['a', 'a', 'b']);
     expect(namesOf('n1/patroni.log', 'n1/postgresql.log', 'n2/patroni.log')).toEqual(['n1', 'n1', 'n2']);

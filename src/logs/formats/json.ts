@@ -14,7 +14,7 @@ export type JsonObject = Record<string, unknown>;
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Reads a line that is a JSON object, or an array of them; of broken JSON only what was cut off and bears a time. */
+/** Reads a line that is a JSON object, or an array of them; of broken JSON only what was cut off or glued together, and bears a time. */
 export function readJson(text: string, context: FormatContext): ReadResult {
   const value = parseJson(text);
   if (Array.isArray(value)) {
@@ -22,10 +22,32 @@ export function readJson(text: string, context: FormatContext): ReadResult {
     return value.flatMap((item) => withText(recordOfObject(item, text, context), item));
   }
   if (isObject(value)) return recordOfObject(value, text, context);
-  const mended = value === undefined ? mendCutJson(text) : undefined;
-  if (!isObject(mended)) return undefined;
-  const record = recordOfMembers(mended, text, context);
-  return record.timeMs === undefined ? undefined : record;
+  if (value !== undefined) return undefined;
+  return timedRecord(mendCutJson(text), text, context) ?? readGlued(text, context);
+}
+
+function timedRecord(value: unknown, text: string, context: FormatContext): LogEvent | undefined {
+  const record = isObject(value) ? recordOfMembers(value, text, context) : undefined;
+  return record?.timeMs === undefined ? undefined : record;
+}
+
+/**
+ * Records with no line break between them: threads that print at once leave such lines, and so does a process that dies
+ * amid a record before the next one writes. Each begins with the key that the line begins with.
+ */
+function readGlued(text: string, context: FormatContext): LogEvent[] | undefined {
+  const opening = /^\{"[^"]{1,40}":/.exec(text)?.[0];
+  if (opening === undefined) return undefined;
+  const records = text
+    .split(opening)
+    .slice(1)
+    .flatMap((rest) => {
+      const raw = opening + rest;
+      const record = timedRecord(parseJson(raw) ?? mendCutJson(raw), raw, context);
+      if (record !== undefined) record.raw = raw;
+      return record ?? [];
+    });
+  return records.length > 0 ? records : undefined;
 }
 
 /** The object or array of a line, which may end in a comma; undefined where it is broken. */

@@ -31,9 +31,9 @@ const LAUNCHERS: readonly Launcher[] = [
     isDoubtful: true,
   },
   {
-    // `(Trainer pid=812, ip=10.0.0.3) text`
+    // `(Trainer pid=812, ip=10.0.0.3) text`, `(raylet) text`
     format: 'ray',
-    prefix: /^\(([\w.]{1,60}) pid=\d{1,8}(?:, ip=[\d.]{7,15})?\) /,
+    prefix: /^\((raylet|[\w.]{1,60}(?= pid=))(?: pid=\d{1,8})?(?:, ip=[\d.]{7,15})?\) /,
     parts: ([, component]) => ({ component }),
   },
   {

@@ -21,7 +21,13 @@ export function readUncommon(text: string, context: FormatContext): ReadResult {
         readUwsgi(text, context) ??
         readTaggedAccess(text, context))
       : undefined;
-  return bracketed ?? readRdkafka(text) ?? readLaunched(text, context) ?? readBehindName(text, context);
+  return (
+    bracketed ??
+    readRdkafka(text) ??
+    readLaunched(text, context) ??
+    readBehindName(text, context) ??
+    readBehindTag(text, context)
+  );
 }
 
 /** What stands before a whole date and time, where words follow. With nothing but a zone behind it, a time is a value. */
@@ -34,6 +40,18 @@ const NAME =
 const SENTENCE = / [a-z]{2,20}:? {1,8}$/;
 const SHOUTED = /\b[A-Z]{3,8}\b/g;
 const CLOSES = /[\])>}]/;
+
+/** `MSG:[`, `AUDIT:`, `orders|`: a tag with no space between it and the time. */
+const GLUED_TAG = /^(?:([A-Z]{3,8}):(\[)?|([A-Za-z][\w.-]{1,40})\|)(?=\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)/;
+
+function readBehindTag(text: string, context: FormatContext): ReadResult {
+  const [tag, shouted, bracket, name] = GLUED_TAG.exec(text) ?? [];
+  if (tag === undefined || !context.time.readAt(text, tag.length)) return undefined;
+  const { end } = context.time;
+  const closer = bracket ? ']' : name ? '|' : ' ';
+  if (text[end] !== closer) return undefined;
+  return readTimed(text, bracket ? end + 1 : end, false, context, shouted ?? name);
+}
 
 /** Reads a layout that somebody has made up: a name or a level, or both, before the time. */
 function readBehindName(text: string, context: FormatContext): ReadResult {

@@ -8,8 +8,10 @@ import {
   monthAt,
   monthNameEnd,
 } from './calendar.ts';
+import { clockBehindDate } from './clock-behind-date.ts';
 import { ClockReader } from './clock-reader.ts';
 import { codeAt } from './code-at.ts';
+import { dateBehindClock } from './date-behind-clock.ts';
 import { fourDigits, isDigit, isLetter, shortNumber, shortNumberEnd } from './digits.ts';
 import { epochEnd, epochTextToMs } from './epoch.ts';
 import { MissingDates } from './missing-dates.ts';
@@ -25,8 +27,6 @@ const ZERO = 48;
 const COLON = 58;
 const UPPER_T = 84;
 const UNDERSCORE = 95;
-/** What may stand between a date and a clock beside a space; a tab and a small t, too. */
-const BEFORE_CLOCK: ReadonlySet<number> = new Set([COMMA, COLON, MINUS, UNDERSCORE, UPPER_T, 9, 116]);
 
 export interface TimestampOptions {
   /** IANA zone of times that carry none. */
@@ -137,15 +137,8 @@ export class TimestampParser {
 
   /** Separator between date and clock, then the clock, then the zone. */
   #readClockAfterDate(text: string, pos: number, year: number, month: number, day: number): boolean {
-    if (!isDate(year, month, day)) return false;
-    let at = pos;
-    const c = codeAt(text, at);
-    if (BEFORE_CLOCK.has(c)) at++;
-    else if (c !== SPACE) return false;
-    while (codeAt(text, at) === SPACE && at < pos + 4) at++;
-    if (codeAt(text, at) === COLON) at++;
-    else if (text.startsWith('-- ', at)) at += 3;
-    return this.#finishDate(text, year, month, day, this.#clock.read(text, at, true));
+    const at = isDate(year, month, day) ? clockBehindDate(text, pos) : -1;
+    return at >= 0 && this.#finishDate(text, year, month, day, this.#clock.read(text, at, true));
   }
 
   /** One or two digits first: a clock alone, `17/06/09`, `31/Jan/2024`, `31 Jan 2024`, `03-17`, `31.01.2024`. */
@@ -293,8 +286,14 @@ export class TimestampParser {
   #readClockAlone(text: string, pos: number): boolean {
     const clock = this.#clock.read(text, pos, false);
     if (clock < 0) return false;
-    this.sawDateless = true;
     const end = this.#clock.end;
+    const date = dateBehindClock(text, this.#zone.read(text, end) === NO_ZONE ? end : this.#zone.end);
+    if (date !== undefined) {
+      this.#finish(text, this.#dayMs(date.year, date.month, date.day) + clock, end);
+      this.end = date.end;
+      return true;
+    }
+    this.sawDateless = true;
     const utcOf = (day: number): number => {
       this.#finish(text, day * DAY_MS + clock, end);
       return this.ms;

@@ -41,3 +41,28 @@ describe('JSON that was cut off', () => {
     ]);
   });
 });
+
+describe('JSON records with no line break between them', () => {
+  const record = (second: number, text: string): string =>
+    `{"time":"2026-11-20T10:00:${second}Z","level":"warn","msg":"${text}"}`;
+  const read = (line: string): [string, string, number][] =>
+    eventsOfText(`${record(10, 'first')}\n${line}`)
+      .events.slice(1)
+      .map(({ message, raw, line }) => [message, raw, line]);
+
+  it('are each a record of that line', () =>
+    expect(read(record(11, 'no leader') + record(12, 'a }{ b'))).toEqual([
+      ['no leader', record(11, 'no leader'), 2],
+      ['a }{ b', record(12, 'a }{ b'), 2],
+    ]));
+
+  it('are both kept where a process died amid the first', () =>
+    expect(read(record(11, 'no leader').slice(0, -5) + record(12, 'starting')).map(([text]) => text)).toEqual(
+      ['no lea', 'starting'],
+    ));
+
+  it('are not looked for in a record that holds another', () =>
+    expect(read(`${record(11, 'copied').slice(0, -1)},"of":${record(12, 'inner')}}`)).toHaveLength(1));
+
+  it('are none without a time', () => expect(read('{"id":1}{"id":2}')).toEqual([]));
+});

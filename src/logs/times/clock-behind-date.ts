@@ -1,0 +1,17 @@
+import { codeAt } from './code-at.ts';
+
+const SPACE = 32;
+const COLON = 58;
+/** What may stand between a date and a clock beside a space. */
+const BEFORE_CLOCK: ReadonlySet<number> = new Set([...',:-_Tt\t'].map((sign) => sign.charCodeAt(0)));
+
+/** Where the clock would begin behind a date that ends at `pos`; -1 where no separator follows. */
+export function clockBehindDate(text: string, pos: number): number {
+  let at = pos;
+  const c = codeAt(text, at);
+  if (BEFORE_CLOCK.has(c)) at++;
+  else if (c !== SPACE) return -1;
+  while (codeAt(text, at) === SPACE && at < pos + 4) at++;
+  if (codeAt(text, at) === COLON) return at + 1;
+  return text.startsWith('-- ', at) ? at + 3 : at;
+}
