@@ -2,11 +2,17 @@
 // `pick` is a host's name, several, or a function of the lab that says which (the leader, say).
 // `{culprits}` in `fault` stands for the picked hosts. `truth` overrides any part of a scenario.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmdirSync, statSync, writeFileSync } from 'node:fs';
 import { pidsOn, run, signal } from './network.mjs';
 
 const CGROUPS = '/sys/fs/cgroup/blkio';
-export const FAKETIME = '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1';
+const FAKETIME = '/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1';
+
+/** The library that gives a process a wrong clock. Without it the loader only warns, and a fault would be recorded that never was. */
+export function faketime() {
+  if (!existsSync(FAKETIME)) throw new Error('a wrong clock needs libfaketime: apt-get install libfaketime');
+  return FAKETIME;
+}
 
 /** A host's link goes down and comes back. */
 export const cutOff = (pick, truth = {}) => ({
@@ -110,7 +116,7 @@ export const skewClock = (pick, offset, { stop = (_lab, host) => stopGently(host
   ...truth,
   inject: (lab, hosts) =>
     restartWith(lab, hosts, stop, {
-      LD_PRELOAD: FAKETIME,
+      LD_PRELOAD: faketime(),
       FAKETIME: `${offset > 0 ? '+' : ''}${offset}`,
       DONT_FAKE_MONOTONIC: '1',
     }),

@@ -1,7 +1,7 @@
 // Faults of leadership, clocks and replication that several systems share, as scenarios like those of `faults.mjs`.
 import { renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { cutOff, FAKETIME, pause, smallDisk } from './faults.mjs';
+import { cutOff, faketime, pause, smallDisk } from './faults.mjs';
 import { run } from './network.mjs';
 
 const AWAY = {
@@ -55,7 +55,7 @@ export function stepClock(name, offset, truth = {}) {
       smallDisk(lab.host(name), '/dev/shm', '64m');
       lab.host(name).env = {
         // The allocator of the C library comes before jemalloc, with which libfaketime hangs.
-        LD_PRELOAD: `${FAKETIME} libc.so.6`,
+        LD_PRELOAD: `${faketime()} libc.so.6`,
         FAKETIME_TIMESTAMP_FILE: fileOf(lab),
         FAKETIME_CACHE_DURATION: '1',
         FAKETIME_FORCE_MONOTONIC_FIX: '0',
