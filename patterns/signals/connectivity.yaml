@@ -406,6 +406,10 @@
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down:'
       - 'marking {host|server|node|backend|destination} {down|dead|offline}'
       - 'connection with ... disestablished'
+      - '{communication|communications|contact} with <peer> {lost|interrupted}'
+      - '{communication|communications|contact} with <any> <peer> {lost|interrupted}'
+      - 'heartbeat from <peer> lost'
+      - 'Communications with UPS <any> lost'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -791,6 +795,8 @@
       - 'I storage/node_liveness.go:729 [n4,s4] incremented n6 liveness epoch to 252'
       - 'WARN  2026-11-22 10:00:06,000 [shard 0:main] r/heartbeat - heartbeat_manager.cc:280 - Closing unresponsive connection to {2}'
       - 'fastd[20]: connection with <ridge> disestablished.'
+      - 'Communication with db2 lost'
+      - 'Communications with UPS ups@power2 lost'
     silent:
       - 'FATAL:  connection to client lost'
       - 'named[41]: network unreachable resolving ''example.com/A/IN'': 2001:500:2::c#53'
@@ -825,6 +831,7 @@
       - 'memberlist: TCP-first lookup failed for ''lb-01:7946'', falling back to UDP: dial tcp 10.0.0.53:53: connect: network is unreachable'
       - 'fastd[20]: connection with <ridge> established.'
       - 'goodbye to uWSGI.'
+      - 'contact with customer 812 was not lost'
 
 - signal: peer-reachable
   summary: Another member is reachable again or has become so.
@@ -946,6 +953,9 @@
       - 'detected revived'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} up:'
       - 'host is up'
+      - '{communication|communications|contact} with <peer> {established|re-established|regained|resumed}'
+      - '{communication|communications|contact} with <any> <peer> {established|restored|re-established|regained|resumed}'
+      - 'Communications with UPS <any> established'
     etcd:
       - 'peer became active'
       - 'peer became active","peer-id":"<peer>"'
@@ -1029,12 +1039,15 @@
       - '10:00:15 gate: link down -> up on port 3'
       - '10:00:15 coord: worker w-3 has reconnected'
       - '{"level":"info","msg":"host is up","host":"maps1:443"}'
+      - 'Communication with node db2 restored'
+      - 'Communications with UPS ups@power2 established'
     silent:
       - '+sdown slave 10.0.0.1:6379 10.0.0.1 6379 @ mymaster 10.0.0.3 6379'
       - 'peer became inactive (message send to peer failed)'
       - '10:00:15 coord: worker w-3 disconnected'
       - '10:00:15 gate: link up -> down on port 3'
       - '{"level":"info","msg":"host is updated","host":"maps1:443"}'
+      - 'Communication with db2 could not be established'
 
 - signal: connection-refused
   summary: The host answered, but nothing listens on the port.

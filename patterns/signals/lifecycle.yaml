@@ -249,6 +249,7 @@
       - 'ready to handle requests'
       - 'entering normal operation'
       - 'listening to: <any>'
+      - 'commencing operation'
     etcd:
       - 'ready to serve client requests'
       - 'now serving peer/client/metrics'
@@ -342,6 +343,7 @@
       - '11525:M 22 Nov 2026 16:28:36.699 * Ready to accept connections'
       - '{"level":"info","service":"payment","port":8080,"msg":"listening"}'
       - '2026-11-02T10:00:01: relayd version 4.2.1 running'
+      - 'krb5kdc[28]: commencing operation'
     silent:
       - '28:X 30 Dec 2026 06:31:17.406 # Failed listening on port 26379 (TCP), aborting.'
       - '{"level":"info","msg":"Not listening for Zipkin HTTP traffic, port not configured"}'
@@ -466,6 +468,12 @@
       - 'stopping <word> daemon'
       - 'preparing {for shutdown|to shut down}'
       - 'shutdown triggered'
+      - 'signal 15{:|,} {exiting|terminating|stopping|cleaning up}'
+      - '{SIGTERM|SIGINT} caught'
+      - 'signal (15) received'
+      - 'Signal handled: {Terminated|Interrupt}'
+      - '{received|caught} interrupt signal'
+      - 'caught {termination|exit} signal'
     postfix:
       - 'stopping the Postfix mail system'
     etcd:
@@ -643,6 +651,8 @@
       - '==> Vault shutdown triggered'
       - '{"component": "o.e.n.Node", "node.name": "es1", "message": "stopping ...", "cluster.uuid": "hG2"}'
       - 'fastd[20]: terminating fastd'
+      - 'upsd[34]: Signal 15: exiting'
+      - 'SIGTERM caught, terminating the workers'
     silent:
       - 'INFO ContainerManagerImpl: Stopping container with container Id: container_17_0001_01_000002'
       - 'INFO [Broker id=2] Stopped fetchers as part of become-follower for 3 partitions (state.change.logger)'
@@ -656,6 +666,8 @@
       - 'INFO Attempting recovery for all logs since no clean shutdown file was found'
       - '2026-11-22 10:00:00,001 - INFO  [QuorumPeer[myid=1]:Follower@286] - shutdown Follower'
       - 'fastd[20]: terminating handshake with ridge'
+      - 'Signal 1: reloading configuration'
+      - 'SIGHUP caught'
 
 - signal: stops-unannounced
   summary: The banner of software that may write nothing when it is stopped on purpose.
@@ -1052,6 +1064,9 @@
       - '{.conf|.cfg|.ini|.toml}:<n>: syntax error'
       - 'line <n>: unknown {keyword|directive|option}'
       - 'config error:'
+      - '{unable to|cannot|could not|can''t} listen on'
+      - 'no listening {interface|sockets} available'
+      - '{cannot|could not|unable to} initialize'
     java:
       - 'Unrecognized VM option'
       - 'Could not create the Java Virtual Machine'
@@ -1177,6 +1192,9 @@
       - 'systemd[1]: Failed to start Distributed key-value store.'
       - 'ERROR com.zaxxer.hikari.pool.HikariPool - HikariPool-1 - Exception during pool initialization.'
       - 'Error: config error: unterminated string at secret.conf:1:8'
+      - 'Unable to listen on 10.0.0.1:8080'
+      - 'upsd[40]: no listening interface available'
+      - 'krb5kdc: cannot initialize realm SHOP.TEST - see log file for details'
     silent:
       - '[8] LOG:  configuration file "/etc/postgresql/postgresql.conf" contains errors; unaffected changes were applied'
       - 'server startup complete'
@@ -1185,6 +1203,7 @@
       - 'level=info msg="skip loading plugin" error="exec: \"modprobe\": executable file not found in $PATH: skip plugin"'
       - 'The user is disabled. Make sure this is not a configuration error.'
       - 'config errors: 0'
+      - '2 listening sockets available'
 
 - signal: crash-loop-noted
   summary: A supervisor says that a process is restarted again and again.

@@ -105,6 +105,9 @@
       - 'due to error 401'
       - '{api key|access key|api token} <any> {is not allowed|is not valid|is invalid|is unknown|is not enabled}'
       - '{server|peer|remote|broker} denied access'
+      - '{authentication|auth} {for|to|with} <any> failed'
+      - 'authentication for user <any> failed'
+      - 'ERR ACCESS-DENIED'
     vault:
       - 'invalid role or secret ID'
     etcd:
@@ -224,8 +227,10 @@
     # A client that went away before it had to say who it is.
     - 'closed normally without authentication'
     - 'authentication required: no'
+    # Kerberos answers every first request so.
+    - '{pre-authentication|preauthentication} required'
     # It did not come to a login.
-    - '{login|authentication} failed ... {ConnectionError|ConnectionRefusedError|ConnectTimeout|ECONNREFUSED|ECONNRESET|ETIMEDOUT|connection refused|connection reset|timed out|no route to host|internal server error|InternalServerError|service unavailable|bad gateway}'
+    - '{login|authentication|auth} ... failed ... {ConnectionError|ConnectionRefusedError|ConnectTimeout|ECONNREFUSED|ECONNRESET|ETIMEDOUT|connection refused|connection reset|timed out|no route to host|internal server error|InternalServerError|service unavailable|bad gateway}'
     - 'I> failed to authenticate'
     # People, and those who guess their passwords, at a shell or a mail box: every machine on a network refuses them.
     - 'rhost='
@@ -253,6 +258,8 @@
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
       - 'Retrying POST request to http://db2:5984/reports in 0.0 seconds due to error 401'
       - 'API key ''k1'' is not allowed. Forbidding access.'
+      - 'Authentication for user replicator failed'
+      - 'Login on UPS [ups@power1] failed - got [ERR ACCESS-DENIED]'
     silent:
       - 'SASL configuration failed: No JAAS configuration section named ''Client'' was found. Will continue connection'
       - 'Token expired, refreshing'
@@ -272,6 +279,8 @@
       - '10:00:06 gate: login of unit-4'
       - 'Nov 20 10:00:04 gate1 sshd[2812]: Failed password for invalid user admin from 203.0.113.9 port 40122 ssh2'
       - 'Nov 20 10:00:04 gate1 sshd(pam_unix)[2812]: authentication failure; logname= uid=0 euid=0 tty=NODEVssh ruser= rhost=203.0.113.9'
+      - 'AS_REQ 10.0.0.2: NEEDED_PREAUTH: ann@SHOP.TEST for krbtgt/SHOP.TEST@SHOP.TEST, Additional pre-authentication required'
+      - 'Authentication to db2 failed: connection refused'
 
 - signal: certificate-expired
   summary: The reason for which a certificate was not accepted is that its last day has passed.

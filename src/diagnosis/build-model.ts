@@ -33,6 +33,7 @@ import { nameCandidates } from './naming/name-candidates.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
 import { nameInstances } from './naming/name-instances.ts';
 import { nameLaggingReplica } from './naming/name-lagging-replica.ts';
+import { nameMirrored } from './naming/name-mirrored.ts';
 import { nameOnlyFellow } from './naming/name-only-fellow.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
 import { nameOtherEnd } from './naming/name-other-end.ts';
@@ -68,6 +69,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameInstances,
   nameOpaqueIds,
   joinUnheard,
+  nameMirrored,
   nameSleeper,
   nameOnlyFellow,
   nameByRecord,

@@ -119,7 +119,8 @@ export class NodeDirectory {
     return (
       this.named(hostOf(text), near) ??
       this.beforeUuid(text) ??
-      (at > 0 ? this.named(hostOf(text.slice(at + 1)), near) : undefined)
+      (at > 0 ? this.named(hostOf(text.slice(at + 1)), near) : undefined) ??
+      (text.endsWith('@localhost') ? near : undefined)
     );
   }
 

@@ -67,3 +67,13 @@ describe('an id that is made of a name and a UUID', () => {
   it('is not any word that begins with a name', () =>
     expect(named('key redis1_connections_that_are_left_open_xx is missing')).toEqual([]));
 });
+
+describe('a name at localhost', () => {
+  const directory = new NodeDirectory();
+  const speaker = directory.add('power1', ['power1.log']);
+
+  it('is of the machine that says it', () =>
+    expect(directory.resolve('ups@localhost', speaker)).toBe(speaker));
+  it('is not where the host is another', () =>
+    expect(directory.resolve('ups@cellar', speaker)).toBeUndefined());
+});

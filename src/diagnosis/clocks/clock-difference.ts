@@ -39,7 +39,17 @@ export function clockDifference(moments: readonly SharedMoment[]): ClockDifferen
   if (best === undefined) return undefined;
   const rival = others.find(({ aheadMs }) => Math.abs(aheadMs - best.aheadMs) > LEAST_STEPS * nearMs);
   if (best.moments.length - (rival?.moments.length ?? 0) < LEAD) return undefined;
+  if (Math.abs(best.aheadMs) < POLL_MS && best.moments.every(isOfThird)) return undefined;
   return { aheadMs: Math.round(median(best.moments.map(({ apartMs }) => apartMs))), moments: best.moments };
+}
+
+/** Two that ask a third every few seconds learn of each change there in their own rounds, always equally far apart. */
+const POLL_MS = 5_000;
+
+function isOfThird({ one, other }: SharedMoment): boolean {
+  return (
+    one.attrs.term === undefined && one.subjects[0] !== undefined && one.subjects[0] === other.subjects[0]
+  );
 }
 
 function oneAnEvent(moments: readonly SharedMoment[]): SharedMoment[] {

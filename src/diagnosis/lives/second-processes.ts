@@ -3,7 +3,7 @@ import { isAfter, type Observation, observationsOf } from '../case.ts';
 /** A process that was started beside one of the same program, and found its port taken. */
 export interface SecondProcess {
   taken: Observation;
-  /** All that it states. */
+  /** All that it states, and those that fail alike next to it. */
   said: Observation[];
   /** What the first one states next. */
   next: Observation;
@@ -11,11 +11,14 @@ export interface SecondProcess {
 
 /** The second processes among what a node states (`own`): the first writes on afterwards, and has not begun anew. */
 export function secondProcesses(own: readonly Observation[]): SecondProcess[] {
-  return observationsOf({ observations: own }, ['port-taken']).flatMap((taken) => {
+  const failures = observationsOf({ observations: own }, ['port-taken']);
+  // A supervisor tries again and again, and the first may have nothing to say between two tries.
+  const failed = new Set(failures.map(({ pid }) => pid));
+  return failures.flatMap((taken) => {
     const inLog = own.filter(({ file, pid }) => file === taken.file && pid !== undefined);
     const at = inLog.indexOf(taken);
-    const before = inLog.findLastIndex(({ pid }, i) => i < at && pid !== taken.pid);
-    const after = inLog.findIndex(({ pid }, i) => i > at && pid !== taken.pid);
+    const before = inLog.findLastIndex(({ pid }, i) => i < at && !failed.has(pid));
+    const after = inLog.findIndex(({ pid }, i) => i > at && !failed.has(pid));
     const next = inLog[after];
     if (next === undefined || next.pid !== inLog[before]?.pid) return [];
     const said = inLog.slice(before + 1, after);

@@ -36,7 +36,11 @@ export function nameSilentCallee(input: Case): Case {
     const during = unnamed.filter((seen) => isDuring(silence, seen));
     const callers = new Set(during.map(({ observer }) => observer));
     const isUnheard = isLost(input, silence);
-    const isEnough = isUnheard || callers.size >= CALLERS || during.length >= MANY_TIMES;
+    const isEnough =
+      isUnheard ||
+      callers.size >= CALLERS ||
+      during.length >= MANY_TIMES ||
+      isAllItSays(input, silence, during);
     if (during.length < TIMES || !isEnough || callers.has(silence.node)) continue;
     if ([...callers].every((caller) => isClientOf(silence.node, caller))) continue;
     const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
@@ -50,6 +54,21 @@ export function nameSilentCallee(input: Case): Case {
     return callee === undefined ? seen : { ...seen, subjects: [callee], named: [seen.observer, callee] };
   };
   return { ...input, observations: input.observations.map(name) };
+}
+
+/** Whether a caller writes nothing but timeouts in a silence, and other things before it and after it. */
+function isAllItSays(
+  { activity }: Case,
+  { startMs, endMs }: Silence,
+  during: readonly Observation[],
+): boolean {
+  const own = during[0] && activity.get(during[0].observer);
+  return (
+    own !== undefined &&
+    own.firstMs < startMs &&
+    own.lastMs > endMs + AFTER_MS &&
+    own.count(startMs + WAITED_MS, endMs - AFTER_MS) <= during.length
+  );
 }
 
 /** A database does not wait for an application: that is silent because it waits itself. */

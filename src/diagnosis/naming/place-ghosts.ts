@@ -1,8 +1,8 @@
-import { addressesIn } from '../../nodes/address.ts';
+import { addressesIn, isAddress } from '../../nodes/address.ts';
 import { isPod } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, type Observation, observationsOf } from '../case.ts';
+import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import { withOwners } from './with-owners.ts';
 
@@ -42,7 +42,32 @@ export function placeGhosts(input: Case, absences: readonly Away[]): Case {
     if (away.size !== 1 || node === undefined || isOfOtherSoftware(input, ghost, node)) continue;
     if (node.hosts.size === 0 || mayHaveAnother(input, node, testimonies)) places.set(ghost, node);
   }
-  return withOwners(input, places);
+  return withOwners(input, withoutCrowds(input, places));
+}
+
+/** A container that moves has two addresses. */
+const MOST_ADDRESSES = 2;
+
+/**
+ * Many addresses that are named while one node is away are those of many: the ones that were only tried instead of it are
+ * not its own, and whoever misses them all has lost itself.
+ */
+function withoutCrowds(input: Case, places: ReadonlyMap<Node, Node>): Map<Node, Node> {
+  const isMissed = (ghost: Node): boolean =>
+    observationsAbout(input, ghost).some(({ signal }) => UNREACHABLE.includes(signal));
+  const kept = new Map(places);
+  for (const [node, own] of groupBy([...places], ([, owner]) => owner)) {
+    const addresses = own.flatMap(([ghost]) => (isAddress(ghost.name) ? ghost : []));
+    if (hasService(node) || addresses.length <= MOST_ADDRESSES) continue;
+    const missed = addresses.filter(isMissed);
+    for (const ghost of addresses)
+      if (missed.length > MOST_ADDRESSES || !missed.includes(ghost)) kept.delete(ghost);
+  }
+  return kept;
+}
+
+function hasService({ podsBeganMs, name }: Node): boolean {
+  return podsBeganMs !== undefined || isPod(name);
 }
 
 /** Whether one without a log is named as the members of another software are: their client is restarted with them, and is none. */
@@ -61,8 +86,7 @@ function hasMoved(input: Case, node: Node, sinceMs: number): boolean {
 /** Whether a node may be sought at another address than its own. One that misses that address itself may have died of that. */
 function mayHaveAnother(input: Case, node: Node, testimonies: readonly Observation[]): boolean {
   if (testimonies.some(({ observer }) => observer === node)) return false;
-  const hasService = node.podsBeganMs !== undefined || isPod(node.name);
-  return hasService || hasMoved(input, node, testimonies[0]?.timeMs ?? 0);
+  return hasService(node) || hasMoved(input, node, testimonies[0]?.timeMs ?? 0);
 }
 
 function ghostsOf(input: Case): Map<Node, Observation[]> {

@@ -83,7 +83,10 @@ function atStop(input: Case, banner: Observation, starts: readonly Observation[]
   const own = input.activity.get(banner.observer);
   const isCalm = own?.count(banner.timeMs + COUNTED_MS, banner.timeMs + CALM_MS) === 0;
   const nextMs = own?.firstAfter(banner.timeMs + (isCalm ? COUNTED_MS : MOMENT_MS));
-  const start = starts.find(({ file, position }) => file === banner.file && position > banner.position);
+  const isLater = ({ file, position }: Observation): boolean =>
+    file === banner.file && position > banner.position;
+  // A banner without a time stands at the last record of the stop.
+  const start = starts.find(isLater) ?? observationsOf(input, STARTS).find(isLater);
   if (nextMs === undefined || start === undefined || nextMs >= start.timeMs - MOMENT_MS) return undefined;
   const refused = observationsOf(input, ['connection-refused'], { fromMs: banner.timeMs, toMs: nextMs }).find(
     ({ subjects }) => subjects.includes(banner.observer),

@@ -1,9 +1,10 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
-import { factsOf } from '../case.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { factsOf, type Observation, observationsOf } from '../case.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
+import { WAITED } from '../signal-groups.ts';
 import { clock, duration } from '../wording.ts';
 
 type Silence = SilenceFact & { node: Node };
@@ -23,14 +24,22 @@ const STRENGTH = 0.46;
 const AWAITED = 0.56;
 
 /**
- * A talkative node that alone says nothing for long and then goes on as before, though nobody complains of it: it most
- * likely stood still. A weak guess, for where nothing better is known.
+ * A talkative node that alone says nothing for long and then goes on as before, though nobody names it: it most
+ * likely stood still. Those who wait for it may be silent too. A weak guess, for where nothing better is known.
  */
 export function loneSilence(model: ClusterModel): Hypothesis[] {
   const silences = factsOf(model.input, 'silence');
-  return silences
-    .filter((one) => isStriking(model, one) && isAlone(silences, one))
-    .map((one) => stoodStill(one, isAwaited(model, one) || isMadeUpFor(model, one) ? AWAITED : STRENGTH));
+  return silences.flatMap((one) => {
+    if (!isStriking(model, one)) return [];
+    const waits = silentMeanwhile(silences, one).map((other) => timeoutAtEnd(model, other, one));
+    if (waits.includes(undefined)) return [];
+    const isFelt = waits.length > 0 || isAwaited(model, one) || isMadeUpFor(model, one);
+    return stoodStill(
+      one,
+      isFelt ? AWAITED : STRENGTH,
+      waits.flatMap((wait) => wait ?? []),
+    );
+  });
 }
 
 function isStriking(model: ClusterModel, silence: Silence): boolean {
@@ -62,23 +71,39 @@ function isMadeUpFor({ input }: ClusterModel, silence: Silence): boolean {
   return atOnce >= expected / 2 && workedOffMuch(input, node, endMs, expected / silence.gapMs);
 }
 
-function isAlone(silences: readonly Silence[], { node, startMs, endMs, gapMs }: Silence): boolean {
-  return !silences.some(
+function silentMeanwhile(silences: readonly Silence[], { node, startMs, endMs, gapMs }: Silence): Silence[] {
+  return silences.filter(
     (other) =>
       other.node !== node && Math.min(endMs, other.endMs) - Math.max(startMs, other.startMs) >= gapMs * ALIKE,
   );
 }
 
-function stoodStill({ node, startMs, endMs, gapMs, before, after }: Silence, strength: number): Hypothesis {
+/** The timeout with which a caller breaks its own silence while that of a server goes on: it was waiting, not at rest. */
+function timeoutAtEnd({ input }: ClusterModel, caller: Silence, server: Silence): Observation | undefined {
+  if (caller.node.family === server.node.family || caller.endMs > server.endMs - AT_ONCE_MS) return undefined;
+  const then = { observer: caller.node, fromMs: caller.endMs, toMs: caller.endMs };
+  return observationsOf(input, WAITED, then).find(({ subjects }) =>
+    subjects.every((node) => node === server.node),
+  );
+}
+
+function stoodStill(
+  { node, startMs, endMs, gapMs, before, after }: Silence,
+  strength: number,
+  timeouts: readonly Observation[],
+): Hypothesis {
+  const callers = distinct(timeouts.map(({ observer }) => observer));
+  const others =
+    callers.length > 0 ? `calls of ${listNames(callers)} timed out` : 'the others had no such gap';
   return {
     pattern: 'process-pause',
     culprits: [node],
-    nodes: [node],
+    nodes: [node, ...callers],
     startMs,
     endMs,
     title: `${node.name} was silent for ${duration(gapMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before, while the others had no such gap. It stood still, or nothing reached it.`,
-    proofs: proofsOfSilence({ before, after }, node, 4),
+    summary: `${node.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before, while ${others}. It stood still, or nothing reached it.`,
+    proofs: [...proofsOfSilence({ before, after }, node, 4), ...timeouts.map((seen) => proofOf(seen, 3))],
     support: 2,
     strength,
   };

@@ -6,6 +6,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { neededIn } from '../excerpt.ts';
 import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
 import { endAtFault, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
@@ -237,11 +238,20 @@ function rejectsCertificate(input: Case, first: Observation, last: Observation):
 const STOPPING_MS = 2_000;
 
 /** A member that is just being stopped as planned has no certificate to show any more; not all say whom they called. */
-function isOfStop({ input, lives }: ClusterModel, { observer, subjects, timeMs }: Observation): boolean {
+function isOfStop(
+  { input, lives }: ClusterModel,
+  { observer, signal, subjects, timeMs }: Observation,
+): boolean {
   const fellows = input.nodes.filter(({ family }) => family === observer.family);
+  // What the next process is told, however soon, is of its settings.
+  const isOfNext = (node: Node, next: Life | undefined): boolean =>
+    node === observer && signal === 'auth-failure' && next !== undefined && timeMs > next.startMs;
   return (subjects.length > 0 ? [observer, ...subjects] : fellows).some((node) =>
     lives
       .get(node)
-      ?.some(({ ending, endMs }) => ending === 'orderly' && Math.abs(timeMs - endMs) <= STOPPING_MS),
+      ?.some(
+        ({ ending, endMs }, i, own) =>
+          ending === 'orderly' && Math.abs(timeMs - endMs) <= STOPPING_MS && !isOfNext(node, own[i + 1]),
+      ),
   );
 }

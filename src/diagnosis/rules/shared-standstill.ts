@@ -2,10 +2,12 @@ import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { sharedServerOf } from '../absences/shared-server.ts';
-import { factsOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { factsOf, type Observation } from '../case.ts';
+import { onePerRecord } from '../complaints.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
 import type { Span } from '../span.ts';
+import { countOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, duration } from '../wording.ts';
 
@@ -25,7 +27,7 @@ const PILED_UP = 3;
 
 /**
  * Several nodes that talk much fall silent at one time, go on at one moment, and then work off what has piled up, and
- * nobody else has a word meanwhile: what they all depend on stood still. It is named where the logs know one such server.
+ * nobody else has a word meanwhile, or none but an error: what they all depend on stood still. It is named where the logs know one such server.
  */
 export function sharedStandstill(model: ClusterModel): Hypothesis[] {
   const silences = factsOf(model.input, 'silence').filter(
@@ -41,8 +43,24 @@ export function sharedStandstill(model: ClusterModel): Hypothesis[] {
     const nodes = distinct(group.map(({ node }) => node));
     if (nodes.length < CLIENTS || sharedMs < LEAST_MS || !isShared) return [];
     if (isOwnDoing(model, nodes, span)) return [];
-    if (!isStillEverywhere(model, span) || !hasPiledUp(model, group)) return [];
-    return [standstill(nodes, group, span, sharedServerOf(model.input, nodes, span))];
+    const errors = errorsIn(model, span);
+    const hadPiledUp = hasPiledUp(model, group);
+    if (!isStillEverywhere(model, span, errors) || (errors.length === 0 && !hadPiledUp)) return [];
+    const clients = nodes.filter(({ kind }) => kind === undefined);
+    const server = sharedServerOf(
+      model.input,
+      errors.length > 0 && clients.length > 0 ? clients : nodes,
+      within(span),
+    );
+    return [
+      standstill(
+        nodes.filter((node) => node !== server),
+        group,
+        span,
+        server,
+        errors,
+      ),
+    ];
   });
 }
 
@@ -57,10 +75,30 @@ function wakingTogether(silences: readonly Silence[]): Silence[][] {
   return groups;
 }
 
-/** Whether nobody wrote anything meanwhile, and nobody was started anew at its end. */
-function isStillEverywhere({ input, lives }: ClusterModel, { fromMs, toMs }: Span): boolean {
+function within({ fromMs, toMs }: Span): Span {
+  return { fromMs: fromMs + BORDER_MS, toMs: toMs - BORDER_MS };
+}
+
+/** The errors of clients amid a silence, in whatever words: nobody fails at a rest. */
+function errorsIn({ input }: ClusterModel, span: Span): Observation[] {
+  const { fromMs, toMs } = within(span);
+  return onePerRecord([...input.observations, ...(input.unworded?.() ?? [])]).filter(
+    ({ level, observer, timeMs }) =>
+      level === 'error' && observer.kind === undefined && timeMs >= fromMs && timeMs <= toMs,
+  );
+}
+
+/** Whether nobody wrote anything meanwhile but these errors, and nobody was started anew at its end. */
+function isStillEverywhere(
+  { input, lives }: ClusterModel,
+  span: Span,
+  errors: readonly Observation[],
+): boolean {
+  const { fromMs, toMs } = span;
   const wrote = input.nodes.some(
-    (node) => (input.activity.get(node)?.count(fromMs + BORDER_MS, toMs - BORDER_MS) ?? 0) > 0,
+    (node) =>
+      (input.activity.get(node)?.count(fromMs + BORDER_MS, toMs - BORDER_MS) ?? 0) >
+      countOf(errors.filter(({ observer }) => observer === node)),
   );
   const started = [...lives.values()]
     .flat()
@@ -92,9 +130,15 @@ function standstill(
   group: readonly Silence[],
   { fromMs, toMs }: Span,
   server: Node | undefined,
+  errors: readonly Observation[],
 ): Hypothesis {
   const who = server === undefined ? 'what all depend on' : server.name;
   const lasted = duration(toMs - fromMs);
+  const failed = listNames(distinct(errors.map(({ observer }) => observer)));
+  const then =
+    errors.length > 0
+      ? `and went on together ${lasted} later; ${failed} wrote only errors meanwhile`
+      : `went on together ${lasted} later, and then worked off what had piled up`;
   const shared = `find what ${listNames(nodes)} have in common (a server, a machine, a network), and add its log or its metrics of <time>`;
   return {
     pattern: 'process-pause',
@@ -103,15 +147,19 @@ function standstill(
     startMs: fromMs,
     endMs: toMs,
     title: `${who} stood still or was out of reach for ${lasted}`,
-    summary: `${listNames(nodes)} fell silent together at ${clock(fromMs)}, went on together ${lasted} later, and then worked off what had piled up. ${
+    summary: `${listNames(nodes)} fell silent together at ${clock(fromMs)}, ${then}. ${
       server === undefined
         ? 'No log tells what they waited for: a server they share, the network, or the machine they run on.'
         : `${server.name}, the one server they share, has no word of that time.`
     }`,
     firstMove: server === undefined ? { lasting: shared, over: shared } : tellApartMove(server.name),
-    proofs: group.flatMap((silence) => proofsOfSilence(silence, silence.node, 4)),
+    proofs: [
+      ...errors.slice(0, 1).map((seen) => proofOf(seen, 5)),
+      ...group.flatMap((silence) => proofsOfSilence(silence, silence.node, 4)),
+    ],
     support: group.length * 2,
     structural: true,
+    ...(server === undefined && errors.length > 0 && { unspecific: true }),
     strength: server === undefined ? 0.62 : 0.7,
   };
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { NodeFact } from '../../../src/diagnosis/case.ts';
 import { nameSilentCallee } from '../../../src/diagnosis/naming/name-silent-callee.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { activeBetween, caseWith, says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
 const shop = speaker('shop');
@@ -77,6 +77,13 @@ describe('timeouts that name nobody', () => {
   it('are nobody’s where one caller alone times out, or the silent node does so itself', () => {
     expect(waitedFor([silent(store, 50, 66)], [54, 59, 64], [])).toEqual([]);
     expect(waitedFor([silent(store, 50, 66)], [54, 59, 64], [55, 60], [[66, store]])).toEqual([]);
+  });
+  it('are of the silent node where one caller writes nothing else meanwhile', () => {
+    const timeouts = [54, 59, 64].map((second) => says(second, shop, 'request-timeout'));
+    const input = { ...caseWith([shop, store], timeouts), facts: [silent(store, 50, 66)] };
+    const activity = new Map(input.activity).set(shop, { ...activeBetween(0, 120), count: () => 3 });
+    const named = nameSilentCallee({ ...input, activity }).observations.flatMap(({ subjects }) => subjects);
+    expect(new Set(named)).toEqual(new Set([store]));
   });
   it('are of the silent node that never got what one caller sent, though others are silent over it', () => {
     const silences = [silent(store, 50, 66), silent(barn, 50, 67)];

@@ -94,3 +94,23 @@ describe('a member without a log', () => {
   it('is not the client that was away meanwhile', () => expect(missedWhile('client')).toEqual(['mq3']));
   it('is the fellow that was, under another name', () => expect(missedWhile('mq2')).toEqual(['mq2']));
 });
+
+describe('several addresses that are named while one node is away', () => {
+  /** Whom the server speaks of afterwards; it says each signal twice, of an address of its own. */
+  const spokenOf = (...signals: string[]): string[] => {
+    const directory = new NodeDirectory();
+    const nodes = ['db', 'app'].map((name) => directory.add(name, [`${name}.log`])) as [Node, Node];
+    const said = signals.flatMap((signal, i) =>
+      [54, 58].map((s) => says(s, nodes[0], signal, [directory.atAddress(`10.0.0.${i + 1}`, undefined)])),
+    );
+    const away = { node: nodes[1], fromMs: atSecond(50), toMs: atSecond(65) };
+    const { observations } = placeGhosts({ ...caseWith(nodes, said), directory }, [away]);
+    return [...new Set(observations.flatMap(({ subjects }) => subjects.map(({ name }) => name)))];
+  };
+  const RESET = 'connection-reset';
+
+  it('are both its own where there are two', () => expect(spokenOf(RESET, RESET)).toEqual(['app']));
+  it('are strangers where more are missed', () => expect(spokenOf(RESET, RESET, RESET)).not.toContain('app'));
+  it('are strangers but for the one that is missed, where the others are only tried', () =>
+    expect(spokenOf(RESET, 'retry', 'retry')).toEqual(['app', '10.0.0.2', '10.0.0.3']));
+});

@@ -45,6 +45,13 @@ describe('a goodbye without a time', () => {
 
   it('is of the records that follow it', () => expect(timeOfGoodbye('')).toBeGreaterThan(atSecond(75)));
 
+  it('is of those records too where the next start is told by a banner alone', () => {
+    const teardown = hashicorp('80 [INFO]  raft: index=9\n81 [INFO]  raft: index=10');
+    const log = `${work(0)}INFO: Exiting on signal: TERMINATED\n${teardown}${BANNER}`;
+    const { observations } = withBannerTimes(caseOf({ 'nomad1.log': log }));
+    expect(observations.find(({ text }) => text.includes('Exiting'))?.timeMs).toBeGreaterThan(atSecond(75));
+  });
+
   it('is of the time at which others are refused before those', () =>
     expect(timeOfGoodbye('30 [WARN]  raft: dial tcp nomad1:4647: connect: connection refused')).toBe(
       atSecond(30),

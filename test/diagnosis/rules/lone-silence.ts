@@ -28,6 +28,12 @@ const checked = (atOnce: number): Logs =>
     }),
   );
 
+/** A talkative server and its caller, silent from one moment on; the caller has one word meanwhile. */
+const waited = (word: string): Logs => ({
+  'desk-1.log': service('desk-1')(start, handled(1, 50), handled(86, 140)),
+  'kiosk.log': service('kiosk')(start, handled(1, 50), `72 ${word}`, handled(86, 140)),
+});
+
 export const loneSilence: RuleCases = {
   patterns: ['process-pause'],
   fires: [
@@ -46,10 +52,18 @@ export const loneSilence: RuleCases = {
       startS: 49,
       logs: checked(20),
     },
+    {
+      name: 'a server whose caller is silent too, until its request times out',
+      pattern: 'process-pause',
+      culprits: ['desk-1'],
+      startS: 50,
+      logs: waited('error "ping: timed out after 22000 ms"'),
+    },
   ],
   quiet: [
     { name: 'a node that seldom writes, and after a long gap as seldom', logs: checked(1) },
     { name: 'nodes that have nothing to do at the same time', logs: desks({ 1: [50, 75], 2: [50, 75] }) },
+    { name: 'a server whose caller rests too', logs: waited('info "nothing to sell"') },
     { name: 'a talkative node with a short gap', logs: desks({ 2: [50, 54] }) },
     {
       name: 'a node that starts anew after the gap',

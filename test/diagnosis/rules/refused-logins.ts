@@ -8,6 +8,21 @@ export const refusedLogins: RuleCases = {
   patterns: ['tls-auth-failure'],
   fires: [
     {
+      name: 'a client that is refused at once after a quick restart',
+      pattern: 'tls-auth-failure',
+      culprits: ['desk'],
+      startS: 50,
+      logs: {
+        'desk.log': app(
+          'desk',
+          '50.1 info "received SIGTERM, shutting down"\n50.6 info "service starting"\n50.7 info "listening"',
+          ...[1, 2].map((i) => `50.8 error "authentication to store${i} failed"`),
+        ),
+        'store1.log': app('store1'),
+        'store2.log': app('store2'),
+      },
+    },
+    {
       name: 'a copy with another password, which the others name only inside the address that they call',
       pattern: 'tls-auth-failure',
       culprits: ['vault1'],

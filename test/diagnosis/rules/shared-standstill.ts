@@ -21,6 +21,8 @@ const packers = (silentS: number, backS: number, after: string, more: Logs = {})
   ),
   ...more,
 });
+const desk = (word: string): string =>
+  service('desk')(start, works(1, 50, 5), `70 ${word}`, works(81, 110, 5));
 const pile = works(80, 82, 0.04);
 
 export const sharedStandstill: RuleCases = {
@@ -40,8 +42,25 @@ export const sharedStandstill: RuleCases = {
       startS: 50,
       logs: packers(50, 80, pile),
     },
+    {
+      name: 'a silent store where nothing piles up, and the one word meanwhile is an error',
+      pattern: 'process-pause',
+      culprits: ['redis'],
+      startS: 50,
+      logs: packers(50, 80, works(80, 82), {
+        'redis.log': store,
+        'desk.log': desk('error "no number for the order"'),
+      }),
+    },
   ],
   quiet: [
+    {
+      name: 'services that rest while another says so',
+      logs: packers(50, 80, works(80, 82), {
+        'redis.log': store,
+        'desk.log': desk('info "no order for a while"'),
+      }),
+    },
     {
       name: 'services that have nothing to do for a while, and then as much as before',
       logs: packers(50, 80, works(80, 82), { 'redis.log': store }),

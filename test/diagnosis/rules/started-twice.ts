@@ -15,6 +15,10 @@ export const withSecond = (...after: string[]) => ({
   'cache1.log': redis(10)(ready(0), synced(5, 60)) + redis(25)(start(60), TAKEN) + redis(10)(...after),
 });
 
+/** Starts in vain, each of a process of its own. */
+const inVain = (...seconds: number[]): string =>
+  seconds.map((s) => redis(s)(start(s), TAKEN.replace('60.1', `${s + 0.1}`))).join('');
+
 export const startedTwice: RuleCases = {
   patterns: ['node-crash'],
   fires: [
@@ -27,8 +31,32 @@ export const startedTwice: RuleCases = {
       first: false,
       logs: withSecond(synced(65, 120)),
     },
+    {
+      name: 'several such starts, between which the first has nothing to say',
+      pattern: 'node-crash',
+      culprits: ['cache1'],
+      startS: 60,
+      withinS: 1,
+      first: false,
+      logs: {
+        'cache1.log':
+          redis(10)(ready(0), synced(5, 60)) + inVain(60, 64, 68, 72) + redis(10)(synced(75, 120)),
+      },
+    },
   ],
   quiet: [
     { name: 'one process alone', healthy: true, logs: { 'cache1.log': redis(10)(ready(0), synced(5, 120)) } },
+    {
+      name: 'a process that gets its port at the second try',
+      healthy: true,
+      logs: {
+        'cache1.log': redis(10)(
+          start(0),
+          TAKEN.replace('60.1', '0.1'),
+          '1 M * Ready to accept connections',
+          synced(5, 120),
+        ),
+      },
+    },
   ],
 };
