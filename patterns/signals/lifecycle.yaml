@@ -599,6 +599,10 @@
       - '[ConfigProxy] warn: Terminated'
     fastd:
       - 'terminating fastd'
+    systemd:
+      - 'systemd[1]: Stopping'
+      - 'Main process exited, code=exited, status=143'
+      - 'Main process exited, code=killed, status=15/TERM'
   unless:
     - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
@@ -653,6 +657,8 @@
       - 'fastd[20]: terminating fastd'
       - 'upsd[34]: Signal 15: exiting'
       - 'SIGTERM caught, terminating the workers'
+      - 'systemd[1]: Stopping zookeeper.service - Coordination service...'
+      - 'systemd[1]: zookeeper.service: Main process exited, code=exited, status=143/n/a'
     silent:
       - 'INFO ContainerManagerImpl: Stopping container with container Id: container_17_0001_01_000002'
       - 'INFO [Broker id=2] Stopped fetchers as part of become-follower for 3 partitions (state.change.logger)'
@@ -668,6 +674,7 @@
       - 'fastd[20]: terminating handshake with ridge'
       - 'Signal 1: reloading configuration'
       - 'SIGHUP caught'
+      - 'systemd[2305]: Stopping D-Bus User Message Bus...'
 
 - signal: stops-unannounced
   summary: The banner of software that may write nothing when it is stopped on purpose.

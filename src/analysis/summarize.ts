@@ -1,6 +1,6 @@
 import type { FileReport } from '../logs/event.ts';
 import type { Node } from '../nodes/node-directory.ts';
-import type { SpeakerScan } from '../scan/speaker-scan.ts';
+import { allFactsOf, type SpeakerScan } from '../scan/speaker-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
 import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
@@ -57,8 +57,9 @@ function nodeSummary(node: Node, speakers: readonly SpeakerScan[]): NodeSummary 
   let lastMs = Number.NEGATIVE_INFINITY;
   for (const speaker of speakers) {
     for (const file of speaker.files) files.add(file);
-    const { activity } = speaker.facts;
     lines += speaker.records;
+  }
+  for (const { activity } of speakers.flatMap(allFactsOf)) {
     errors += activity.errors;
     warnings += activity.warnings;
     if (activity.firstMs !== undefined) firstMs = Math.min(firstMs, activity.firstMs);

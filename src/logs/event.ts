@@ -14,6 +14,8 @@ export interface LogEvent {
   origin?: string | undefined;
   /** Logger, module, subsystem or source location. */
   component: string | undefined;
+  /** Which program of a machine wrote it, as syslog and the journal tell. */
+  program?: string | undefined;
   pid: number | undefined;
   /** The text of the message without its header. */
   message: string;

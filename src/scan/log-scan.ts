@@ -1,23 +1,24 @@
+import { FactCollector } from '../facts/fact-collector.ts';
 import { LONG_LOG_BYTES } from '../facts/thinning.ts';
-import { type FileReport, type LogEvent, lineIn } from '../logs/event.ts';
+import type { FileReport, LogEvent } from '../logs/event.ts';
 import type { LineGlimpser } from '../logs/line-glimpser.ts';
-import { type RequestReader, requestReaderOf } from '../logs/requests/request-reader.ts';
+import { requestReaderOf } from '../logs/requests/request-reader.ts';
 import { isSaidOfNode } from '../logs/states/status-report.ts';
 import type { Rule } from '../signals/phrase-index.ts';
-import type { SignalMatch } from '../signals/signal.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
-import { STARTS } from '../signals/starts.ts';
 import { type KeptTokens, keepTokens } from '../templates/shape.ts';
-import { type Template, TemplateMiner } from '../templates/template-miner.ts';
+import { TemplateMiner } from '../templates/template-miner.ts';
 import { Beginnings } from './beginnings.ts';
 import { Glimpses } from './glimpses/glimpses.ts';
 import { KindTable } from './kind-table.ts';
-import { quotedOf } from './quoted-of.ts';
+import type { LineKind } from './line-kind.ts';
+import type { Bystanders } from './programs.ts';
 import { readNames } from './read-names.ts';
 import { shapeOfRecord } from './record-shape.ts';
-import { cut, type SignalSighting } from './sighting-log.ts';
+import type { SignalSighting } from './sighting-log.ts';
 import {
   AFTER_SILENCE,
+  allFactsOf,
   countSignals,
   mergeSpeakerScans,
   previousOf,
@@ -25,7 +26,7 @@ import {
   type SpeakerScan,
 } from './speaker-scan.ts';
 import { SpeakerTable } from './speaker-table.ts';
-import { isNextSighted, newTally, noteTime, strideOf, type Tally } from './tally.ts';
+import { isNextSighted, newTally, noteTime, type Tally } from './tally.ts';
 import { type TemplateOrigin, templateOrigin } from './template-origin.ts';
 import {
   CRASH_REPORT,
@@ -36,23 +37,8 @@ import {
   tellEnd,
   unwordedSighting,
 } from './unworded-sighting.ts';
+import { wordedSighting } from './worded-sighting.ts';
 import { wordsBefore } from './words-before.ts';
-
-/** What is known of a kind of line after its first sighting. */
-interface Kind {
-  template: Template;
-  signals: readonly string[];
-  /** Phrases of those whose wording holds values that differ from record to record. */
-  capturing: readonly Rule[];
-  /** The others, as the first record of the kind states them. */
-  plain: readonly SignalMatch[];
-  /** How many more lines of it are read for names, by speaker; all of them where a speaker is missing. */
-  hintsLeft: Map<SpeakerScan, number>;
-  /** Whether it says that the process ends. */
-  ends: boolean;
-  tally: Tally;
-  readRequest: RequestReader | undefined;
-}
 
 /** So many lines of a kind are read for names at each speaker, or fewer: one that names nothing new counts as several. */
 const HINT_LINES = 20;
@@ -86,8 +72,8 @@ export class LogScan {
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events'>>();
   readonly vocabulary: ScanVocabulary;
   readonly #isLong: boolean;
-  #kinds = new KindTable<Kind>();
-  #glimpses: Glimpses<Kind> | undefined;
+  #kinds = new KindTable<LineKind>();
+  #glimpses: Glimpses<LineKind> | undefined;
   /** The source read at present, and the latest time that a record of it bore. */
   #source = '';
   #clockMs: number | undefined;
@@ -97,8 +83,14 @@ export class LogScan {
   readonly #tallies = new Map<number, Tally>();
   readonly #beginnings = new Beginnings();
 
-  /** `bytes`: how much there is to read, where it is known; of a long log a sample of the numbers is enough. */
-  constructor(vocabulary: ScanVocabulary, bytes = 0) {
+  readonly #bystanders: Bystanders;
+
+  /**
+   * `bytes`: how much there is to read, where it is known; of a long log a sample of the numbers is enough. `bystanders`: as
+   * an earlier pass has found them.
+   */
+  constructor(vocabulary: ScanVocabulary, bytes = 0, bystanders: Bystanders = new Map()) {
+    this.#bystanders = bystanders;
     this.vocabulary = vocabulary;
     this.#isLong = bytes >= LONG_LOG_BYTES;
     this.#speakers = new SpeakerTable(this.#isLong);
@@ -122,21 +114,37 @@ export class LogScan {
       kind.hintsLeft.set(speaker, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
       speaker.hintsLeft--;
     }
-    speaker.facts.add(event.own?.lacksFields ? { ...event, fields: undefined } : event, kind.template.id);
+    const program = event.program ?? kind.program;
+    if (program !== undefined) speaker.programs.add(program, event.timeMs, kind.signals);
+    if (program !== undefined && this.#bystanders.get(speaker.key)?.has(program)) {
+      speaker.bystanding ??= new FactCollector(speaker.key, file, this.#isLong);
+      speaker.bystanding.turnTo(file);
+      speaker.bystanding.add(withOwnFields(event), kind.template.id);
+      this.#state(speaker, event, kind);
+    } else this.#follow(file, speaker, event, kind);
+  }
+
+  /** Takes in a record as one of the speaker's life. */
+  #follow(file: string, speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+    speaker.facts.add(withOwnFields(event), kind.template.id);
     const request = kind.readRequest?.(event);
     if (request !== undefined) speaker.facts.requests.add(request, event, file);
     this.#watchForRestart(speaker, event, kind);
     if (endsProcess(event)) speaker.sightings.add(this.#unworded(CRASH_REPORT, speaker, event, kind));
     if (event.pid !== undefined && event.pid !== speaker.previousPid && !speaker.numbersThreads)
       this.#changeProcess(speaker, event, kind);
-    if (kind.signals.length > 0) {
-      countSignals(speaker, event.timeMs, kind.signals);
-      if (event.timeMs !== undefined) noteTime(kind.tally, event.timeMs);
-      if (isNextSighted(kind.tally)) this.#sight(speaker, event, kind);
-      kind.tally.sighted++;
-    }
+    this.#state(speaker, event, kind);
     rememberRecord(speaker, event, kind);
     this.#last = speaker;
+  }
+
+  /** Takes in the signals of a record. */
+  #state(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+    if (kind.signals.length === 0) return;
+    countSignals(speaker, event.timeMs, kind.signals);
+    if (event.timeMs !== undefined) noteTime(kind.tally, event.timeMs);
+    if (isNextSighted(kind.tally)) this.#sight(speaker, event, kind);
+    kind.tally.sighted++;
   }
 
   /** What spares reading wholly what `add` would pass over. `file`, `source`: as `add` will be given them. */
@@ -155,12 +163,12 @@ export class LogScan {
     for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
     for (const file of other.turnedFiles) this.turnedFiles.add(file);
     for (const theirs of other.speakers.values()) {
-      theirs.facts.remap(idOf);
+      for (const facts of allFactsOf(theirs)) facts.remap(idOf);
       this.#speakers.put(mergeSpeakerScans(this.speakers.get(theirs.key), theirs, idOf));
     }
   }
 
-  #kindOf(file: string, speaker: SpeakerScan, event: LogEvent): Kind {
+  #kindOf(file: string, speaker: SpeakerScan, event: LogEvent): LineKind {
     const glimpses = this.#glimpses;
     let kind = glimpses?.kindOf(event);
     if (kind !== undefined) {
@@ -175,7 +183,7 @@ export class LogScan {
     return kind;
   }
 
-  #learn(shape: number, file: string, speaker: SpeakerScan, event: LogEvent): Kind {
+  #learn(shape: number, file: string, speaker: SpeakerScan, event: LogEvent): LineKind {
     const template = this.miner.add(event.message);
     const { matcher } = this.vocabulary;
     const found: Rule[] = [];
@@ -191,7 +199,18 @@ export class LogScan {
     }
     const ends = tellEnd(signals);
     const readRequest = requestReaderOf(event);
-    const kind = { template, signals, capturing, plain, hintsLeft: new Map(), ends, tally, readRequest };
+    const { program } = event;
+    const kind = {
+      template,
+      signals,
+      capturing,
+      plain,
+      hintsLeft: new Map(),
+      ends,
+      tally,
+      readRequest,
+      program,
+    };
     if (this.#kinds.size >= MAX_KINDS) this.#kinds = new KindTable();
     this.#kinds.add(shape, kind);
     this.#addOrigin(template.id, templateOrigin(file, event));
@@ -205,7 +224,7 @@ export class LogScan {
   }
 
   /** Notes the kinds of a log's first records, and where they come again. */
-  #watchForRestart(speaker: SpeakerScan, event: LogEvent, kind: Kind): void {
+  #watchForRestart(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
     if (this.#beginnings.takeFirst(speaker, event, kind.template.id)) {
       speaker.sightings.add(this.#unworded(FIRST_LINES, speaker, event, kind));
       return;
@@ -218,7 +237,7 @@ export class LogScan {
   }
 
   /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
-  #changeProcess(speaker: SpeakerScan, event: LogEvent, kind: Kind): void {
+  #changeProcess(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
     if (speaker.pidTurns > MAX_PID_TURNS && speaker.perhapsNew === undefined) return;
     const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(speaker, event.pid);
     if (speaker.perhapsNew !== undefined) {
@@ -235,47 +254,28 @@ export class LogScan {
     speaker.saidEnd = false;
   }
 
-  #unworded(signal: string, speaker: SpeakerScan, event: LogEvent, kind: Kind): SignalSighting {
+  #unworded(signal: string, speaker: SpeakerScan, event: LogEvent, kind: LineKind): SignalSighting {
     const previous = previousOf(speaker, this.#last);
     return unwordedSighting(signal, speaker, event, kind.template.id, this.#clockMs, previous);
   }
 
-  #sight(speaker: SpeakerScan, event: LogEvent, kind: Kind): void {
-    for (const match of kind.plain) this.#keep(speaker, event, kind, match);
-    if (kind.capturing.length === 0) return;
-    for (const match of this.vocabulary.matcher.rematch(event, kind.capturing))
-      this.#keep(speaker, event, kind, match);
-  }
-
-  #keep(speaker: SpeakerScan, event: LogEvent, kind: Kind, match: SignalMatch): void {
-    const own = event.own ?? event;
-    const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
-    speaker.sightings.add({
-      signal: match.signal,
-      speaker: speaker.key,
-      file: speaker.file,
-      line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
-      timeMs: event.timeMs,
-      text: cut(inside ?? own.raw),
-      quoted: event.own && quotedOf(event, match.lineOffset),
-      head: inside === undefined ? undefined : cut(own.raw),
-      attrs: match.attrs,
-      wordsEnd: match.end,
-      level: event.level,
-      templateId: kind.template.id,
-      placedMs: this.#clockMs,
-      weight: strideOf(kind.tally),
-      episode: kind.tally.episode,
-      pid: event.pid,
-      previousPid: speaker.previousPid,
-      previous: AFTER_SILENCE.has(match.signal) ? previousOf(speaker, this.#last) : undefined,
-      before: STARTS.includes(match.signal) ? wordsBefore(speaker, event.timeMs) : undefined,
-    });
+  #sight(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+    const { plain, capturing } = kind;
+    const matches =
+      capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
+    for (const match of matches) {
+      const previous = AFTER_SILENCE.has(match.signal) ? previousOf(speaker, this.#last) : undefined;
+      speaker.sightings.add(wordedSighting(match, speaker, event, kind, this.#clockMs, previous));
+    }
   }
 }
 
+function withOwnFields(event: LogEvent): LogEvent {
+  return event.own?.lacksFields ? { ...event, fields: undefined } : event;
+}
+
 /** How many more lines of a kind by a speaker are read for names. */
-function hintsLeftOf(kind: Kind, speaker: SpeakerScan): number {
+function hintsLeftOf(kind: LineKind, speaker: SpeakerScan): number {
   return speaker.hintsLeft > 0 ? (kind.hintsLeft.get(speaker) ?? HINT_LINES) : 0;
 }
 

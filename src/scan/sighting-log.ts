@@ -27,6 +27,8 @@ export interface SignalSighting extends Sighting {
   weight: number;
   /** Which time of trouble it is of, where calm parts several; each is thinned for itself. */
   episode?: number;
+  /** The program that wrote it, in a log that tells. */
+  program?: string | undefined;
   /** Id of the process that wrote it, and of the one that wrote the record before it. */
   pid: number | undefined;
   previousPid: number | undefined;

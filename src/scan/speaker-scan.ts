@@ -7,6 +7,7 @@ import { isProblem } from '../logs/is-problem.ts';
 import { isRequest } from '../logs/is-request.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../nodes/identity-hints.ts';
 import type { Template } from '../templates/template-miner.ts';
+import { Programs } from './programs.ts';
 import { cut, SightingLog, type SignalSighting } from './sighting-log.ts';
 
 const HINT_LINES_IN_ALL = 1_500;
@@ -32,6 +33,10 @@ export interface SpeakerScan {
   /** How many more of its lines are read for names. */
   hintsLeft: number;
   facts: FactCollector;
+  /** Which programs wrote its records, where they tell. */
+  programs: Programs;
+  /** The same as `facts` of the bystanders among them, once these are known; `facts` is then of the others. */
+  bystanding: FactCollector | undefined;
   sightings: SightingLog;
   /** Records that state each signal, over time; exact where sightings are a sample. */
   rates: Map<string, TimeBins>;
@@ -83,6 +88,8 @@ export function newSpeakerScan(
     hints: newIdentityHints(),
     hintsLeft: isLong ? HINT_LINES_OF_LONG : HINT_LINES_IN_ALL,
     facts: new FactCollector(key, file, isLong),
+    programs: new Programs(),
+    bystanding: undefined,
     sightings: new SightingLog(),
     rates: new Map(),
     formats: new Map(),
@@ -120,6 +127,8 @@ export function mergeSpeakerScans(
   for (const [format, n] of theirs.formats) ours.formats.set(format, (ours.formats.get(format) ?? 0) + n);
   mergeIdentityHints(ours.hints, theirs.hints);
   ours.facts.merge(theirs.facts);
+  if (ours.bystanding && theirs.bystanding) ours.bystanding.merge(theirs.bystanding);
+  ours.bystanding ??= theirs.bystanding;
   ours.sightings.merge(theirs.sightings, idOf);
   for (const [signal, bins] of theirs.rates) {
     const known = ours.rates.get(signal);
@@ -127,6 +136,11 @@ export function mergeSpeakerScans(
     else ours.rates.set(signal, bins);
   }
   return ours;
+}
+
+/** What all records of a speaker show, whoever wrote them. */
+export function allFactsOf({ facts, bystanding }: SpeakerScan): FactCollector[] {
+  return bystanding === undefined ? [facts] : [facts, bystanding];
 }
 
 /** Signals for which the record before them matters: how long the log was silent before. */

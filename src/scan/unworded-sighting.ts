@@ -26,6 +26,11 @@ export const START_TOLD = 'start-told';
 /** One that it writes then, and at other times too. */
 export const START_LIKE = 'start-like';
 
+/** Whether a signal is one of those that a pass makes of how a log is built, and not of its words. */
+export function isUnworded(signal: string): boolean {
+  return [FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS].includes(signal);
+}
+
 const ENDS = new Set(['process-stopping', 'panic', 'startup-failed']);
 
 /** Whether what a record states is that its process ends. */
@@ -71,6 +76,7 @@ export function unwordedSighting(
     templateId,
     placedMs: clockMs,
     weight: 1,
+    program: event.program,
     pid: event.pid,
     previousPid: speaker.previousPid,
     previous,

@@ -5,6 +5,7 @@ import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileS
 import { dirname, join } from 'node:path';
 import { eventsOfText } from '../../dist/logs/read-events.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
+import { agentBetween, machineBetween } from './machine-between.mjs';
 
 const LEVEL = /^(.{0,60}?)\b(TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|LOG)\b([\]:]? +)(.*)/i;
 const KEY = / ([a-z_]{2,20})=/g;
@@ -18,6 +19,9 @@ const EACH = {
   cri: ({ text, time }) => `${time} stderr F ${text}`,
   journal: ({ text, time, host }) => `${time.replace('001Z', '+00:00')} ${host} server[1]: ${text}`,
   rsyslog: (line) => EACH.journal({ ...line, text: inOctal(painted(line.text)) }),
+  /** The journal of a whole machine, whose other programs write on whatever becomes of the server. */
+  machine: (line, i, lines) =>
+    [EACH.journal(line), ...machineBetween(line.host, line.timeMs, lines[i + 1]?.timeMs)].join('\n'),
 };
 
 /** The same where the lines of all logs stand in one file, in order of time. */
@@ -63,6 +67,9 @@ const PRINTED = {
   }),
 };
 
+/** A folder a machine, with its syslog and the log of an agent beside the server's own log. */
+const BESIDE = 'beside-syslog';
+
 /** As zerolog's console and Rust's tracing paint a line. */
 function painted(text) {
   if (text.trimStart().startsWith('{')) return text;
@@ -97,7 +104,7 @@ function goJson(object) {
 }
 
 const [way, out, ...folders] = process.argv.slice(2);
-const ways = Object.keys({ ...EACH, ...MERGED, ...PRINTED });
+const ways = [...Object.keys({ ...EACH, ...MERGED, ...PRINTED }), BESIDE];
 if (!ways.includes(way) || out === undefined) {
   process.stderr.write(`usage: wrap.mjs ${ways.join('|')} OUT [FOLDER...]\n`);
   process.exit(2);
@@ -113,11 +120,18 @@ function wrap({ logs, files, faults: [fault], long }, target) {
   const write = (file, lines, format) => {
     const path = join(target, 'logs', file);
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, lines.map((line, i) => `${format(line, i)}\n`).join(''));
+    writeFileSync(path, lines.map((line, i) => `${format(line, i, lines)}\n`).join(''));
     utimesSync(path, mtime, mtime);
   };
   const merged = all.flat().sort((a, b) => a.timeMs - b.timeMs);
   if (way in EACH) for (const [i, file] of files.entries()) write(file, all[i], EACH[way]);
+  else if (way === BESIDE)
+    for (const [i, file] of files.entries()) {
+      const [{ host } = { host: file }] = all[i];
+      write(`${host}/server.log`, all[i], EACH.plain);
+      write(`${host}/syslog`, machineBetween(host, merged[0].timeMs, merged.at(-1).timeMs), (line) => line);
+      write(`${host}/agent.log`, agentBetween(host, merged[0].timeMs, merged.at(-1).timeMs), (line) => line);
+    }
   else if (way in MERGED) write('all.log', merged, MERGED[way]);
   else write('all.json', [PRINTED[way](merged)], (answer) => JSON.stringify(answer, null, 2));
   copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));

@@ -17,7 +17,7 @@ import { resolveNodes } from '../../nodes/resolve-nodes.ts';
 import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { sourceOf } from '../reading/source-of.ts';
 import { exchangesOf } from './exchanges-of.ts';
 import { isOnlyTrouble } from './is-only-trouble.ts';
@@ -26,6 +26,7 @@ import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partFamilies } from './part-families.ts';
 import { partSystems } from './part-systems.ts';
+import { serviceLogs, serviceSightings } from './service-sightings.ts';
 import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
 import { unwordedRecords } from './unworded-records.ts';
 
@@ -109,7 +110,8 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
   const endMs = -(
     least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
   );
-  const written = writtenOf({ speakersOf, collectors });
+  // That Kubernetes says something of a node is no sign of life, and that it says nothing no silence.
+  const written = ofServices({ speakersOf, collectors }, ({ isSpokenFor }) => !isSpokenFor);
   const activity = new Map(
     [...written].flatMap(([node, { activity: own }]) =>
       activityOf(node, own, startMs, keptFrom(own, speakersOf.get(node) ?? [], startMs, tailed)),
@@ -156,7 +158,10 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
       return steady;
     },
     unworded: () => {
-      unworded ??= observe(context, unwordedRecords(collectors, observations, catalogue, scan));
+      unworded ??= observe(
+        context,
+        unwordedRecords(ofServices({ speakersOf, collectors }), observations, catalogue, scan),
+      );
       return unworded;
     },
     exchanges: () => {
@@ -184,12 +189,7 @@ function tellApart(
   const steady: NodeSightings[] = [];
   const standing: NodeSightings[] = [];
   for (const [observer, speakers] of speakersOf) {
-    const parts = partSteady(
-      speakers.flatMap(({ sightings }) => sightings.all()),
-      ratesOf(speakers),
-      canBeSteady,
-      spanOf(observer),
-    );
+    const parts = partSteady(serviceSightings(speakers), ratesOf(speakers), canBeSteady, spanOf(observer));
     const firstMs = least(
       speakers.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
     );
@@ -207,22 +207,23 @@ function ratesOf(speakers: readonly SpeakerScan[]): Map<string, TimeBins[]> {
   return rates;
 }
 
-/** What each node wrote itself. That Kubernetes says something of it is no sign of life, and that it says nothing no silence. */
-function writtenOf({
-  speakersOf,
-  collectors,
-}: Pick<Reading, 'speakersOf' | 'collectors'>): Map<Node, FactCollector> {
+/** What some of the logs of each node show, without the other programs of its machine. */
+function ofServices(
+  { speakersOf, collectors }: Pick<Reading, 'speakersOf' | 'collectors'>,
+  counts: (speaker: SpeakerScan) => boolean = () => true,
+): Map<Node, FactCollector> {
   return new Map(
     [...collectors].map(([node, all]) => {
-      const own = speakersOf.get(node)?.filter(({ isSpokenFor }) => !isSpokenFor) ?? [];
-      return [node, own.length === node.speakers.length ? all : collect(node, own)];
+      const own = serviceLogs(speakersOf.get(node) ?? []).filter(counts);
+      const isAll = own.length === node.speakers.length && own.every(({ bystanding }) => !bystanding);
+      return [node, isAll ? all : collect(node, own, ({ facts }) => [facts])];
     }),
   );
 }
 
-function collect(node: Node, speakers: readonly SpeakerScan[]): FactCollector {
+function collect(node: Node, speakers: readonly SpeakerScan[], factsOf = allFactsOf): FactCollector {
   const all = new FactCollector(node.name, speakers[0]?.source ?? node.name);
-  for (const speaker of speakers) all.merge(speaker.facts);
+  for (const part of speakers.flatMap(factsOf)) all.merge(part);
   return all;
 }
 

@@ -1,6 +1,7 @@
 import type { FileReport, LogFile } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import { LogScan, type ScanVocabulary } from '../../scan/log-scan.ts';
+import type { Bystanders } from '../../scan/programs.ts';
 import { TimeIndex } from '../closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../finding.ts';
 import { DoubledRecords } from './doubled-records.ts';
@@ -28,7 +29,7 @@ export interface Pass {
 
 /**
  * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
- * logs, or each record twice, or stands newest first, is read once more as what it is. `known`: which times stand where, from an earlier pass;
+ * logs, or each record twice, or stands newest first, is read once more as what it is; so is one with bystanders. `known`: which times stand where, from an earlier pass;
  * lines far from the time asked for are then passed over.
  */
 export async function scanFiles(
@@ -57,7 +58,8 @@ export async function scanFiles(
   let index = 0;
   for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
-    const newScan = (): LogScan => new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes);
+    const newScan = (bystanders?: Bystanders): LogScan =>
+      new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes, bystanders);
     const reads = await scanLog(
       sinceLogsBegin(pieces, pass.scan),
       request,
@@ -90,14 +92,22 @@ async function scanLog(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: ScanContext,
-  newScan: () => LogScan,
+  newScan: (bystanders?: Bystanders) => LogScan,
+  known?: Bystanders,
 ): Promise<FilePass[]> {
-  const scan = newScan();
+  const scan = newScan(known);
   const reads: FilePass[] = [];
   for (const file of pieces) if (!isLate(context)) reads.push(await scanFile(file, request, context, scan));
-  if (isLate(context) || reads.every(({ again }) => again === undefined)) return reads;
+  const isArranged = reads.every(({ again }) => again === undefined);
+  const bystanders = isArranged && known === undefined ? bystandersIn(scan) : undefined;
+  if (isLate(context) || (isArranged && !bystanders?.size)) return reads;
   const turned = reads.map(({ file, again }) => ({ ...file, ...again }));
-  return scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan);
+  return scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan, bystanders);
+}
+
+function bystandersIn({ speakers }: LogScan): Bystanders {
+  const all = [...speakers].map(([key, { programs }]) => [key, programs.bystanders()] as const);
+  return new Map(all.filter(([, tags]) => tags.size > 0));
 }
 
 /** How the records of a file stand, where that is not one after the other. */

@@ -11,6 +11,7 @@ import {
   observationsOf,
 } from '../case.ts';
 import type { Span } from '../span.ts';
+import { endToldAfter } from './end-told-after.ts';
 import { endingOf, STOP_BEFORE_END_MS } from './ending-of.ts';
 import { withFailedStarts } from './failed-starts.ts';
 import { goneBeforeItsLog } from './gone-before-its-log.ts';
@@ -19,6 +20,7 @@ import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
 import { missedByRunning } from './missed-by-running.ts';
 import { beginsLikeFellows, openingStart } from './opening-start.ts';
 import { opensLate } from './openings.ts';
+import { outlivedByOthers } from './outlived-by-others.ts';
 import { quietBefore } from './quiet-before.ts';
 import { withoutSecondProcesses } from './second-processes.ts';
 import { isPreamble, ranBefore, withoutSettingUp } from './setting-up.ts';
@@ -101,7 +103,8 @@ export function livesOf(input: Case, node: Node): Life[] {
       ? undefined
       : (readyAtOnce(own, startMs, opensLate(input, node), next) ?? openingStart(input, node, starts));
     const quiet = next && quietBy(next);
-    const endMs = next ? (quiet?.fromMs ?? lastRecordBefore(activity, next, startMs)) : activity.lastMs;
+    const lastMs = next ? (quiet?.fromMs ?? lastRecordBefore(activity, next, startMs)) : activity.lastMs;
+    const endMs = endToldAfter(own, lastMs, next);
     const ready = observationsOf({ observations: own }, ['process-ready'], {
       fromMs: startMs,
       toMs: Math.min(endMs, startMs + LONGEST_START_MS),
@@ -133,7 +136,8 @@ export function livesOf(input: Case, node: Node): Life[] {
   });
   const all = withFailedStarts(own, activity, seen)
     .flatMap((life, i, lives) => withStartAfterGoodbye(input, life, lives.slice(i + 1)))
-    .map((life, i, lives) => withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]));
+    .map((life, i, lives) => withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]))
+    .map((life, i, lives) => outlivedByOthers(input, life, lives[i + 1]));
   const [oldest] = all;
   const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);
   const goneMs =

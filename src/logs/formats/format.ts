@@ -63,6 +63,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
     level: parts.level,
     node: parts.node,
     component: parts.component,
+    program: undefined,
     pid: parts.pid,
     message,
     raw: '',

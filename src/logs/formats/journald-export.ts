@@ -13,8 +13,8 @@ export function finishJournaldExport(event: LogEvent, context: FormatContext): v
   event.timeMs = record.timeMs;
   event.level = record.level;
   event.node = record.node;
-  event.component =
-    typeof fields.SYSLOG_IDENTIFIER === 'string' ? fields.SYSLOG_IDENTIFIER : record.component;
+  event.program = typeof fields.SYSLOG_IDENTIFIER === 'string' ? fields.SYSLOG_IDENTIFIER : undefined;
+  event.component = event.program ?? record.component;
   event.pid = record.pid;
   event.message = record.message;
   event.fields = fields;

@@ -21,6 +21,7 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   const text = trimEnd(withoutEscapes(inner));
   // Syslog's header is a program's own, unless that writes one itself: then it was its output that syslog took.
   const writer = outer.component ?? format;
+  const program = programOf(format, outer);
   let isCollected = format !== 'syslog' || context.selfTimed?.has(writer) === true;
   const record =
     context.depth < MAX_DEPTH && (isCollected || mayHaveHeader(text))
@@ -31,6 +32,7 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
     context.isBare = isCollected;
     context.isTimedByEnvelope = true;
     const event = createEvent(format, text, outer);
+    event.program = program;
     if (isCollected) event.own = { raw: text, rest: undefined, lacksFields: true };
     // All that a program prints is passed on as news, whatever it says itself.
     if (event.level === undefined || event.level === 'info')
@@ -50,9 +52,16 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   record.level ??= outer.level;
   record.node = outer.node ?? record.node;
   record.component ??= outer.component;
+  record.program = program ?? record.program;
   record.pid ??= outer.pid;
   record.fields ??= outer.fields;
   return record;
+}
+
+function programOf(format: string, { component, fields }: EventParts): string | undefined {
+  if (format === 'syslog' || format === 'papertrail') return component;
+  const told = format === 'journald-json' ? (fields?.SYSLOG_IDENTIFIER ?? fields?._COMM) : undefined;
+  return typeof told === 'string' ? told : undefined;
 }
 
 /** Forgets what `unwrap` has noted of a line that has turned out to stand in no envelope. */

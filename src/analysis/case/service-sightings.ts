@@ -1,0 +1,69 @@
+import type { SignalSighting } from '../../scan/sighting-log.ts';
+import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { isUnworded } from '../../scan/unworded-sighting.ts';
+import { SYSTEMD, serviceUnitTest } from './service-unit-test.ts';
+
+/** What befalls all programs of a machine alike, whichever of them tells it. */
+const OF_ALL = new Set([
+  'no-space',
+  'disk-error',
+  'out-of-memory',
+  'oom-killed',
+  'link-down',
+  'planned-maintenance',
+  'time-jump',
+  'clock-set-back',
+  'clock-difference',
+]);
+const LEAST_RECORDS = 8;
+/** So many mean gaps without a record are a silence. */
+const TICKS = 3;
+
+/** Those of a node's logs that are its service's; all where it has only the machine's. */
+export function serviceLogs(speakers: readonly SpeakerScan[]): readonly SpeakerScan[] {
+  const own = speakers.filter(({ programs }) => !programs.areOfMachine);
+  const written = own.filter(({ isSpokenFor }) => !isSpokenFor);
+  if (written.length === 0) return speakers;
+  const tells = ({ source }: SpeakerScan): boolean =>
+    written.some((log) => log.source === source && log.rates.size > 0);
+  const endMs = Math.max(...written.map(({ facts }) => facts.activity.lastMs ?? 0));
+  return written.some(tells) ? own.filter((log) => tells(log) || !ticksOn(log, endMs)) : own;
+}
+
+/**
+ * Whether a log has no gap until those of its node end, no complaint and no address: an agent or a sidecar writes so, whatever
+ * becomes of the service.
+ */
+function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): boolean {
+  const { firstMs = 0, lastMs = 0, timed, errors, warnings } = activity;
+  if (timed < LEAST_RECORDS || errors + warnings > 0 || hints.addresses.size > 0) return false;
+  const { busy, all } = activity.busyStretches(firstMs, endMs, (TICKS * (lastMs - firstMs)) / timed);
+  return all > 0 && busy === all;
+}
+
+/**
+ * What the logs of a node state, without what the other programs of its machine say of themselves: that sshd starts, or
+ * loses a caller, is nothing that the service did.
+ */
+export function serviceSightings(speakers: readonly SpeakerScan[]): SignalSighting[] {
+  const ofService = serviceLogs(speakers);
+  const kept = speakers.flatMap((speaker) => {
+    const all = speaker.sightings.all();
+    if (!ofService.includes(speaker)) return all.filter(mayBearOnService);
+    if (speaker.bystanding === undefined) return all;
+    const tags = speaker.programs.bystanders();
+    return all.filter((seen) => !tags.has(seen.program ?? '') || mayBearOnService(seen));
+  });
+  if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
+  const isOfService = serviceUnitTest(ofService, kept);
+  return kept.filter((seen) => seen.program !== SYSTEMD || !isOfUnit(seen) || isOfService(seen));
+}
+
+/** The kernel and systemd tell what becomes of it. */
+function mayBearOnService({ signal, program }: SignalSighting): boolean {
+  return OF_ALL.has(signal) || ((program === 'kernel' || program === SYSTEMD) && !isUnworded(signal));
+}
+
+function isOfUnit({ signal }: SignalSighting): boolean {
+  return !OF_ALL.has(signal) && !isUnworded(signal);
+}

@@ -1,0 +1,72 @@
+import type { SignalSighting } from '../../scan/sighting-log.ts';
+import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { STARTS } from '../../signals/starts.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+
+export const SYSTEMD = 'systemd';
+
+/** Units that come with a distribution; some fail every day. */
+const CHORES =
+  /fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/;
+/** Words in the names of programs and logs that say nothing of which service they are. */
+const ANY =
+  /^(?:server|service|daemon|java|python|node|bash|main|system|syslog|messages|journal|current|error|access|stdout|stderr|json|start|logs|prod)$/;
+const BEGINNINGS = new Set([...STARTS, NEW_PROCESS]);
+/** Times to the second, and last words that come after the report of an end. */
+const MOMENT_MS = 1_000;
+/** A unit that is restarted by itself is mostly back so soon. */
+const RESTART_MS = 5_000;
+
+/**
+ * A test of whether what systemd says of a unit is said of a node's service, and not of another one on its machine.
+ * `logs`: those of the node that are the service's; `stated`: what all of its logs state.
+ */
+export function serviceUnitTest(
+  logs: readonly SpeakerScan[],
+  stated: readonly SignalSighting[],
+): (seen: SignalSighting) => boolean {
+  const words = logs
+    .flatMap(({ source, programs }) => [source, ...programs.services])
+    .flatMap((name) => name.toLowerCase().match(/[a-z]{4,40}/g) ?? [])
+    .filter((word) => !ANY.test(word));
+  const ofOneUnit = new Set(logs.flatMap(({ key, programs }) => (programs.areOfOneUnit ? key : [])));
+  const hasService = logs.some(
+    ({ programs, bystanding }) => bystanding !== undefined || !programs.areOfMachine,
+  );
+  const ending = unitsEndingWith(logs, stated);
+  return (seen) => {
+    const told = seen.text.slice(seen.text.indexOf(SYSTEMD)).toLowerCase();
+    if (CHORES.test(told)) return false;
+    if (ofOneUnit.has(seen.speaker) || words.some((word) => told.includes(word))) return true;
+    // Some unit or other is stopped every day; one that fails is worth telling where no service has a log.
+    return !told.includes(': stopping ') && (!hasService || ending.has(unitOf(seen)));
+  };
+}
+
+/** The units of which most ends are those of the service, whatever they are called. */
+function unitsEndingWith(logs: readonly SpeakerScan[], stated: readonly SignalSighting[]): Set<string> {
+  const starts = stated.filter(({ signal, program }) => BEGINNINGS.has(signal) && program !== SYSTEMD);
+  const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
+  const endsIt = (seen: SignalSighting): boolean =>
+    Math.abs((seen.timeMs ?? 0) - lastMs) <= MOMENT_MS || starts.some((start) => isJustBefore(seen, start));
+  const told = stated.filter((seen) => seen.program === SYSTEMD && unitOf(seen) !== '');
+  return new Set(
+    [...groupBy(told, unitOf)].flatMap(([unit, own]) =>
+      own.filter(endsIt).length * 2 > own.length ? unit : [],
+    ),
+  );
+}
+
+function unitOf({ text }: SignalSighting): string {
+  return /: ([\w@.-]{1,120})\.service: /.exec(text)?.[1] ?? '';
+}
+
+/** Whether the service wrote nothing from a record on until it started anew, and either came close to it. */
+function isJustBefore({ timeMs = 0 }: SignalSighting, start: SignalSighting): boolean {
+  const sinceLastMs = timeMs - (start.previous?.timeMs ?? Number.POSITIVE_INFINITY);
+  const untilStartMs = (start.timeMs ?? 0) - timeMs;
+  return (
+    sinceLastMs >= -MOMENT_MS && untilStartMs >= 0 && (sinceLastMs <= MOMENT_MS || untilStartMs <= RESTART_MS)
+  );
+}

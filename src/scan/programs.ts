@@ -1,0 +1,106 @@
+import { STARTS } from '../signals/starts.ts';
+
+/** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
+const OF_MACHINE =
+  /^\(?(?:systemd|init|kernel|cron|crond|anacron|atd|sshd|sudo|su|runuser|login|audit|auditd|audispd|dbus|polkitd|snapd|dhclient|networkmanager|cloud|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|node_exporter|filebeat|metricbeat|telegraf|promtail|fluent|amazon|google_guest_agent)\)?$/i;
+const OF_LIFE = new Set([...STARTS, 'process-stopping']);
+const MAX_PROGRAMS = 200;
+/** So many records show a habit. */
+const LEAST_RECORDS = 5;
+/** Records that come by chance leave a gap of so many mean ones among some thousands. */
+const EVEN = 8;
+
+/** How much a program has to say: nothing that is known, that it starts and stops, or more. */
+const [MUTE, LIVING, TELLING] = [0, 1, 2];
+
+/** Tags of programs, by the key of the speaker in whose log they stand by. */
+export type Bystanders = ReadonlyMap<string, ReadonlySet<string>>;
+
+interface Program {
+  records: number;
+  says: number;
+  firstMs: number;
+  lastMs: number;
+  longestGapMs: number;
+}
+
+/**
+ * The programs that share the log of one machine. Some are bystanders: that they write shows that the machine runs, and not
+ * that its service does. Taken for signs of life, they make a cut link of every pause, and date each crash at its restart.
+ */
+export class Programs {
+  /** By suite: `postfix/smtpd`, `postfix/qmgr`; `systemd`, `systemd-logind`. */
+  readonly #bySuite = new Map<string, Program>();
+  readonly #byTag = new Map<string, Program>();
+
+  /** Takes in a record of a program, and the signals that it states. */
+  add(tag: string, timeMs: number | undefined, signals: readonly string[]): void {
+    const program = this.#byTag.get(tag) ?? this.#meet(tag, timeMs ?? 0);
+    if (program === undefined) return;
+    program.records++;
+    if (signals.length > 0 && program.says < TELLING)
+      program.says = signals.every((signal) => OF_LIFE.has(signal)) ? LIVING : TELLING;
+    if (timeMs === undefined || timeMs <= program.lastMs) return;
+    program.longestGapMs = Math.max(program.longestGapMs, timeMs - program.lastMs);
+    program.lastMs = timeMs;
+  }
+
+  /** Whether it is the log of a machine with no service in it: beside the machine's own programs, none has anything to say. */
+  get areOfMachine(): boolean {
+    const services = this.#services();
+    return (
+      services.length < this.#bySuite.size &&
+      services.every(
+        (program) => program.records < LEAST_RECORDS || (program.says < TELLING && isEven(program)),
+      )
+    );
+  }
+
+  /** Whether systemd alone writes beside the services, as in what `journalctl -u` prints. */
+  get areOfOneUnit(): boolean {
+    return [...this.#bySuite.keys()].every((suite) => suite === 'systemd' || !OF_MACHINE.test(suite));
+  }
+
+  /** The tags of those that are no bystanders, nor the machine's own. */
+  get services(): string[] {
+    const [services, bystanders] = [this.#services(), this.bystanders()];
+    return [...this.#byTag].flatMap(([tag, program]) =>
+      services.includes(program) && !bystanders.has(tag) ? tag : [],
+    );
+  }
+
+  /** The tags of the machine's own programs beside a service, and of those that write on evenly and say less than it does. */
+  bystanders(): Set<string> {
+    const services = this.#services();
+    if (!services.some(({ records, says }) => records >= LEAST_RECORDS || says > MUTE)) return new Set();
+    const most = Math.max(...services.map(({ says }) => says));
+    const standsBy = (program: Program): boolean =>
+      !services.includes(program) || (program.says < most && isEven(program));
+    return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
+  }
+
+  #services(): Program[] {
+    return [...this.#bySuite].flatMap(([suite, program]) => (OF_MACHINE.test(suite) ? [] : program));
+  }
+
+  #meet(tag: string, timeMs: number): Program | undefined {
+    if (this.#byTag.size >= MAX_PROGRAMS) return undefined;
+    const suite = /^\/?(?:(?:usr|s?bin|lib)\/)*([^-/@.]*)/i.exec(tag)?.[1] ?? tag;
+    const program = this.#bySuite.get(suite) ?? {
+      records: 0,
+      says: MUTE,
+      firstMs: timeMs,
+      lastMs: timeMs,
+      longestGapMs: 0,
+    };
+    this.#bySuite.set(suite, program);
+    this.#byTag.set(tag, program);
+    return program;
+  }
+}
+
+function isEven({ records, firstMs, lastMs, longestGapMs }: Program): boolean {
+  return (
+    records >= LEAST_RECORDS && lastMs > firstMs && longestGapMs <= (EVEN * (lastMs - firstMs)) / records
+  );
+}

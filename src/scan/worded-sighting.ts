@@ -1,0 +1,45 @@
+import type { Sighting } from '../facts/sighting.ts';
+import { type LogEvent, lineIn } from '../logs/event.ts';
+import type { SignalMatch } from '../signals/signal.ts';
+import { STARTS } from '../signals/starts.ts';
+import type { LineKind } from './line-kind.ts';
+import { quotedOf } from './quoted-of.ts';
+import { cut, type SignalSighting } from './sighting-log.ts';
+import type { SpeakerScan } from './speaker-scan.ts';
+import { strideOf } from './tally.ts';
+import { wordsBefore } from './words-before.ts';
+
+/** A sighting of what a record states. `clockMs`: the latest time that its log bore; `previous`: the record before it. */
+export function wordedSighting(
+  match: SignalMatch,
+  speaker: SpeakerScan,
+  event: LogEvent,
+  kind: LineKind,
+  clockMs: number | undefined,
+  previous: Sighting | undefined,
+): SignalSighting {
+  const own = event.own ?? event;
+  const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
+  return {
+    signal: match.signal,
+    speaker: speaker.key,
+    file: speaker.file,
+    line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
+    timeMs: event.timeMs,
+    text: cut(inside ?? own.raw),
+    quoted: event.own && quotedOf(event, match.lineOffset),
+    head: inside === undefined ? undefined : cut(own.raw),
+    attrs: match.attrs,
+    wordsEnd: match.end,
+    level: event.level,
+    templateId: kind.template.id,
+    placedMs: clockMs,
+    weight: strideOf(kind.tally),
+    episode: kind.tally.episode,
+    program: event.program ?? kind.program,
+    pid: event.pid,
+    previousPid: speaker.previousPid,
+    previous,
+    before: STARTS.includes(match.signal) ? wordsBefore(speaker, event.timeMs) : undefined,
+  };
+}

@@ -1,0 +1,155 @@
+import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
+import type { Analysis } from '../../../src/analysis/finding.ts';
+import { type Logs, REQUEST } from '../../diagnosis/diagnose-logs.ts';
+import { atSecond, every, log4j, syslog } from '../../diagnosis/write-log.ts';
+import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+
+// The lines are written for this test, after those of Debian's programs.
+
+async function analysed(logs: Logs): Promise<Analysis> {
+  return (await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: temporaryFolder(logs) })).analysis;
+}
+
+/** The findings that ask for something to be done: pattern, node and the second at which they begin. */
+async function told(logs: Logs): Promise<string[]> {
+  return (await analysed(logs)).findings
+    .filter(({ role, severity }) => role === 'root-cause' && severity !== 'low' && severity !== 'info')
+    .map(
+      ({ pattern, culprits, start = '' }) =>
+        `${pattern} ${culprits} ${Math.round((Date.parse(start) - atSecond(0)) / 1_000)}`,
+    );
+}
+
+const starts = (second: number): string =>
+  `${second} Starting server version 2.1\n${second + 0.2} listening on port 7000\n${second + 0.3} connected to peer store2`;
+const serves = (fromS: number, toS: number): string => every(0.5, fromS, toS, 'stored parcel #');
+/** Lines of the server with a head before each text. */
+const as = (head: string, ...blocks: string[]): string =>
+  blocks.join('\n').replace(/^([\d.]+) /gm, `$1 ${head} `);
+
+const AGENT = every(4, 0.1, 140, 'metrics-agent[412]: pushed # series');
+const MACHINE = [
+  every(20, 3, 140, 'CRON[#]: (root) CMD (debian-sa1 1 1)'),
+  every(9, 2, 140, 'kernel: [UFW BLOCK] IN=eth0 OUT= LEN=# PROTO=TCP'),
+  every(31, 7, 140, 'sshd[#]: Connection reset by 203.0.113.9 port 5#'),
+].join('\n');
+const caller = (complaint: string): string =>
+  log4j(
+    every(1, 1, 140, 'INFO shelves counted'),
+    complaint === '' ? '' : every(2, 52, 80, `ERROR store1:7000: ${complaint}`),
+  );
+const callers = (complaint: string): Logs => ({
+  'shop1.log': caller(complaint),
+  'shop2.log': `${caller(complaint)}\n`,
+});
+const PAUSED = [starts(0), serves(1, 50), every(0.01, 80, 80.6, 'stored parcel #'), serves(81, 140)];
+const RUNNING = [starts(0), serves(1, 140)];
+
+describe('the other programs of a machine', () => {
+  const journal = (...blocks: string[]): string => syslog('store1')(...blocks, AGENT, MACHINE);
+
+  it('are no sign of life of a server that stands still, in a log that they share', async () =>
+    expect(
+      await told({ 'store1.log': journal(as('store[90]:', ...PAUSED)), ...callers('request timed out') }),
+    ).toEqual(['process-pause store1 50']));
+
+  it('are none in logs beside its own', async () => {
+    const logs = {
+      'store1/server.log': log4j(as('INFO', ...PAUSED)),
+      'store1/syslog': syslog('store1')(MACHINE),
+      'store1/agent.log': log4j(every(4, 0.1, 140, 'INFO shipped # lines')),
+      'store2/server.log': log4j(as('INFO', ...RUNNING)),
+      'store2/syslog': syslog('store2')(MACHINE),
+      'store2/agent.log': log4j(every(4, 0.6, 140, 'INFO shipped # lines')),
+    };
+    expect(await told({ ...logs, ...callers('request timed out') })).toEqual(['process-pause store1 50']);
+  });
+
+  it('do not date its crash, though one of them complains of it', async () => {
+    const server = [
+      as('store[90]:', starts(0), serves(1, 50)),
+      as('store[95]:', starts(80), serves(81, 140)),
+    ];
+    const monitor = every(3, 53, 80, 'watcher[70]: localhost:7000: connection refused');
+    expect(
+      await told({ 'store1.log': journal(...server, monitor), ...callers('connection refused') }),
+    ).toEqual(['node-crash store1 52']);
+  });
+
+  it('leave it a cut where the server itself writes on', async () =>
+    expect(
+      await told({ 'store1.log': journal(as('store[90]:', ...RUNNING)), ...callers('no route to host') }),
+    ).toEqual(['network-partition store1 52']));
+
+  it('still tell of the disk that all of them share', async () => {
+    const full = every(5, 60, 90, 'CRON[7]: cannot write /var/spool/x: No space left on device');
+    expect(await told({ 'store1.log': journal(as('store[90]:', ...RUNNING), full) })).toEqual([
+      'disk-full store1 60',
+    ]);
+  });
+
+  it('still tell that it was killed for want of memory, and did not come back', async () => {
+    const killed = '52 kernel: Out of memory: Killed process 90 (store) total-vm:9000000kB';
+    const logs = {
+      'store1.log': journal(as('store[90]:', starts(0), serves(1, 50)), killed),
+      ...callers('connection refused'),
+    };
+    expect(await told(logs)).toEqual(['memory-exhaustion store1 52']);
+  });
+
+  it('count among the lines that were read', async () => {
+    const log = journal(as('store[90]:', ...RUNNING));
+    const { summary } = await analysed({ 'store1.log': log });
+    expect(summary.nodes[0]?.lines).toBe(log.split('\n').length - 1);
+  });
+});
+
+describe('what systemd says of a unit', () => {
+  const ended = (second: number, unit: string, status: string): string =>
+    `${second} systemd[1]: ${unit}.service: Main process exited, code=exited, status=${status}\n${second} systemd[1]: ${unit}.service: Failed with result 'exit-code'.`;
+  /** A server that says no goodbye is away from second 50 to 80. */
+  const away = (tag: string, ...more: string[]): Logs => ({
+    'store1.log': syslog('store1')(
+      as(`${tag}[90]:`, starts(0), serves(1, 50)),
+      as(`${tag}[95]:`, starts(80), serves(81, 140)),
+      ...more,
+    ),
+    ...callers('connection refused'),
+  });
+  const stopping = (what: string): string => `50 systemd[1]: Stopping ${what}...`;
+
+  it('is a goodbye where it stops the one unit of a log', async () =>
+    expect(await told(away('java', stopping('Parcel keeper')))).toEqual([]));
+
+  it('is a goodbye where it stops the unit that is called like the server', async () =>
+    expect(await told(away('keeperd', MACHINE, stopping('keeperd.service - Parcel keeper')))).toEqual([]));
+
+  it('is no failure where a virtual machine ends with the status of SIGTERM', async () =>
+    expect(await told(away('java', MACHINE, ended(50, 'keeper', '143/n/a')))).toEqual([]));
+
+  it('is no goodbye of the server where it stops another', async () =>
+    expect(await told(away('java', MACHINE, stopping('mailer.service - Outgoing mail')))).toEqual([
+      expect.stringMatching(/^node-crash store1 5[02]$/),
+    ]));
+
+  it('is the crash of the server where that ends with it', async () => {
+    const { findings } = await analysed(away('java', MACHINE, ended(50, 'keeper', '1/FAILURE')));
+    expect(findings[0]?.evidence.map(({ text }) => text)).toContainEqual(
+      expect.stringContaining('status=1/FAILURE'),
+    );
+  });
+
+  it.each(['offsite-copy', 'motd-news'])(
+    'is no crash of a server that runs on where %s fails',
+    async (unit) => {
+      const logs = {
+        'store1/server.log': log4j(as('INFO', ...RUNNING)),
+        'store1/syslog': syslog('store1')(MACHINE, ended(60, unit, '1/FAILURE')),
+        'store2/server.log': log4j(as('INFO', starts(0), serves(2, 140))),
+        'store2/syslog': syslog('store2')(MACHINE),
+      };
+      expect(await told(logs)).toEqual([]);
+    },
+  );
+});
