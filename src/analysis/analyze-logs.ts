@@ -6,6 +6,7 @@ import { settleZones } from '../logs/settle-zones.ts';
 import { UserError } from '../logs/user-error.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { type LogScan, prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
+import { allFactsOf } from '../scan/speaker-scan.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { compareRuns } from './baseline/compare-runs.ts';
@@ -184,5 +185,7 @@ function writersOf({ speakersOf }: BuiltCase): (file: string) => string | undefi
 /** Whether any node wrote a warning or an error between two times. */
 function problemsOf({ speakers }: LogScan): (fromMs: number, toMs: number) => boolean {
   return (fromMs, toMs) =>
-    [...speakers.values()].some(({ facts }) => facts.activity.problemsBetween(fromMs, toMs) > 0);
+    [...speakers.values()]
+      .flatMap(allFactsOf)
+      .some(({ activity }) => activity.problemsBetween(fromMs, toMs) > 0);
 }

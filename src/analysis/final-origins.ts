@@ -1,6 +1,7 @@
 import type { TimeBins } from '../facts/time-bins.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { LogScan } from '../scan/log-scan.ts';
+import { allFactsOf } from '../scan/speaker-scan.ts';
 import type { TemplateOrigin } from '../scan/template-origin.ts';
 
 /** Where a template was first seen, and the keys of all speakers that wrote it. */
@@ -21,8 +22,8 @@ export function finalOrigins({ origins, miner, speakers }: LogScan): Map<number,
     if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
       final.set(key, { speakers: new Set(), rates: [], isProblem: false, ...origin });
   }
-  for (const { key, facts } of speakers.values())
-    for (const [id, { level, rate }] of facts.kinds) {
+  for (const [key, speaker] of speakers)
+    for (const [id, { level, rate }] of allFactsOf(speaker).flatMap(({ kinds }) => [...kinds])) {
       const origin = final.get(miner.resolve(id));
       if (origin === undefined) continue;
       origin.speakers.add(key);

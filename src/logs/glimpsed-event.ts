@@ -19,6 +19,7 @@ export class GlimpsedEvent implements LogEvent {
   level: Level | undefined = undefined;
   node: string | undefined = undefined;
   readonly component = undefined;
+  program: string | undefined = undefined;
   pid: number | undefined = undefined;
   readonly rest = undefined;
   format = '';

@@ -19,6 +19,4 @@ export interface LineKind {
   ends: boolean;
   tally: Tally;
   readRequest: RequestReader | undefined;
-  /** Who wrote the first of it: a record that is only glimpsed at does not tell. */
-  program: string | undefined;
 }

@@ -114,7 +114,7 @@ export class LogScan {
       kind.hintsLeft.set(speaker, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
       speaker.hintsLeft--;
     }
-    const program = event.program ?? kind.program;
+    const { program } = event;
     if (program !== undefined) speaker.programs.add(program, event.timeMs, kind.signals);
     if (program !== undefined && this.#bystanders.get(speaker.key)?.has(program)) {
       speaker.bystanding ??= new FactCollector(speaker.key, file, this.#isLong);
@@ -199,18 +199,7 @@ export class LogScan {
     }
     const ends = tellEnd(signals);
     const readRequest = requestReaderOf(event);
-    const { program } = event;
-    const kind = {
-      template,
-      signals,
-      capturing,
-      plain,
-      hintsLeft: new Map(),
-      ends,
-      tally,
-      readRequest,
-      program,
-    };
+    const kind = { template, signals, capturing, plain, hintsLeft: new Map(), ends, tally, readRequest };
     if (this.#kinds.size >= MAX_KINDS) this.#kinds = new KindTable();
     this.#kinds.add(shape, kind);
     this.#addOrigin(template.id, templateOrigin(file, event));

@@ -2,7 +2,7 @@ import { STARTS } from '../signals/starts.ts';
 
 /** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
 const OF_MACHINE =
-  /^\(?(?:systemd|init|kernel|cron|crond|anacron|atd|sshd|sudo|su|runuser|login|audit|auditd|audispd|dbus|polkitd|snapd|dhclient|networkmanager|cloud|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|node_exporter|filebeat|metricbeat|telegraf|promtail|fluent|amazon|google_guest_agent)\)?$/i;
+  /^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|node_exporter|amazon-ssm-agent|google_guest_agent)\)?$/i;
 const OF_LIFE = new Set([...STARTS, 'process-stopping']);
 const MAX_PROGRAMS = 200;
 /** So many records show a habit. */
@@ -17,6 +17,7 @@ const [MUTE, LIVING, TELLING] = [0, 1, 2];
 export type Bystanders = ReadonlyMap<string, ReadonlySet<string>>;
 
 interface Program {
+  isOfMachine: boolean;
   records: number;
   says: number;
   firstMs: number;
@@ -24,12 +25,17 @@ interface Program {
   longestGapMs: number;
 }
 
+/** Whether a tag of syslog is that of a program which comes with the machine. */
+export function isMachineProgram(tag: string | undefined): boolean {
+  return tag !== undefined && OF_MACHINE.test(tag);
+}
+
 /**
  * The programs that share the log of one machine. Some are bystanders: that they write shows that the machine runs, and not
  * that its service does. Taken for signs of life, they make a cut link of every pause, and date each crash at its restart.
  */
 export class Programs {
-  /** By suite: `postfix/smtpd`, `postfix/qmgr`; `systemd`, `systemd-logind`. */
+  /** The parts of a service are one program: `postfix/smtpd`, `postfix/qmgr`. */
   readonly #bySuite = new Map<string, Program>();
   readonly #byTag = new Map<string, Program>();
 
@@ -51,21 +57,21 @@ export class Programs {
     return (
       services.length < this.#bySuite.size &&
       services.every(
-        (program) => program.records < LEAST_RECORDS || (program.says < TELLING && isEven(program)),
+        (program) => program.says < TELLING && (program.records < LEAST_RECORDS || isEven(program)),
       )
     );
   }
 
   /** Whether systemd alone writes beside the services, as in what `journalctl -u` prints. */
   get areOfOneUnit(): boolean {
-    return [...this.#bySuite.keys()].every((suite) => suite === 'systemd' || !OF_MACHINE.test(suite));
+    return [...this.#byTag].every(([tag, { isOfMachine }]) => tag === 'systemd' || !isOfMachine);
   }
 
   /** The tags of those that are no bystanders, nor the machine's own. */
   get services(): string[] {
-    const [services, bystanders] = [this.#services(), this.bystanders()];
+    const bystanders = this.bystanders();
     return [...this.#byTag].flatMap(([tag, program]) =>
-      services.includes(program) && !bystanders.has(tag) ? tag : [],
+      program.isOfMachine || bystanders.has(tag) ? [] : tag,
     );
   }
 
@@ -75,18 +81,20 @@ export class Programs {
     if (!services.some(({ records, says }) => records >= LEAST_RECORDS || says > MUTE)) return new Set();
     const most = Math.max(...services.map(({ says }) => says));
     const standsBy = (program: Program): boolean =>
-      !services.includes(program) || (program.says < most && isEven(program));
+      program.isOfMachine || (program.says < most && isEven(program));
     return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
   }
 
   #services(): Program[] {
-    return [...this.#bySuite].flatMap(([suite, program]) => (OF_MACHINE.test(suite) ? [] : program));
+    return [...this.#bySuite.values()].filter(({ isOfMachine }) => !isOfMachine);
   }
 
   #meet(tag: string, timeMs: number): Program | undefined {
     if (this.#byTag.size >= MAX_PROGRAMS) return undefined;
-    const suite = /^\/?(?:(?:usr|s?bin|lib)\/)*([^-/@.]*)/i.exec(tag)?.[1] ?? tag;
+    const isOfMachine = isMachineProgram(tag);
+    const suite = isOfMachine ? `/${tag}` : (/^[^-/@.]+/.exec(tag)?.[0] ?? tag);
     const program = this.#bySuite.get(suite) ?? {
+      isOfMachine,
       records: 0,
       says: MUTE,
       firstMs: timeMs,

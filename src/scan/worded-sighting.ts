@@ -36,7 +36,7 @@ export function wordedSighting(
     placedMs: clockMs,
     weight: strideOf(kind.tally),
     episode: kind.tally.episode,
-    program: event.program ?? kind.program,
+    program: event.program,
     pid: event.pid,
     previousPid: speaker.previousPid,
     previous,

@@ -1,5 +1,5 @@
 import type { SignalSighting } from '../../scan/sighting-log.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { isUnworded } from '../../scan/unworded-sighting.ts';
 import { SYSTEMD, serviceUnitTest } from './service-unit-test.ts';
 
@@ -55,7 +55,8 @@ export function serviceSightings(speakers: readonly SpeakerScan[]): SignalSighti
     return all.filter((seen) => !tags.has(seen.program ?? '') || mayBearOnService(seen));
   });
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
-  const isOfService = serviceUnitTest(ofService, kept);
+  const endMs = Math.max(...speakers.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
+  const isOfService = serviceUnitTest(ofService, kept, endMs);
   return kept.filter((seen) => seen.program !== SYSTEMD || !isOfUnit(seen) || isOfService(seen));
 }
 

@@ -20,11 +20,12 @@ const RESTART_MS = 5_000;
 
 /**
  * A test of whether what systemd says of a unit is said of a node's service, and not of another one on its machine.
- * `logs`: those of the node that are the service's; `stated`: what all of its logs state.
+ * `logs`: those of the node that are the service's; `stated`: what all of its logs state; `endMs`: when they end.
  */
 export function serviceUnitTest(
   logs: readonly SpeakerScan[],
   stated: readonly SignalSighting[],
+  endMs: number,
 ): (seen: SignalSighting) => boolean {
   const words = logs
     .flatMap(({ source, programs }) => [source, ...programs.services])
@@ -34,7 +35,7 @@ export function serviceUnitTest(
   const hasService = logs.some(
     ({ programs, bystanding }) => bystanding !== undefined || !programs.areOfMachine,
   );
-  const ending = unitsEndingWith(logs, stated);
+  const ending = unitsEndingWith(logs, stated, endMs);
   return (seen) => {
     const told = seen.text.slice(seen.text.indexOf(SYSTEMD)).toLowerCase();
     if (CHORES.test(told)) return false;
@@ -45,11 +46,18 @@ export function serviceUnitTest(
 }
 
 /** The units of which most ends are those of the service, whatever they are called. */
-function unitsEndingWith(logs: readonly SpeakerScan[], stated: readonly SignalSighting[]): Set<string> {
+function unitsEndingWith(
+  logs: readonly SpeakerScan[],
+  stated: readonly SignalSighting[],
+  endMs: number,
+): Set<string> {
   const starts = stated.filter(({ signal, program }) => BEGINNINGS.has(signal) && program !== SYSTEMD);
   const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
+  // Logs that are fetched end at one time, too.
+  const isLastWord = ({ timeMs = 0 }: SignalSighting): boolean =>
+    Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS;
   const endsIt = (seen: SignalSighting): boolean =>
-    Math.abs((seen.timeMs ?? 0) - lastMs) <= MOMENT_MS || starts.some((start) => isJustBefore(seen, start));
+    isLastWord(seen) || starts.some((start) => isJustBefore(seen, start));
   const told = stated.filter((seen) => seen.program === SYSTEMD && unitOf(seen) !== '');
   return new Set(
     [...groupBy(told, unitOf)].flatMap(([unit, own]) =>

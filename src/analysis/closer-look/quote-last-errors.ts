@@ -5,6 +5,7 @@ import { errorLine } from '../../logs/error-line.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { NodeDirectory } from '../../nodes/node-directory.ts';
+import { isMachineProgram } from '../../scan/programs.ts';
 import { quotedOf } from '../../scan/quoted-of.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { writerOf } from '../case/build-case.ts';
@@ -84,7 +85,8 @@ async function recordsOf(
     const laterLines = (event.line - end.last.line) * (file.newestFirst ? -1 : 1);
     clockMs = event.timeMs ?? clockMs;
     const isOfMoment = laterLines >= -NEAR_LINES && clockMs >= end.fromMs && clockMs <= end.toMs;
-    if (isOfMoment && writerOf(directory, file, event) === end.node) records.push(event);
+    if (isOfMoment && !isMachineProgram(event.program) && writerOf(directory, file, event) === end.node)
+      records.push(event);
     return laterLines > NEAR_LINES ? false : undefined;
   };
   await readEvents(file, take, {

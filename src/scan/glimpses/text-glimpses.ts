@@ -21,6 +21,7 @@ interface Known<K> {
   kind: K;
   level: LogEvent['level'];
   format: string;
+  program: string | undefined;
   head: TextHead | undefined;
   /** Records in a row of which the head told the truth. */
   right: number;
@@ -92,6 +93,7 @@ export class TextGlimpses<K> implements LineGlimpser {
     event.pid = pid;
     event.level = known.level;
     event.format = known.format;
+    event.program = known.program;
     event.head = head;
     this.#given = known.kind;
     return event;
@@ -125,9 +127,9 @@ export class TextGlimpses<K> implements LineGlimpser {
     this.#learned = event.line;
   }
 
-  #meet(shape: number, { level, format }: LogEvent, kind: K): Known<K> | undefined {
+  #meet(shape: number, { level, format, program }: LogEvent, kind: K): Known<K> | undefined {
     if (this.#byShape.size >= MAX_SHAPES) return undefined;
-    const known = { kind, level, format, head: undefined, right: 0, wrong: 0 };
+    const known = { kind, level, format, program, head: undefined, right: 0, wrong: 0 };
     this.#byShape.add(shape, known);
     return known;
   }
@@ -142,11 +144,12 @@ export class TextGlimpses<K> implements LineGlimpser {
     known.right = 0;
     known.level = event.level;
     known.format = event.format;
+    known.program = event.program;
     known.head = TextHead.of(event, context, this.#heads);
     if (known.head === undefined) known.wrong++;
   }
 
-  #tellsTruth({ head, level, format }: Known<K>, event: LogEvent, context: FormatContext): boolean {
+  #tellsTruth({ head, level, format, program }: Known<K>, event: LogEvent, context: FormatContext): boolean {
     const seen = this.#probe;
     return (
       head?.read(Buffer.from(`${event.raw}\n`), 0, context, seen) === true &&
@@ -154,6 +157,7 @@ export class TextGlimpses<K> implements LineGlimpser {
       seen.node === event.node &&
       seen.pid === event.pid &&
       level === event.level &&
+      program === event.program &&
       format === event.format
     );
   }

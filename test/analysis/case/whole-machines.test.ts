@@ -98,6 +98,20 @@ describe('the other programs of a machine', () => {
     expect(await told(logs)).toEqual(['memory-exhaustion store1 52']);
   });
 
+  it('are not those whose names only begin like one of them', async () => {
+    const own = every(2, 52, 80, 'login-service[91]: store2:7000: no route to host');
+    const { findings } = await analysed({ 'store1.log': journal(as('store[90]:', ...RUNNING), own) });
+    expect(findings[0]?.pattern).toBe('network-partition');
+  });
+
+  it('are shown with their machine among the rare lines', async () => {
+    const rare = '60 sshd[7]: error: no more sessions';
+    const { templates } = await analysed({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
+    expect(templates?.rare?.find(({ template }) => template.includes('no more sessions'))?.nodes).toEqual([
+      'store1',
+    ]);
+  });
+
   it('count among the lines that were read', async () => {
     const log = journal(as('store[90]:', ...RUNNING));
     const { summary } = await analysed({ 'store1.log': log });
