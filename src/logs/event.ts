@@ -14,7 +14,7 @@ export interface LogEvent {
   origin?: string | undefined;
   /** Logger, module, subsystem or source location. */
   component: string | undefined;
-  /** Which program of a machine wrote it, as syslog and the journal tell. */
+  /** Which program of a machine wrote it, or which container of a pod, where its envelope tells. */
   program?: string | undefined;
   pid: number | undefined;
   /** The text of the message without its header. */

@@ -31,7 +31,7 @@ export function isMachineProgram(tag: string | undefined): boolean {
 }
 
 /**
- * The programs that share the log of one machine. Some are bystanders: that they write shows that the machine runs, and not
+ * The programs that share the log of one machine, or of one pod. Some are bystanders: that they write shows that the machine runs, and not
  * that its service does. Taken for signs of life, they make a cut link of every pause, and date each crash at its restart.
  */
 export class Programs {
@@ -92,7 +92,7 @@ export class Programs {
   #meet(tag: string, timeMs: number): Program | undefined {
     if (this.#byTag.size >= MAX_PROGRAMS) return undefined;
     const isOfMachine = isMachineProgram(tag);
-    const suite = isOfMachine ? `/${tag}` : (/^[^-/@.]+/.exec(tag)?.[0] ?? tag);
+    const suite = isOfMachine ? `/${tag}` : (/^[^/@]+/.exec(tag)?.[0] ?? tag);
     const program = this.#bySuite.get(suite) ?? {
       isOfMachine,
       records: 0,

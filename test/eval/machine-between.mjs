@@ -95,9 +95,9 @@ export function machineBetween(host, afterMs, untilMs = afterMs) {
 const AGENT_MS = 4_000;
 
 /** The same of an agent that has a log of its own. */
-export function agentBetween(host, afterMs, untilMs) {
+export function agentBetween(host, afterMs, untilMs = afterMs) {
   const lines = [];
-  for (let ms = afterMs + AGENT_MS; ms <= untilMs; ms += AGENT_MS)
+  for (let ms = afterMs - (afterMs % AGENT_MS) + AGENT_MS; ms <= untilMs; ms += AGENT_MS)
     lines.push(`${new Date(ms).toISOString()} INFO shipped ${200 + (ms % 17)} lines of ${host}`);
   return lines;
 }

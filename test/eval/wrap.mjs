@@ -28,6 +28,14 @@ const EACH = {
 const MERGED = {
   compose: ({ text, host }) => `${host.padEnd(12)} | ${text}`,
   kubectl: ({ text, time, host }) => `[pod/${host}/server] ${time} ${text}`,
+  /** The same with `--all-containers`, where each pod has a sidecar. */
+  sidecar: (line, i, lines) => {
+    const pods = [...new Set(lines.map(({ host }) => host))];
+    const beside = pods.flatMap((pod) =>
+      agentBetween(pod, line.timeMs, lines[i + 1]?.timeMs).map((text) => `[pod/${pod}/server-agent] ${text}`),
+    );
+    return [MERGED.kubectl(line), ...beside].join('\n');
+  },
   loki: ({ text, time, host }) => goJson({ labels: { host }, line: text, timestamp: time }),
   'fluent-bit': ({ text, time, host }) =>
     JSON.stringify({ kubernetes: podOf(host), time, stream: 'stdout', log: text }),

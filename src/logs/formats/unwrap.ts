@@ -5,6 +5,7 @@ import { createEvent, type EventParts, type FormatContext } from './format.ts';
 import { readLine } from './index.ts';
 import { levelInside } from './level-search.ts';
 import { levelOfMessage } from './levels.ts';
+import { programOf } from './program-of.ts';
 import { isDigit, isLower, isSpace, isUpper, trimEnd } from './text.ts';
 import { withoutEscapes } from './without-escapes.ts';
 
@@ -56,12 +57,6 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   record.pid ??= outer.pid;
   record.fields ??= outer.fields;
   return record;
-}
-
-function programOf(format: string, { component, fields }: EventParts): string | undefined {
-  if (format === 'syslog' || format === 'papertrail') return component;
-  const told = format === 'journald-json' ? (fields?.SYSLOG_IDENTIFIER ?? fields?._COMM) : undefined;
-  return typeof told === 'string' ? told : undefined;
 }
 
 /** Forgets what `unwrap` has noted of a line that has turned out to stand in no envelope. */

@@ -66,6 +66,17 @@ describe('the other programs of a machine', () => {
     expect(await told({ ...logs, ...callers('request timed out') })).toEqual(['process-pause store1 50']);
   });
 
+  it('are none where they are the sidecars of a pod', async () => {
+    const sidecar = every(4, 0.1, 140, 'store-exporter INFO pushed # series');
+    const pod = log4j(as('store INFO', ...PAUSED), sidecar).replace(
+      /^(\[.*?\]) (\S+) /gm,
+      '[pod/store1/$2] $1 ',
+    );
+    expect(await told({ 'store1.log': pod, ...callers('request timed out') })).toEqual([
+      'process-pause store1 50',
+    ]);
+  });
+
   it('do not date its crash, though one of them complains of it', async () => {
     const server = [
       as('store[90]:', starts(0), serves(1, 50)),

@@ -1,0 +1,15 @@
+import type { EventParts } from './format.ts';
+import { isObject } from './json.ts';
+
+/** Envelopes whose component is the tag of syslog, or a container. */
+const TAGGED = new Set(['syslog', 'papertrail', 'kubectl', 'stern']);
+
+/** Which program of a machine, or which container of a pod, an envelope says that it is of. */
+export function programOf(format: string, { component, fields }: EventParts): string | undefined {
+  if (TAGGED.has(format)) return component;
+  const pod = fields?.kubernetes;
+  const told = isObject(pod)
+    ? (pod.container_name ?? (isObject(pod.container) ? pod.container.name : undefined))
+    : (fields?.SYSLOG_IDENTIFIER ?? fields?._COMM);
+  return typeof told === 'string' ? told : undefined;
+}
