@@ -57,7 +57,7 @@ export class Programs {
     return (
       services.length < this.#bySuite.size &&
       services.every(
-        (program) => program.says < TELLING && (program.records < LEAST_RECORDS || isEven(program)),
+        (program) => program.says < TELLING && (program.records < LEAST_RECORDS || this.#isEven(program)),
       )
     );
   }
@@ -81,7 +81,7 @@ export class Programs {
     if (!services.some(({ records, says }) => records >= LEAST_RECORDS || says > MUTE)) return new Set();
     const most = Math.max(...services.map(({ says }) => says));
     const standsBy = (program: Program): boolean =>
-      program.isOfMachine || (program.says < most && isEven(program));
+      program.isOfMachine || (program.says < most && this.#isEven(program));
     return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
   }
 
@@ -105,10 +105,11 @@ export class Programs {
     this.#byTag.set(tag, program);
     return program;
   }
-}
 
-function isEven({ records, firstMs, lastMs, longestGapMs }: Program): boolean {
-  return (
-    records >= LEAST_RECORDS && lastMs > firstMs && longestGapMs <= (EVEN * (lastMs - firstMs)) / records
-  );
+  /** Whether a program writes without a gap until the log ends: one that falls silent may be the one that broke. */
+  #isEven({ records, firstMs, lastMs, longestGapMs }: Program): boolean {
+    const endMs = Math.max(...[...this.#bySuite.values()].map((program) => program.lastMs));
+    const gapMs = Math.max(longestGapMs, endMs - lastMs);
+    return records >= LEAST_RECORDS && lastMs > firstMs && gapMs <= (EVEN * (lastMs - firstMs)) / records;
+  }
 }

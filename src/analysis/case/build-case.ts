@@ -111,14 +111,14 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
   );
   // That Kubernetes says something of a node is no sign of life, and that it says nothing no silence.
-  const written = ofServices({ speakersOf, collectors }, ({ isSpokenFor }) => !isSpokenFor);
+  const written = ofServices({ speakersOf, collectors }, endMs, ({ isSpokenFor }) => !isSpokenFor);
   const activity = new Map(
     [...written].flatMap(([node, { activity: own }]) =>
       activityOf(node, own, startMs, keptFrom(own, speakersOf.get(node) ?? [], startMs, tailed)),
     ),
   );
   // Logs are fetched at different times: what is always there is so until its own log ends.
-  const told = tellApart(speakersOf, catalogue, (node) => ({
+  const told = tellApart(speakersOf, catalogue, endMs, (node) => ({
     startMs: activity.get(node)?.keptFromMs ?? startMs,
     endMs: activity.get(node)?.lastMs ?? endMs,
   }));
@@ -160,7 +160,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     unworded: () => {
       unworded ??= observe(
         context,
-        unwordedRecords(ofServices({ speakersOf, collectors }), observations, catalogue, scan),
+        unwordedRecords(ofServices({ speakersOf, collectors }, endMs), observations, catalogue, scan),
       );
       return unworded;
     },
@@ -182,6 +182,7 @@ const LEADERSHIP = new Set(['leader-elected', 'role-primary', 'role-replica']);
 function tellApart(
   speakersOf: ReadonlyMap<Node, SpeakerScan[]>,
   catalogue: Catalogue,
+  endMs: number,
   spanOf: (node: Node) => { startMs: number; endMs: number },
 ): { steady: NodeSightings[]; standing: NodeSightings[] } {
   const canBeSteady = (signal: string): boolean =>
@@ -189,7 +190,12 @@ function tellApart(
   const steady: NodeSightings[] = [];
   const standing: NodeSightings[] = [];
   for (const [observer, speakers] of speakersOf) {
-    const parts = partSteady(serviceSightings(speakers), ratesOf(speakers), canBeSteady, spanOf(observer));
+    const parts = partSteady(
+      serviceSightings(speakers, endMs),
+      ratesOf(speakers),
+      canBeSteady,
+      spanOf(observer),
+    );
     const firstMs = least(
       speakers.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
     );
@@ -210,11 +216,12 @@ function ratesOf(speakers: readonly SpeakerScan[]): Map<string, TimeBins[]> {
 /** What some of the logs of each node show, without the other programs of its machine. */
 function ofServices(
   { speakersOf, collectors }: Pick<Reading, 'speakersOf' | 'collectors'>,
+  endMs: number,
   counts: (speaker: SpeakerScan) => boolean = () => true,
 ): Map<Node, FactCollector> {
   return new Map(
     [...collectors].map(([node, all]) => {
-      const own = serviceLogs(speakersOf.get(node) ?? []).filter(counts);
+      const own = serviceLogs(speakersOf.get(node) ?? [], endMs).filter(counts);
       const isAll = own.length === node.speakers.length && own.every(({ bystanding }) => !bystanding);
       return [node, isAll ? all : collect(node, own, ({ facts }) => [facts])];
     }),

@@ -18,20 +18,22 @@ const OF_ALL = new Set([
 const LEAST_RECORDS = 8;
 /** So many mean gaps without a record are a silence. */
 const TICKS = 3;
+/** Logs are fetched one after the other. */
+const FETCHED_MS = 10_000;
 
-/** Those of a node's logs that are its service's; all where it has only the machine's. */
-export function serviceLogs(speakers: readonly SpeakerScan[]): readonly SpeakerScan[] {
+/** Those of a node's logs that are its service's; all where it has only the machine's. `allEndMs`: when the logs of all nodes end. */
+export function serviceLogs(speakers: readonly SpeakerScan[], allEndMs: number): readonly SpeakerScan[] {
   const own = speakers.filter(({ programs }) => !programs.areOfMachine);
   const written = own.filter(({ isSpokenFor }) => !isSpokenFor);
   if (written.length === 0) return speakers;
   const tells = ({ source }: SpeakerScan): boolean =>
     written.some((log) => log.source === source && log.rates.size > 0);
-  const endMs = Math.max(...written.map(({ facts }) => facts.activity.lastMs ?? 0));
+  const endMs = Math.max(allEndMs - FETCHED_MS, ...written.map(({ facts }) => facts.activity.lastMs ?? 0));
   return written.some(tells) ? own.filter((log) => tells(log) || !ticksOn(log, endMs)) : own;
 }
 
 /**
- * Whether a log has no gap until those of its node end, no complaint and no address: an agent or a sidecar writes so, whatever
+ * Whether a log has no gap until the logs end, no complaint and no address: an agent or a sidecar writes so, whatever
  * becomes of the service.
  */
 function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): boolean {
@@ -45,8 +47,8 @@ function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): bo
  * What the logs of a node state, without what the other programs of its machine say of themselves: that sshd starts, or
  * loses a caller, is nothing that the service did.
  */
-export function serviceSightings(speakers: readonly SpeakerScan[]): SignalSighting[] {
-  const ofService = serviceLogs(speakers);
+export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: number): SignalSighting[] {
+  const ofService = serviceLogs(speakers, allEndMs);
   const kept = speakers.flatMap((speaker) => {
     const all = speaker.sightings.all();
     if (!ofService.includes(speaker)) return all.filter(mayBearOnService);

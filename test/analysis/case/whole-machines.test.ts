@@ -123,6 +123,32 @@ describe('the other programs of a machine', () => {
     ]);
   });
 
+  it.each([
+    [
+      'in a log that they share',
+      {
+        'store1.log': syslog('store1')(
+          as('store[90]:', serves(1, 50)),
+          '5 vpn[7]: connected to peer store2',
+          MACHINE,
+        ),
+        'store2.log': syslog('store2')(as('store[90]:', ...RUNNING), MACHINE),
+      },
+    ],
+    [
+      'in logs of their own',
+      {
+        'store1/server.log': log4j('5 INFO connected to peer store2'),
+        'store1/work.log': log4j(as('INFO', serves(1, 50))),
+        'store2/server.log': log4j(as('INFO', ...RUNNING)),
+        'store2/work.log': log4j(as('INFO', serves(2, 140))),
+      },
+    ],
+  ])('are not those in unknown words that fall silent for good, %s', async (_, logs) => {
+    const { findings } = await analysed({ ...logs, ...callers('') });
+    expect(findings.map(({ title }) => title)).toEqual([expect.stringContaining('store1 stopped writing')]);
+  });
+
   it('count among the lines that were read', async () => {
     const log = journal(as('store[90]:', ...RUNNING));
     const { summary } = await analysed({ 'store1.log': log });
