@@ -50,7 +50,7 @@ function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): bo
 export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: number): SignalSighting[] {
   const ofService = serviceLogs(speakers, allEndMs);
   const kept = speakers.flatMap((speaker) => {
-    const all = speaker.sightings.all();
+    const all = speaker.sightings.all().filter((seen) => !isStopOfAnyUnit(seen));
     if (!ofService.includes(speaker)) return all.filter(mayBearOnService);
     if (speaker.bystanding === undefined) return all;
     const tags = speaker.programs.bystanders();
@@ -65,6 +65,11 @@ export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: num
 /** The kernel and systemd tell what becomes of it. */
 function mayBearOnService({ signal, program }: SignalSighting): boolean {
   return OF_ALL.has(signal) || ((program === 'kernel' || program === SYSTEMD) && !isUnworded(signal));
+}
+
+/** Where no header tells the programs apart, as in `dmesg`, nothing tells which unit is the service. */
+function isStopOfAnyUnit({ program, signal, text }: SignalSighting): boolean {
+  return program === undefined && signal === 'process-stopping' && text.includes('systemd[1]: Stopping ');
 }
 
 function isOfUnit({ signal }: SignalSighting): boolean {

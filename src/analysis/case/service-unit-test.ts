@@ -37,11 +37,11 @@ export function serviceUnitTest(
   );
   const ending = unitsEndingWith(logs, stated, endMs);
   return (seen) => {
-    const told = seen.text.slice(seen.text.indexOf(SYSTEMD)).toLowerCase();
+    const told = messageOf(seen).toLowerCase();
     if (CHORES.test(told)) return false;
     if (ofOneUnit.has(seen.speaker) || words.some((word) => told.includes(word))) return true;
     // Some unit or other is stopped every day; one that fails is worth telling where no service has a log.
-    return !told.includes(': stopping ') && (!hasService || ending.has(unitOf(seen)));
+    return !told.startsWith('stopping ') && (!hasService || ending.has(unitOf(seen)));
   };
 }
 
@@ -66,8 +66,13 @@ function unitsEndingWith(
   );
 }
 
-function unitOf({ text }: SignalSighting): string {
-  return /: ([\w@.-]{1,120})\.service: /.exec(text)?.[1] ?? '';
+/** Without the header of syslog, which names the machine. */
+function messageOf({ text }: SignalSighting): string {
+  return text.split(/ systemd(?:\[\d{1,8}\])?: /).at(-1) ?? text;
+}
+
+function unitOf(seen: SignalSighting): string {
+  return /^([\w@.-]{1,120})\.service: /.exec(messageOf(seen))?.[1] ?? '';
 }
 
 /** Whether the service wrote nothing from a record on until it started anew, and either came close to it. */

@@ -102,7 +102,9 @@ async function scanLog(
   const bystanders = isArranged && known === undefined ? bystandersIn(scan) : undefined;
   if (isLate(context) || (isArranged && !bystanders?.size)) return reads;
   const turned = reads.map(({ file, again }) => ({ ...file, ...again }));
-  return scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan, bystanders);
+  const again = await scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan, bystanders);
+  // All of a log with its bystanders says more than a part without them.
+  return isArranged && isLate(context) ? reads : again;
 }
 
 function bystandersIn({ speakers }: LogScan): Bystanders {

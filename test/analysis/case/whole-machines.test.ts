@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import type { Analysis } from '../../../src/analysis/finding.ts';
-import { type Logs, REQUEST } from '../../diagnosis/diagnose-logs.ts';
+import { caseOf, type Logs, REQUEST } from '../../diagnosis/diagnose-logs.ts';
 import { atSecond, every, log4j, syslog } from '../../diagnosis/write-log.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 
@@ -189,6 +189,28 @@ describe('what systemd says of a unit', () => {
     expect(findings[0]?.evidence.map(({ text }) => text)).toContainEqual(
       expect.stringContaining('status=1/FAILURE'),
     );
+  });
+
+  it('is that too in the JSON of the journal', async () => {
+    const asJson = (_: string, time: string, tag: string, pid: string | undefined, text: string): string =>
+      JSON.stringify({
+        __REALTIME_TIMESTAMP: `${Date.parse(time)}000`,
+        _HOSTNAME: 'store1',
+        SYSLOG_IDENTIFIER: tag,
+        _PID: pid,
+        MESSAGE: text,
+      });
+    const logs = away('java', MACHINE, ended(50, 'keeper', '1/FAILURE'));
+    const journal = logs['store1.log']?.replace(/^(\S+) store1 (\w+)(?:\[(\d+)\])?: (.*)$/gm, asJson) ?? '';
+    const { findings } = await analysed({ ...logs, 'store1.log': journal });
+    expect(findings[0]?.summary).toContain('store1 died');
+  });
+
+  it('is no goodbye in what the kernel keeps of a boot', () => {
+    const { observations } = caseOf({
+      'store1.log': '[    2.100000] systemd[1]: Stopping Journal Service...\n',
+    });
+    expect(observations.map(({ signal }) => signal)).not.toContain('process-stopping');
   });
 
   it.each(['offsite-copy', 'motd-news'])(
