@@ -409,7 +409,6 @@
       - '{communication|communications|contact} with <peer> {lost|interrupted}'
       - '{communication|communications|contact} with <any> <peer> {lost|interrupted}'
       - 'heartbeat from <peer> lost'
-      - 'Communications with UPS <any> lost'
     etcd:
       - 'peer became inactive (message send to peer failed)'
       - 'peer <peer> became inactive'
@@ -718,6 +717,8 @@
       - 'RegionServer ephemeral node deleted, processing expiration [<peer>'
     luigi:
       - 'is marked as running by disconnected worker'
+    nut:
+      - 'Communications with UPS <any> lost'
   unless:
     # Said by PostgreSQL of a caller that did not wait for its answer.
     - 'connection to client lost'
@@ -955,7 +956,6 @@
       - 'host is up'
       - '{communication|communications|contact} with <peer> {established|re-established|regained|resumed}'
       - '{communication|communications|contact} with <any> <peer> {established|restored|re-established|regained|resumed}'
-      - 'Communications with UPS <any> established'
     etcd:
       - 'peer became active'
       - 'peer became active","peer-id":"<peer>"'
@@ -1022,6 +1022,8 @@
       - 'New broker startup callback for <peer>'
     locust:
       - 'self-healed with heartbeat'
+    nut:
+      - 'Communications with UPS <any> established'
   unless:
     - '{message|mail|request|call|response|result|letter} ... came back'
     - 'is responding slowly'

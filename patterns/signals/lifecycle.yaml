@@ -249,7 +249,6 @@
       - 'ready to handle requests'
       - 'entering normal operation'
       - 'listening to: <any>'
-      - 'commencing operation'
     etcd:
       - 'ready to serve client requests'
       - 'now serving peer/client/metrics'
@@ -305,6 +304,8 @@
     hbase:
       - 'HRegionServer: Serving as'
       - 'Master has completed initialization'
+    kerberos:
+      - 'commencing operation'
   unless:
     - 'Failed listening on'
     - 'Not listening'
@@ -604,6 +605,8 @@
       - 'Main process exited, code=exited, status=143'
       - 'Main process exited, code=killed, status=15/TERM'
   unless:
+    # What the kernel keeps of a boot.
+    - '] systemd[1]: Stopping'
     - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
     - 'Stopped fetchers as part of'

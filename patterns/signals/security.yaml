@@ -107,7 +107,6 @@
       - '{server|peer|remote|broker} denied access'
       - '{authentication|auth} {for|to|with} <any> failed'
       - 'authentication for user <any> failed'
-      - 'ERR ACCESS-DENIED'
     vault:
       - 'invalid role or secret ID'
     etcd:
@@ -206,6 +205,8 @@
       - 'cannot fetch token ... {invalid_grant|invalid_client}'
     openssl:
       - 'EVP_DecryptFinal_ex'
+    nut:
+      - 'ERR ACCESS-DENIED'
   unless:
     # ZooKeeper's client goes on without; a call that was given up was not refused.
     - 'No JAAS configuration section named'

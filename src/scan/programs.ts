@@ -25,6 +25,13 @@ interface Program {
   longestGapMs: number;
 }
 
+export const SYSTEMD = 'systemd';
+
+/** Whether a program is one that tells what becomes of the others. */
+export function isOverseer(tag: string | undefined): boolean {
+  return tag === SYSTEMD || tag === 'kernel';
+}
+
 /** Whether a tag of syslog is that of a program which comes with the machine. */
 export function isMachineProgram(tag: string | undefined): boolean {
   return tag !== undefined && OF_MACHINE.test(tag);
@@ -64,7 +71,7 @@ export class Programs {
 
   /** Whether systemd alone writes beside the services, as in what `journalctl -u` prints. */
   get areOfOneUnit(): boolean {
-    return [...this.#byTag].every(([tag, { isOfMachine }]) => tag === 'systemd' || !isOfMachine);
+    return [...this.#byTag].every(([tag, { isOfMachine }]) => tag === SYSTEMD || !isOfMachine);
   }
 
   /** The tags of those that are no bystanders, nor the machine's own. */

@@ -1,5 +1,7 @@
 /** Names under which the catalogue keeps the wording of what a system consists of, where they are not its own name. */
 const KIN = {
+  heimdal: ['heimdal', 'kerberos'],
+  'mit-kerberos': ['kerberos'],
   app: ['node', 'postgres'],
   galera: ['galera', 'mysql', 'mariadb'],
   mosquitto: ['mosquitto', 'mqtt'],

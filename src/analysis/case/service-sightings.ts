@@ -1,7 +1,10 @@
+import { isOverseer, SYSTEMD } from '../../scan/programs.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { isUnworded } from '../../scan/unworded-sighting.ts';
-import { SYSTEMD, serviceUnitTest } from './service-unit-test.ts';
+import { ofServiceUnit } from './of-service-unit.ts';
+
+// Which of a node's logs and records are those of its service, where its machine or pod runs other programs too.
 
 /** What befalls all programs of a machine alike, whichever of them tells it. */
 const OF_ALL = new Set([
@@ -50,7 +53,7 @@ function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): bo
 export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: number): SignalSighting[] {
   const ofService = serviceLogs(speakers, allEndMs);
   const kept = speakers.flatMap((speaker) => {
-    const all = speaker.sightings.all().filter((seen) => !isStopOfAnyUnit(seen));
+    const all = speaker.sightings.all();
     if (!ofService.includes(speaker)) return all.filter(mayBearOnService);
     if (speaker.bystanding === undefined) return all;
     const tags = speaker.programs.bystanders();
@@ -58,18 +61,13 @@ export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: num
   });
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
   const endMs = Math.max(...speakers.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
-  const isOfService = serviceUnitTest(ofService, kept, endMs);
+  const isOfService = ofServiceUnit(ofService, kept, endMs);
   return kept.filter((seen) => seen.program !== SYSTEMD || !isOfUnit(seen) || isOfService(seen));
 }
 
 /** The kernel and systemd tell what becomes of it. */
 function mayBearOnService({ signal, program }: SignalSighting): boolean {
-  return OF_ALL.has(signal) || ((program === 'kernel' || program === SYSTEMD) && !isUnworded(signal));
-}
-
-/** Where no header tells the programs apart, as in `dmesg`, nothing tells which unit is the service. */
-function isStopOfAnyUnit({ program, signal, text }: SignalSighting): boolean {
-  return program === undefined && signal === 'process-stopping' && text.includes('systemd[1]: Stopping ');
+  return OF_ALL.has(signal) || (isOverseer(program) && !isUnworded(signal));
 }
 
 function isOfUnit({ signal }: SignalSighting): boolean {

@@ -1,3 +1,4 @@
+import { isOverseer } from '../../scan/programs.ts';
 import { type Observation, observationsOf } from '../case.ts';
 
 const ENDS = ['panic', 'oom-killed', 'process-killed', 'process-stopping'];
@@ -12,8 +13,6 @@ export function endToldAfter(
   next: Observation | undefined,
 ): number {
   const after = { fromMs: lastMs, toMs: next?.timeMs ?? Number.POSITIVE_INFINITY };
-  const told = observationsOf({ observations: own }, ENDS, after).find(
-    ({ program }) => program === 'systemd' || program === 'kernel',
-  );
+  const told = observationsOf({ observations: own }, ENDS, after).find(({ program }) => isOverseer(program));
   return told?.timeMs ?? lastMs;
 }

@@ -95,9 +95,10 @@ function isStillEverywhere(
   errors: readonly Observation[],
 ): boolean {
   const { fromMs, toMs } = span;
+  const amid = within(span);
   const wrote = input.nodes.some(
     (node) =>
-      (input.activity.get(node)?.count(fromMs + BORDER_MS, toMs - BORDER_MS) ?? 0) >
+      (input.activity.get(node)?.count(amid.fromMs, amid.toMs) ?? 0) >
       countOf(errors.filter(({ observer }) => observer === node)),
   );
   const started = [...lives.values()]

@@ -213,6 +213,15 @@ describe('what systemd says of a unit', () => {
     expect(observations.map(({ signal }) => signal)).not.toContain('process-stopping');
   });
 
+  it('is not of a server whose name is among its usual words', async () => {
+    const log = syslog('store1')(
+      as('status-api[90]:', ...RUNNING),
+      MACHINE,
+      ended(60, 'offsite-copy', '1/FAILURE'),
+    );
+    expect(await told({ 'store1.log': log })).toEqual([]);
+  });
+
   it.each(['offsite-copy', 'motd-news'])(
     'is no crash of a server that runs on where %s fails',
     async (unit) => {

@@ -1,10 +1,9 @@
+import { SYSTEMD } from '../../scan/programs.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-
-export const SYSTEMD = 'systemd';
 
 /** Units that come with a distribution; some fail every day. */
 const CHORES =
@@ -22,7 +21,7 @@ const RESTART_MS = 5_000;
  * A test of whether what systemd says of a unit is said of a node's service, and not of another one on its machine.
  * `logs`: those of the node that are the service's; `stated`: what all of its logs state; `endMs`: when they end.
  */
-export function serviceUnitTest(
+export function ofServiceUnit(
   logs: readonly SpeakerScan[],
   stated: readonly SignalSighting[],
   endMs: number,
@@ -39,7 +38,9 @@ export function serviceUnitTest(
   return (seen) => {
     const told = messageOf(seen).toLowerCase();
     if (CHORES.test(told)) return false;
-    if (ofOneUnit.has(seen.speaker) || words.some((word) => told.includes(word))) return true;
+    // What follows the name of a unit is the same for all: `Main process exited, code=exited, status=1`.
+    const named = unitOf(seen).toLowerCase() || told;
+    if (ofOneUnit.has(seen.speaker) || words.some((word) => named.includes(word))) return true;
     // Some unit or other is stopped every day; one that fails is worth telling where no service has a log.
     return !told.startsWith('stopping ') && (!hasService || ending.has(unitOf(seen)));
   };
