@@ -6,7 +6,8 @@ import { regexLiterals } from './regex-literals.ts';
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
 const WORKERS = 2;
-const TIMEOUT_MS = 4000;
+/** The checker is bounded by its counts of steps alone: by the clock, its verdict would depend on how busy the machine is. */
+const UNTIMED = { timeout: null, seedingTimeout: null, incubationTimeout: null, attackTimeout: null };
 /** Steps that one try of an expression without unbounded repeats may take. */
 const MAX_STEPS = 100_000;
 
@@ -74,9 +75,8 @@ async function faultsOf(expressions: readonly Expression[]): Promise<string[]> {
       if (steps <= MAX_STEPS || EXCUSED[source] !== undefined) continue;
       // What has a lookaround cannot be proven, only tried; and by trial long bounded repeats pass for unbounded ones.
       const checker = Number.isFinite(steps) ? 'automaton' : 'auto';
-      // On a busy machine the checker may run out of time, which says nothing.
-      const { status } = await check(source, flags, { timeout: TIMEOUT_MS, checker });
-      if (status === 'vulnerable') faults.push(`${place}: /${source}/${flags}`);
+      const { status } = await check(source, flags, { ...UNTIMED, checker });
+      if (status !== 'safe') faults.push(`${place}: /${source}/${flags} is ${status}`);
     }
   };
   await Promise.all(Array.from({ length: WORKERS }, work));
@@ -96,7 +96,7 @@ describe('regular expressions', () => {
     expect(regexLiterals(code)).toEqual([{ source: '[/]\\/y', flags: 'gi', line: 3 }]);
   });
 
-  it('are linear in the length of the text', { timeout: 300_000 }, async () => {
+  it('are linear in the length of the text', { timeout: 600_000 }, async () => {
     const built: Expression[] = [];
     for (const name of builders) built.push(...(await builtBy(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
@@ -110,7 +110,8 @@ describe('regular expressions', () => {
 
   it('that are not linear are told from those that are', async () => {
     const of = (source: string): Expression => ({ source, flags: '', place: 'here' });
-    expect(await faultsOf([of('(a+)+b'), of('x*x*y'), of('(?<!x)x*x*y')])).toHaveLength(3);
+    const faults = await faultsOf([of('(a+)+b'), of('x*x*y'), of('(?<!x)x*x*y')]);
+    expect(faults.filter((fault) => fault.endsWith('is vulnerable'))).toHaveLength(3);
     expect(await faultsOf([of('^a+b'), of('a{0,30}b')])).toEqual([]);
   });
 });
