@@ -188,7 +188,7 @@ advice:
   lasting: find the cut (ping and TCP to the cluster ports, from <node> to the others and back) and undo the last network or firewall change
   over:
     - find what cut <node> off at <time> (firewall or route changes, link events in the kernel log, the switch), or it will come again
-    - if <node> holds a replica, check that it has caught up before failing anything back
+    - check that any replica on <node> has caught up before failing anything back
     - look for work that failed meanwhile, and for writes that the smaller side took
 verify:
   - every node lists all others as reachable, and replication is level on all of them

@@ -5,6 +5,7 @@ import { OPAQUE_IDS } from '../nodes/opaque-ids.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence } from '../safety/quote-line.ts';
+import { groupBy } from '../statistics/group-by.ts';
 import { adviceOf } from './advice-of.ts';
 import { chooseProofs, type Quote } from './choose-proofs.ts';
 import type { AnalyzeRequest, Evidence, Finding, Severity } from './finding.ts';
@@ -133,9 +134,12 @@ function aliasesTold({ culprits }: Hypothesis, evidence: readonly Evidence[]): s
         ...(text.match(OPAQUE_IDS) ?? []),
       ])
       .find((word) => hosts.has(word) || ids?.has(word));
-    return alias === undefined ? [] : `${alias} is ${name}`;
+    return alias === undefined ? [] : { alias, name };
   });
-  return told.length === 0 ? '' : ` In the lines, ${told.join(', ')}.`;
+  const said = [...groupBy(told, ({ alias }) => alias)].map(
+    ([alias, same]) => `${alias} is ${same.map(({ name }) => name).join(' and ')}`,
+  );
+  return said.length === 0 ? '' : ` In the lines, ${said.join(', ')}.`;
 }
 
 /** Cleaned, masked and cut. Words that did not come through that unchanged may be a secret. */

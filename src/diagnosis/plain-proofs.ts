@@ -1,5 +1,6 @@
 import type { Sighting } from '../facts/sighting.ts';
 import type { Node } from '../nodes/node-directory.ts';
+import type { Observation } from './case.ts';
 import { type Proof, proofOf } from './hypothesis.ts';
 import type { Life } from './lives/lives.ts';
 
@@ -25,4 +26,11 @@ export function proofOfStart(life: Life | undefined, weight: number): Proof[] {
 /** The last record of a life, where it is known. */
 export function proofOfEnd(life: Life | undefined, weight: number): Proof[] {
   return life?.lastLine ? [{ ...life.lastLine, node: life.node, weight, note: 'last before its end' }] : [];
+}
+
+/** What tells when last words without a time were said. */
+export function recordBefore({ untimed, previous, observer }: Observation): Proof[] {
+  return untimed && previous?.timeMs !== undefined
+    ? [{ ...previous, node: observer, weight: 3, note: 'last with a time before its end' }]
+    : [];
 }

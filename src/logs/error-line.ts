@@ -1,6 +1,7 @@
 import type { LogEvent } from './event.ts';
-import { isPython } from './formats/crash.ts';
+import { unhandledIn } from './formats/crash.ts';
 import { lettersEnd, levelBetween } from './formats/levels.ts';
+import { isPython, pythonErrorIn } from './formats/python-trace.ts';
 
 /** The line of a stack trace that names an exception and says something of it, or the cause of one. */
 const EXCEPTION = /^\s{0,8}(?:Caused by: )?[A-Za-z_][\w.$]{0,200}(?:Exception|Error)[\w$]{0,40}(?:[:;] |$)/;
@@ -14,14 +15,16 @@ export function errorLine(event: LogEvent): number | undefined {
   const { raw, rest = [] } = event.own ?? event;
   const lines = [raw, ...rest];
   const offset =
-    event.level === 'error' || event.level === 'fatal'
+    unhandledIn(event) ??
+    (event.level === 'error' || event.level === 'fatal'
       ? 0
-      : lines.findIndex((line, i) => (i > 0 || event.level === undefined) && beginsAsError(line));
-  if (offset < 0) return undefined;
+      : lines.findIndex((line, i) => (i > 0 || event.level === undefined) && beginsAsError(line)));
+  // Behind a warning a trace may be its own, or one that nobody handled.
+  if (offset < 0 && !lines.some(isPython)) return undefined;
   const cause = lines.findLastIndex((line) => CAUSE.test(line));
   const isException = (line: string, i: number): boolean => i > 0 && EXCEPTION.test(line);
-  const thrown = lines.some(isPython) ? lines.findLastIndex(isException) : lines.findIndex(isException);
-  return Math.max(offset, cause, thrown);
+  const thrown = lines.some(isPython) ? pythonErrorIn(lines) : lines.findIndex(isException);
+  return Math.max(0, offset, cause, thrown);
 }
 
 function beginsAsError(line: string): boolean {

@@ -1,6 +1,6 @@
-import type { Sighting } from '../facts/sighting.ts';
+import { type Sighting, sightingOf } from '../facts/sighting.ts';
 import type { LogEvent } from '../logs/event.ts';
-import { unhandledIn } from '../logs/formats/crash.ts';
+import { timeOfLine, unhandledIn } from '../logs/formats/crash.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { quotedOf } from './quoted-of.ts';
 import { cut, type SignalSighting } from './sighting-log.ts';
@@ -62,12 +62,13 @@ export function unwordedSighting(
 ): SignalSighting {
   // Of a crash report its error is quoted, not the place of the throw.
   const unhandled = signal === CRASH_REPORT ? unhandledIn(event) : undefined;
+  const timeMs = timeOfLine(event, unhandled ?? 0);
   return {
     signal,
     speaker: speaker.key,
     file: speaker.file,
     line: event.line,
-    timeMs: event.timeMs,
+    timeMs,
     text: cut((event.own ?? event).raw),
     quoted: unhandled || event.own ? quotedOf(event, unhandled ?? 0) : undefined,
     head: undefined,
@@ -79,6 +80,6 @@ export function unwordedSighting(
     program: event.program,
     pid: event.pid,
     previousPid: speaker.previousPid,
-    previous,
+    previous: timeMs === event.timeMs ? previous : sightingOf(speaker.file, event),
   };
 }

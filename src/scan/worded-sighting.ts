@@ -1,5 +1,6 @@
-import type { Sighting } from '../facts/sighting.ts';
+import { type Sighting, sightingOf } from '../facts/sighting.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
+import { timeOfLine } from '../logs/formats/crash.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import { STARTS } from '../signals/starts.ts';
 import type { LineKind } from './line-kind.ts';
@@ -20,12 +21,13 @@ export function wordedSighting(
 ): SignalSighting {
   const own = event.own ?? event;
   const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
+  const timeMs = timeOfLine(event, match.lineOffset);
   return {
     signal: match.signal,
     speaker: speaker.key,
     file: speaker.file,
     line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
-    timeMs: event.timeMs,
+    timeMs,
     text: cut(inside ?? own.raw),
     quoted: event.own && quotedOf(event, match.lineOffset),
     head: inside === undefined ? undefined : cut(own.raw),
@@ -39,7 +41,7 @@ export function wordedSighting(
     program: event.program,
     pid: event.pid,
     previousPid: speaker.previousPid,
-    previous,
+    previous: timeMs === event.timeMs ? previous : sightingOf(speaker.file, event),
     before: STARTS.includes(match.signal) ? wordsBefore(speaker, event.timeMs) : undefined,
   };
 }

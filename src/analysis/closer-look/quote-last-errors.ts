@@ -3,6 +3,7 @@ import type { Hypothesis, Proof } from '../../diagnosis/hypothesis.ts';
 import { type OwnEnd, ownEnd } from '../../diagnosis/lives/own-end.ts';
 import { errorLine } from '../../logs/error-line.ts';
 import type { LogEvent } from '../../logs/event.ts';
+import { timeOfLine, unhandledIn } from '../../logs/formats/crash.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { NodeDirectory } from '../../nodes/node-directory.ts';
 import { isMachineProgram } from '../../scan/programs.ts';
@@ -106,9 +107,10 @@ function firstErrors({ node, last }: OwnEnd, records: readonly LogEvent[]): Proo
     if (offset === undefined || weight === undefined) continue;
     const { raw, rest } = event.own ?? event;
     const said = (rest?.[offset - 1] ?? event.message).trim();
-    if (!(event.fields || tellsWhy(said)) || errors.has(shapeOf(said))) continue;
+    const isReason = event.fields || tellsWhy(said) || (offset > 0 && offset === unhandledIn(event));
+    if (!isReason || errors.has(shapeOf(said))) continue;
     const quoted = { file: last.file, ...quotedOf(event, offset), head: offset > 0 ? raw : undefined };
-    errors.set(shapeOf(said), { ...quoted, timeMs: event.timeMs, node, weight });
+    errors.set(shapeOf(said), { ...quoted, timeMs: timeOfLine(event, offset), node, weight });
   }
   const final = records.at(-1);
   // Some software knows nothing graver than a warning, and some only prints a line behind its last record.

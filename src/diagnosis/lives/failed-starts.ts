@@ -20,10 +20,9 @@ export function withFailedStarts(
   given: readonly Life[],
 ): Life[] {
   const lives = given.flatMap((life) => withManyEnds(own, activity, life));
-  const reports = observationsOf({ observations: own }, LAST_WORDS).filter((seen, i, all) => {
-    const before = all[i - 1];
-    return seen.untimed && (before === undefined || placeOf(before) !== placeOf(seen));
-  });
+  const reports = observationsOf({ observations: own }, LAST_WORDS).filter(
+    (seen, i, all) => seen.untimed && !isOfSameReport(all[i - 1], seen),
+  );
   if (reports.length < AT_LEAST) return [...lives];
   return lives.flatMap((life, i) => {
     const next = lives[i + 1];
@@ -32,6 +31,12 @@ export function withFailedStarts(
     if (next === undefined && life.ending === 'running' && !endsInReports(failed)) return [life];
     return failed.length < AT_LEAST ? [life] : [life, ...failed.map((report) => stillborn(life, report))];
   });
+}
+
+/** Several lines of one report may tell of the end. */
+function isOfSameReport(before: Observation | undefined, seen: Observation): boolean {
+  if (before === undefined) return false;
+  return placeOf(before) === placeOf(seen) || (before.signal === CRASH_REPORT && before.text === seen.head);
 }
 
 /** Whether a log that nobody started anew ends in the same fatal report time and again. */

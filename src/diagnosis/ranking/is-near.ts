@@ -31,9 +31,12 @@ export function isNear(cause: Hypothesis, effect: Hypothesis): boolean {
   const laterMs = SAID_AT_ONCE.has(cause.pattern) ? CLEARLY_MS : LATER_MS;
   const isElsewhere = !effect.culprits.some((node) => cause.culprits.includes(node));
   if (isElsewhere && isLateDeath(cause, effect)) return false;
+  // Last words without a time stand at the record before them, however long before the death that was.
+  const isOfLastWords = !isElsewhere && cause.proofs[0]?.timeMs === undefined;
+  const earliestMs = isOfLastWords ? (effect.onset?.earliestMs ?? effect.startMs) : effect.startMs;
   return (
     cause.startMs <= effect.startMs + laterMs &&
-    effect.startMs <= (cause.endMs ?? Number.POSITIVE_INFINITY) + afterMs(cause, effect, isElsewhere) &&
+    earliestMs <= (cause.endMs ?? Number.POSITIVE_INFINITY) + afterMs(cause, effect, isElsewhere) &&
     covers(cause, effect)
   );
 }

@@ -4,6 +4,7 @@ import { lastCall } from '../absences/last-call.ts';
 import type { Observation } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { recordBefore } from '../plain-proofs.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock } from '../wording.ts';
@@ -60,7 +61,7 @@ function gone(model: ClusterModel, server: Node, calls: readonly Observation[]):
       summary: `From ${clock(first.timeMs)} on ${listNames(callers)} ended, each as a call to ${server.name} ${isRefused ? 'was refused' : 'got no answer'}. Its own log ${hasLog ? 'has no word of that time' : 'is not among the files'}.`,
       undecided: !isRefused,
       firstMove: isRefused ? undefined : tellApartMove(server.name),
-      proofs: firstOfEach(calls).map((seen) => proofOf(seen, 5)),
+      proofs: [...firstOfEach(calls).map((seen) => proofOf(seen, 5)), ...recordBefore(first)],
       support: calls.length,
       strength: STRENGTH,
     },

@@ -35,7 +35,8 @@ export function dnsFailure(model: ClusterModel): Hypothesis[] {
     const clients = clientsOf(group);
     const missEachOther = unknown.some(({ subjects }) => subjects.some((node) => clients.includes(node)));
     if (clients.length > 1 && (unknown.length === 0 || missEachOther)) return [sharedFailure(model, group)];
-    return unknown.length === 0 ? group : [missingName(model, group, unknown)];
+    if (unknown.length > 0) return [missingName(model, group, unknown)];
+    return group.map((one) => withName(model, one));
   });
 }
 
@@ -131,13 +132,37 @@ function sharedFailure(model: ClusterModel, group: readonly Hypothesis[]): Hypot
   };
 }
 
+/** Who fails at one name alone may have a good resolver and a wrong name. */
+function withName(model: ClusterModel, one: Hypothesis): Hypothesis {
+  const name = onlyName(model, [one]);
+  if (name === undefined) return one;
+  return {
+    ...one,
+    title: `${listNames(one.culprits)} cannot resolve ${name}`,
+    summary: `${one.summary} No other name is told to fail: that name may be at fault as well as the resolver.`,
+  };
+}
+
 /** The name that the lookups of a group seek, where they tell one and no other. */
 function onlyName(model: ClusterModel, group: readonly Hypothesis[]): string | undefined {
   const { startMs, endMs } = spanOf(model, group);
-  const asked = observationsOf(model.input, ['dns-failure'], { fromMs: startMs, toMs: endMs });
-  const [name, ...others] = new Set(asked.flatMap(({ attrs }) => attrs.peer ?? []));
+  const asked = clientsOf(group).flatMap((observer) =>
+    observationsOf(model.input, ['dns-failure'], { observer, fromMs: startMs, toMs: endMs }),
+  );
+  const [name, ...others] = new Set(asked.flatMap(namesSought));
   return others.length === 0 ? name : undefined;
 }
+
+/** A record that quotes a longer name than its node's may seek just that one in vain. */
+function namesSought({ attrs, subjects, text }: Observation): string[] {
+  if (attrs.peer !== undefined) return [attrs.peer];
+  const words = text.match(HOST_NAMES) ?? [];
+  return subjects.flatMap(({ name }) =>
+    isAddress(name) ? [] : (words.find((word) => word === name || word.startsWith(`${name}.`)) ?? []),
+  );
+}
+
+const HOST_NAMES = /[\w-]{1,63}(?:\.[\w-]{1,63}){0,8}/g;
 
 function spanOf({ input }: ClusterModel, group: readonly Hypothesis[]): { startMs: number; endMs: number } {
   return {

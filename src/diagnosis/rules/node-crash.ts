@@ -20,7 +20,7 @@ import { LONGEST_BACK_OFF_MS, startsInVain } from '../lives/starts-in-vain.ts';
 import { stopsUnannounced } from '../lives/stops-unannounced.ts';
 import { whyNoStart } from '../lives/why-no-start.ts';
 import { withStartReason } from '../lives/with-start-reason.ts';
-import { proofOfEnd, proofOfStart } from '../plain-proofs.ts';
+import { proofOfEnd, proofOfStart, recordBefore } from '../plain-proofs.ts';
 import { CLOSED } from '../signal-groups.ts';
 import { clock, during } from '../wording.ts';
 
@@ -214,13 +214,6 @@ function deathOf(
   if (cry && !cry.untimed) return { ms: isTimeless(cry) ? Math.max(cry.timeMs, absence.fromMs) : cry.timeMs };
   const death = timeOfDeath(model, absence, missed);
   return cry && cry.timeMs > death.ms ? { ms: cry.timeMs } : death;
-}
-
-/** What tells when last words without a time were said. */
-function recordBefore({ untimed, previous, observer }: Observation): Proof[] {
-  return untimed && previous?.timeMs !== undefined
-    ? [{ ...previous, node: observer, weight: 3, note: 'last with a time before its end' }]
-    : [];
 }
 
 /** Whether the last record of a life is of the level with which programs give up. */

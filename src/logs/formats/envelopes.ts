@@ -12,7 +12,7 @@ import {
   SPACE,
   skipSpaces,
 } from './text.ts';
-import { noEnvelope, unwrap } from './unwrap.ts';
+import { isOfReport, noEnvelope, unwrap } from './unwrap.ts';
 
 const AT = 64;
 const MOST_NAME = 128;
@@ -91,7 +91,8 @@ export function readStamped(text: string, end: number, context: FormatContext): 
   const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);
   context.time.readAt(text, 0);
   const isPlain = context.isTimedByEnvelope === true && /^(?:stamped|text)$/.test(event.format);
-  if (!isPlain || context.continues || (isStamp && context.selfTimed?.has('stamped'))) return event;
+  const isCollected = context.selfTimed?.has('stamped') || isOfReport(event.message, context);
+  if (!isPlain || context.continues || (isStamp && isCollected)) return event;
   return noEnvelope(context);
 }
 

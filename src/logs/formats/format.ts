@@ -28,6 +28,10 @@ export interface FormatContext {
   selfTimed?: Set<string>;
   /** Whether what was last taken out of an envelope told no time of its own. */
   isTimedByEnvelope?: boolean;
+  /** The time that the outermost envelope of the last line bore. */
+  envelopeMs?: number | undefined;
+  /** Whether the open record is a runtime's report, of which syslog gets each line by itself. */
+  isInReport?: boolean;
   /** The file or host whose lines follow, where the file says it of each part. */
   heading?: string;
   /** Whether the file's first structured record says who speaks; undefined before it. */

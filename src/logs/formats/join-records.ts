@@ -14,7 +14,15 @@ import {
   recordsOfBlock,
 } from './json-block.ts';
 import { levelOfMessage } from './levels.ts';
-import { finishRecord, goesOnByItself, isOfSpeaker, isSaidAgain, isWhole, takesLine } from './open-record.ts';
+import {
+  finishRecord,
+  goesOnByItself,
+  goesOnWithReport,
+  isOfSpeaker,
+  isSaidAgain,
+  isWhole,
+  takesLine,
+} from './open-record.ts';
 import { EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
 import { isContinuation } from './unwrap.ts';
 import { withoutEscapes } from './without-escapes.ts';
@@ -23,6 +31,8 @@ import { withoutEscapes } from './without-escapes.ts';
 const MAX_REST = 200;
 /** What a program prints at once, a collector takes in within so long. */
 const AT_ONCE_MS = 100;
+/** A record's own trace is not later than this, though envelopes tell the time to the second. */
+const ITS_OWN_MS = 1_000;
 
 /** Gives the records of a file's lines, in order. */
 export interface RecordJoiner {
@@ -49,6 +59,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   let isBare = false;
   /** Whether it came in one: so do its further lines. */
   let isInEnvelope = false;
+  /** The time of the envelope of its last line. */
+  let lastMs: number | undefined;
   let stopped = false;
   let countedFormat = '';
   let countedLines = 0;
@@ -76,6 +88,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     }
     if (current !== undefined && !isInEnvelope && takesLine(current, text)) return append(raw, line);
     context.continues = context.isBare = false;
+    context.envelopeMs = undefined;
+    context.isInReport = current?.format === 'crash' && current.own !== undefined;
     const found = readLine(text, context);
     return found === undefined ? pushUnknown(text, raw, line) : pushFound(found, raw, line);
   }
@@ -91,12 +105,15 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
 
   function pushFound(found: LogEvent | LogEvent[], raw: string, line: number): boolean {
     if (!Array.isArray(found) && found.own?.raw === '' && context.columns === undefined) return !stopped;
-    if (current !== undefined && !Array.isArray(found) && continues(current, found))
+    const laterMs = Math.abs((context.envelopeMs ?? 0) - (lastMs ?? context.envelopeMs ?? 0));
+    lastMs = context.envelopeMs;
+    if (current !== undefined && !Array.isArray(found) && continues(current, found, laterMs))
       return append(raw, line, found.own?.raw);
     headersKnown = true;
     flush();
     if (!Array.isArray(found)) {
       isBare = context.isBare === true;
+      if (isBare && readTrace(found.own?.raw ?? '')) [found.format, found.level] = ['crash', 'error'];
       return begin(found, raw, line);
     }
     const inOrder = isNewestFirst(found) ? found.toReversed() : found;
@@ -107,15 +124,18 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return !stopped;
   }
 
-  /** Whether a line in an envelope goes on with the open record, as it would without one. */
-  function continues(open: LogEvent, found: LogEvent): boolean {
+  /** Whether a line in an envelope goes on with the open record, as it would without one; `laterMs`: than its last line. */
+  function continues(open: LogEvent, found: LogEvent, laterMs: number): boolean {
     if (!isOfSpeaker(found, open)) return false;
     const text = found.own?.raw;
     if (text === undefined) return context.continues;
+    if (readTrace(text) && (laterMs > ITS_OWN_MS || isWhole(open, text))) return false;
     if (open.rest !== undefined && open.rest.length >= MAX_REST) return context.continues;
     if (context.continues || takesLine(open, text)) return true;
-    if (context.isBare !== true || isBare || isSaidAgain(open, text)) return false;
+    if (context.isBare !== true || isSaidAgain(open, text)) return false;
     if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
+    if (goesOnWithReport(open, text)) return laterMs <= ITS_OWN_MS;
+    if (isBare) return false;
     return found.timeMs === undefined || Math.abs(found.timeMs - (open.timeMs ?? 0)) <= AT_ONCE_MS;
   }
 

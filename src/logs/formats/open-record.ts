@@ -1,10 +1,11 @@
 import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { finishCrash, isPython, readCrash } from './crash.ts';
+import { finishCrash, readCrash } from './crash.ts';
 import type { FormatContext } from './format.ts';
 import { finishJournaldExport } from './journald-export.ts';
 import { continuesMinio, finishMinio } from './minio.ts';
 import { continuesMysqlSlow, finishMysqlSlow } from './products.ts';
+import { isPython, linksTraces } from './python-trace.ts';
 import { julSecondLine } from './reports.ts';
 import { CLOSE_BRACE, isSpace, OPEN_BRACE } from './text.ts';
 import { finishLog4jXml } from './xml.ts';
@@ -41,6 +42,7 @@ export function isWhole(record: LogEvent, text: string): boolean {
   if (record.format === 'crash' && !isPython(text) && beginsLike(record, text)) return true;
   const { raw, rest } = record.own ?? record;
   const last = rest?.at(-1) ?? '';
+  if (linksTraces(last)) return false;
   if (last !== '' && [raw, ...(rest ?? [])].some(isPython)) return true;
   if (record.format !== 'crash')
     return codeAt(raw, 0) === OPEN_BRACE && codeAt(raw, raw.length - 1) === CLOSE_BRACE;
@@ -64,6 +66,13 @@ export function takesLine(current: LogEvent, text: string): boolean {
     current.format === 'crash' &&
     (isSpace(codeAt(text, 0)) || (readCrash(text) !== undefined && !beginsLike(current, text)))
   );
+}
+
+/** Whether a line without a header goes on with a report that is not over: a fatal one, or a trace of Python before its error or its sequel. */
+export function goesOnWithReport(record: LogEvent, text: string): boolean {
+  if (record.format === 'crash' && record.level === 'fatal') return true;
+  const { raw, rest = [] } = record.own ?? record;
+  return [raw, ...rest].some(isPython) && (isSpace(codeAt(rest.at(-1) ?? '', 0)) || linksTraces(text));
 }
 
 const HEAD = 7;

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import { isWeekdayAt, monthAt } from '../times/calendar.ts';
 import { codeAt } from '../times/code-at.ts';
+import { readCrash, readTrace } from './crash.ts';
 import { createEvent, type EventParts, type FormatContext } from './format.ts';
 import { readLine } from './index.ts';
 import { levelInside } from './level-search.ts';
@@ -23,11 +24,13 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   // Syslog's header is a program's own, unless that writes one itself: then it was its output that syslog took.
   const writer = outer.component ?? format;
   const program = programOf(format, outer);
-  let isCollected = format !== 'syslog' || context.selfTimed?.has(writer) === true;
+  let isCollected =
+    format !== 'syslog' || context.selfTimed?.has(writer) === true || isOfReport(text, context);
   const record =
     context.depth < MAX_DEPTH && (isCollected || mayHaveHeader(text))
       ? readInner(text, outer.timeMs, context)
       : undefined;
+  if (outer.timeMs !== undefined) context.envelopeMs = outer.timeMs;
   if (record === undefined) {
     context.continues = isCollected ? isContinuation(text) : isStackFrame(text);
     context.isBare = isCollected;
@@ -57,6 +60,11 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   record.pid ??= outer.pid;
   record.fields ??= outer.fields;
   return record;
+}
+
+/** Whether a line is of a runtime's report, which goes to the standard error whether or not its program logs there. */
+export function isOfReport(text: string, context: FormatContext): boolean {
+  return context.isInReport === true || (readCrash(text) ?? readTrace(text)) !== undefined;
 }
 
 /** Forgets what `unwrap` has noted of a line that has turned out to stand in no envelope. */
