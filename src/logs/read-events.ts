@@ -161,7 +161,7 @@ function timeWarnings(
     warnings.push(
       inferredZone === undefined
         ? `${name}: times carry no zone and were read as ${DEFAULT_ZONE}; set timezone if they are local.`
-        : `${name}: times carry no zone and were read as ${inferredZone}, with which it begins and ends as the other logs do; set timezone if that is wrong.`,
+        : `${name}: times carry no zone and were read as ${inferredZone}, with which they agree with the other times in these logs; set timezone if that is wrong.`,
     );
   if (sawYearless)
     warnings.push(

@@ -6,13 +6,10 @@ import { settleYear } from './formats/settle-year.ts';
 import { timesIn } from './formats/times-in.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
-import { fixedZone } from './times/zones.ts';
+import { fixedZone, minutesOfZones } from './times/zones.ts';
 
 /** More files are hardly the nodes of one incident, and looking into each takes its time. */
 const MAX_FILES = 200;
-/** Zones are whole half hours apart, but for a few that nobody mixes with others. */
-const STEP_MINUTES = 30;
-const FARTHEST_MINUTES = 14 * 60;
 const NEAR_MS = 60_000;
 /** Busy logs that were taken together end so close to each other. */
 const AT_ONCE_MS = 5_000;
@@ -23,19 +20,23 @@ interface Span {
   firstMs: number;
   lastMs: number;
   zoneless: boolean;
+  /** The zone of its envelopes, where they name none and the records in them tell it; minutes east. */
+  toldMinutes?: number;
 }
 
 /**
  * Finds logs whose clock shows another zone than that of the others and does not say so: read as UTC they begin and
- * end whole hours beside them, or at least end so, to the second. Such a file gets a `timezone`; the others are given back as they are.
+ * end whole hours beside them, or at least end so, to the second; or a journal's times stand so beside those of the
+ * records in it. Such a file gets a `timezone`; the others are given back as they are.
  */
 export function settleZones(files: readonly LogFile[]): LogFile[] {
-  if (files.length < 2 || files.length > MAX_FILES) return [...files];
+  if (files.length > MAX_FILES) return [...files];
   const spans = files.flatMap((file) => spanOf(file) ?? []);
   const reference = referenceOf(spans, overlaps);
   const atEnd = minutesAtEnd(spans);
   return files.map((file) => {
     const span = spans.find((each) => each.file === file);
+    if (span?.toldMinutes !== undefined) return { ...file, timezone: fixedZone(span.toldMinutes) };
     if (span === undefined || !span.zoneless) return file;
     const minutes = minutesBeside(span, reference, spans) ?? atEnd.get(span);
     return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
@@ -50,6 +51,7 @@ function spanOf(file: LogFile): Span | undefined {
     writtenMs: file.modifiedMs,
     depth: 0,
     continues: false,
+    envelopesAhead: new Set(),
   };
   context.margin = marginOf(tail, context);
   settleYear(tail, context);
@@ -57,7 +59,11 @@ function spanOf(file: LogFile): Span | undefined {
   const times = ends.flatMap((text) => timesIn(text.split('\n'), context));
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
-  return { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
+  const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
+  const [toldMinutes, ...others] = context.envelopesAhead ?? [];
+  if (!span.zoneless || toldMinutes === undefined || others.length > 0) return span;
+  const aheadMs = toldMinutes * 60_000;
+  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, toldMinutes };
 }
 
 /** The logs that others are compared with: those that name their zone, else the most that are of one time. */
@@ -93,10 +99,9 @@ function shiftOf(span: Span, other: Span): number | undefined {
 
 /** A distance as that of two zones, minutes; undefined where it is none, or is not within `nearMs` of one. */
 function zonesApart(apartMs: number, nearMs: number, [a, b]: [Span, Span]): number | undefined {
-  const minutes = Math.round(apartMs / 60_000 / STEP_MINUTES) * STEP_MINUTES;
+  const minutes = minutesOfZones(apartMs, nearMs);
+  if (!minutes) return undefined;
   const shiftMs = minutes * 60_000;
-  if (minutes === 0 || Math.abs(minutes) > FARTHEST_MINUTES || Math.abs(apartMs - shiftMs) >= nearMs)
-    return undefined;
   // Where the files were really written so far apart, the file system knows it.
   return Math.abs(a.file.modifiedMs - b.file.modifiedMs) < Math.abs(shiftMs) / 2 ? minutes : undefined;
 }

@@ -5,9 +5,7 @@ import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { analyzeLogs } from '../../dist/analysis/analyze-logs.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
-import { linesOf, moved, textOf } from './written-times.mjs';
-
-const ZONE = /:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)|"(?:time|ts)":\d{10}/;
+import { linesOf, moved, textOf, ZONE } from './written-times.mjs';
 
 /** The text of one log, or of one for each pod: `turn` counts the logs of an incident from any of them on, up to `last`. */
 const WAYS = {

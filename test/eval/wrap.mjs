@@ -6,8 +6,10 @@ import { dirname, join } from 'node:path';
 import { eventsOfText } from '../../dist/logs/read-events.js';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { agentBetween, machineBetween } from './machine-between.mjs';
+import { moved, ZONE } from './written-times.mjs';
 
 const LEVEL = /^(.{0,60}?)\b(TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|LOG)\b([\]:]? +)(.*)/i;
+const AHEAD_MS = 8 * 3_600_000;
 const KEY = / ([a-z_]{2,20})=/g;
 
 /** A line of a log, given `{ text, time, timeMs, host }`, where each log stays a file. */
@@ -18,6 +20,9 @@ const EACH = {
   docker: ({ text, time }) => goJson({ log: `${painted(text)}\n`, stream: 'stderr', time }),
   cri: ({ text, time }) => `${time} stderr F ${text}`,
   journal: ({ text, time, host }) => `${time.replace('001Z', '+00:00')} ${host} server[1]: ${text}`,
+  /** The journal of a machine that keeps local time, eight hours ahead, whose server logs in UTC; and the other way round. */
+  'local-journal': ({ text, timeMs, host }) => `${classic(timeMs + AHEAD_MS)} ${host} server[1]: ${text}`,
+  'local-server': (line) => EACH.cri({ ...line, text: inLocalTime(line.text) }),
   rsyslog: (line) => EACH.journal({ ...line, text: inOctal(painted(line.text)) }),
   /** The journal of a whole machine, whose other programs write on whatever becomes of the server. */
   machine: (line, i, lines) =>
@@ -84,6 +89,16 @@ function painted(text) {
   return text
     .replace(LEVEL, '$1\u001b[33m$2\u001b[0m$3\u001b[1m$4\u001b[0m')
     .replace(KEY, ' \u001b[36m$1=\u001b[0m');
+}
+
+/** `Dec 31 23:59:59` */
+function classic(timeMs) {
+  const [, day, month, , clock] = new Date(timeMs).toUTCString().split(' ');
+  return `${month} ${day} ${clock}`;
+}
+
+function inLocalTime(text) {
+  return ZONE.test(text) ? text : moved(text, AHEAD_MS);
 }
 
 /** As rsyslog spells control characters. */

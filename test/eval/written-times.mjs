@@ -33,3 +33,6 @@ function writtenLike(time, date) {
   if (time[2] === ' ') return date.toUTCString().slice(5, 25);
   return date.toISOString().slice(0, 19).replaceAll('-', time[4]).replace('T', time[10]);
 }
+
+/** A time that names its zone. */
+export const ZONE = /:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)|"(?:time|ts)":\d{10}/;

@@ -112,3 +112,49 @@ describe('zones of logs that name none', () => {
     expect(apart).toEqual([undefined, undefined]);
   });
 });
+
+describe('a log whose envelopes and records are on the clocks of two zones', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'two-zones-'));
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  async function read(...written: string[]): Promise<{ times: string[]; warnings: string[] }> {
+    const path = join(mkdtempSync(join(folder, 'case-')), 'node.log');
+    writeFileSync(path, `${written.join('\n')}\n`);
+    utimesSync(path, 0, BEGIN_MS / 1000 + 86_400);
+    const [file] = settleZones((await findFiles([path], { baseFolder: folder })).files);
+    if (file === undefined) throw new Error(`${path} was not found`);
+    const times: string[] = [];
+    const { warnings } = await readEvents(file, ({ timeMs = 0 }) => {
+      times.push(new Date(timeMs).toISOString().slice(11, 23));
+    });
+    return { times, warnings };
+  }
+
+  it("is read in the zone of a container's runtime, with the program's own fractions", async () => {
+    const { times, warnings } = await read(
+      '2026-11-22T16:32:05.130000001Z stderr F 2026-11-23 00:32:05,120 INFO beat',
+      '2026-11-22T16:32:09.000000001Z stderr F panic: no such table',
+    );
+    expect(times).toEqual(['16:32:05.120', '16:32:09.000']);
+    expect(warnings).toEqual([]);
+  });
+
+  it('is read in the zone that the records tell, where the journal names none', async () => {
+    const { times, warnings } = await read(
+      'Nov 22 18:32:04 db1 systemd[1]: Started etcd.service.',
+      'Nov 22 18:32:05 db1 etcd[7]: {"level":"info","ts":"2026-11-22T16:32:05.120Z","msg":"beat"}',
+    );
+    expect(times).toEqual(['16:32:04.000', '16:32:05.120']);
+    expect(warnings.join()).toContain('+02:00');
+  });
+
+  it('keeps the time of a record that was only passed on late', async () => {
+    const { times } = await read('2026-11-22T17:12:05.130000001Z stderr F 2026-11-22 16:32:05,120 INFO beat');
+    expect(times).toEqual(['16:32:05.120']);
+  });
+
+  it('keeps it where both clocks agree', async () => {
+    const { times } = await read('Nov 22 16:32:05 db1 app[7]: 2026-11-22 16:32:05,120 INFO beat');
+    expect(times).toEqual(['16:32:05.120']);
+  });
+});

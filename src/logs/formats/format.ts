@@ -30,6 +30,8 @@ export interface FormatContext {
   isTimedByEnvelope?: boolean;
   /** The time that the outermost envelope of the last line bore. */
   envelopeMs?: number | undefined;
+  /** Where it is asked for: by how many minutes envelopes were ahead of the records in them, as one zone is of another. */
+  envelopesAhead?: Set<number>;
   /** Whether the open record is a runtime's report, of which syslog gets each line by itself. */
   isInReport?: boolean;
   /** The file or host whose lines follow, where the file says it of each part. */

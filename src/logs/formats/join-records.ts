@@ -134,9 +134,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (context.continues || takesLine(open, text)) return true;
     if (context.isBare !== true || isSaidAgain(open, text)) return false;
     if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
-    if (goesOnWithReport(open, text)) return laterMs <= ITS_OWN_MS;
-    if (isBare) return false;
-    return found.timeMs === undefined || Math.abs(found.timeMs - (open.timeMs ?? 0)) <= AT_ONCE_MS;
+    return goesOnWithReport(open, text) ? laterMs <= ITS_OWN_MS : !isBare && laterMs <= AT_ONCE_MS;
   }
 
   /** Collects an object that is printed over several lines; one that is no record goes on as the lines it is made of. */

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import { isWeekdayAt, monthAt } from '../times/calendar.ts';
 import { codeAt } from '../times/code-at.ts';
+import { minutesOfZones } from '../times/zones.ts';
 import { readCrash, readTrace } from './crash.ts';
 import { createEvent, type EventParts, type FormatContext } from './format.ts';
 import { readLine } from './index.ts';
@@ -13,11 +14,13 @@ import { withoutEscapes } from './without-escapes.ts';
 const MAX_DEPTH = 4;
 const MAX_WRITERS = 1_000;
 const WORDS_SEARCHED = 3;
+/** A line is in its envelope so soon after it was written. */
+const PASSED_ON_MS = 5_000;
 const HALF_DAY_MS = 43_200_000;
 
 /**
  * The record inside an envelope (a container runtime's line, syslog, an export).
- * The inner record's own time and level win; the envelope fills what is missing, and its node wins, since it names the machine.
+ * The inner record's own time (in the envelope's zone) and level win; the envelope fills what is missing, and its node wins, since it names the machine.
  */
 export function unwrap(inner: string, format: string, outer: EventParts, context: FormatContext): LogEvent {
   const text = trimEnd(withoutEscapes(inner));
@@ -75,13 +78,21 @@ export function noEnvelope(context: FormatContext): undefined {
 
 function readInner(text: string, outerMs: number | undefined, context: FormatContext): LogEvent | undefined {
   const { time } = context;
-  const latestMs = time.latestMs;
+  const { latestMs, sawZoneless } = time;
   if (outerMs !== undefined && startsYearless(text)) time.setLatest(outerMs + HALF_DAY_MS, true);
   context.depth++;
   const found = readLine(text, context);
   context.depth--;
   if (time.latestMs !== latestMs) time.setLatest(latestMs, false);
-  return Array.isArray(found) ? found[0] : found;
+  const record = Array.isArray(found) ? found[0] : found;
+  if (record?.timeMs === undefined || outerMs === undefined) return record;
+  // Lines without a header have the envelope's time alone: all of a log must be on one clock.
+  const minutes = minutesOfZones(outerMs - record.timeMs, PASSED_ON_MS);
+  if (minutes === undefined) return record;
+  record.timeMs += minutes * 60_000;
+  time.sawZoneless = sawZoneless;
+  if (minutes !== 0) context.envelopesAhead?.add(minutes);
+  return record;
 }
 
 /** Times without a year begin with a letter (klog's level, a month), or with a clock or month and day. */

@@ -130,3 +130,14 @@ function offsetAt(format: Intl.DateTimeFormat, utcMs: number): number {
   const ms = (Number(match[2]) * 60 + Number(match[3])) * MINUTE_MS + Number(match[4] ?? 0) * 1000;
   return match[1] === '-' ? -ms : ms;
 }
+
+/** Zones are whole half hours apart, but for a few that nobody mixes with others. */
+const STEP_MINUTES = 30;
+const FARTHEST_MINUTES = 14 * 60;
+
+/** A distance as that of two zones, minutes, 0 within one; undefined where it is not within `nearMs` of any. */
+export function minutesOfZones(apartMs: number, nearMs: number): number | undefined {
+  const minutes = Math.round(apartMs / MINUTE_MS / STEP_MINUTES) * STEP_MINUTES;
+  const isNear = Math.abs(apartMs - minutes * MINUTE_MS) < nearMs;
+  return isNear && Math.abs(minutes) <= FARTHEST_MINUTES ? minutes : undefined;
+}

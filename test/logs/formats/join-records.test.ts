@@ -14,6 +14,15 @@ describe('records of several lines', () => {
     ]);
   });
 
+  it('join what was printed at once, by a journal that tells the time to the second', () => {
+    const journal = (second: number, text: string) => `2024-01-15T10:30:${second}+0000 db1 app[7]: ${text}`;
+    const lines = [journal(45, HEADER), journal(45, 'with these settings'), journal(47, 'cache warmed')];
+    expect(shape(lines.join('\n'))).toEqual([
+      [1, 1],
+      [3, 0],
+    ]);
+  });
+
   it('join a stack trace of which each line bears the time of its container', () => {
     const stamp = '2024-01-15T10:30:45.123456789Z ';
     const lines = (header: string) =>
@@ -112,7 +121,8 @@ describe('records of several lines', () => {
   });
 
   it('join the exception that a container prints behind its message, but no other line without a header', () => {
-    const line = (log: string) => JSON.stringify({ log, stream: 'stdout', time: '2024-01-15T10:30:45.5Z' });
+    const line = (log: string, i: number) =>
+      JSON.stringify({ log, stream: 'stdout', time: `2024-01-15T10:30:45.${i < 3 ? 5 : 9}Z` });
     const inner = [HEADER, 'java.io.IOException: x', '\tat a.B.c(B.java:1)', 'Listening on port 80'];
     expect(shape(inner.map(line).join('\n'))).toEqual([
       [1, 2],
