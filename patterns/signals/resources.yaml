@@ -586,6 +586,10 @@
     tarantool:
       - 'too long WAL write'
       - 'too long WAL write: <any> rows at LSN <any>: <s> sec'
+    sanlock:
+      - 'aio timeout {RD|WR}'
+      - 'delta_renew {read|write} timeout'
+      - 'delta_renew long write time'
   unless:
     - 'leader is overloaded likely from slow disk'
     - 'likely from slow disk'
@@ -602,10 +606,12 @@
       - '[WARN ][o.e.m.f.FsHealthService] [node-1] health check of [/data/nodes/0] took [7213ms] which is above the warn threshold of [5s]'
       - 'W261122 10:00:06.284464 177 storage/engine/rocksdb.go:2027  batch [2/130/0] commit took 1.204s (>= warning threshold 500ms)'
       - 'Page cleaner took 36188ms to flush 8 and evict 0 pages'
+      - '2026-12-31 15:49:28 19334 [36]: pool aio timeout RD 0x7f5ffc000b70:0x7f5ffc000b80:0x7f601899c000 ioto 2 to_count 1'
     silent:
       - 'LOG:  checkpoint complete: wrote 946 buffers; write=0.020 s, sync=0.078 s, total=0.117 s'
       - 'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk'
       - '10:00:06 store: fsync latency histogram enabled'
+      - '2026-12-31 15:48:47 19294 [27]: sanlock daemon started 3.8.5 host 1 io_timeout 2'
 
 - signal: out-of-memory
   summary: A process could not get memory.

@@ -199,9 +199,8 @@
       - 'delivering again'
       - 'returned to queue'
       - 'returning message to queue'
-      - 'not acknowledged'
       - 'negatively acknowledged'
-      - 'was not acknowledged'
+      - '{message|messages|delivery} ... not acknowledged'
       - '{requeueing|unacknowledged|redelivered|requeue|requeuing} message'
       - 'unacked messages'
       - 'ack timeout'
@@ -223,7 +222,6 @@
       - 'ack deadline exceeded'
       - 'ack deadline expired'
       - 'ack wait expired'
-      - 'were not acknowledged'
       - 'nack received'
     rabbitmq:
       - 'delivery acknowledgement on channel <n> timed out'
@@ -250,6 +248,7 @@
       - 'Consumer ctag1 on channel 1 has timed out waiting for delivery acknowledgement. Timeout used: 1800000 ms.'
       - '10:00:06 relay: message 41 was not acknowledged, it will be redelivered'
     silent:
+      - 'warn: edit not acknowledged for 5374 ms'
       - 'innfeed[32]: news2 final seconds 26 offered 27 accepted 13 deferred 2/0.3 requeued 0'
       - '{"role":"consumer","messageId":"m-226","redelivered":false,"msg":"order processed"}'
       - '{"role":"consumer","consumed":47,"redelivered":0,"duplicates":0,"msg":"consumer stats"}'

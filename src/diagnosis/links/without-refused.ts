@@ -2,7 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { isClosedAtOneBlow } from '../absences/closed-at-one-blow.ts';
 import { isGoneSince } from '../absences/gone-silent.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
-import { GIVEN_UP } from '../signal-groups.ts';
+import { CLOSED, GIVEN_UP } from '../signal-groups.ts';
 import type { Edge, Outage } from './reachability.ts';
 
 /** Who writes so many records meanwhile does its work. */
@@ -26,7 +26,7 @@ export function withoutRefused(model: ClusterModel, outage: Outage, cover: reado
   return areGone || lost.some((node) => looksDead(model, outage, node)) ? lost : cover;
 }
 
-/** Callers may tell of their last refusals when it is back: so long a silence before that is enough. */
+/** Callers may tell of their last refusals when it is back, and it may miss others then: so long a silence before that is enough. */
 const DEAD_MS = 20_000;
 
 /** Refused or reset by its machine, and not a word from itself meanwhile, or for long. */
@@ -36,11 +36,11 @@ export function looksDead(model: ClusterModel, outage: Outage, node: Node): bool
   const refused = about.filter((edge) => edge.seen.signal === 'connection-refused').length;
   // A log that is hardly timed has no count of its records.
   const { startMs } = outage;
-  const isAllRefused = refused === about.length;
-  const endMs = isAllRefused ? Math.min(outage.endMs, startMs + DEAD_MS) : outage.endMs;
+  const isAllClosed = about.every(({ seen }) => CLOSED.includes(seen.signal));
+  const endMs = isAllClosed ? Math.min(outage.endMs, startMs + DEAD_MS) : outage.endMs;
   const spoke =
     recordsOf(model, { ...outage, endMs }, node) > 0 ||
-    outage.edges.some(({ observer, seen }) => observer === node && !seen.untimed);
+    outage.edges.some(({ observer, seen }) => observer === node && !seen.untimed && seen.timeMs <= endMs);
   return refused >= about.length * 0.3 && refused > 0 && !spoke;
 }
 

@@ -1,25 +1,29 @@
 import type { Hypothesis } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
+import { DEATHS } from './is-near.ts';
 import type { Ranked } from './rank.ts';
 
-/** A fault that last words without a time tell of first (a runtime's, of a full heap), dated by the death that it brought about. */
+/** A fault that last words without a time tell of first (a runtime's, of a full heap), dated by the deaths that it brought about. */
 export function datedByDeath(root: Ranked, all: readonly Ranked[]): Hypothesis {
   const fault = root.hypothesis;
   if (fault.proofs[0]?.timeMs !== undefined) return fault;
-  const [death, ...more] = all
-    .filter(({ causedBy, hypothesis }) => causedBy === root && hypothesis.pattern === 'node-crash')
+  const deaths = all
+    .filter(({ causedBy, hypothesis }) => causedBy === root && DEATHS.has(hypothesis.pattern))
     .map(({ hypothesis }) => hypothesis)
-    .filter(({ culprits }) => culprits.every((node) => fault.culprits.includes(node)));
+    .filter(({ culprits }) => culprits.every((node) => fault.culprits.includes(node)))
+    .sort((a, b) => a.startMs - b.startMs);
+  const [death] = deaths;
   const last = death?.proofs.find(
     ({ node, timeMs }) => timeMs !== undefined && fault.culprits.includes(node),
   );
-  if (death === undefined || last === undefined || more.length > 0) return fault;
+  if (death === undefined || last === undefined) return fault;
+  const died = deaths.length > 1 || death.pattern === 'crash-loop' ? 'first died' : 'died';
   return {
     ...fault,
     startMs: death.startMs,
     onset: death.onset,
-    endMs: death.endMs,
-    summary: `${last.node.name} says so in last words that bear no time; it died at about ${clock(death.startMs)}.`,
+    endMs: deaths.at(-1)?.endMs,
+    summary: `${last.node.name} says so in last words that bear no time; it ${died} at about ${clock(death.startMs)}.`,
     proofs: [...fault.proofs, { ...last, weight: 1 }],
   };
 }

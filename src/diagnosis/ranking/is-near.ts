@@ -22,7 +22,7 @@ const STOPS = new Set([
 const HARMLESS = new Set([...AWAY, 'asymmetric-partition', 'membership-flapping']);
 const RECOVERY_MS = 10_000;
 const COVERED_SHARE = 0.4;
-const DEATHS = new Set(['node-crash', 'crash-loop']);
+export const DEATHS = new Set(['node-crash', 'crash-loop']);
 const SURE_DEATH = 0.8;
 const BORNE_MS = 60_000;
 

@@ -245,7 +245,8 @@ function crashLoop(model: ClusterModel, series: readonly Absence[]): Hypothesis 
       life.startBy && life.startMs >= first.fromMs && life.startMs <= (last.toMs ?? last.fromMs) + 1_000,
   );
   const reasons = series.flatMap(({ life }) => whyNoStart(model, life) ?? []);
-  const missed = testimonies(model, first);
+  // Deaths in lines without a time all stand at one moment: it is the last of them that others are seen to miss.
+  const missed = testimonies(model, series.find(({ fromMs, toMs }) => toMs !== fromMs) ?? first);
   const startMs =
     [first.life?.endBy, ...missed].find((seen) => seen?.untimed === false)?.timeMs ??
     nextLife(model, first)?.startMs ??
