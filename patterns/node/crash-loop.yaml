@@ -195,6 +195,11 @@ reasons:
     over: see that the list of members holds <node> once, and that it has caught up
     advice:
       - take <node> out of the list of members, add it again, and start it with an empty data folder as one that joins; first see that the others have a quorum
+  - signal: killed-from-outside
+    title: '<node> is killed at every start'
+    over: find what killed <node> from <time> on, most often the kernel for want of memory (journalctl -k; MemoryMax of its unit)
+    advice:
+      - find what kills <node>, most often the kernel for want of memory (journalctl -k; MemoryMax of its unit)
   - signal: not-last-to-leave
     title: '<title>: it may lack the last changes'
     advice:

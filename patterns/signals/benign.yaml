@@ -115,6 +115,7 @@
     - 'maintenance_mode_status'
     - 'name=sentinel-'
     - 'scheduled job'
+    - 'Scheduled restart job'
     - 'node maintenance status'
     - 'scheduled to be closed'
     - 'too stale to catch up'
@@ -128,6 +129,7 @@
       - 'Feature flags:   [x] maintenance_mode_status'
       - 'FATAL:  terminating connection due to unexpected postmaster exit'
       - '{"c":"REPL","msg":"Too stale to catch up. Entering maintenance mode"}'
+      - 'systemd[1]: etcd.service: Scheduled restart job, restart counter is at 1.'
 
 - signal: config-reloaded
   summary: A process read its configuration again.

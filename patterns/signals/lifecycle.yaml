@@ -602,6 +602,7 @@
       - 'terminating fastd'
     systemd:
       - 'systemd[1]: Stopping'
+      - 'Stopping <any>.service'
       - 'Main process exited, code=exited, status=143'
       - 'Main process exited, code=killed, status=15/TERM'
   unless:
@@ -1152,6 +1153,7 @@
     systemd:
       - 'systemd[1]: Failed to start'
       - 'Failed at step EXEC spawning'
+      - 'service/start failed with result ''dependency'''
     nginx:
       - '[emerg]'
       - 'configuration file <any> test failed'
@@ -1205,6 +1207,7 @@
       - 'Unable to listen on 10.0.0.1:8080'
       - 'upsd[40]: no listening interface available'
       - 'krb5kdc: cannot initialize realm SHOP.TEST - see log file for details'
+      - 'systemd[1]: postgresql@15-main.service: Job postgresql@15-main.service/start failed with result ''dependency''.'
     silent:
       - '[8] LOG:  configuration file "/etc/postgresql/postgresql.conf" contains errors; unaffected changes were applied'
       - 'server startup complete'
@@ -1214,6 +1217,7 @@
       - 'The user is disabled. Make sure this is not a configuration error.'
       - 'config errors: 0'
       - '2 listening sockets available'
+      - 'systemd[1]: Finished postgresql.service - PostgreSQL RDBMS.'
 
 - signal: crash-loop-noted
   summary: A supervisor says that a process is restarted again and again.
@@ -1546,6 +1550,61 @@
       - 'Normal  Killing  12s (x3 over 70s)  kubelet  Container shop failed liveness probe, will be restarted'
     silent:
       - 'Warning  Unhealthy  12s  kubelet  Readiness probe failed: HTTP probe failed with statuscode: 503'
+
+- signal: unit-started
+  summary: systemd has started a unit, whichever it is.
+  tone: neutral
+  about: self
+  phrases:
+    systemd:
+      - 'systemd[1]: Started'
+      - 'Started <any>.service'
+  unless:
+    - 'Started {session|user@|user manager}'
+  cases:
+    says:
+      - 'Dec 31 15:43:17 db1 systemd[1]: Started etcd.service - etcd - highly-available key value store.'
+      - 'Dec 31 15:43:17 db1 systemd[1]: Started Library catalogue.'
+    silent:
+      - 'Dec 31 15:43:17 db1 systemd[1]: Started session-12.scope - Session 12 of User marta.'
+      - 'Dec 31 15:43:17 db1 systemd[1]: Starting etcd.service - etcd - highly-available key value store...'
+
+- signal: unit-hung
+  summary: systemd ends a service that does not stop, or no longer feeds its watchdog.
+  tone: bad
+  about: self
+  phrases:
+    systemd:
+      - 'service: Stopping timed out'
+      - 'service: State <any> timed out'
+      - 'service: Watchdog timeout (limit'
+  cases:
+    says:
+      - 'systemd[1]: postgresql@15-main.service: Stopping timed out. Terminating.'
+      - 'systemd[1]: redis-server.service: State ''stop-sigterm'' timed out. Killing.'
+      - 'systemd[1]: store.service: Watchdog timeout (limit 30s)!'
+    silent:
+      - 'systemd[1]: Stopping redis-server.service - Advanced key-value store...'
+      - 'systemd[1]: session-4.scope: Stopping timed out. Killing.'
+      - 'systemd[1]: Set hardware watchdog to 10min.'
+
+- signal: machine-booted
+  summary: A machine starts, with all that runs on it.
+  tone: neutral
+  about: self
+  phrases:
+    systemd:
+      - 'Reached target {sysinit.target|System Initialization}'
+      - 'kernel: Linux version'
+  cases:
+    says:
+      - 'Dec 31 15:43:17 db1 systemd[1]: Reached target sysinit.target - System Initialization.'
+      - 'Dec 31 15:43:17 db1 systemd[1]: Reached target System Initialization.'
+      - 'Dec 31 15:43:15 db1 kernel: Linux version 6.1.0-37-amd64 (debian-kernel@lists.debian.org)'
+    silent:
+      - 'Dec 31 15:43:12 db1 systemd[1]: Stopped target sysinit.target - System Initialization.'
+      - 'Dec 31 15:44:02 db1 systemd[412]: Reached target basic.target - Basic System.'
+      - 'INFO Server environment: Linux version 6.1.0'
 
 - signal: schema-mismatch
   summary: A program asks its database for a table or a column that is not there, as a release does whose migration was forgotten.

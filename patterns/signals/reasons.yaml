@@ -828,3 +828,16 @@
     silent:
       - 'FATAL:  lock file "postmaster.pid" already exists'
       - 'Loading RDB produced by version 7.0.15'
+
+- signal: killed-from-outside
+  summary: What ends a process is SIGKILL, which it does not send itself.
+  tone: neutral
+  about: self
+  phrases:
+    systemd:
+      - 'Main process exited, code=killed, status=9/KILL'
+  cases:
+    says:
+      - 'systemd[1]: redis-server.service: Main process exited, code=killed, status=9/KILL'
+    silent:
+      - 'systemd[1]: redis-server.service: Main process exited, code=killed, status=11/SEGV'

@@ -15,6 +15,7 @@ import { addServedAddresses } from './served-addresses.ts';
 import { addServiceNames } from './service-names.ts';
 import { siteOf, sitesOf, withinSite } from './sites-of.ts';
 import { successivePods } from './successive-pods.ts';
+import { underMachines } from './under-machines.ts';
 import { addUnheardByName } from './unheard-by-name.ts';
 import { addUnheardMembers } from './unheard-members.ts';
 import { addUnspokenAddresses } from './unspoken-addresses.ts';
@@ -92,7 +93,8 @@ function addSpeakers(
 
 function byNames(speakers: readonly HintedSpeaker[]): Map<string, HintedSpeaker[]> {
   const groups = groupSpeakers(speakers);
-  const names = displayNames(groups.map((group) => group.lead));
+  const leads = groups.map((group) => group.lead);
+  const names = underMachines(leads, displayNames(leads));
   const byName = new Map<string, HintedSpeaker[]>();
   for (const group of groups) {
     const name = names.get(group.lead.key) ?? group.lead.key;

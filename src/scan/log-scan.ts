@@ -115,7 +115,7 @@ export class LogScan {
       speaker.hintsLeft--;
     }
     const { program } = event;
-    if (program !== undefined) speaker.programs.add(program, event.timeMs, kind.signals);
+    if (program !== undefined) speaker.programs.add(program, event, kind.signals);
     if (program !== undefined && this.#bystanders.get(speaker.key)?.has(program)) {
       speaker.bystanding ??= new FactCollector(speaker.key, file, this.#isLong);
       speaker.bystanding.turnTo(file);

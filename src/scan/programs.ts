@@ -1,8 +1,10 @@
+import type { LogEvent } from '../logs/event.ts';
 import { STARTS } from '../signals/starts.ts';
+import { Units } from './units.ts';
 
 /** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
 const OF_MACHINE =
-  /^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|node_exporter|amazon-ssm-agent|google_guest_agent)\)?$/i;
+  /^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|[\w-]{1,40}[-_]exporter|rsyslogd|sd-pam|u?mount|agetty|amazon-ssm-agent|google_guest_agent)\)?$/i;
 const OF_LIFE = new Set([...STARTS, 'process-stopping']);
 const MAX_PROGRAMS = 200;
 /** So many records show a habit. */
@@ -23,6 +25,9 @@ interface Program {
   firstMs: number;
   lastMs: number;
   longestGapMs: number;
+  tellsStart: boolean;
+  /** The units that were being started whenever it wrote; undefined before it has. */
+  during: string[] | undefined;
 }
 
 export const SYSTEMD = 'systemd';
@@ -46,11 +51,21 @@ export class Programs {
   readonly #bySuite = new Map<string, Program>();
   readonly #byTag = new Map<string, Program>();
 
+  readonly units = new Units();
+
   /** Takes in a record of a program, and the signals that it states. */
-  add(tag: string, timeMs: number | undefined, signals: readonly string[]): void {
+  add(tag: string, event: LogEvent, signals: readonly string[]): void {
+    const { timeMs } = event;
+    if (tag === SYSTEMD) this.units.add(event.message, timeMs ?? 0);
     const program = this.#byTag.get(tag) ?? this.#meet(tag, timeMs ?? 0);
     if (program === undefined) return;
     program.records++;
+    program.tellsStart ||= signals.some((signal) => STARTS.includes(signal));
+    // A log may begin amid a job.
+    if (program.during?.length !== 0 && this.#byTag.has(SYSTEMD)) {
+      const starting = this.units.startingAt(timeMs ?? 0);
+      program.during = program.during?.filter((unit) => starting.includes(unit)) ?? starting;
+    }
     if (signals.length > 0 && program.says < TELLING)
       program.says = signals.every((signal) => OF_LIFE.has(signal)) ? LIVING : TELLING;
     if (timeMs === undefined || timeMs <= program.lastMs) return;
@@ -71,29 +86,44 @@ export class Programs {
 
   /** Whether systemd alone writes beside the services, as in what `journalctl -u` prints. */
   get areOfOneUnit(): boolean {
-    return [...this.#byTag].every(([tag, { isOfMachine }]) => tag === SYSTEMD || !isOfMachine);
+    const services = this.#services();
+    return [...this.#byTag].every(([tag, program]) => tag === SYSTEMD || services.includes(program));
   }
 
   /** The tags of those that are no bystanders, nor the machine's own. */
   get services(): string[] {
-    const bystanders = this.bystanders();
+    const [services, bystanders] = [this.#services(), this.bystanders()];
     return [...this.#byTag].flatMap(([tag, program]) =>
-      program.isOfMachine || bystanders.has(tag) ? [] : tag,
+      services.includes(program) && !bystanders.has(tag) ? tag : [],
     );
   }
 
-  /** The tags of the machine's own programs beside a service, and of those that write on evenly and say less than it does. */
+  /** The tags of jobs, of the machine's own programs beside a service, and of those that write on evenly and say less than it does. */
   bystanders(): Set<string> {
     const services = this.#services();
-    if (!services.some(({ records, says }) => records >= LEAST_RECORDS || says > MUTE)) return new Set();
+    const hasService = services.some(({ records, says }) => records >= LEAST_RECORDS || says > MUTE);
     const most = Math.max(...services.map(({ says }) => says));
     const standsBy = (program: Program): boolean =>
-      program.isOfMachine || (program.says < most && this.#isEven(program));
+      services.includes(program)
+        ? hasService && program.says < most && this.#isEven(program)
+        : hasService || !program.isOfMachine;
     return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
   }
 
   #services(): Program[] {
-    return [...this.#bySuite.values()].filter(({ isOfMachine }) => !isOfMachine);
+    return [...this.#bySuite].flatMap(([suite, program]) =>
+      program.isOfMachine || this.#isOfJob(suite, program) ? [] : program,
+    );
+  }
+
+  /** Whether a program runs in a job of systemd. A server that cannot start says at least that it tries. */
+  #isOfJob(suite: string, { during = [], tellsStart }: Program): boolean {
+    const own = `${suite}.service`;
+    const isLikeJob = (unit: string): boolean =>
+      this.units.onlyFails(unit) ? !tellsStart : this.units.isJob(unit);
+    // A unit that has finished may only have started the server of its name.
+    const isOwn = during.includes(own) || (!tellsStart && !this.units.hasFinished(own));
+    return (isOwn && isLikeJob(own)) || (during.length > 0 && during.every(isLikeJob));
   }
 
   #meet(tag: string, timeMs: number): Program | undefined {
@@ -107,6 +137,8 @@ export class Programs {
       firstMs: timeMs,
       lastMs: timeMs,
       longestGapMs: 0,
+      tellsStart: false,
+      during: undefined,
     };
     this.#bySuite.set(suite, program);
     this.#byTag.set(tag, program);

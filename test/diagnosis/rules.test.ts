@@ -51,6 +51,7 @@ import { staleReads } from './rules/stale-reads.ts';
 import { startedTwice } from './rules/started-twice.ts';
 import { statedQuorumLoss } from './rules/stated-quorum-loss.ts';
 import { stillAway } from './rules/still-away.ts';
+import { supervisedUnits } from './rules/supervised-units.ts';
 import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
 import { unnamedLoss } from './rules/unnamed-loss.ts';
@@ -110,6 +111,7 @@ const CASES: Record<string, RuleCases> = {
   'orphaned-tasks': orphanedTasks,
   'poison-task': poisonTask,
   'unnamed-loss': unnamedLoss,
+  'supervised-units': supervisedUnits,
   throughput,
   'unanswered-requests': unansweredRequests,
   'unready-machines': unreadyMachines,

@@ -153,6 +153,11 @@ describe('a log whose envelopes and records are on the clocks of two zones', () 
     expect(times).toEqual(['16:32:05.120']);
   });
 
+  it("has the envelope's fraction where the record tells only the second", async () => {
+    const { times } = await read('2026-11-22T16:32:05.730000001Z stderr F 2026/11/22 16:32:05 INFO: beat');
+    expect(times).toEqual(['16:32:05.730']);
+  });
+
   it('keeps it where both clocks agree', async () => {
     const { times } = await read('Nov 22 16:32:05 db1 app[7]: 2026-11-22 16:32:05,120 INFO beat');
     expect(times).toEqual(['16:32:05.120']);

@@ -69,8 +69,12 @@ export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
 
 /** Finds out who is who among some speakers. */
 function resolve(scan: LogScan, { signals }: Catalogue, speakers: readonly HintedSpeaker[]): NodeDirectory {
-  const kindsOf = (key: string): number[] =>
-    [...(scan.speakers.get(key)?.facts.kinds.keys() ?? [])].map((id) => scan.miner.resolve(id));
+  const kindsOf = (key: string): number[] => {
+    const speaker = scan.speakers.get(key);
+    // The machines of a database and of its callers write the same.
+    if (speaker === undefined || speaker.programs.areOfMachine) return [];
+    return [...speaker.facts.kinds.keys()].map((id) => scan.miner.resolve(id));
+  };
   const troublesOf = (key: string): string[] =>
     (scan.speakers.get(key)?.sightings.all() ?? []).flatMap(({ signal, text }) =>
       signals.get(signal)?.tone === 'bad' ? text : [],

@@ -1,6 +1,8 @@
+import { readUnitMessage, type UnitEvent } from '../../logs/formats/unit-message.ts';
 import { SYSTEMD } from '../../scan/programs.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { Units } from '../../scan/units.ts';
 import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
@@ -11,6 +13,7 @@ const CHORES =
 /** Words in the names of programs and logs that say nothing of which service they are. */
 const ANY =
   /^(?:server|service|daemon|java|python|node|bash|main|system|syslog|messages|journal|current|error|access|stdout|stderr|json|start|logs|prod)$/;
+const EVERYDAY = new Set<UnitEvent | undefined>(['started', 'stopping']);
 const BEGINNINGS = new Set([...STARTS, NEW_PROCESS]);
 /** Times to the second, and last words that come after the report of an end. */
 const MOMENT_MS = 1_000;
@@ -19,9 +22,10 @@ const RESTART_MS = 5_000;
 
 /**
  * A test of whether what systemd says of a unit is said of a node's service, and not of another one on its machine.
- * `logs`: those of the node that are the service's; `stated`: what all of its logs state; `endMs`: when they end.
+ * `all`: the logs of the node; `logs`: those that are the service's; `stated`: what all of its logs state; `endMs`: when they end.
  */
 export function ofServiceUnit(
+  all: readonly SpeakerScan[],
   logs: readonly SpeakerScan[],
   stated: readonly SignalSighting[],
   endMs: number,
@@ -34,15 +38,28 @@ export function ofServiceUnit(
   const hasService = logs.some(
     ({ programs, bystanding }) => bystanding !== undefined || !programs.areOfMachine,
   );
-  const ending = unitsEndingWith(logs, stated, endMs);
+  const unitsOf = ({ speaker }: SignalSighting): Units | undefined =>
+    all.find(({ key }) => key === speaker)?.programs.units;
+  const unitOf = (seen: SignalSighting): string => {
+    const unit = readUnitMessage(messageOf(seen))?.unit ?? '';
+    return unitsOf(seen)?.nameOf(unit) ?? unit;
+  };
+  const ending = unitsEndingWith(logs, stated, endMs, unitOf);
   return (seen) => {
     const told = messageOf(seen).toLowerCase();
-    if (CHORES.test(told)) return false;
+    // It listens on sockets of its own.
+    if (CHORES.test(told) || seen.signal === 'process-ready') return false;
     // What follows the name of a unit is the same for all: `Main process exited, code=exited, status=1`.
-    const named = unitOf(seen).toLowerCase() || told;
-    if (ofOneUnit.has(seen.speaker) || words.some((word) => named.includes(word))) return true;
-    // Some unit or other is stopped every day; one that fails is worth telling where no service has a log.
-    return !told.startsWith('stopping ') && (!hasService || ending.has(unitOf(seen)));
+    const unit = unitOf(seen);
+    const named = unit.toLowerCase() || told;
+    const units = unitsOf(seen);
+    if (ofOneUnit.has(seen.speaker)) return true;
+    const onlyFails = units?.onlyFails(unit) === true;
+    const isJob = units?.isJob(unit) === true;
+    if (words.some((word) => named.includes(word))) return onlyFails || !isJob;
+    if (isJob || (hasService && onlyFails)) return false;
+    // Some unit or other is started and stopped every day; one that fails is worth telling where no service has a log.
+    return !EVERYDAY.has(readUnitMessage(messageOf(seen))?.event) && (!hasService || ending.has(unit));
   };
 }
 
@@ -51,6 +68,7 @@ function unitsEndingWith(
   logs: readonly SpeakerScan[],
   stated: readonly SignalSighting[],
   endMs: number,
+  unitOf: (seen: SignalSighting) => string,
 ): Set<string> {
   const starts = stated.filter(({ signal, program }) => BEGINNINGS.has(signal) && program !== SYSTEMD);
   const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
@@ -59,7 +77,9 @@ function unitsEndingWith(
     Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS;
   const endsIt = (seen: SignalSighting): boolean =>
     isLastWord(seen) || starts.some((start) => isJustBefore(seen, start));
-  const told = stated.filter((seen) => seen.program === SYSTEMD && unitOf(seen) !== '');
+  const told = stated.filter(
+    (seen) => seen.program === SYSTEMD && seen.signal !== 'unit-started' && unitOf(seen) !== '',
+  );
   return new Set(
     [...groupBy(told, unitOf)].flatMap(([unit, own]) =>
       own.filter(endsIt).length * 2 > own.length ? unit : [],
@@ -70,10 +90,6 @@ function unitsEndingWith(
 /** Without the header of syslog, which names the machine. */
 function messageOf({ text }: SignalSighting): string {
   return text.split(/ systemd(?:\[\d{1,8}\])?: /).at(-1) ?? text;
-}
-
-function unitOf(seen: SignalSighting): string {
-  return /^([\w@.-]{1,120})\.service: /.exec(messageOf(seen))?.[1] ?? '';
 }
 
 /** Whether the service wrote nothing from a record on until it started anew, and either came close to it. */

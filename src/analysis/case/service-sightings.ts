@@ -1,4 +1,4 @@
-import { isOverseer, SYSTEMD } from '../../scan/programs.ts';
+import { isMachineProgram, isOverseer, SYSTEMD } from '../../scan/programs.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { isUnworded } from '../../scan/unworded-sighting.ts';
@@ -14,6 +14,7 @@ const OF_ALL = new Set([
   'oom-killed',
   'link-down',
   'planned-maintenance',
+  'machine-booted',
   'time-jump',
   'clock-set-back',
   'clock-difference',
@@ -61,15 +62,15 @@ export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: num
   });
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
   const endMs = Math.max(...speakers.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
-  const isOfService = ofServiceUnit(ofService, kept, endMs);
-  return kept.filter((seen) => seen.program !== SYSTEMD || !isOfUnit(seen) || isOfService(seen));
+  const isOfService = ofServiceUnit(speakers, ofService, kept, endMs);
+  return kept.filter((seen) => {
+    // Logins and timers come again all day, each with a process of its own.
+    if (isUnworded(seen.signal)) return seen.program === 'kernel' || !isMachineProgram(seen.program);
+    return seen.program !== SYSTEMD || OF_ALL.has(seen.signal) || isOfService(seen);
+  });
 }
 
 /** The kernel and systemd tell what becomes of it. */
 function mayBearOnService({ signal, program }: SignalSighting): boolean {
   return OF_ALL.has(signal) || (isOverseer(program) && !isUnworded(signal));
-}
-
-function isOfUnit({ signal }: SignalSighting): boolean {
-  return !OF_ALL.has(signal) && !isUnworded(signal);
 }

@@ -21,6 +21,7 @@ const NEAR_LINES = 2_048;
 const LEAST_WORDS = 4;
 /** Of the first error and of the next; more than any line weighs that only proves the end. */
 const WEIGHTS = [9, 7.5];
+const LAST_WORD = 7;
 const AS_CRY = 5;
 
 /**
@@ -99,7 +100,7 @@ async function recordsOf(
 }
 
 /** One of a kind. */
-function firstErrors({ node, last }: OwnEnd, records: readonly LogEvent[]): Proof[] {
+function firstErrors({ node, last, isSeenToExit }: OwnEnd, records: readonly LogEvent[]): Proof[] {
   const errors = new Map<number, Proof>();
   for (const event of records) {
     const offset = errorLine(event);
@@ -113,19 +114,26 @@ function firstErrors({ node, last }: OwnEnd, records: readonly LogEvent[]): Proo
     errors.set(shapeOf(said), { ...quoted, timeMs: timeOfLine(event, offset), node, weight });
   }
   const final = records.at(-1);
-  // Some software knows nothing graver than a warning, and some only prints a line behind its last record.
-  const printed = final?.rest?.length === 1 ? 1 : 0;
-  if (errors.size > 0 || final === undefined || (final.level !== 'warn' && printed === 0))
-    return [...errors.values()];
-  return [
-    {
-      file: last.file,
-      ...quotedOf(final, final.level === 'warn' ? 0 : printed),
-      timeMs: final.timeMs,
-      node,
-      weight: AS_CRY,
-    },
-  ];
+  const offset = final && lastWordIn(final, errors.size > 0, isSeenToExit);
+  if (final === undefined || offset === undefined) return [...errors.values()];
+  const word = {
+    file: last.file,
+    ...quotedOf(final, offset),
+    timeMs: final.timeMs,
+    node,
+    weight: isSeenToExit ? LAST_WORD : AS_CRY,
+  };
+  return [...errors.values(), word];
+}
+
+/**
+ * Which line of the last record may tell why. Some software knows nothing graver than a warning, some only prints a line
+ * behind its last record, and the journal keeps no level of what a program prints before it exits.
+ */
+function lastWordIn({ level, rest }: LogEvent, hasError: boolean, isSeenToExit: boolean): number | undefined {
+  if (isSeenToExit && level === undefined) return rest?.length ?? 0;
+  if (hasError) return undefined;
+  return level === 'warn' ? 0 : rest?.length === 1 ? 1 : undefined;
 }
 
 /** What ends in a colon only announces the next line. */

@@ -1,5 +1,6 @@
 import type { Sighting } from '../../facts/sighting.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { isOverseer } from '../../scan/programs.ts';
 import { CRASH_REPORT, FIRST_LINES } from '../../scan/unworded-sighting.ts';
 import { isReported, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
@@ -12,6 +13,8 @@ export interface OwnEnd {
   last: Sighting;
   fromMs: number;
   toMs: number;
+  /** Whether systemd tells that it exited then, and was not killed. */
+  isSeenToExit: boolean;
 }
 
 const NEAR_MS = 5_000;
@@ -46,7 +49,7 @@ function reportedLife({ input, lives }: ClusterModel, { culprits: [pod] }: Hypot
   return { ...life, lastLine: opening.findLast((seen) => !isReported(seen)) };
 }
 
-function lastMoment({ lives }: ClusterModel, life: Life | undefined): OwnEnd | undefined {
+function lastMoment({ input, lives }: ClusterModel, life: Life | undefined): OwnEnd | undefined {
   if (life === undefined) return undefined;
   const { node, startBy, lastLine, startMs, endMs } = life;
   const endBy = life.endBy && !isReported(life.endBy) ? life.endBy : undefined;
@@ -59,5 +62,13 @@ function lastMoment({ lives }: ClusterModel, life: Life | undefined): OwnEnd | u
   const fromMs = Math.max(bornMs, cryMs - LAST_WORDS_MS, (stopped?.endMs ?? 0) + 1);
   // What is refused after a cry is its consequence.
   const isRecord = endBy !== undefined && !endBy.untimed && endBy.head === undefined;
-  return last && { node, last, fromMs, toMs: isRecord ? cryMs : endMs + SAME_MS };
+  const told = observationsOf(input, ['process-exited', 'killed-from-outside'], {
+    observer: node,
+    fromMs,
+    toMs: cryMs + SAME_MS,
+  });
+  const isSeenToExit =
+    told.length > 0 &&
+    told.every(({ signal, program }) => signal === 'process-exited' && isOverseer(program));
+  return last && { node, last, fromMs, toMs: isRecord ? cryMs : endMs + SAME_MS, isSeenToExit };
 }

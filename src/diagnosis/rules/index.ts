@@ -48,6 +48,7 @@ import { staleReads } from './stale-reads.ts';
 import { startedTwice } from './started-twice.ts';
 import { statedQuorumLoss } from './stated-quorum-loss.ts';
 import { stillAway } from './still-away.ts';
+import { supervisedUnits } from './supervised-units.ts';
 import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { unnamedLoss } from './unnamed-loss.ts';
@@ -108,6 +109,7 @@ export const RULES: readonly Rule[] = [
   staleReads,
   statedQuorumLoss,
   stillAway,
+  supervisedUnits,
   throughput,
   unansweredRequests,
   unnamedLoss,

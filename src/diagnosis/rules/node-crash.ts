@@ -4,6 +4,7 @@ import { fatalCall } from '../absences/last-call.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
 import { type TimeOfDeath, timeOfDeath } from '../absences/time-of-death.ts';
 import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
+import { withLostMachine } from '../absences/with-lost-machine.ts';
 import {
   bereaved,
   failedMeanwhile,
@@ -42,7 +43,8 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
       for (const one of series) {
         const death = one === first ? crashOrLoop(model, one) : crash(model, one);
         const isStart = whyNoStart(model, one.life) !== undefined;
-        found.push(withLastCall(model, isStart ? withStartReason(model, death, [one]) : death, [one]));
+        const told = isStart ? withStartReason(model, death, [one]) : withLostMachine(model, death, one);
+        found.push(withLastCall(model, told, [one]));
       }
   }
   return found;

@@ -5,7 +5,13 @@ import { isObject } from './json.ts';
 const TAGGED = new Set(['syslog', 'papertrail', 'kubectl', 'stern']);
 
 /** Which program of a machine, or which container of a pod, an envelope says that it is of. */
-export function programOf(format: string, { component, fields }: EventParts): string | undefined {
+export function programOf(format: string, parts: EventParts): string | undefined {
+  const tag = tagOf(format, parts);
+  // Each login has a systemd of its own, which runs no server.
+  return tag === 'systemd' && (parts.pid ?? 1) !== 1 ? 'systemd-user' : tag;
+}
+
+function tagOf(format: string, { component, fields }: EventParts): string | undefined {
   if (TAGGED.has(format)) return component;
   const pod = fields?.kubernetes;
   const told = isObject(pod)

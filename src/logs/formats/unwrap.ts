@@ -90,6 +90,8 @@ function readInner(text: string, outerMs: number | undefined, context: FormatCon
   const minutes = minutesOfZones(outerMs - record.timeMs, PASSED_ON_MS);
   if (minutes === undefined) return record;
   record.timeMs += minutes * 60_000;
+  // A time to the second would put the record before lines that it follows.
+  if (record.timeMs === outerMs - (outerMs % 1_000)) record.timeMs = outerMs;
   time.sawZoneless = sawZoneless;
   if (minutes !== 0) context.envelopesAhead?.add(minutes);
   return record;

@@ -1,0 +1,35 @@
+import { isOverseer } from '../../scan/programs.ts';
+import { byTime, isAfter, type Observation, observationsOf } from '../case.ts';
+
+const ENDS = ['panic', 'oom-killed', 'process-killed', 'process-stopping', 'machine-booted'];
+/** A process writes its banner so soon after systemd has started it. */
+const BANNER_MS = 40_000;
+/** What systemd says so close to the server's first record is of its first start. */
+const SAME_MS = 1_000;
+
+/**
+ * The starts of a node with those that systemd alone tells of: it starts the server's unit after an end, and the server has
+ * no words for that. `own`: what the node states; `firstMs`: when the server first wrote.
+ */
+export function withUnitStarts(
+  own: readonly Observation[],
+  firstMs: number,
+  starts: readonly Observation[],
+): Observation[] {
+  const told = observationsOf({ observations: own }, ['unit-started'], { fromMs: firstMs + SAME_MS });
+  if (told.length === 0) return [...starts];
+  const ends = observationsOf({ observations: own }, ENDS, { fromMs: firstMs + SAME_MS }).filter(
+    ({ program }) => isOverseer(program),
+  );
+  const untold = told.filter((start, i) => {
+    const end = ends.findLast((seen) => isAfter(start, seen));
+    const before = told[i - 1];
+    if (end === undefined || (before !== undefined && isAfter(before, end))) return false;
+    const toMs = Math.min(
+      start.timeMs + BANNER_MS,
+      ends.find((seen) => isAfter(seen, start))?.timeMs ?? Number.POSITIVE_INFINITY,
+    );
+    return !starts.some((seen) => isAfter(seen, end) && seen.timeMs <= toMs);
+  });
+  return [...starts, ...untold].sort(byTime);
+}
