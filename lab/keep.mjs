@@ -43,6 +43,7 @@ function keep(archive, folders) {
       const copy = join(work, basename(folder));
       rmSync(copy, { recursive: true, force: true });
       cpSync(folder, copy, { recursive: true, preserveTimestamps: true });
+      rmSync(join(copy, 'extra'), { recursive: true, force: true });
       for (const name of readdirSync(copy, { recursive: true })) removePaths(join(copy, name));
     }
     const plain = ['--sort=name', '--owner=0', '--group=0', '--mode=u=rwX,go=rX'];

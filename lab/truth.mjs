@@ -10,7 +10,7 @@ export function truthOf(system, lab, { version, faults, upMs, endMs }) {
     system: system.name,
     version,
     nodes: lab.nodes,
-    timezone_of_logs: 'UTC',
+    timezone_of_logs: system.timezone ?? 'UTC',
     timeline: lab.timeline,
     log_format: system.logFormat,
   };

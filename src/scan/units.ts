@@ -16,6 +16,7 @@ export class Units {
   /** How often each thing was said, by name or description. */
   readonly #said = new Map<string, Map<UnitEvent, number>>();
   readonly #nameByDescription = new Map<string, string>();
+  readonly #descriptionByName = new Map<string, string>();
   /** Those that are being started, and until when. */
   readonly #starting = new Map<string, number>();
   #last: UnitMessage | undefined;
@@ -28,7 +29,7 @@ export class Units {
     if (told === undefined || (this.#said.size >= MAX_UNITS && !this.#said.has(told.unit))) return;
     const { unit } = told;
     if (!told.isNamed && before?.isNamed && ENDS.has(before.event) && OUTCOMES.has(told.event))
-      if (!this.#nameByDescription.has(unit)) this.#nameByDescription.set(unit, before.unit);
+      this.#learnName(unit, before.unit);
     // Until version 245 a job that had ended well was "started".
     const hasEnded =
       told.event === 'started' && before?.event === 'succeeded' && before.unit === this.nameOf(unit);
@@ -74,12 +75,15 @@ export class Units {
     return count('unstarted') > 0 && count('started') + count('stopping') + count('restarting') === 0;
   }
 
+  #learnName(description: string, name: string): void {
+    if (this.#nameByDescription.has(description)) return;
+    this.#nameByDescription.set(description, name);
+    this.#descriptionByName.set(name, description);
+  }
+
   #counter(unit: string): (event: UnitEvent) => number {
     const name = this.nameOf(unit);
-    const described = [...this.#nameByDescription].flatMap(([description, of]) =>
-      of === name ? description : [],
-    );
-    return (event) =>
-      [name, ...described].reduce((sum, each) => sum + (this.#said.get(each)?.get(event) ?? 0), 0);
+    const said = [name, this.#descriptionByName.get(name) ?? ''].map((each) => this.#said.get(each));
+    return (event) => said.reduce((sum, counts) => sum + (counts?.get(event) ?? 0), 0);
   }
 }
