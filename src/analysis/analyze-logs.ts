@@ -21,6 +21,7 @@ import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from '.
 import { hasSureCause } from './has-sure-cause.ts';
 import { lineKinds } from './line-kinds.ts';
 import { missingLogs, tellTailed } from './missing-logs.ts';
+import { neighboursTold } from './neighbours-told.ts';
 import { newComplaint } from './new-complaint.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
 import { tellOutside } from './reading/read-around.ts';
@@ -114,6 +115,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     ...tellTailed(judged),
     ...missingLogs(findings, judged.input),
     ...tellEmpty(empty),
+    ...neighboursTold(judged),
     ...tellOutside(diagnosis, findings),
   );
   if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);

@@ -1,7 +1,7 @@
 import type { Speaker } from './display-names.ts';
 
 /**
- * Names by speaker key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`): it is
+ * Names by speaker key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`): it is
  * one that has a log whose records call it as the folder does (`lb1/syslog`).
  */
 export function underMachines(
@@ -16,7 +16,10 @@ export function underMachines(
   return new Map(
     speakers.map(({ key, source, isSpokenFor }) => {
       const own = names.get(key) ?? key;
-      const machine = machines.find(({ folder }) => source.startsWith(`${folder}${own}/`));
+      const machine = machines.find(
+        ({ folder, name }) =>
+          source.startsWith(`${folder}${own}/`) || (source.startsWith(folder) && own.endsWith(`@${name}`)),
+      );
       return [key, machine === undefined || isSpokenFor ? own : machine.name];
     }),
   );

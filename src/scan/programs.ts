@@ -1,5 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
 import { STARTS } from '../signals/starts.ts';
+import { isNeighbour, type Voice } from './is-neighbour.ts';
 import { Units } from './units.ts';
 
 /** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
@@ -18,14 +19,12 @@ const [MUTE, LIVING, TELLING] = [0, 1, 2];
 /** Tags of programs, by the key of the speaker in whose log they stand by. */
 export type Bystanders = ReadonlyMap<string, ReadonlySet<string>>;
 
-interface Program {
+interface Program extends Voice {
   isOfMachine: boolean;
-  records: number;
-  says: number;
+  signals: Set<string>;
   firstMs: number;
   lastMs: number;
   longestGapMs: number;
-  tellsStart: boolean;
   /** The units that were being started whenever it wrote; undefined before it has. */
   during: string[] | undefined;
 }
@@ -60,14 +59,12 @@ export class Programs {
     const program = this.#byTag.get(tag) ?? this.#meet(tag, timeMs ?? 0);
     if (program === undefined) return;
     program.records++;
-    program.tellsStart ||= signals.some((signal) => STARTS.includes(signal));
+    for (const signal of signals) program.signals.add(signal);
     // A log may begin amid a job.
     if (program.during?.length !== 0 && this.#byTag.has(SYSTEMD)) {
       const starting = this.units.startingAt(timeMs ?? 0);
       program.during = program.during?.filter((unit) => starting.includes(unit)) ?? starting;
     }
-    if (signals.length > 0 && program.says < TELLING)
-      program.says = signals.every((signal) => OF_LIFE.has(signal)) ? LIVING : TELLING;
     if (timeMs === undefined || timeMs <= program.lastMs) return;
     program.longestGapMs = Math.max(program.longestGapMs, timeMs - program.lastMs);
     program.lastMs = timeMs;
@@ -79,7 +76,7 @@ export class Programs {
     return (
       services.length < this.#bySuite.size &&
       services.every(
-        (program) => program.says < TELLING && (program.records < LEAST_RECORDS || this.#isEven(program)),
+        (program) => says(program) < TELLING && (program.records < LEAST_RECORDS || this.#isEven(program)),
       )
     );
   }
@@ -98,27 +95,56 @@ export class Programs {
     );
   }
 
-  /** The tags of jobs, of the machine's own programs beside a service, and of those that write on evenly and say less than it does. */
+  /** The tags of jobs and neighbours, of the machine's own programs beside a service, and of those that write on evenly and say less than it does. */
   bystanders(): Set<string> {
     const services = this.#services();
-    const hasService = services.some(({ records, says }) => records >= LEAST_RECORDS || says > MUTE);
-    const most = Math.max(...services.map(({ says }) => says));
+    const hasService = services.some((program) => program.records >= LEAST_RECORDS || says(program) > MUTE);
+    const most = Math.max(...services.map(says));
     const standsBy = (program: Program): boolean =>
       services.includes(program)
-        ? hasService && program.says < most && this.#isEven(program)
+        ? hasService && says(program) < most && this.#isEven(program)
         : hasService || !program.isOfMachine;
     return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
   }
 
-  #services(): Program[] {
-    return [...this.#bySuite].flatMap(([suite, program]) =>
-      program.isOfMachine || this.#isOfJob(suite, program) ? [] : program,
+  /** Whether its records tell their programs at all. */
+  get areTagged(): boolean {
+    return this.#byTag.size > 0;
+  }
+
+  /** Whether it is the log of all programs of a machine, and not of some units. */
+  get areOfWholeMachine(): boolean {
+    return (
+      this.#byTag.has(SYSTEMD) &&
+      [...this.#bySuite.values()].filter(({ isOfMachine }) => isOfMachine).length > 1
     );
   }
 
+  /** The programs that are not the machine's own, nor its jobs. */
+  get residents(): Voice[] {
+    return this.#residents();
+  }
+
+  /** The program that writes under a tag. */
+  voiceOf(tag: string | undefined): Voice | undefined {
+    return tag === undefined ? undefined : this.#byTag.get(tag);
+  }
+
+  #residents(): Program[] {
+    return [...this.#bySuite.values()].filter((program) => !program.isOfMachine && !this.#isOfJob(program));
+  }
+
+  #services(): Program[] {
+    const residents = this.#residents();
+    return this.areOfWholeMachine
+      ? residents.filter((program) => !isNeighbour(program, residents))
+      : residents;
+  }
+
   /** Whether a program runs in a job of systemd. A server that cannot start says at least that it tries. */
-  #isOfJob(suite: string, { during = [], tellsStart }: Program): boolean {
-    const own = `${suite}.service`;
+  #isOfJob({ name, signals, during = [] }: Program): boolean {
+    const own = `${name}.service`;
+    const tellsStart = STARTS.some((signal) => signals.has(signal));
     const isLikeJob = (unit: string): boolean =>
       this.units.onlyFails(unit) ? !tellsStart : this.units.isJob(unit);
     // A unit that has finished may only have started the server of its name.
@@ -131,13 +157,13 @@ export class Programs {
     const isOfMachine = isMachineProgram(tag);
     const suite = isOfMachine ? `/${tag}` : (/^[^/@]+/.exec(tag)?.[0] ?? tag);
     const program = this.#bySuite.get(suite) ?? {
+      name: suite,
       isOfMachine,
+      signals: new Set<string>(),
       records: 0,
-      says: MUTE,
       firstMs: timeMs,
       lastMs: timeMs,
       longestGapMs: 0,
-      tellsStart: false,
       during: undefined,
     };
     this.#bySuite.set(suite, program);
@@ -151,4 +177,9 @@ export class Programs {
     const gapMs = Math.max(longestGapMs, endMs - lastMs);
     return records >= LEAST_RECORDS && lastMs > firstMs && gapMs <= (EVEN * (lastMs - firstMs)) / records;
   }
+}
+
+function says({ signals }: Voice): number {
+  if (signals.size === 0) return MUTE;
+  return [...signals].every((signal) => OF_LIFE.has(signal)) ? LIVING : TELLING;
 }

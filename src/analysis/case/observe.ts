@@ -38,6 +38,8 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
     for (const sighting of sightings) {
       const client = clientIn(sighting.text);
       const named = namesIn(context, sighting, observer, client);
+      if (sighting.isOfNeighbour && !named.some((node) => node !== observer && node.speakers.length > 0))
+        continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
       // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
       observations.push({

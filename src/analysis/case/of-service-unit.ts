@@ -6,13 +6,12 @@ import type { Units } from '../../scan/units.ts';
 import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
+import { serviceWords } from './service-words.ts';
 
 /** Units that come with a distribution; some fail every day. */
 const CHORES =
   /fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/;
-/** Words in the names of programs and logs that say nothing of which service they are. */
-const ANY =
-  /^(?:server|service|daemon|java|python|node|bash|main|system|syslog|messages|journal|current|error|access|stdout|stderr|json|start|logs|prod)$/;
+const LEAST_LETTERS = 4;
 const EVERYDAY = new Set<UnitEvent | undefined>(['started', 'stopping']);
 const BEGINNINGS = new Set([...STARTS, NEW_PROCESS]);
 /** Times to the second, and last words that come after the report of an end. */
@@ -30,10 +29,7 @@ export function ofServiceUnit(
   stated: readonly SignalSighting[],
   endMs: number,
 ): (seen: SignalSighting) => boolean {
-  const words = logs
-    .flatMap(({ source, programs }) => [source, ...programs.services])
-    .flatMap((name) => name.toLowerCase().match(/[a-z]{4,40}/g) ?? [])
-    .filter((word) => !ANY.test(word));
+  const words = logs.flatMap(({ source, programs }) => [source, ...programs.services]).flatMap(serviceWords);
   const ofOneUnit = new Set(logs.flatMap(({ key, programs }) => (programs.areOfOneUnit ? key : [])));
   const hasService = logs.some(
     ({ programs, bystanding }) => bystanding !== undefined || !programs.areOfMachine,
@@ -56,7 +52,10 @@ export function ofServiceUnit(
     if (ofOneUnit.has(seen.speaker)) return true;
     const onlyFails = units?.onlyFails(unit) === true;
     const isJob = units?.isJob(unit) === true;
-    if (words.some((word) => named.includes(word))) return onlyFails || !isJob;
+    // A daemon is called like its unit, with a letter more.
+    const isNamesake = (word: string): boolean =>
+      named.includes(word.length > LEAST_LETTERS ? word.replace(/d$/, '') : word);
+    if (words.some(isNamesake)) return onlyFails || !isJob;
     if (isJob || (hasService && onlyFails)) return false;
     // Some unit or other is started and stopped every day; one that fails is worth telling where no service has a log.
     return !EVERYDAY.has(readUnitMessage(messageOf(seen))?.event) && (!hasService || ending.has(unit));
@@ -72,9 +71,19 @@ function unitsEndingWith(
 ): Set<string> {
   const starts = stated.filter(({ signal, program }) => BEGINNINGS.has(signal) && program !== SYSTEMD);
   const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
+  // The service would have written again.
+  const isStartedAfter = (end: SignalSighting): boolean =>
+    stated.some(
+      (seen) =>
+        seen.signal === 'unit-started' &&
+        (seen.timeMs ?? 0) >= (end.timeMs ?? 0) &&
+        unitOf(seen) === unitOf(end),
+    );
   // Logs that are fetched end at one time, too.
-  const isLastWord = ({ timeMs = 0 }: SignalSighting): boolean =>
-    Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS;
+  const isLastWord = (seen: SignalSighting): boolean => {
+    const { timeMs = 0 } = seen;
+    return Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS && !isStartedAfter(seen);
+  };
   const endsIt = (seen: SignalSighting): boolean =>
     isLastWord(seen) || starts.some((start) => isJustBefore(seen, start));
   const told = stated.filter(

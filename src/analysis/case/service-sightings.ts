@@ -2,6 +2,7 @@ import { isMachineProgram, isOverseer, SYSTEMD } from '../../scan/programs.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { isUnworded } from '../../scan/unworded-sighting.ts';
+import { neighboursOf } from './neighbours-of.ts';
 import { ofServiceUnit } from './of-service-unit.ts';
 
 // Which of a node's logs and records are those of its service, where its machine or pod runs other programs too.
@@ -27,7 +28,8 @@ const FETCHED_MS = 10_000;
 
 /** Those of a node's logs that are its service's; all where it has only the machine's. `allEndMs`: when the logs of all nodes end. */
 export function serviceLogs(speakers: readonly SpeakerScan[], allEndMs: number): readonly SpeakerScan[] {
-  const own = speakers.filter(({ programs }) => !programs.areOfMachine);
+  const neighbours = neighboursOf(speakers);
+  const own = speakers.filter((log) => !log.programs.areOfMachine && !neighbours.fill(log));
   const written = own.filter(({ isSpokenFor }) => !isSpokenFor);
   if (written.length === 0) return speakers;
   const tells = ({ source }: SpeakerScan): boolean =>
@@ -53,12 +55,15 @@ function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): bo
  */
 export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: number): SignalSighting[] {
   const ofService = serviceLogs(speakers, allEndMs);
+  const neighbours = neighboursOf(speakers);
   const kept = speakers.flatMap((speaker) => {
-    const all = speaker.sightings.all();
-    if (!ofService.includes(speaker)) return all.filter(mayBearOnService);
-    if (speaker.bystanding === undefined) return all;
-    const tags = speaker.programs.bystanders();
-    return all.filter((seen) => !tags.has(seen.program ?? '') || mayBearOnService(seen));
+    const isOwn = ownTest(speaker, ofService.includes(speaker));
+    return speaker.sightings.all().flatMap((seen) => {
+      if (mayBearOnService(seen)) return seen;
+      if (neighbours.writerOf(seen) !== undefined)
+        return isUnworded(seen.signal) ? [] : { ...seen, isOfNeighbour: true };
+      return isOwn(seen) ? seen : [];
+    });
   });
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
   const endMs = Math.max(...speakers.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
@@ -68,6 +73,20 @@ export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: num
     if (isUnworded(seen.signal)) return seen.program === 'kernel' || !isMachineProgram(seen.program);
     return seen.program !== SYSTEMD || OF_ALL.has(seen.signal) || isOfService(seen);
   });
+}
+
+/** Whether a record that is no neighbour's is the service's. Its launcher may write in the log of the machine. */
+function ownTest(
+  { programs, bystanding }: SpeakerScan,
+  isOfService: boolean,
+): (seen: SignalSighting) => boolean {
+  if (isOfService) {
+    const tags = bystanding === undefined ? new Set() : programs.bystanders();
+    return ({ program = '' }) => !tags.has(program);
+  }
+  const residents = programs.areOfWholeMachine && !programs.areOfMachine ? programs.residents : [];
+  return ({ program, signal }) =>
+    !isUnworded(signal) && residents.some((voice) => voice === programs.voiceOf(program));
 }
 
 /** The kernel and systemd tell what becomes of it. */

@@ -168,9 +168,16 @@ const OBEYED_MS = 1_500;
 /** Whether a third has just announced planned work, in known words or not: a cut takes a time-out to be noticed. */
 function followsPlannedWork(input: Case, { timeMs, observer }: Observation, subject: Node): boolean {
   const before = { fromMs: timeMs - OBEYED_MS, toMs: timeMs };
+  // Who has just waited for the same node in vain shuts down its own part for that.
+  const isResponse = (plan: Observation): boolean =>
+    observationsOf(input, ['connection-timeout'], {
+      ...before,
+      toMs: plan.timeMs,
+      observer: plan.observer,
+    }).some(({ subjects }) => subjects.includes(subject));
   return [input, { observations: input.unworded?.() ?? [] }]
     .flatMap((said) => observationsOf(said, ['planned-maintenance'], before))
-    .some((plan) => plan.observer !== observer && plan.observer !== subject);
+    .some((plan) => plan.observer !== observer && plan.observer !== subject && !isResponse(plan));
 }
 
 /** Whether a server has just said that it is overloaded: it closes connections on purpose. */

@@ -35,6 +35,7 @@ import { withUnitStarts } from './with-unit-starts.ts';
 import { withoutJobLogs } from './without-job-logs.ts';
 import { withoutMereReturns } from './without-mere-returns.ts';
 import { withoutReportedStarts } from './without-reported-starts.ts';
+import { withoutStopsOfDead } from './without-stops-of-dead.ts';
 
 /** One run of a process, from its start banner to its end. */
 export interface Life {
@@ -68,8 +69,9 @@ export function livesOf(input: Case, node: Node): Life[] {
   const complaints = observationsAbout(input, node).filter(
     ({ observer, tone }) => observer !== node && tone === 'bad',
   );
+  const stated = withoutSecondProcesses(withoutReportedStarts(withoutMereReturns(input, node)));
   const own = withoutJobLogs(
-    withoutSecondProcesses(withoutReportedStarts(withoutMereReturns(input, node))),
+    withoutStopsOfDead(stated, activity, complaints),
     activity.lastMs - activity.firstMs,
     complaints,
   );

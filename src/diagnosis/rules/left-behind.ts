@@ -8,6 +8,8 @@ const TOGETHER_MS = 30_000;
 const EPISODE_MS = 60_000;
 /** Who is not cut off hears of a new leader sooner. */
 const TOO_LONG_MS = 10_000;
+/** One that has just found its leader turns clients away until it has caught up. */
+const SETTLING_MS = 200;
 /** What tells that a member has a leader: to name one, or to copy from one. */
 const HAS_LEADER = [
   'leader-elected',
@@ -41,7 +43,7 @@ export function leftBehind(model: ClusterModel): Hypothesis[] {
 function looksInVain({ input }: ClusterModel, { observer, timeMs }: Observation): boolean {
   const later = { observer, fromMs: timeMs + TOO_LONG_MS, toMs: timeMs + EPISODE_MS };
   const again = observationsOf(input, ['leader-lost'], later)[0];
-  const between = { observer, fromMs: timeMs, toMs: again?.timeMs ?? timeMs };
+  const between = { observer, fromMs: timeMs - SETTLING_MS, toMs: again?.timeMs ?? timeMs };
   return again !== undefined && observationsOf(input, HAS_LEADER, between).length === 0;
 }
 

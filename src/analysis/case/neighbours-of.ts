@@ -1,0 +1,54 @@
+import { isNeighbour, type Voice } from '../../scan/is-neighbour.ts';
+import type { SignalSighting } from '../../scan/sighting-log.ts';
+import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { serviceWords } from './service-words.ts';
+
+/** The programs of a node's machine that are not its service, in whichever of its logs they write. */
+export interface Neighbours {
+  /** Whether nobody else writes in a log, but the machine's own programs. */
+  fill(log: SpeakerScan): boolean;
+  /** The name of the neighbour that wrote a record; undefined where it is none's. */
+  writerOf(seen: SignalSighting): string | undefined;
+}
+
+const NONE: Neighbours = { fill: () => false, writerOf: () => undefined };
+
+/** The neighbours among the logs of a node; none unless one of these is of a whole machine. */
+export function neighboursOf(logs: readonly SpeakerScan[]): Neighbours {
+  if (!logs.some(({ programs }) => programs.areOfWholeMachine)) return NONE;
+  const voices = new Map(logs.map((log) => [log, voicesIn(log)]));
+  const all = [...voices.values()].flat();
+  const lesser = new Set(all.filter((voice) => isNeighbour(voice, all)));
+  // The console and the launcher of a service say little too; they bear its name. All logs bear the machine's.
+  const wordsOf = ({ name }: Voice): string[] =>
+    serviceWords(name).filter((word) => !logs.every(({ source }) => source.toLowerCase().includes(word)));
+  const words = new Set(all.flatMap((voice) => (lesser.has(voice) ? [] : wordsOf(voice))));
+  const isNamesake = (voice: Voice): boolean => wordsOf(voice).some((word) => words.has(word));
+  const isOther = (voice: Voice | undefined): voice is Voice =>
+    voice !== undefined && lesser.has(voice) && !isNamesake(voice);
+  return {
+    fill: (log) => {
+      const own = voices.get(log) ?? [];
+      return (
+        own.length > 0 &&
+        own.every((voice) => (log.programs.areOfWholeMachine ? lesser.has(voice) : isOther(voice)))
+      );
+    },
+    writerOf: ({ speaker, program }) => {
+      const log = logs.find(({ key }) => key === speaker);
+      const voice =
+        log &&
+        (program === undefined
+          ? voices.get(log)?.find(({ name }) => name === log.source)
+          : log.programs.voiceOf(program));
+      return isOther(voice) ? voice.name : undefined;
+    },
+  };
+}
+
+function voicesIn({ programs, source, records, rates, isSpokenFor }: SpeakerScan): Voice[] {
+  if (isSpokenFor) return [];
+  return programs.areTagged
+    ? programs.residents
+    : [{ name: source, records, signals: new Set(rates.keys()) }];
+}

@@ -1,0 +1,25 @@
+import { quoteLine } from '../safety/quote-line.ts';
+import type { BuiltCase } from './case/build-case.ts';
+import { neighboursOf } from './case/neighbours-of.ts';
+
+const MOST_NAMED = 6;
+const MOST_CHARS = 40;
+
+/** A warning that names the programs which had trouble and were taken for neighbours of the service: that is a guess. */
+export function neighboursTold({ speakersOf, input }: BuiltCase): string[] {
+  const counts = new Map<string, number>();
+  for (const logs of speakersOf.values()) {
+    const neighbours = neighboursOf(logs);
+    for (const seen of logs.flatMap(({ sightings }) => sightings.all())) {
+      const isTrouble = input.catalogue.signals.get(seen.signal)?.tone === 'bad';
+      const name = isTrouble ? neighbours.writerOf(seen)?.split('/').at(-1) : undefined;
+      if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + seen.weight);
+    }
+  }
+  if (counts.size === 0) return [];
+  const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => quoteLine(name, MOST_CHARS));
+  const more = names.length > MOST_NAMED ? ` and ${names.length - MOST_NAMED} more` : '';
+  return [
+    `Other programs of these machines have troubles of their own, which were not diagnosed: ${names.slice(0, MOST_NAMED).join(', ')}${more}. If one of them is what you are after, give its log alone (journalctl -t NAME).`,
+  ];
+}
