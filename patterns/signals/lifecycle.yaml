@@ -739,7 +739,7 @@
       - 'InnoDB: Starting an apply batch of log records'
       - 'Found invalid binlog'
     galera:
-      - 'safe_to_bootstrap'
+      - '-1, safe_to_bootstrap'
       - 'It may not be safe to bootstrap the cluster'
       - 'Local state seqno is undefined'
     mongodb:
@@ -784,11 +784,13 @@
     says:
       - '2026-11-22 16:42:09 UTC [9840] LOG:  database system was not properly shut down; automatic recovery in progress'
       - '{"t":{"$date":"2026-11-22T10:00:00Z"},"s":"W","c":"STORAGE","msg":"Detected unclean shutdown - Lock file is not empty"}'
+      - '2026-12-31 17:18:16 0 [Note] WSREP: Found saved state: 96d5a53b-0535-11f2-bf59-5ed238b4e690:-1, safe_to_bootstrap: 0'
     silent:
       - 'systemd[1]: Starting Crash recovery kernel arming...'
       - 'LOG:  database system was shut down at 2026-11-22 16:31:55 UTC'
       - 'Skipping recovery for all logs since clean shutdown file was found'
       - 'Crash recovery finished in InnoDB engine. No attempts to commit, rollback or prepare any transactions.'
+      - '2026-12-31 17:22:02 0 [Note] WSREP: Found saved state: 2f3ebae6-0536-11f2-add3-1f85c0c70615:80, safe_to_bootstrap: 0'
 
 - signal: panic
   summary: A process ended by itself because of an error it could not handle.

@@ -31,11 +31,16 @@ const LOUDER = 2;
  */
 export function isNeighbour(voice: Voice, all: readonly Voice[]): boolean {
   if (OF_MEMBERS.some((signal) => voice.signals.has(signal))) return false;
-  const isUsual = USUAL.test(voice.name);
-  return all.some((other) => {
-    if (other === voice) return false;
-    if (isUsual && !USUAL.test(other.name) && other.records >= voice.records) return true;
-    const saysMore = other.signals.size >= Math.max(LOUDER, LOUDER * voice.signals.size);
-    return saysMore && other.records >= LOUDER * voice.records && (isUsual || !USUAL.test(other.name));
-  });
+  if (isUsualNeighbour(voice, all)) return true;
+  return all.some(
+    (other) =>
+      other.signals.size >= Math.max(LOUDER, LOUDER * voice.signals.size) &&
+      other.records >= LOUDER * voice.records &&
+      (USUAL.test(voice.name) || !USUAL.test(other.name)),
+  );
+}
+
+/** Whether a program is known for a neighbour, and another writes no less. */
+export function isUsualNeighbour({ name, records }: Voice, all: readonly Voice[]): boolean {
+  return USUAL.test(name) && all.some((other) => !USUAL.test(other.name) && other.records >= records);
 }

@@ -1,4 +1,4 @@
-import { isNeighbour, type Voice } from '../../scan/is-neighbour.ts';
+import { isNeighbour, isUsualNeighbour, type Voice } from '../../scan/is-neighbour.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { serviceWords } from './service-words.ts';
@@ -13,12 +13,13 @@ export interface Neighbours {
 
 const NONE: Neighbours = { fill: () => false, writerOf: () => undefined };
 
-/** The neighbours among the logs of a node; none unless one of these is of a whole machine. */
+/** The neighbours among the logs of a node; unless one of these is of a whole machine, only those that are known by name. */
 export function neighboursOf(logs: readonly SpeakerScan[]): Neighbours {
-  if (!logs.some(({ programs }) => programs.areOfWholeMachine)) return NONE;
+  const isWhole = logs.some(({ programs }) => programs.areOfWholeMachine);
+  if (!isWhole && logs.length < 2) return NONE;
   const voices = new Map(logs.map((log) => [log, voicesIn(log)]));
   const all = [...voices.values()].flat();
-  const lesser = new Set(all.filter((voice) => isNeighbour(voice, all)));
+  const lesser = new Set(all.filter((voice) => (isWhole ? isNeighbour : isUsualNeighbour)(voice, all)));
   // The console and the launcher of a service say little too; they bear its name. All logs bear the machine's.
   const wordsOf = ({ name }: Voice): string[] =>
     serviceWords(name).filter((word) => !logs.every(({ source }) => source.toLowerCase().includes(word)));

@@ -4,7 +4,6 @@ import type { SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import type { Units } from '../../scan/units.ts';
 import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
-import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { serviceWords } from './service-words.ts';
 
@@ -13,7 +12,7 @@ const CHORES =
   /fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/;
 const LEAST_LETTERS = 4;
 const EVERYDAY = new Set<UnitEvent | undefined>(['started', 'stopping']);
-const BEGINNINGS = new Set([...STARTS, NEW_PROCESS]);
+const BEGINNINGS = new Set(['process-started', NEW_PROCESS]);
 /** Times to the second, and last words that come after the report of an end. */
 const MOMENT_MS = 1_000;
 /** A unit that is restarted by itself is mostly back so soon. */

@@ -11,7 +11,7 @@ import {
   observationsOf,
 } from '../case.ts';
 import type { Span } from '../span.ts';
-import { endToldAfter } from './end-told-after.ts';
+import { endToldAfter, lifeEndedBefore } from './end-told-after.ts';
 import { endingOf, STOP_BEFORE_END_MS } from './ending-of.ts';
 import { withFailedStarts } from './failed-starts.ts';
 import { goneBeforeItsLog } from './gone-before-its-log.ts';
@@ -85,7 +85,10 @@ export function livesOf(input: Case, node: Node): Life[] {
   const wasSeen =
     (lostMs !== undefined && lostMs > activity.firstMs) ||
     (first !== undefined && wasResetBefore(input, activity, first));
-  const begins = first !== undefined && !wasSeen && isPreamble(observationsBy(input, node), activity, first);
+  const ended = lifeEndedBefore(input, own, activity.firstMs);
+  const begins =
+    first !== undefined &&
+    (ended !== undefined || (!wasSeen && isPreamble(observationsBy(input, node), activity, first)));
   const known = withoutSettingUp(own, activity, starts, begins);
   const bounds = begins ? known : [undefined, ...known];
   const quietBy = (start: Observation): Span | undefined => {
@@ -142,6 +145,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     .flatMap((life, i, lives) => withStartAfterGoodbye(input, life, lives.slice(i + 1)))
     .map((life, i, lives) => withHintedGoodbye(input, withRemoval(input, life), lives[i + 1]))
     .map((life, i, lives) => outlivedByOthers(input, life, lives[i + 1]));
+  if (ended !== undefined) return [ended, ...all];
   const [oldest] = all;
   const opensWithStart = begins || (oldest?.startBy !== undefined && !wasSeen);
   const goneMs =

@@ -33,6 +33,16 @@ describe('a neighbour of the server on a whole machine', () => {
     expect(await told({ ...machine('store1'), ...machine('store2') })).toEqual([]);
   });
 
+  it('raises none under its well-known name, where the log of the machine is not there', async () => {
+    const machine = (host: string): Logs => ({
+      [`${host}/store/server.log`]: log4j(as('INFO', ...RUNNING), `9 INFO this is ${host}`),
+      [`${host}/munin/munin-node.log`]: log4j(
+        every(3, 60, 90, `ERROR ${host}: connect to 10.9.9.9:25: no route to host`),
+      ),
+    });
+    expect(await told({ ...machine('store1'), ...machine('store2') })).toEqual([]);
+  });
+
   it('is no sign of life of a server that stands still', async () => {
     const log = journal('store1', as('store[90]:', ...PAUSED), misses('fleetd', '10.9.9.9:25'));
     expect(await told({ 'store1.log': log, ...callers('request timed out') })).toEqual([

@@ -113,6 +113,22 @@ describe('a server that has no words for its start', () => {
   });
 });
 
+describe('a server that has written nothing before systemd tells of its end', () => {
+  const after = (end: string): Logs => ({
+    'store1.log': journal(systemd(50, end), as('store[95]:', starts(80), serves(81, 140))),
+  });
+
+  it('died then', async () =>
+    expect(await told(after('store.service: Main process exited, code=killed, status=9/KILL'))).toEqual([
+      'node-crash store1 50',
+    ]));
+
+  it('is not missed where that was a stop', async () =>
+    expect(
+      await told({ ...after('Stopping store.service - Parcels...'), ...callers('connection refused') }),
+    ).toEqual([]));
+});
+
 describe('a server that is gone without a word', () => {
   const titleWith = async (...more: string[]): Promise<string | undefined> => {
     const lives = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
