@@ -9,6 +9,9 @@ export interface Voice {
 /** Mail, monitoring and management: on most machines, and on few what the machine is for. */
 const USUAL =
   /(?:^|\/)(?:postfix|exim4?|sendmail|collectd|telegraf|munin|monit|snmpd|fail2ban|zabbix_agent|nrpe|puppet|chef|salt-minion|filebeat|metricbeat|promtail|fluent-bit|datadog|chronyd|ntpd)(?![a-z])/i;
+/** What machines are for. Some of them write nothing for hours. */
+const SERVERS =
+  /(?:^|\/)(?:etcd|consul|vault|nomad|zookeeper|kafka|rabbit|nats|mosquitto|redis|valkey|memcached|postgres|patroni|pgbouncer|mysql|mariadb|mongo|cassandra|cockroach|clickhouse|elasticsearch|opensearch|ceph|minio|corosync|pacemaker|keepalived|haproxy|nginx)/i;
 /** Who takes part in a cluster is of the service, however little it says. */
 const OF_MEMBERS = [
   'role-primary',
@@ -30,7 +33,7 @@ const LOUDER = 2;
  * more to say is taken for it.
  */
 export function isNeighbour(voice: Voice, all: readonly Voice[]): boolean {
-  if (OF_MEMBERS.some((signal) => voice.signals.has(signal))) return false;
+  if (isKnownServer(voice) || OF_MEMBERS.some((signal) => voice.signals.has(signal))) return false;
   if (isUsualNeighbour(voice, all)) return true;
   return all.some(
     (other) =>
@@ -43,4 +46,9 @@ export function isNeighbour(voice: Voice, all: readonly Voice[]): boolean {
 /** Whether a program is known for a neighbour, and another writes no less. */
 export function isUsualNeighbour({ name, records }: Voice, all: readonly Voice[]): boolean {
   return USUAL.test(name) && all.some((other) => !USUAL.test(other.name) && other.records >= records);
+}
+
+/** Whether a program bears the name of a server that is widely run. */
+export function isKnownServer({ name }: Voice): boolean {
+  return SERVERS.test(name) && !USUAL.test(name);
 }

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
 import { STARTS } from '../signals/starts.ts';
-import { isNeighbour, type Voice } from './is-neighbour.ts';
+import { isKnownServer, isNeighbour, type Voice } from './is-neighbour.ts';
 import { Units } from './units.ts';
 
 /** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
@@ -102,7 +102,7 @@ export class Programs {
     const most = Math.max(...services.map(says));
     const standsBy = (program: Program): boolean =>
       services.includes(program)
-        ? hasService && says(program) < most && this.#isEven(program)
+        ? hasService && !isKnownServer(program) && says(program) < most && this.#isEven(program)
         : hasService || !program.isOfMachine;
     return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
   }

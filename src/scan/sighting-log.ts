@@ -29,7 +29,7 @@ export interface SignalSighting extends Sighting {
   episode?: number;
   /** The program that wrote it, in a log that tells. */
   program?: string | undefined;
-  /** Whether that is a mere neighbour of the node's service: its word counts where it is of another node that has a log. */
+  /** Whether that is a mere neighbour of the node's service: its word counts where it names another node that has a log. */
   isOfNeighbour?: boolean;
   /** Id of the process that wrote it, and of the one that wrote the record before it. */
   pid: number | undefined;

@@ -20,6 +20,6 @@ export function wordingOf(system) {
 /** What is left out together: one software in all its sizes, releases and forks. */
 export function softwareOf(system) {
   return system
-    .replace(/-(?:b|managed|runbook|sasl|wide|text|\d+|sentinel|cluster|mon|osd)\b/g, '')
+    .replace(/-(?:b|managed|runbook|sasl|systemd|wide|text|\d+|sentinel|cluster|mon|osd)\b/g, '')
     .replace('valkey', 'redis');
 }

@@ -270,7 +270,8 @@ function firstLinesOf({ kinds }: FactCollector): string[] {
 }
 
 function* namingLines(told: readonly NodeSightings[]): Generator<NamingLine> {
-  for (const { observer, sightings } of told) for (const { text } of sightings) yield { observer, text };
+  for (const { observer, sightings } of told)
+    for (const { text, isOfNeighbour } of sightings) if (!isOfNeighbour) yield { observer, text };
 }
 
 function least(values: readonly (number | undefined)[]): number | undefined {

@@ -38,7 +38,7 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
     for (const sighting of sightings) {
       const client = clientIn(sighting.text);
       const named = namesIn(context, sighting, observer, client);
-      if (sighting.isOfNeighbour && !named.some((node) => node !== observer && node.speakers.length > 0))
+      if (sighting.isOfNeighbour && !named.some((node) => node !== observer && isCalledIn(sighting, node)))
         continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
       // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
@@ -57,6 +57,11 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
     }
   }
   return observations.sort(byTime);
+}
+
+/** Whether a record calls a node that has a log by its name: whose an address is, is often a guess. */
+function isCalledIn({ text }: SignalSighting, { name, speakers }: Node): boolean {
+  return speakers.length > 0 && text.includes(name);
 }
 
 /** `nats3:4222`: a host name with a port is a node, if only by name. */

@@ -16,6 +16,19 @@ function tagOf(format: string, { component, fields }: EventParts): string | unde
   const pod = fields?.kubernetes;
   const told = isObject(pod)
     ? (pod.container_name ?? (isObject(pod.container) ? pod.container.name : undefined))
-    : (fields?.SYSLOG_IDENTIFIER ?? fields?._COMM);
+    : journalTag(fields);
   return typeof told === 'string' ? told : undefined;
+}
+
+/** What runs many a program, and gives each its own name. */
+const INTERPRETER = /^(?:python[\d.]{0,5}|node|java|ruby|perl|php|dotnet|npm|env|bash|sh)$/;
+
+/** The journal knows the unit too, which tells two programs of one interpreter apart. */
+function journalTag(fields: EventParts['fields']): unknown {
+  const tag = fields?.SYSLOG_IDENTIFIER ?? fields?._COMM;
+  const unit = fields?._SYSTEMD_UNIT;
+  const isVague = typeof tag === 'string' && INTERPRETER.test(tag);
+  return isVague && typeof unit === 'string' && unit.endsWith('.service')
+    ? unit.slice(0, -'.service'.length)
+    : tag;
 }

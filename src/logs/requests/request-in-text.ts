@@ -33,6 +33,8 @@ const envoy: Layout = (text) => {
 /** `backend/server`, five timers, status, bytes, two cookies, the state at the end, and among the counts the retries. */
 const HAPROXY =
   /\] \S{1,100} ([^\s/]{1,100})\/(\S{1,100}) (?:-?\d{1,9}\/){4}\+?(\d{1,9}) (-1|\d{3}) \+?\d{1,12} \S{1,100} \S{1,100} (\S\S)\S\S /;
+/** A plus before the retries: the time was spent in waiting for another server than the one that is named. */
+const REDISPATCHED = /\/\+\d{1,3} \d{1,9}\/\d/;
 /** HAProxy's manual, "Session state at disconnection". */
 const HAPROXY_FAILURES: Readonly<Record<string, Failure>> = {
   SC: 'refused',
@@ -43,7 +45,8 @@ const HAPROXY_FAILURES: Readonly<Record<string, Failure>> = {
 };
 
 const haproxy: Layout = (text) => {
-  const [, service, server, took, status, state = ''] = HAPROXY.exec(beforeRequest(text)) ?? [];
+  const head = beforeRequest(text);
+  const [, service, server, took, status, state = ''] = HAPROXY.exec(head) ?? [];
   if (server === undefined) return undefined;
   const upstream = server.startsWith('<') ? undefined : server;
   return {
@@ -51,7 +54,7 @@ const haproxy: Layout = (text) => {
     service,
     upstream,
     failure: upstream === undefined && state === 'SC' ? 'none-healthy' : HAPROXY_FAILURES[state],
-    durationMs: Number(took),
+    durationMs: REDISPATCHED.test(head) ? undefined : Number(took),
     isDatedAtEnd: false,
   };
 };

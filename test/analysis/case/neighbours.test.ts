@@ -58,6 +58,28 @@ describe('a neighbour of the server on a whole machine', () => {
     expect(await told(logs)).toEqual([expect.stringMatching(/^network-partition store. 60$/)]);
   });
 
+  it('is never a well-known server, however little that writes', async () => {
+    const log = journal('store1', as('agent[90]:', ...RUNNING), misses('redis-server', '10.9.9.9:6379'));
+    expect(await told({ 'store1.log': log })).toEqual([expect.stringMatching(/^network-partition /)]);
+  });
+
+  it('is told from the server by its unit where the journal calls both by their interpreter', async () => {
+    const asJson = (_: string, time: string, tag: string, pid: string | undefined, text: string): string =>
+      JSON.stringify({
+        __REALTIME_TIMESTAMP: `${Date.parse(time)}000`,
+        _HOSTNAME: 'store1',
+        SYSLOG_IDENTIFIER: /store|watch/.test(tag) ? 'python3' : tag,
+        _SYSTEMD_UNIT: `${tag}.service`,
+        _PID: pid,
+        MESSAGE: text,
+      });
+    const log = journal('store1', as('store[90]:', ...PAUSED), every(2, 0.1, 140, 'watch[7]: # files wait'));
+    const json = log.replace(/^(\S+) store1 (\w+)(?:\[(\d+)\])?: (.*)$/gm, asJson);
+    expect(await told({ 'store1.log': json, ...callers('request timed out') })).toEqual([
+      'process-pause store1 50',
+    ]);
+  });
+
   it('is the service where it is all that the machine runs', async () => {
     const logs = { 'mail1.log': journal('mail1', misses('postfix/smtp', '10.9.9.9:25')) };
     expect(await told(logs)).toEqual([expect.stringMatching(/^network-partition /)]);

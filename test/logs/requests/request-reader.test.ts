@@ -51,6 +51,11 @@ describe('what an access log says of a request', () => {
       { service: 'cart', upstream: 'cart2', failure: 'unreachable', durationMs: 5002 },
     ],
     [
+      'a request that HAProxy gave to a second server, after waiting for the first',
+      `${HAPROXY} cart/cart2 0/2001/1/0/2002 200 816 - - ---- 2/2/1/0/+1 0/0 "GET /cart HTTP/1.1"`,
+      { status: 200, upstream: 'cart2', durationMs: undefined },
+    ],
+    [
       "a server's own 503 behind HAProxy",
       `${HAPROXY} cart/cart2 0/0/1/4/5 503 217 - - ---- 3/3/1/0/0 0/0 "GET /cart HTTP/1.1"`,
       { status: 503, failure: undefined },
