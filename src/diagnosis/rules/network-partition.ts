@@ -62,7 +62,8 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
   const lost = withoutWaiters(outage);
   const sides = sidesOf(lost.edges);
   const parted = sides.length > 0 ? sides.slice(1).flat() : outcastOf(model, lost, coverOf(lost));
-  const cover = withoutRefused(model, outage, parted);
+  const deadSide = sides.find((side) => side.every((node) => looksDead(model, outage, node)));
+  const cover = deadSide ?? withoutRefused(model, outage, parted);
   const dead: Node[] = [];
   const cut: Node[] = [];
   for (const node of cover) {
