@@ -69,6 +69,12 @@ export class Units {
     return this.#counter(unit)('finished') > 0;
   }
 
+  /** Whether a unit has ended well each time that it ended. */
+  endsWell(unit: string): boolean {
+    const count = this.#counter(unit);
+    return count('succeeded') > 0 && count('failed') === 0;
+  }
+
   /** Whether a unit has only ever failed to start, and systemd did not try again: so does a job that fails each time. */
   onlyFails(unit: string): boolean {
     const count = this.#counter(unit);

@@ -48,6 +48,9 @@ export function ofServiceUnit(
     const unit = unitOf(seen);
     const named = unit.toLowerCase() || told;
     const units = unitsOf(seen);
+    const event = readUnitMessage(messageOf(seen))?.event;
+    // Some workers end after so many jobs, and systemd counts their restarts like those after a crash.
+    if (event === 'restarting' && units?.endsWell(unit)) return false;
     if (ofOneUnit.has(seen.speaker)) return true;
     const onlyFails = units?.onlyFails(unit) === true;
     const isJob = units?.isJob(unit) === true;
@@ -57,7 +60,7 @@ export function ofServiceUnit(
     if (words.some(isNamesake)) return onlyFails || !isJob;
     if (isJob || (hasService && onlyFails)) return false;
     // Some unit or other is started and stopped every day; one that fails is worth telling where no service has a log.
-    return !EVERYDAY.has(readUnitMessage(messageOf(seen))?.event) && (!hasService || ending.has(unit));
+    return !EVERYDAY.has(event) && (!hasService || ending.has(unit));
   };
 }
 

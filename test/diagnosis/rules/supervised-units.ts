@@ -36,6 +36,14 @@ export const supervisedUnits: RuleCases = {
   ],
   quiet: [
     {
+      name: 'a worker that ends well and is started anew',
+      logs: journal(
+        140,
+        every(20, 40, 130, 'systemd[1]: store.service: Deactivated successfully.'),
+        every(20, 40.1, 130, 'systemd[1]: store.service: Scheduled restart job, restart counter is at #.'),
+      ),
+    },
+    {
       name: 'another unit that is restarted again and again',
       logs: journal(140, MACHINE, restarts('mailer', 52)),
     },
