@@ -9,8 +9,8 @@ mkdir -p "$disk"
 mount -t tmpfs -o mode=755 tmpfs "$disk"
 cd "$disk"
 for top in usr etc var; do
-  mkdir -p upper/$top work/$top root/$top
-  mount -t overlay -o "lowerdir=/$top,upperdir=$disk/upper/$top,workdir=$disk/work/$top" overlay root/$top
+  mkdir -p upper/$top scratch/$top root/$top
+  mount -t overlay -o "lowerdir=/$top,upperdir=$disk/upper/$top,workdir=$disk/scratch/$top" overlay root/$top
 done
 cd root
 mkdir -p dev proc sys run tmp root home srv opt mnt

@@ -1,6 +1,6 @@
 /** How much a program, or a log of one program, has to say. */
 export interface Voice {
-  /** The program's tag, or the log's path. */
+  /** The program's tag, or the log's path below the folder of its machine. */
   name: string;
   records: number;
   signals: ReadonlySet<string>;

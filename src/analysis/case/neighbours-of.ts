@@ -17,7 +17,8 @@ const NONE: Neighbours = { fill: () => false, writerOf: () => undefined };
 export function neighboursOf(logs: readonly SpeakerScan[]): Neighbours {
   const isWhole = logs.some(({ programs }) => programs.areOfWholeMachine);
   if (!isWhole && logs.length < 2) return NONE;
-  const voices = new Map(logs.map((log) => [log, voicesIn(log)]));
+  const folder = sharedFolder(logs);
+  const voices = new Map(logs.map((log) => [log, voicesIn(log, folder)]));
   const all = [...voices.values()].flat();
   const lesser = new Set(all.filter((voice) => (isWhole ? isNeighbour : isUsualNeighbour)(voice, all)));
   // The console and the launcher of a service say little too; they bear its name. All logs bear the machine's.
@@ -37,19 +38,22 @@ export function neighboursOf(logs: readonly SpeakerScan[]): Neighbours {
     },
     writerOf: ({ speaker, program }) => {
       const log = logs.find(({ key }) => key === speaker);
-      const voice =
-        log &&
-        (program === undefined
-          ? voices.get(log)?.find(({ name }) => name === log.source)
-          : log.programs.voiceOf(program));
+      const voice = log?.programs.areTagged ? log.programs.voiceOf(program) : log && voices.get(log)?.[0];
       return isOther(voice) ? voice.name : undefined;
     },
   };
 }
 
-function voicesIn({ programs, source, records, rates, isSpokenFor }: SpeakerScan): Voice[] {
+function voicesIn({ programs, source, records, rates, isSpokenFor }: SpeakerScan, folder: string): Voice[] {
   if (isSpokenFor) return [];
   return programs.areTagged
     ? programs.residents
-    : [{ name: source, records, signals: new Set(rates.keys()) }];
+    : [{ name: source.slice(folder.length), records, signals: new Set(rates.keys()) }];
+}
+
+/** The folder that holds all logs of a node, with its slash: it names the machine (`kafka1/`), and none of its programs. */
+function sharedFolder(logs: readonly SpeakerScan[]): string {
+  const parts = logs[0]?.source.split('/').slice(0, -1) ?? [];
+  const folders = parts.map((_, i) => `${parts.slice(0, i + 1).join('/')}/`);
+  return folders.findLast((folder) => logs.every(({ source }) => source.startsWith(folder))) ?? '';
 }

@@ -1,8 +1,8 @@
 import type { ClusterModel } from '../hypothesis.ts';
 import type { Edge, Outage } from './reachability.ts';
+import { DEAD_MS } from './without-refused.ts';
 
 const AT_WORK_MS = 1_000;
-const DEAD_MS = 20_000;
 
 /** Without pairs of which one end refused the other and was at work: where an answer comes back, the link stands. */
 export function withoutAnswered(model: ClusterModel, outage: Outage): Outage {

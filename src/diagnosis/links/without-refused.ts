@@ -27,7 +27,7 @@ export function withoutRefused(model: ClusterModel, outage: Outage, cover: reado
 }
 
 /** Callers may tell of their last refusals when it is back, and it may miss others then: so long a silence before that is enough. */
-const DEAD_MS = 20_000;
+export const DEAD_MS = 20_000;
 
 /** Refused or reset by its machine, and not a word from itself meanwhile, or for long. */
 export function looksDead(model: ClusterModel, outage: Outage, node: Node): boolean {

@@ -11,12 +11,13 @@ import {
   observationsOf,
 } from '../case.ts';
 import type { Span } from '../span.ts';
-import { endToldAfter, lifeEndedBefore } from './end-told-after.ts';
+import { endToldAfter } from './end-told-after.ts';
 import { endingOf, STOP_BEFORE_END_MS } from './ending-of.ts';
 import { withFailedStarts } from './failed-starts.ts';
 import { goneBeforeItsLog } from './gone-before-its-log.ts';
 import { goodbyeBeforeSilence } from './goodbye-before-silence.ts';
 import { lastRecordBefore, OVERTAKEN_MS } from './last-record-before.ts';
+import { lifeEndedBefore } from './life-ended-before.ts';
 import { missedByRunning } from './missed-by-running.ts';
 import { beginsLikeFellows, openingStart } from './opening-start.ts';
 import { opensLate } from './openings.ts';

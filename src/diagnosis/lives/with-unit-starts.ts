@@ -1,7 +1,6 @@
-import { isOverseer } from '../../scan/programs.ts';
 import { byTime, isAfter, type Observation, observationsOf } from '../case.ts';
+import { toldEnds } from './told-ends.ts';
 
-const ENDS = ['panic', 'oom-killed', 'process-killed', 'process-stopping', 'machine-booted'];
 /** A process writes its banner so soon after systemd has started it. */
 const BANNER_MS = 40_000;
 /** What systemd says so close to the server's first record is of its first start. */
@@ -16,11 +15,11 @@ export function withUnitStarts(
   firstMs: number,
   starts: readonly Observation[],
 ): Observation[] {
-  const told = observationsOf({ observations: own }, ['unit-started'], { fromMs: firstMs + SAME_MS });
+  const since = { fromMs: firstMs + SAME_MS };
+  const told = observationsOf({ observations: own }, ['unit-started'], since);
   if (told.length === 0) return [...starts];
-  const ends = observationsOf({ observations: own }, ENDS, { fromMs: firstMs + SAME_MS }).filter(
-    ({ program }) => isOverseer(program),
-  );
+  const boots = observationsOf({ observations: own }, ['machine-booted'], since);
+  const ends = [...toldEnds(own, since), ...boots].sort(byTime);
   const untold = told.filter((start, i) => {
     const end = ends.findLast((seen) => isAfter(start, seen));
     const before = told[i - 1];

@@ -22,16 +22,19 @@ describe('a neighbour of the server on a whole machine', () => {
     },
   );
 
-  it('raises none in a log of its own either', async () => {
-    const machine = (host: string): Logs => ({
-      [`${host}/syslog`]: journal(host),
-      [`${host}/store/server.log`]: log4j(as('INFO', ...RUNNING), `9 INFO this is ${host}`),
-      [`${host}/fleet/agent.log`]: log4j(
-        every(3, 60, 90, `ERROR ${host}: connect to 10.9.9.9:25: no route to host`),
-      ),
-    });
-    expect(await told({ ...machine('store1'), ...machine('store2') })).toEqual([]);
-  });
+  it.each(['store', 'kafka'])(
+    'raises none in a log of its own either, on machines called %s',
+    async (name) => {
+      const machine = (host: string): Logs => ({
+        [`${host}/syslog`]: journal(host),
+        [`${host}/store/server.log`]: log4j(as('INFO', ...RUNNING), `9 INFO this is ${host}`),
+        [`${host}/fleet/agent.log`]: log4j(
+          every(3, 60, 90, `ERROR ${host}: connect to 10.9.9.9:25: no route to host`),
+        ),
+      });
+      expect(await told({ ...machine(`${name}1`), ...machine(`${name}2`) })).toEqual([]);
+    },
+  );
 
   it('raises none under its well-known name, where the log of the machine is not there', async () => {
     const machine = (host: string): Logs => ({
