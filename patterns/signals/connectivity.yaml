@@ -720,6 +720,8 @@
     nut:
       - 'Communications with UPS <any> lost'
   unless:
+    # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
+    - 'expect string ''role:master'''
     # Said by PostgreSQL of a caller that did not wait for its answer.
     - 'connection to client lost'
     # BIND tries each address of a zone, those of IPv6 too, and goes on to the next.
@@ -758,6 +760,7 @@
     - 'rpc error making call: {rpc error|No cluster leader}'
   cases:
     says:
+      - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 2 of tcp-check (expect string ''+PONG'')", check duration: 2001ms.'
       - '18:M 29 Dec 2026 09:26:28.675 - Connection with Node 83c6542c722add96f68fc5c053a09c48fe69fe20 at 10.0.0.9:17443 failed: (null)'
       - 'INFO  master.RegionServerTracker: RegionServer ephemeral node deleted, processing expiration [rs-2,16020,1700000000000]'
       - '[INFO] [store.rs:2800] ["broadcasting unreachable"] [unreachable_store_id=4] [store_id=1]'
@@ -799,6 +802,7 @@
       - 'Communication with db2 lost'
       - 'Communications with UPS ups@power2 lost'
     silent:
+      - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 4 of tcp-check (expect string ''role:master'')", check duration: 2001ms.'
       - 'FATAL:  connection to client lost'
       - 'named[41]: network unreachable resolving ''example.com/A/IN'': 2001:500:2::c#53'
       - '18:S 29 Dec 2026 09:26:36.611 - Node baace9e4a8d4f03654a2be45358ab95f3292737c reported node 4907ae120c9abc495f38a5dbc35b31ecdb7464aa as not reachable.'
@@ -1596,6 +1600,8 @@
     rdkafka:
       - 'Connection setup timed out in state'
   unless:
+    # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
+    - 'expect string ''role:master'''
     - 'waiting for reply of binlog'
     - 'timeout has different value'
     - 'sessionless connection timeout'
@@ -1604,6 +1610,7 @@
     - 'heartbeat timeout: <ms>'
   cases:
     says:
+      - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 2 of tcp-check (expect string ''+PONG'')", check duration: 2001ms.'
       - 'Get https://kv1:7001/version: net/http: TLS handshake timeout'
       - 'LOG:  failed to connect to PostgreSQL server on "db1:5432", timed out'
       - 'bird: peer_a: Error: Hold timer expired'
@@ -1622,6 +1629,7 @@
       - 'WARN org.apache.pulsar.common.protocol.PulsarHandler - [/10.0.0.3:4000] Forcing connection to close after keep-alive timeout'
       - 'Can''t connect to MySQL server on ''db1:3306'' (110), Error_code: MY-002003'
     silent:
+      - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 4 of tcp-check (expect string ''role:master'')", check duration: 2001ms.'
       - '2026-12-18 10:00:53 8 [Warning] Timeout waiting for reply of binlog (file: binlog.000001, pos: 467), semi-sync up to file , position 0.'
       - 'using connection settings timeout=30s retries=3'
       - '10:00:05 gate: 412 messages were received in the last 60 s'

@@ -447,6 +447,7 @@
     nfs:
       - '{NFS3ERR_IO|NFS4ERR_IO|NFS3ERR_ROFS|NFS4ERR_ROFS}'
   unless:
+    - 'write error looks solved'
     # Virtual machines have drives for floppies and CDs, without one in them.
     - 'dev {fd0|sr0}'
     - 'fuse'
@@ -461,6 +462,7 @@
       - 'open /var/lib/db/wal: read-only file system'
       - 'NFS: CREATE of /a.tif failed with NFS3ERR_IO(-5)'
     silent:
+      - 'AOF write error looks solved, Redis can write again.'
       - 'kernel: blk_update_request: I/O error, dev fd0, sector 0'
       - '[fuse-bridge.c:1304:fuse_truncate_cbk] 0-glusterfs-fuse: 2902: TRUNCATE() /f29 => -1 (Input/output error)'
       - 'kernel: EXT4-fs (sda1): re-mounted. Opts: discard,errors=remount-ro'

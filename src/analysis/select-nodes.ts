@@ -25,7 +25,10 @@ export function selectNodes(
 export function nodesNamed(given: string, directory: NodeDirectory): string[] {
   const asked = given.trim();
   const lower = asked.toLowerCase();
-  const exact = directory.nodes.filter((node) => node.name.toLowerCase() === lower || speaksIn(node, asked));
+  const exact = directory.nodes.filter(
+    (node) =>
+      [node, node.housed?.machine].some((one) => one?.name.toLowerCase() === lower) || speaksIn(node, asked),
+  );
   if (exact.length > 0) return exact.map((node) => node.name);
   const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
   if (atSites.length > 0) return atSites.map((node) => node.name);

@@ -18,6 +18,7 @@ import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { sinceStart } from './ranking/since-start.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
+import { withCutNeighbours } from './ranking/with-cut-neighbours.ts';
 import { withoutWordsOfPlans } from './ranking/without-words-of-plans.ts';
 import { type Rival, rivalsOf } from './rivals/rivals.ts';
 
@@ -106,7 +107,8 @@ function ranking(
     endedByRestart(effect);
   }
   for (const root of roots) root.hypothesis = overshadowed(root, ranked);
-  for (const root of roots) root.hypothesis = withLead(model, sinceStart(model, root.hypothesis));
+  for (const root of roots)
+    root.hypothesis = withCutNeighbours(model, withLead(model, sinceStart(model, root.hypothesis)));
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)
     .map(({ hypothesis }) => hypothesis)

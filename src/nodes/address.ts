@@ -15,7 +15,7 @@ export interface AddressMention {
  * (`1.0.0.10.in-addr.arpa`) or of a network (`10.0.1.0/24`), but perhaps behind an escaped line break.
  */
 const IPV4 =
-  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['"], )(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
+  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['")]{1,2}, (?:port[= ])?)(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
 
 /** `tcp://{10, 90, 1, -2}:4000`: the bytes of an address, as Tomcat's cluster writes its members. */
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;

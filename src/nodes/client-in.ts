@@ -4,9 +4,15 @@ const ACCESS = /^(?:[\w.-]{1,80}:\d{1,5} )?([\w.:-]{3,80}) \S{1,80} \S{1,80} \[\
 /** `[client 10.0.0.9:51234] AH01102: ...`, `..., client: 10.0.0.9, server: ...`: the same in Apache's and nginx's logs of errors. */
 const CLIENT = /(?:\[client |, client: )([\da-f.]{7,45}|[\da-f:]{7,39})(?::\d{1,5}\]|\]|,)/;
 
+/** `haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] front back/<NOSRV>`. */
+const OF_HAPROXY = /\]: ([\d.]{7,15}):\d{1,5} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:/;
+
+/** `Exception occurred during processing of request from ('10.0.0.9', 51234)`: Python's socketserver. */
+const OF_PYTHON = /during processing of request from (?:\(')?([\d.]{7,15})[:']/;
+
 /** Who asked, where a record is of a request that its speaker served; an address or a host name. */
 export function clientIn(text: string): string | undefined {
-  return (ACCESS.exec(text) ?? CLIENT.exec(text))?.[1];
+  return (ACCESS.exec(text) ?? CLIENT.exec(text) ?? OF_HAPROXY.exec(text) ?? OF_PYTHON.exec(text))?.[1];
 }
 
 /** A text without a word, where that stands alone in it. */

@@ -1,10 +1,17 @@
 import { groupBy } from '../statistics/group-by.ts';
 import type { Speaker } from './display-names.ts';
 import type { IdentityHints } from './identity-hints.ts';
+import type { KnownServer } from './known-servers.ts';
 
 /** A speaker with what its lines said of names. */
 export interface HintedSpeaker extends Speaker {
   hints: IdentityHints;
+  /** The server whose tag its records bear, beside those of the machine's own programs. */
+  server?: KnownServer | undefined;
+  /** The key of the speaker in whose log it writes, where it is a further server there. */
+  carvedFrom?: string | undefined;
+  /** The signals that it states. */
+  rates?: ReadonlyMap<string, unknown>;
   /** When it wrote its first and its last record, where that is known. */
   facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }

@@ -1,7 +1,9 @@
 import { addressesIn, addressSpeltBy, hostOf, isAddress } from './address.ts';
-import { byUsualPort } from './companions.ts';
+import { chooseProgram, serverMeant } from './choose-program.ts';
 import { familyOf } from './family-of.ts';
+import { isAnothersPort } from './is-anothers-port.ts';
 import { isCommonWord } from './is-common-word.ts';
+import type { KnownServer } from './known-servers.ts';
 import { matchesIn } from './matches-in.ts';
 import { isOpaqueId } from './opaque-ids.ts';
 import { localPortsIn } from './served-ports.ts';
@@ -32,6 +34,12 @@ export interface Node {
   kind?: string;
   /** Whether it writes a record when a request ends and dates it when it began: its times are out of order. */
   datesByRequest?: boolean;
+  /** Where it is one of several servers on a machine: that machine, which is no node of the directory, and all of them. */
+  housed?: { machine: Node; servers: readonly Node[] };
+  /** Its software, where that is one of those that share machines here. */
+  server?: KnownServer;
+  /** Which of these it calls, where it is none of them or a proxy. */
+  calls?: KnownServer;
 }
 
 /** Whether any record is a node's own. */
@@ -52,7 +60,12 @@ export class NodeDirectory {
   /** Addresses → the nodes of that machine (a server and its sentinel may share one). */
   private readonly byHost = new Map<string, Node[]>();
   /** Names → the address that stands beside each. */
-  private readonly addresses = new Map<string, string>();
+  private readonly addresses: Map<string, string>;
+
+  /** `before`: a directory whose place it takes. */
+  constructor(before?: NodeDirectory) {
+    this.addresses = new Map(before?.addresses);
+  }
 
   /** Adds a node that speaks. */
   add(name: string, speakers: readonly string[]): Node {
@@ -116,12 +129,12 @@ export class NodeDirectory {
     const [port] = localPortsIn(text);
     if (port !== undefined) return this.atLocalPort(port, near);
     const at = text.lastIndexOf('@');
-    return (
+    const named =
       this.named(hostOf(text), near) ??
       this.beforeUuid(text) ??
       (at > 0 ? this.named(hostOf(text.slice(at + 1)), near) : undefined) ??
-      (text.endsWith('@localhost') ? near : undefined)
-    );
+      (text.endsWith('@localhost') ? near : undefined);
+    return serverMeant(named, text.slice(hostOf(text).length), near);
   }
 
   /** A node that no log speaks for, known by its host name alone. */
@@ -148,10 +161,10 @@ export class NodeDirectory {
   /** The node at an address; one that no log speaks for is added under its address. */
   atAddress(host: string, port: number | undefined, near?: Node): Node {
     const nodes = this.byHost.get(host) ?? [];
-    if (port !== undefined && nodes.length > 0 && this.isAnothersPort(nodes, port))
+    if (port !== undefined && nodes.length > 0 && isAnothersPort(this.nodes, nodes, port))
       return this.byHostName(`${host.includes(':') ? `[${host}]` : host}#${port}`);
-    if (nodes.length === 1 && nodes[0]) return nodes[0];
-    if (nodes.length > 1) return this.choose(nodes, port, near);
+    const chosen = nodes.length === 1 ? nodes[0] : chooseProgram(nodes, port, near);
+    if (chosen) return chosen;
     const local = host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined;
     if (local) return local;
     const ghost: Node = { name: host, speakers: [], hosts: new Set([host]), ports: new Set(), family: host };
@@ -163,6 +176,8 @@ export class NodeDirectory {
 
   /** The one node that serves a port on the machine of another: several nodes may run on one, as on a developer's. */
   private atLocalPort(port: number, near: Node | undefined): Node | undefined {
+    const beside = near?.housed?.servers.find(({ ports }) => ports.has(port));
+    if (beside) return beside;
     const [node, ...others] = this.nodes.filter(({ ports }) => ports.has(port));
     if (node === undefined || others.length > 0) return undefined;
     const isElsewhere =
@@ -171,6 +186,11 @@ export class NodeDirectory {
       node.hosts.size > 0 &&
       ![...near.hosts].some((host) => node.hosts.has(host));
     return isElsewhere ? undefined : node;
+  }
+
+  /** All names and ids that a node goes by, in lower case. */
+  aliasesOf(node: Node): string[] {
+    return [...this.namesakes].flatMap(([alias, nodes]) => (nodes.includes(node) ? alias : []));
   }
 
   /** Takes a node that no log speaks for as one that does: its addresses were found to be the same machine's. */
@@ -210,28 +230,6 @@ export class NodeDirectory {
     return UUID.test(word) ? this.byAlias.get(word.replace(UUID, '')) : undefined;
   }
 
-  /** Whether no node of a machine serves a port that others of the system are known to serve: its log is missing. */
-  private isAnothersPort(nodes: readonly Node[], port: number): boolean {
-    if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
-    // A log that begins amid a life may tell one port of its node and not the other: its namesakes tell that.
-    const serving = this.nodes.filter((node) => node.ports.has(port)).map(({ name }) => familyOf(name));
-    return (
-      serving.length > 0 &&
-      !(nodes.length === 1 && nodes.some(({ name }) => serving.includes(familyOf(name))))
-    );
-  }
-
-  private choose(nodes: readonly Node[], port: number | undefined, near: Node | undefined): Node {
-    const byPort = port === undefined ? undefined : nodes.find((node) => node.ports.has(port));
-    const family = near?.family;
-    const isUntold = port !== undefined && nodes.some(({ ports }) => ports.size === 0);
-    const likely = isUntold ? byUsualPort(nodes, port) : nodes;
-    const byFamily = family ? likely.find((node) => node.family === family) : undefined;
-    const chosen = byPort ?? byFamily ?? likely[0];
-    if (!chosen) throw new Error('no node to choose from');
-    return chosen;
-  }
-
   /** The node that a proxy's record names as its upstream. */
   upstreamIn(text: string, near?: Node): Node | undefined {
     const upstream = UPSTREAM.exec(text)?.[1];
@@ -260,7 +258,8 @@ export class NodeDirectory {
         (HOST_NAME.test(word) ? this.firstLabel(word) : undefined) ??
         this.inEndpointId(word) ??
         this.beforeUuid(word);
-      if (named && !STORED.test(text.slice(Math.max(0, match.index - 16), match.index))) push(named);
+      if (named && !STORED.test(text.slice(Math.max(0, match.index - 16), match.index)))
+        push(isOpaqueId(word) ? named : serverMeant(named, text.slice(match.index + word.length), near));
       const at = word.indexOf('@');
       if (at > 0) push(this.named(word.slice(at + 1), near));
     }

@@ -8,7 +8,7 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
   },
   coordinator: {
     spokenOf: /(?<![a-z\d])(?:zookeeper|DCS)(?![a-z\d])/i,
-    products: /ZooKeeperServer|QuorumPeer/,
+    products: /ZooKeeperServer|QuorumPeer|^zookeeper$/,
   },
   broker: {
     spokenOf: /(?<![a-z\d])(?:broker|amqp|kafka|rabbitmq|nats|mqtt)(?![a-z\d])/i,

@@ -11,6 +11,7 @@ import { nameJoinedLogs } from './name-joined-logs.ts';
 import { type Node, NodeDirectory } from './node-directory.ts';
 import { addNumberedAddresses } from './numbered-addresses.ts';
 import { ownNames } from './own-names.ts';
+import { partMachines, type Speakers } from './part-machines.ts';
 import { addServedAddresses } from './served-addresses.ts';
 import { addServiceNames } from './service-names.ts';
 import { siteOf, sitesOf, withinSite } from './sites-of.ts';
@@ -32,8 +33,24 @@ export function resolveNodes(
   kindsOf: KindsOf = () => [],
   troublesOf: (speaker: string) => readonly string[] = () => [],
 ): NodeDirectory {
+  const sites = sitesOf(speakers);
+  const byName = sites.length === 0 ? byNames(speakers) : new Map(sites.flatMap(byNamesInSite));
+  const { directory, members } = identify(byName, speakers, kindsOf, troublesOf);
+  return partMachines(
+    directory,
+    members,
+    (some) => identify(some, [...some.values()].flat(), kindsOf, troublesOf).directory,
+  );
+}
+
+function identify(
+  byName: Speakers,
+  speakers: readonly HintedSpeaker[],
+  kindsOf: KindsOf,
+  troublesOf: (speaker: string) => readonly string[],
+): { directory: NodeDirectory; members: Map<Node, HintedSpeaker[]> } {
   const directory = new NodeDirectory();
-  const members = addSpeakers(directory, speakers);
+  const members = addSpeakers(directory, byName);
   addOwnNames(directory, members);
   nameJoinedLogs(directory, members);
   addServiceNames(directory);
@@ -65,16 +82,11 @@ export function resolveNodes(
   for (const kind of ['before', 'pairs'] as const)
     for (const [name, address] of pairsOf(speakers, kind))
       if (isAddress(address)) directory.addBeside(name, address);
-  return directory;
+  return { directory, members };
 }
 
 /** Adds a node for each name that speakers go by. */
-function addSpeakers(
-  directory: NodeDirectory,
-  speakers: readonly HintedSpeaker[],
-): Map<Node, HintedSpeaker[]> {
-  const sites = sitesOf(speakers);
-  const byName = sites.length === 0 ? byNames(speakers) : new Map(sites.flatMap(byNamesInSite));
+function addSpeakers(directory: NodeDirectory, byName: Speakers): Map<Node, HintedSpeaker[]> {
   const workloads = successivePods(byName);
   const members = new Map<Node, HintedSpeaker[]>();
   const nameOf = (own: string): string => (workloads.has(workloadOf(own)) ? workloadOf(own) : own);
@@ -92,13 +104,14 @@ function addSpeakers(
 }
 
 function byNames(speakers: readonly HintedSpeaker[]): Map<string, HintedSpeaker[]> {
-  const groups = groupSpeakers(speakers);
+  const groups = groupSpeakers(speakers.filter(({ carvedFrom }) => carvedFrom === undefined));
   const leads = groups.map((group) => group.lead);
   const names = underMachines(leads, displayNames(leads));
   const byName = new Map<string, HintedSpeaker[]>();
   for (const group of groups) {
     const name = names.get(group.lead.key) ?? group.lead.key;
-    byName.set(name, [...(byName.get(name) ?? []), ...group.members]);
+    const carved = speakers.filter(({ carvedFrom }) => group.members.some(({ key }) => key === carvedFrom));
+    byName.set(name, [...(byName.get(name) ?? []), ...group.members, ...carved]);
   }
   return byName;
 }

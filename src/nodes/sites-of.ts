@@ -42,15 +42,7 @@ export function siteOf(source: string): string {
 
 /** A speaker as it would be if its site were all that was given. */
 export function withinSite(speaker: HintedSpeaker): HintedSpeaker {
-  const { key, source, rawNode, records, hints, facts } = speaker;
-  return {
-    key,
-    source: source.slice(siteOf(source).length),
-    rawNode,
-    records,
-    hints,
-    ...(facts && { facts }),
-  };
+  return { ...speaker, source: speaker.source.slice(siteOf(speaker.source).length), isSpokenFor: false };
 }
 
 function folderOf(speakers: readonly HintedSpeaker[]): Folder {

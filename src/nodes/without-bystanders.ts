@@ -14,6 +14,9 @@ const RESOLVER = / on [\d.]{7,15}:53(?=:)(?:: \w{4,5} (?:udp|tcp) \S{1,60})?/g;
 /** `"request":{"remote_ip":"10.0.0.9","remote_port":"5751","client_ip":"10.0.0.9"`: who asked Caddy for what failed. */
 const CALLER = /"request":\{(?:"(?:remote_ip|remote_port|client_ip)":"[\w.:]{1,45}",){1,3}/;
 
+/** `"host":"db1,db2,db3"`, `hosts=db1:5432,db2:5432`: those whom a client was told to try; it speaks with one of them. */
+const TO_TRY = /(?<![\w.-])hosts?"?[:=] ?"?[\w.:-]{1,80}(?:,[\w.:-]{1,80}){1,9}(?=["\s]|$)/;
+
 /** A record without the names that stand in it only in passing: it does not speak of their bearers. */
 export function withoutBystanders(text: string): string {
   return text
@@ -21,5 +24,6 @@ export function withoutBystanders(text: string): string {
     .replace(REPORTER, '')
     .replace(VIEW, '')
     .replace(RESOLVER, '')
-    .replace(CALLER, '');
+    .replace(CALLER, '')
+    .replace(TO_TRY, '');
 }

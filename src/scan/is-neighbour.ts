@@ -1,3 +1,6 @@
+import { serverCalled } from '../nodes/known-servers.ts';
+import { tellsOfMembers } from '../nodes/tells-of-members.ts';
+
 /** How much a program, or a log of one program, has to say. */
 export interface Voice {
   /** The program's tag, or the log's path below the folder of its machine. */
@@ -9,21 +12,6 @@ export interface Voice {
 /** Mail, monitoring and management: on most machines, and on few what the machine is for. */
 const USUAL =
   /(?:^|\/)(?:postfix|exim4?|sendmail|collectd|telegraf|munin|monit|snmpd|fail2ban|zabbix_agent|nrpe|puppet|chef|salt-minion|filebeat|metricbeat|promtail|fluent-bit|datadog|chronyd|ntpd)(?![a-z])/i;
-/** What machines are for. Some of them write nothing for hours. */
-const SERVERS =
-  /(?:^|\/)(?:etcd|consul|vault|nomad|zookeeper|kafka|rabbit|nats|mosquitto|redis|valkey|memcached|postgres|patroni|pgbouncer|mysql|mariadb|mongo|cassandra|cockroach|clickhouse|elasticsearch|opensearch|ceph|minio|corosync|pacemaker|keepalived|haproxy|nginx)/i;
-/** Who takes part in a cluster is of the service, however little it says. */
-const OF_MEMBERS = [
-  'role-primary',
-  'role-replica',
-  'leader-elected',
-  'election-started',
-  'failover-started',
-  'quorum-lost',
-  'quorum-regained',
-  'member-joined',
-  'member-left',
-];
 /** The service writes so many times as much, and of so many times as many things. */
 const LOUDER = 2;
 
@@ -33,7 +21,8 @@ const LOUDER = 2;
  * more to say is taken for it.
  */
 export function isNeighbour(voice: Voice, all: readonly Voice[]): boolean {
-  if (isKnownServer(voice) || OF_MEMBERS.some((signal) => voice.signals.has(signal))) return false;
+  // Some servers write nothing for hours; who takes part in a cluster is of the service, however little it says.
+  if (isKnownServer(voice) || tellsOfMembers(voice.signals)) return false;
   if (isUsualNeighbour(voice, all)) return true;
   return all.some(
     (other) =>
@@ -50,5 +39,5 @@ export function isUsualNeighbour({ name, records }: Voice, all: readonly Voice[]
 
 /** Whether a program bears the name of a server that is widely run. */
 export function isKnownServer({ name }: Voice): boolean {
-  return SERVERS.test(name) && !USUAL.test(name);
+  return serverCalled(name) !== undefined && !USUAL.test(name);
 }

@@ -12,7 +12,7 @@ import { Beginnings } from './beginnings.ts';
 import { Glimpses } from './glimpses/glimpses.ts';
 import { KindTable } from './kind-table.ts';
 import type { LineKind } from './line-kind.ts';
-import type { Bystanders } from './programs.ts';
+import type { Companies } from './programs.ts';
 import { readNames } from './read-names.ts';
 import { shapeOfRecord } from './record-shape.ts';
 import type { SignalSighting } from './sighting-log.ts';
@@ -83,14 +83,14 @@ export class LogScan {
   readonly #tallies = new Map<number, Tally>();
   readonly #beginnings = new Beginnings();
 
-  readonly #bystanders: Bystanders;
+  readonly #companies: Companies;
 
   /**
-   * `bytes`: how much there is to read, where it is known; of a long log a sample of the numbers is enough. `bystanders`: as
+   * `bytes`: how much there is to read, where it is known; of a long log a sample of the numbers is enough. `companies`: as
    * an earlier pass has found them.
    */
-  constructor(vocabulary: ScanVocabulary, bytes = 0, bystanders: Bystanders = new Map()) {
-    this.#bystanders = bystanders;
+  constructor(vocabulary: ScanVocabulary, bytes = 0, companies: Companies = new Map()) {
+    this.#companies = companies;
     this.vocabulary = vocabulary;
     this.#isLong = bytes >= LONG_LOG_BYTES;
     this.#speakers = new SpeakerTable(this.#isLong);
@@ -104,7 +104,11 @@ export class LogScan {
       this.#clockMs = undefined;
     }
     if (event.timeMs !== undefined) this.#clockMs = event.timeMs;
-    const speaker = this.#speakers.of(file, source, event.node);
+    const { program } = event;
+    const writer = this.#speakers.of(file, source, event.node);
+    const company = program === undefined ? undefined : this.#companies.get(writer.key);
+    const further = company?.further.get(program ?? '');
+    const speaker = further === undefined ? writer : this.#speakers.carve(writer, further.name);
     if (speaker.records++ === 0) speaker.isSpokenFor = event.node !== undefined && isSaidOfNode(event.format);
     this.#records++;
     const kind = this.#kindOf(file, speaker, event);
@@ -114,9 +118,8 @@ export class LogScan {
       kind.hintsLeft.set(speaker, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
       speaker.hintsLeft--;
     }
-    const { program } = event;
     if (program !== undefined) speaker.programs.add(program, event, kind.signals);
-    if (program !== undefined && this.#bystanders.get(speaker.key)?.has(program)) {
+    if (program !== undefined && company?.bystanders.has(program)) {
       speaker.bystanding ??= new FactCollector(speaker.key, file, this.#isLong);
       speaker.bystanding.turnTo(file);
       speaker.bystanding.add(withOwnFields(event), kind.template.id);

@@ -1,4 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
+import { KNOWN_SERVERS, type KnownServer, serverCalled } from '../nodes/known-servers.ts';
 import { STARTS } from '../signals/starts.ts';
 import { isKnownServer, isNeighbour, type Voice } from './is-neighbour.ts';
 import { Units } from './units.ts';
@@ -16,8 +17,15 @@ const EVEN = 8;
 /** How much a program has to say: nothing that is known, that it starts and stops, or more. */
 const [MUTE, LIVING, TELLING] = [0, 1, 2];
 
-/** Tags of programs, by the key of the speaker in whose log they stand by. */
-export type Bystanders = ReadonlyMap<string, ReadonlySet<string>>;
+/** Who else writes in the log of a service, by tag. */
+export interface Company {
+  bystanders: ReadonlySet<string>;
+  /** Servers beside the first: each is a speaker of its own. */
+  further: ReadonlyMap<string, KnownServer>;
+}
+
+/** The company of each speaker that has any, by its key. */
+export type Companies = ReadonlyMap<string, Company>;
 
 interface Program extends Voice {
   isOfMachine: boolean;
@@ -105,6 +113,25 @@ export class Programs {
         ? hasService && !isKnownServer(program) && says(program) < most && this.#isEven(program)
         : hasService || !program.isOfMachine;
     return new Set([...this.#byTag].flatMap(([tag, program]) => (standsBy(program) ? tag : [])));
+  }
+
+  /** The servers that write in it by their tags, the main one first. */
+  get servers(): Map<string, KnownServer> {
+    const residents = this.#residents();
+    const all = [...this.#byTag].flatMap(([tag, program]) => {
+      const server = residents.includes(program) ? serverCalled(program.name) : undefined;
+      return server ? [[tag, server] as const] : [];
+    });
+    return new Map(all.sort(([, a], [, b]) => KNOWN_SERVERS.indexOf(a) - KNOWN_SERVERS.indexOf(b)));
+  }
+
+  /** Who else writes beside the service; undefined where nobody does. */
+  company(): Company | undefined {
+    const { servers } = this;
+    const [first] = servers.values();
+    const further = new Map([...servers].filter(([, server]) => server !== first));
+    const bystanders = this.bystanders();
+    return bystanders.size + further.size > 0 ? { bystanders, further } : undefined;
   }
 
   /** Whether its records tell their programs at all. */

@@ -1,6 +1,7 @@
 import { thrownIn } from '../facts/thrown-in.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { type IdentityHints, readIdentityHints } from '../nodes/identity-hints.ts';
+import { isMachineProgram } from './programs.ts';
 import { MAX_SIGNAL_TEXT } from './sighting-log.ts';
 
 const BANNER_LINES = 20;
@@ -12,7 +13,9 @@ const BANNER_LINES = 20;
 export function readNames(hints: IdentityHints, event: LogEvent): boolean {
   const { raw, rest } = event.own ?? event;
   const { level, timeMs } = event;
-  const tellsNew = readIdentityHints(hints, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
+  // The port of an exporter or of sshd does not make its machine a server.
+  const into = isMachineProgram(event.program) ? { ...hints, ports: new Set<number>() } : hints;
+  const tellsNew = readIdentityHints(into, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
   const further =
     level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [thrownIn({ rest })];
   for (const line of further ?? [])

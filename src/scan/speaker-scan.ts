@@ -6,6 +6,7 @@ import { HeldText } from '../logs/glimpsed-event.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import { isRequest } from '../logs/is-request.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../nodes/identity-hints.ts';
+import type { KnownServer } from '../nodes/known-servers.ts';
 import type { Template } from '../templates/template-miner.ts';
 import { Programs } from './programs.ts';
 import { cut, SightingLog, type SignalSighting } from './sighting-log.ts';
@@ -35,6 +36,10 @@ export interface SpeakerScan {
   facts: FactCollector;
   /** Which programs wrote its records, where they tell. */
   programs: Programs;
+  /** The server among them; known when the pass is over. */
+  server: KnownServer | undefined;
+  /** The key of the speaker in whose log it writes, where it is a further server there. */
+  carvedFrom: string | undefined;
   /** The same as `facts` of the bystanders among them, once these are known; `facts` is then of the others. */
   bystanding: FactCollector | undefined;
   sightings: SightingLog;
@@ -89,6 +94,8 @@ export function newSpeakerScan(
     hintsLeft: isLong ? HINT_LINES_OF_LONG : HINT_LINES_IN_ALL,
     facts: new FactCollector(key, file, isLong),
     programs: new Programs(),
+    server: undefined,
+    carvedFrom: undefined,
     bystanding: undefined,
     sightings: new SightingLog(),
     rates: new Map(),
@@ -120,7 +127,8 @@ export function mergeSpeakerScans(
   if (!ours) {
     const sightings = new SightingLog();
     sightings.merge(theirs.sightings, idOf);
-    return { ...theirs, sightings, firstTemplates: theirs.firstTemplates.map(idOf) };
+    const [server] = theirs.programs.servers.values();
+    return { ...theirs, server, sightings, firstTemplates: theirs.firstTemplates.map(idOf) };
   }
   ours.records += theirs.records;
   for (const file of theirs.files) ours.files.add(file);

@@ -27,6 +27,15 @@ export class SpeakerTable {
     return speaker;
   }
 
+  /** Finds or makes the speaker of a further server in the log of another. */
+  carve({ key: from, file, source, rawNode }: SpeakerScan, server: string): SpeakerScan {
+    const key = carvedKey(from, server);
+    const speaker = this.byKey.get(key) ?? newSpeakerScan(key, file, source, rawNode, this.#isLong);
+    if (speaker.carvedFrom === undefined) this.byKey.set(key, speaker);
+    speaker.carvedFrom = from;
+    return turnTo(speaker, file);
+  }
+
   /** The speaker, if it has written in the file at hand. */
   find(file: string, source: string, node: string | undefined): SpeakerScan | undefined {
     const last = this.#last;
@@ -50,10 +59,20 @@ export class SpeakerTable {
       speaker = newSpeakerScan(key, file, source, node, this.#isLong);
       this.byKey.set(key, speaker);
     }
-    speaker.file = file;
-    speaker.facts.turnTo(file);
-    speaker.files.add(file);
     this.#ofNode.set(speaker.rawNode, speaker);
-    return speaker;
+    return turnTo(speaker, file);
   }
+}
+
+/** The key of a further server in the log of a speaker: `syslog#etcd`, and behind it what the records call their node. */
+export function carvedKey(key: string, server: string): string {
+  const at = key.indexOf('\0');
+  return at < 0 ? `${key}#${server}` : `${key.slice(0, at)}#${server}${key.slice(at)}`;
+}
+
+function turnTo(speaker: SpeakerScan, file: string): SpeakerScan {
+  speaker.file = file;
+  speaker.facts.turnTo(file);
+  speaker.files.add(file);
+  return speaker;
 }

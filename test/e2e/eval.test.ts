@@ -174,6 +174,14 @@ describe('recordings beside those of other systems', () => {
     expect(stdout).toMatch(/faults: [1-9]/);
     expect(stdout).not.toMatch(MADE_UP);
   });
+
+  it('make none of it on the same machines either', { timeout: 300_000 }, () => {
+    const out = join(folder, 'shared');
+    expect(run('share-machines.mjs', 'one-fails', out, kept).status).toBe(0);
+    const { stdout } = run('misses.mjs', out);
+    expect(stdout).toMatch(/faults: [1-9]/);
+    expect(stdout).not.toMatch(MADE_UP);
+  });
 });
 
 describe('the scripts that judge findings', () => {

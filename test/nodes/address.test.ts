@@ -10,6 +10,10 @@ it('finds the addresses of nodes, with their ports', () => {
   ]);
   expect(hosts(String.raw`{"err":"no answer\n10.0.0.2 is gone"}`)).toEqual(['10.0.0.2']);
 });
+it.each(["HTTPConnectionPool(host='10.0.0.2', port=2379)", 'server at "db2" (10.0.0.2), port 2379 failed'])(
+  'finds the port in %s',
+  (text) => expect(addressesIn(text)).toMatchObject([{ host: '10.0.0.2', port: 2379 }]),
+);
 it('reads the bytes of an address', () => {
   expect(addressesIn('member disappeared: tcp://{10, 90, -1, 3}:4000, alive=20118')).toMatchObject([
     { host: '10.90.255.3', port: 4000 },

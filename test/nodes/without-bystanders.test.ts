@@ -7,6 +7,7 @@ describe('the names in a record', () => {
     ['who passed a suspicion on', 'Node db1 reported node db2 as not reachable', 'db1'],
     ['the member that a view is called after', 'view_id(REG,6aa46c64-9b4f,3) without db2', '6aa46c64'],
     ['the name server that was asked', 'lookup db2 on 10.96.0.10:53: no such host', '10.96.0.10'],
+    ['the servers that a client may try', '"host":"db1,db2,db3","err":"db2 closed the connection"', 'db3'],
     [
       'who asked a proxy',
       '"msg":"db2 is down","request":{"remote_ip":"10.0.0.9","client_ip":"10.0.0.9","uri":"/"}',
@@ -19,6 +20,7 @@ describe('the names in a record', () => {
 
   it.each([
     '[studio] db2 is down',
+    '"host":"db2","err":"closed"',
     'Node db1 reported an error',
     'view(6aa46c64-9b4f) changed',
     'dial tcp 10.96.0.10:53: connection refused',

@@ -6,11 +6,11 @@ import { dropSharedCounts } from '../../facts/drop-shared-counts.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
-import type { LogEvent, LogFile } from '../../logs/event.ts';
 import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
 import { joinFellows } from '../../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import { kindResolver } from '../../nodes/node-kinds.ts';
+import { noteCalledServers } from '../../nodes/note-called-servers.ts';
 import { type NamingLine, placeAddresses } from '../../nodes/place-addresses.ts';
 import { placeUpstreams } from '../../nodes/place-upstreams.ts';
 import { resolveNodes } from '../../nodes/resolve-nodes.ts';
@@ -18,7 +18,7 @@ import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
-import { sourceOf } from '../reading/source-of.ts';
+import { besideOf } from './beside-of.ts';
 import { exchangesOf } from './exchanges-of.ts';
 import { isOnlyTrouble } from './is-only-trouble.ts';
 import { keptFrom } from './kept-from.ts';
@@ -130,6 +130,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     directory,
     new Map([...collectors].map(([node, collector]) => [node, firstLinesOf(collector)])),
   );
+  noteCalledServers(directory.nodes, namingLines(told.standing));
   placeAddresses(directory, namingLines(told.standing));
   const ofKind = kindResolver(kindSigns(speakersOf));
   const context: Telling = {
@@ -195,7 +196,7 @@ function tellApart(
   const standing: NodeSightings[] = [];
   for (const [observer, speakers] of speakersOf) {
     const parts = partSteady(
-      serviceSightings(speakers, endMs),
+      serviceSightings(speakers, endMs, besideOf(observer, speakersOf)),
       ratesOf(speakers),
       canBeSteady,
       spanOf(observer),
@@ -236,12 +237,6 @@ function collect(node: Node, speakers: readonly SpeakerScan[], factsOf = allFact
   const all = new FactCollector(node.name, speakers[0]?.source ?? node.name);
   for (const part of speakers.flatMap(factsOf)) all.merge(part);
   return all;
-}
-
-/** The node that wrote a record of a file. */
-export function writerOf(directory: NodeDirectory, file: LogFile, event: LogEvent): Node | undefined {
-  const source = sourceOf(file, event);
-  return directory.ofSpeaker(`${source}\0${event.node}`) ?? directory.ofSpeaker(source);
 }
 
 /** What the records of each node show between two times, and those of several together. */

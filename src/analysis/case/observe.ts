@@ -212,15 +212,19 @@ export function kindSigns(speakersOf: ReadonlyMap<Node, SpeakerScan[]>): KindSig
   return [...speakersOf].map(([node, speakers]) => ({
     node,
     signs: [
-      node.name,
       ...speakers.flatMap(usualFormats),
-      ...speakers
-        .flatMap((speaker) => speaker.sightings.all())
-        .filter((sighting) => sighting.signal === 'process-started')
-        .slice(0, 4)
-        .map((sighting) => sighting.text),
+      // A machine is called after one of its servers at most, and its name stands in the banners of all.
+      ...(node.housed && node.server ? [node.server.name] : [node.name, ...bannersOf(speakers)]),
     ],
   }));
+}
+
+function bannersOf(speakers: readonly SpeakerScan[]): string[] {
+  return speakers
+    .flatMap((speaker) => speaker.sightings.all())
+    .filter((sighting) => sighting.signal === 'process-started')
+    .slice(0, 4)
+    .map((sighting) => sighting.text);
 }
 
 /** A smaller share of a log may be quoted: a client's traceback ends with the `DETAIL:` or `HINT:` of its database. */

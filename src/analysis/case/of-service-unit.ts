@@ -5,6 +5,7 @@ import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import type { Units } from '../../scan/units.ts';
 import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { groupBy } from '../../statistics/group-by.ts';
+import type { Beside } from './beside-of.ts';
 import { serviceWords } from './service-words.ts';
 
 /** Units that come with a distribution; some fail every day. */
@@ -27,6 +28,7 @@ export function ofServiceUnit(
   logs: readonly SpeakerScan[],
   stated: readonly SignalSighting[],
   endMs: number,
+  beside: Beside,
 ): (seen: SignalSighting) => boolean {
   const words = logs.flatMap(({ source, programs }) => [source, ...programs.services]).flatMap(serviceWords);
   const ofOneUnit = new Set(logs.flatMap(({ key, programs }) => (programs.areOfOneUnit ? key : [])));
@@ -47,6 +49,7 @@ export function ofServiceUnit(
     // What follows the name of a unit is the same for all: `Main process exited, code=exited, status=1`.
     const unit = unitOf(seen);
     const named = unit.toLowerCase() || told;
+    if (beside.whose(unit) === 'other') return false;
     const units = unitsOf(seen);
     const event = readUnitMessage(messageOf(seen))?.event;
     // Some workers end after so many jobs, and systemd counts their restarts like those after a crash.
@@ -57,7 +60,7 @@ export function ofServiceUnit(
     // A daemon is called like its unit, with a letter more.
     const isNamesake = (word: string): boolean =>
       named.includes(word.length > LEAST_LETTERS ? word.replace(/d$/, '') : word);
-    if (words.some(isNamesake)) return onlyFails || !isJob;
+    if (beside.whose(unit) === 'own' || words.some(isNamesake)) return onlyFails || !isJob;
     if (isJob || (hasService && onlyFails)) return false;
     // Some unit or other is started and stopped every day; one that fails is worth telling where no service has a log.
     return !EVERYDAY.has(event) && (!hasService || ending.has(unit));

@@ -82,6 +82,7 @@ function sharersOf({ nodes, observations }: Case, speakersOf: SpeakersOf): Map<u
   };
   for (const node of nodes) {
     share(node.family, node);
+    if (node.housed) share(node.housed.machine, node);
     for (const host of node.hosts) share(host, node);
     for (const { hints } of speakersOf.get(node) ?? [])
       for (const address of hints.addresses.keys()) share(address, node);

@@ -2,6 +2,7 @@ import { isMachineProgram, isOverseer, SYSTEMD } from '../../scan/programs.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { isUnworded } from '../../scan/unworded-sighting.ts';
+import { ALONE } from './beside-of.ts';
 import { neighboursOf } from './neighbours-of.ts';
 import { ofServiceUnit } from './of-service-unit.ts';
 
@@ -53,21 +54,29 @@ function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): bo
  * What the logs of a node state, without what the other programs of its machine say of themselves: that sshd starts, or
  * loses a caller, is nothing that the service did.
  */
-export function serviceSightings(speakers: readonly SpeakerScan[], allEndMs: number): SignalSighting[] {
+export function serviceSightings(
+  speakers: readonly SpeakerScan[],
+  allEndMs: number,
+  beside = ALONE,
+): SignalSighting[] {
   const ofService = serviceLogs(speakers, allEndMs);
   const neighbours = neighboursOf(speakers);
-  const kept = speakers.flatMap((speaker) => {
+  const own = speakers.flatMap((speaker) => {
     const isOwn = ownTest(speaker, ofService.includes(speaker));
     return speaker.sightings.all().flatMap((seen) => {
-      if (mayBearOnService(seen)) return seen;
+      if (OF_ALL.has(seen.signal) || isOverseen(seen)) return seen;
       if (neighbours.writerOf(seen) !== undefined)
         return isUnworded(seen.signal) ? [] : { ...seen, isOfNeighbour: true };
       return isOwn(seen) ? seen : [];
     });
   });
+  const kept = [...own, ...beside.logs.flatMap(({ sightings }) => sightings.all().filter(isOverseen))].filter(
+    (seen) => beside === ALONE || beside.whose(processIn(seen)) !== 'other',
+  );
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
-  const endMs = Math.max(...speakers.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
-  const isOfService = ofServiceUnit(speakers, ofService, kept, endMs);
+  const all = [...speakers, ...beside.logs];
+  const endMs = Math.max(...all.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
+  const isOfService = ofServiceUnit(all, ofService, kept, endMs, beside);
   return kept.filter((seen) => {
     // Logins and timers come again all day, each with a process of its own.
     if (isUnworded(seen.signal)) return seen.program === 'kernel' || !isMachineProgram(seen.program);
@@ -90,6 +99,16 @@ function ownTest(
 }
 
 /** The kernel and systemd tell what becomes of it. */
-function mayBearOnService({ signal, program }: SignalSighting): boolean {
-  return OF_ALL.has(signal) || (isOverseer(program) && !isUnworded(signal));
+function isOverseen({ signal, program }: SignalSighting): boolean {
+  return isOverseer(program) && !isUnworded(signal);
+}
+
+/** `Killed process 812 (etcd)`, `etcd[812]: segfault`, `etcd.service: A process of this unit has been killed`. */
+const PROCESS =
+  /process \d{1,8} \(([^)]{1,40})\)|(?:kernel|systemd\[1\]): (?:\[[ \d.]{3,20}\] )?([\w@.-]{1,80})[[:]/;
+
+/** The process or unit that the kernel or systemd speaks of; empty for any other record. */
+function processIn(seen: SignalSighting): string {
+  const [, killed, first] = (isOverseen(seen) && PROCESS.exec(seen.text)) || [];
+  return killed ?? first ?? '';
 }

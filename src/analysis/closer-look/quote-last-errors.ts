@@ -9,7 +9,7 @@ import type { NodeDirectory } from '../../nodes/node-directory.ts';
 import { isMachineProgram } from '../../scan/programs.ts';
 import { quotedOf } from '../../scan/quoted-of.ts';
 import { shapeOf } from '../../templates/shape.ts';
-import { writerOf } from '../case/build-case.ts';
+import { writerOf } from '../case/writer-of.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { isLate, type Pass } from '../reading/scan-files.ts';
 

@@ -1,7 +1,7 @@
 import type { FileReport, LogFile } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import { LogScan, type ScanVocabulary } from '../../scan/log-scan.ts';
-import type { Bystanders } from '../../scan/programs.ts';
+import type { Companies, Company } from '../../scan/programs.ts';
 import { TimeIndex } from '../closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../finding.ts';
 import { DoubledRecords } from './doubled-records.ts';
@@ -29,7 +29,7 @@ export interface Pass {
 
 /**
  * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
- * logs, or each record twice, or stands newest first, is read once more as what it is; so is one with bystanders. `known`: which times stand where, from an earlier pass;
+ * logs, or each record twice, or stands newest first, is read once more as what it is; so is one with bystanders or several servers. `known`: which times stand where, from an earlier pass;
  * lines far from the time asked for are then passed over.
  */
 export async function scanFiles(
@@ -58,8 +58,8 @@ export async function scanFiles(
   let index = 0;
   for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
-    const newScan = (bystanders?: Bystanders): LogScan =>
-      new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes, bystanders);
+    const newScan = (companies?: Companies): LogScan =>
+      new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes, companies);
     const reads = await scanLog(
       sinceLogsBegin(pieces, pass.scan),
       request,
@@ -92,24 +92,28 @@ async function scanLog(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: ScanContext,
-  newScan: (bystanders?: Bystanders) => LogScan,
-  known?: Bystanders,
+  newScan: (companies?: Companies) => LogScan,
+  known?: Companies,
 ): Promise<FilePass[]> {
   const scan = newScan(known);
   const reads: FilePass[] = [];
   for (const file of pieces) if (!isLate(context)) reads.push(await scanFile(file, request, context, scan));
   const isArranged = reads.every(({ again }) => again === undefined);
-  const bystanders = isArranged && known === undefined ? bystandersIn(scan) : undefined;
-  if (isLate(context) || (isArranged && !bystanders?.size)) return reads;
+  const companies = isArranged && known === undefined ? companiesIn(scan) : undefined;
+  if (isLate(context) || (isArranged && !companies?.size)) return reads;
   const turned = reads.map(({ file, again }) => ({ ...file, ...again }));
-  const again = await scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan, bystanders);
+  const again = await scanLog(turned, request, { ...context, onBytes: () => undefined }, newScan, companies);
   // All of a log with its bystanders says more than a part without them.
   return isArranged && isLate(context) ? reads : again;
 }
 
-function bystandersIn({ speakers }: LogScan): Bystanders {
-  const all = [...speakers].map(([key, { programs }]) => [key, programs.bystanders()] as const);
-  return new Map(all.filter(([, tags]) => tags.size > 0));
+function companiesIn({ speakers }: LogScan): Companies {
+  const companies = new Map<string, Company>();
+  for (const [key, { programs }] of speakers) {
+    const company = programs.company();
+    if (company) companies.set(key, company);
+  }
+  return companies;
 }
 
 /** How the records of a file stand, where that is not one after the other. */

@@ -39,6 +39,8 @@ export function edgesOf(
     if (isExplained(seen.observer, seen.timeMs) || answered.has(placeOf(seen))) continue;
     for (const subject of seen.subjects.slice(0, 3)) {
       if (isExplained(subject, seen.timeMs)) continue;
+      // No link lies between the servers of one machine.
+      if (subject.housed?.servers.includes(seen.observer)) continue;
       if (isReadySoon(input, seen, subject) || hasLeft(leavers, seen, subject)) continue;
       if (isBetween(input, ['process-stopping'], seen, subject, STOPPED_NEAR_MS)) continue;
       if (isAnswering(answers, seen, subject) || isRefusedLogin(input, seen, subject)) continue;

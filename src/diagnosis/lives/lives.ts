@@ -32,7 +32,7 @@ import { withHintedStarts } from './with-hinted-starts.ts';
 import { withNewPods } from './with-new-pods.ts';
 import { withRemoval } from './with-removal.ts';
 import { withStartAfterGoodbye } from './with-start-after-goodbye.ts';
-import { withUnitStarts } from './with-unit-starts.ts';
+import { sinceUnitStarts, withUnitStarts } from './with-unit-starts.ts';
 import { withoutJobLogs } from './without-job-logs.ts';
 import { withoutMereReturns } from './without-mere-returns.ts';
 import { withoutReportedStarts } from './without-reported-starts.ts';
@@ -80,7 +80,7 @@ export function livesOf(input: Case, node: Node): Life[] {
     isAfterLoss(input, node, activity, cluster) || isAfterGoodbye(own, activity, cluster);
   const worded = startsOf(own, activity.firstMs, complaints, wasAway, beginsLikeFellows(input, node));
   const hinted = withHintedStarts(input, node, withNewPods(node, own, worded));
-  const starts = withUnitStarts(own, activity.firstMs, hinted);
+  const starts = withUnitStarts(own, activity.firstMs, sinceUnitStarts(own, hinted));
   const [first] = starts;
   const lostMs = first && lostBeforeStart(input, node, first.timeMs);
   const wasSeen =

@@ -32,3 +32,23 @@ export function withUnitStarts(
   });
   return [...starts, ...untold].sort(byTime);
 }
+
+/**
+ * The starts of a node, each from when systemd started its unit, where that has written since and its first banner comes only
+ * then: a supervisor (Patroni) waits for its store before it starts the server, and nothing has ended in between.
+ */
+export function sinceUnitStarts(own: readonly Observation[], starts: readonly Observation[]): Observation[] {
+  const told = observationsOf({ observations: own }, ['unit-started']);
+  if (told.length === 0) return [...starts];
+  const ends = [...toldEnds(own, {}), ...observationsOf({ observations: own }, ['machine-booted'])].sort(
+    byTime,
+  );
+  return starts.map((start, i) => {
+    const end = ends.findLast((seen) => isAfter(start, seen));
+    const unit = told.find((seen) => end === undefined || isAfter(seen, end));
+    const before = starts[i - 1];
+    const isFirstSince = before === undefined || (end !== undefined && isAfter(end, before));
+    if (unit === undefined || !isFirstSince || start.timeMs - unit.timeMs > BANNER_MS) return start;
+    return (start.previous?.timeMs ?? 0) >= unit.timeMs + SAME_MS ? unit : start;
+  });
+}

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Case, Exchange, Observation } from '../case.ts';
+import { type Case, type Exchange, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 
@@ -9,7 +9,7 @@ const NEAR_MS = 8_000;
 const UNDER_WAY_MS = 500;
 
 /**
- * The same with no proxy named as unreachable while the usual work with it goes on: the error is that of a server behind it,
+ * The same with no proxy named as unreachable while the usual work with it goes on, or it misses a server itself: the error is that of a server behind it,
  * which it passes on. That server is meant, where records of that time name one alone beside a proxy.
  */
 export function nameBehindProxy(input: Case): Case {
@@ -23,7 +23,9 @@ export function nameBehindProxy(input: Case): Case {
   const naming = [...complaints].filter(({ subjects }) => !subjects.every(isProxy));
   const observations = input.observations.map((seen) => {
     if (!complaints.has(seen)) return seen;
-    const subjects = seen.subjects.filter((node) => !serves(exchanges, node, seen));
+    const subjects = seen.subjects.filter(
+      (node) => !serves(exchanges, node, seen) && !missesItsServer(input, node, seen),
+    );
     return { ...seen, subjects: subjects.length > 0 ? subjects : serverNamed(naming, seen.timeMs) };
   });
   return { ...input, observations };
@@ -49,6 +51,23 @@ function serves(
           return apartMs >= UNDER_WAY_MS && apartMs <= NEAR_MS;
         }),
       ),
+  );
+}
+
+/** A proxy says once that it has lost a server, and turns callers away until it has another. */
+const SAID_BEFORE_MS = 45_000;
+
+/** Whether a proxy took a call and gave no answer while it tells of trouble behind it, and has refused nobody. */
+function missesItsServer(input: Case, proxy: Node, { signal, timeMs }: Observation): boolean {
+  if (!isProxy(proxy) || !['connection-reset', 'request-timeout'].includes(signal)) return false;
+  const then = { fromMs: timeMs - SAID_BEFORE_MS, toMs: timeMs + NEAR_MS };
+  const own = { ...then, observer: proxy };
+  const mendedMs =
+    observationsOf(input, ['peer-reachable'], { ...own, toMs: timeMs - NEAR_MS }).at(-1)?.timeMs ?? 0;
+  return (
+    observationsOf(input, ['upstream-failed', 'peer-unreachable'], own).some(
+      (seen) => seen.timeMs > mendedMs,
+    ) && !observationsOf(input, ['connection-refused'], then).some(({ subjects }) => subjects.includes(proxy))
   );
 }
 

@@ -1,6 +1,7 @@
 import { groupBy } from '../../statistics/group-by.ts';
 import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
+import { areOfOneMachine, asOfMachine } from './of-one-machine.ts';
 import { type Ranked, rootOf } from './rank.ts';
 
 /** From so many times on, the same fault of the same nodes is a habit; two are told each by itself. */
@@ -16,8 +17,14 @@ const AWAY = new Set(['network-partition', 'node-crash', 'crash-loop', 'process-
  * alike to several nodes is one consequence; a consequence that tells its cause over again, and wrongly, is left out.
  */
 export function condense(ranked: readonly Ranked[]): Ranked[] {
-  const repeats = groupsOf(ranked, faultOf).filter((group) => group.length >= REPEATS);
-  const single = fold(ranked, repeats, withOccurrences);
+  const whole = fold(
+    ranked,
+    groupsOf(ranked, (one) => housedWith(one, ranked)),
+    asOfMachine,
+  );
+  for (const one of whole) one.hypothesis = asOfMachine(one.hypothesis);
+  const repeats = groupsOf(whole, faultOf).filter((group) => group.length >= REPEATS);
+  const single = fold(whole, repeats, withOccurrences);
   const once = fold(
     single,
     groupsOf(single, (one) => stoppedWith(one, single)),
@@ -66,6 +73,15 @@ function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
     overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS) &&
     (reason === undefined || Math.abs(other.hypothesis.startMs - one.hypothesis.startMs) <= AT_ONCE_MS);
   return `with ${all.findIndex(isAlike)}`;
+}
+
+/** What befalls several servers of a machine alike, for no cause but each other, is one fault: its key. */
+function housedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
+  const isAlike = (other: Ranked): boolean =>
+    other.hypothesis.pattern === one.hypothesis.pattern && areOfOneMachine(one.hypothesis, other.hypothesis);
+  const group = all.filter((other) => other === one || isAlike(other));
+  const isOwn = group.every(({ causedBy }) => causedBy === undefined || group.includes(causedBy));
+  return group.length > 1 && isOwn ? `${all.findIndex((other) => group.includes(other))}` : undefined;
 }
 
 const STOPS = new Map([
@@ -157,7 +173,10 @@ function fold(ranked: readonly Ranked[], groups: readonly Ranked[][], join: Join
     for (const one of group) standsFor.set(one, whole);
   }
   const folded = [...new Set(standsFor.values())];
-  for (const one of folded) one.causedBy &&= standsFor.get(one.causedBy);
+  for (const one of folded) {
+    const cause = one.causedBy && standsFor.get(one.causedBy);
+    one.causedBy = cause === one ? undefined : cause;
+  }
   return folded;
 }
 

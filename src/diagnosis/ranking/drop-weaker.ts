@@ -1,4 +1,5 @@
 import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
+import { areOfOneMachine } from './of-one-machine.ts';
 
 /** One pattern on one culprit at one time is one hypothesis; what a wider one tells the whole of is left out. */
 export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
@@ -23,7 +24,10 @@ export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
     );
     const isGuise = kept.some(
       (other) =>
-        isSameAbsence(other, hypothesis) || isShutOut(other, hypothesis) || namesWhom(other, hypothesis),
+        isSameAbsence(other, hypothesis) ||
+        isSeenBeside(other, hypothesis) ||
+        isShutOut(other, hypothesis) ||
+        namesWhom(other, hypothesis),
     );
     if (!same && !isGuise && isWorthTelling(hypothesis, kept) && !isTold(hypothesis)) kept.push(hypothesis);
   }
@@ -48,6 +52,16 @@ function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
     weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
     weaker.startMs >= stronger.startMs &&
     (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY) + NOTICED_MS
+  );
+}
+
+/** Whether the weaker cannot tell how a server was away, while another on its machine is known to have been so in another way. */
+function isSeenBeside(stronger: Hypothesis, weaker: Hypothesis): boolean {
+  return (
+    weaker.undecided === true &&
+    stronger.pattern !== weaker.pattern &&
+    AWAY.has(stronger.pattern) &&
+    areOfOneMachine(stronger, weaker)
   );
 }
 

@@ -159,3 +159,21 @@ describe('the folder of a machine', () => {
   it('is none where no record calls its machine so', async () =>
     expect(await nodesOf({ 'store1/syslog': syslog('elm')(MACHINE), ...others })).toContain('nginx'));
 });
+
+describe('a server that its supervisor starts only after a while', () => {
+  const supervised = (...more: string[]): Logs => ({
+    'store1.log': journal(
+      systemd(1, 'Started warden.service - Runs the store.'),
+      every(1, 2, 14, 'warden[40]: waiting for the lock, try #'),
+      as('warden[90]:', starts(15), serves(16, 25)),
+      ...more,
+    ),
+  });
+
+  it('has not crashed before its first banner', async () =>
+    expect((await analysed(supervised(as('warden[90]:', serves(25, 140))))).findings).toEqual([]));
+  it('has before its second', async () =>
+    expect(await told(supervised(as('warden[95]:', starts(35), serves(36, 140))))).toEqual([
+      expect.stringMatching(/^node-crash store1 2[45]$/),
+    ]));
+});

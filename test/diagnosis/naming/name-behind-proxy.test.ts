@@ -39,3 +39,24 @@ describe('calls through a proxy that fail', () => {
     expect(spokenOf(`${done(0, 50)}\n${done(81, 120)}`)).toEqual(['proxy1']);
   });
 });
+
+describe('connections that a proxy closes', () => {
+  function closedBy(proxy: string, complaint = 'connection reset by peer'): string[] {
+    const { input } = modelOf({
+      'shop.log': service('shop')(every(3, 50.5, 80, `error "basket via proxy1: ${complaint}"`)),
+      'proxy1.log': service('proxy1')('0 info "tidied"', proxy),
+      'store1.log': idle('store1'),
+    });
+    const said = input.observations.filter(
+      ({ observer, tone }) => observer.name === 'shop' && tone === 'bad',
+    );
+    return [...new Set(said.flatMap(({ subjects }) => subjects.map(({ name }) => name)))];
+  }
+  const DOWN = 'warn "Server stores/store1 is DOWN"';
+
+  it('are not its fault while it misses a server', () => expect(closedBy(`49 ${DOWN}`)).toEqual([]));
+  it('are its fault where that server has long been back', () =>
+    expect(closedBy(`20 ${DOWN}\n25 info "Server stores/store1 is UP"`)).toEqual(['proxy1']));
+  it('are its fault where it refuses', () =>
+    expect(closedBy(`49 ${DOWN}`, 'connection refused')).toEqual(['proxy1']));
+});

@@ -1,0 +1,31 @@
+import { serverCalled } from '../../nodes/known-servers.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+
+/** The other servers of a node's machine. */
+export interface Beside {
+  /** Their logs: what systemd and the kernel say of the node may stand in any. */
+  logs: readonly SpeakerScan[];
+  /** Whose a unit or a process is by its name; undefined where that tells nothing. */
+  whose(name: string): 'own' | 'other' | undefined;
+}
+
+export const ALONE: Beside = { logs: [], whose: () => undefined };
+
+/** What runs beside a node on its machine. */
+export function besideOf(node: Node, speakersOf: ReadonlyMap<Node, readonly SpeakerScan[]>): Beside {
+  const others = node.housed?.servers.filter((other) => other !== node);
+  if (others === undefined) return ALONE;
+  return {
+    logs: others.flatMap((other) => speakersOf.get(other) ?? []),
+    whose: (name) => {
+      const called = serverCalled(name);
+      if (called === undefined) return undefined;
+      return others.some(({ server }) => server === called)
+        ? 'other'
+        : called === node.server
+          ? 'own'
+          : undefined;
+    },
+  };
+}

@@ -1,0 +1,57 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
+
+// What befalls several servers of one machine at once is one fault: the machine's.
+
+const BEFELL = new Map([
+  ['node-crash', 'went down'],
+  ['process-pause', 'stood still'],
+  ['network-partition', 'was cut off'],
+  ['disk-full', 'ran out of disk space'],
+]);
+/** One software misses a member at once, another after its session has timed out. */
+const NOTICED_MS = 30_000;
+/** The restart of one server may end before another is missed. */
+const SLACK_MS = 2_000;
+
+/** The machine on which all culprits run beside other servers, where the fault is of a kind that befalls whole machines. */
+export function machineOf({ pattern, culprits, background, partial }: Hypothesis): Node | undefined {
+  const [machine, ...others] = new Set(culprits.map(({ housed }) => housed?.machine));
+  return BEFELL.has(pattern) && !background && !partial && others.length === 0 ? machine : undefined;
+}
+
+/** A quiet server has last written long before its end. */
+function begunBy({ onset, startMs }: Hypothesis): number {
+  return onset?.latestMs ?? startMs;
+}
+
+/** Whether two faults befall different servers of one machine at one time. */
+export function areOfOneMachine(one: Hypothesis, other: Hypothesis): boolean {
+  return (
+    machineOf(one) !== undefined &&
+    machineOf(one) === machineOf(other) &&
+    distinct(one.culprits, other.culprits).length > 1 &&
+    one.startMs <= begunBy(other) + NOTICED_MS &&
+    other.startMs <= begunBy(one) + NOTICED_MS &&
+    overlap(one, other, SLACK_MS)
+  );
+}
+
+/** Faults of one kind of the servers of a machine, told as its own, by the one that shows it first. The same where one server is at fault. */
+export function asOfMachine(any: Hypothesis, all: readonly Hypothesis[] = [any]): Hypothesis {
+  const first = all.reduce((best, one) => (begunBy(one) < begunBy(best) ? one : best), any);
+  const machine = machineOf(first);
+  const servers = distinct(...all.map(({ culprits }) => culprits));
+  if (machine === undefined || servers.length < 2) return first;
+  const ends = all.flatMap(({ endMs }) => endMs ?? []);
+  return {
+    ...first,
+    culprits: [machine],
+    // One that is back shows that the machine is.
+    endMs: ends.length > 0 ? Math.min(...ends) : undefined,
+    title: `${machine.name} ${BEFELL.get(first.pattern)}, with ${listNames(servers)}`,
+    summary: `${first.summary} It befell ${listNames(servers)} at one time: look at the machine, not at one of its programs.`,
+    proofs: all.flatMap(({ proofs }) => proofs),
+    mayBeBenign: all.every(({ mayBeBenign }) => mayBeBenign),
+  };
+}

@@ -1,0 +1,143 @@
+import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
+import { type Logs, REQUEST } from '../../diagnosis/diagnose-logs.ts';
+import { every, log4j, syslog } from '../../diagnosis/write-log.ts';
+import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { analysed, as, MACHINE, told } from './machine-logs.ts';
+
+const HOSTS = ['box1', 'box2', 'box3'];
+const PORTS = { nats: 4222, etcd: 2380 };
+type Server = keyof typeof PORTS;
+
+const starts = (second: number): string =>
+  `${second} Starting server version 2.1\n${second + 0.2} ready to accept connections`;
+const works = (server: string, fromS: number, toS: number): string =>
+  every(0.5, fromS, toS, server === 'etcd' ? 'applied entry #' : 'message # was handed on');
+
+/** What a server writes on a host, where some of box1 stand still from the 50th to the 80th second. */
+function written(server: Server, host: string, paused: readonly Server[]): string[] {
+  const whole = [starts(0), `1 this is ${server} of ${host}`, works(server, 2, 140)];
+  if (!paused.includes(server)) return whole;
+  if (host !== 'box1') return [...whole, every(2, 52, 80, `box1:${PORTS[server]}: request timed out`)];
+  return [
+    starts(0),
+    works(server, 2, 50),
+    works(server, 80, 140),
+    every(0.01, 80, 80.6, server === 'etcd' ? 'applied entry #' : 'message # was handed on'),
+  ];
+}
+
+function inFiles(...paused: Server[]): Logs {
+  const logOf = (host: string, server: Server): [string, string] => [
+    `${host}/${server}.log`,
+    log4j(as('INFO', ...written(server, host, paused))),
+  ];
+  return Object.fromEntries(HOSTS.flatMap((host) => [logOf(host, 'nats'), logOf(host, 'etcd')]));
+}
+
+function inJournals(...paused: Server[]): Logs {
+  const journalOf = (host: string): string =>
+    syslog(host)(
+      as('nats-server[90]:', ...written('nats', host, paused)),
+      as('etcd[91]:', ...written('etcd', host, paused)),
+      MACHINE,
+    );
+  return Object.fromEntries(HOSTS.map((host) => [`${host}.log`, journalOf(host)]));
+}
+
+const namesIn = async (logs: Logs): Promise<string[]> =>
+  (await analysed(logs)).summary.nodes.map(({ node }) => node).sort();
+
+describe.each([
+  ['files of their own', inFiles],
+  ['one journal', inJournals],
+])('servers that share machines and write to %s', (_, logs) => {
+  it('are nodes of their own, and nothing is told where all is well', async () => {
+    expect(await namesIn(logs())).toEqual(['etcd', 'nats'].flatMap((s) => HOSTS.map((h) => `${s}@${h}`)));
+    expect(await told(logs())).toEqual([]);
+  });
+
+  it.each(['nats', 'etcd'] as const)('do not hide that %s stands still', async (server) =>
+    expect(await told(logs(server))).toEqual([`process-pause ${server}@box1 50`]),
+  );
+
+  it('are told as their machine where both stand still', async () =>
+    expect(await told(logs('nats', 'etcd'))).toEqual(['process-pause box1 50']));
+
+  it('are all asked for by the name of their machine', async () => {
+    const { analysis } = await analyzeLogs(
+      { ...REQUEST, paths: ['.'], nodes: ['box1'] },
+      { baseFolder: temporaryFolder(logs('etcd')) },
+    );
+    expect(analysis.findings[0]?.culprits).toEqual(['etcd@box1']);
+  });
+});
+
+describe('the logs of one machine', () => {
+  const machines = (one: string, other: string, line = ''): Logs =>
+    Object.fromEntries(
+      ['kafka1', 'kafka2'].flatMap((host) =>
+        [one, other].map((file) => [
+          `${host}/${file}`,
+          log4j(as('INFO', starts(0), `1 this is ${file} of ${host}`, works(file, 2, 20), line)),
+        ]),
+      ),
+    );
+
+  it.each([
+    ['a server and its supervisor', 'postgresql.log', 'patroni.log'],
+    ['a server and what watches another', 'postgresql.log', 'redis-exporter.log'],
+    ['a coordinator and a log of no name', 'zookeeper.log', 'gc.log'],
+    ['a server and a log that is called after the machine', 'etcd.log', 'console.log'],
+  ])('stay one node: %s', async (_, one, other) =>
+    expect(await namesIn(machines(one, other))).toEqual(['kafka1', 'kafka2']),
+  );
+
+  it('are two where a coordinator and a log of no name each tell of their own leader', async () =>
+    expect(await namesIn(machines('zookeeper.log', 'server.log', '5 became leader at term 2'))).toEqual([
+      'kafka1',
+      'kafka2',
+      'zookeeper@kafka1',
+      'zookeeper@kafka2',
+    ]));
+});
+
+describe('what systemd says in a log that servers share', () => {
+  const journal = (...etcd: string[]): Logs => ({
+    'box1.log': syslog('box1')(as('nats-server[90]:', starts(0), works('nats', 2, 140)), ...etcd, MACHINE),
+  });
+  const restarted = (end: string): Logs =>
+    journal(
+      as('etcd[91]:', starts(0), works('etcd', 2, 50)),
+      `50 systemd[1]: ${end}`,
+      as('etcd[95]:', starts(60), works('etcd', 62, 140)),
+    );
+
+  it('is said of the one whose unit it names', async () =>
+    expect(await told(restarted('etcd.service: Main process exited, code=killed, status=9/KILL'))).toEqual([
+      'node-crash etcd@box1 50',
+    ]));
+  it('excuses that one where it is stopped', async () =>
+    expect(await told(restarted('Stopping etcd.service - Key-value store...'))).toEqual([]));
+  it('excuses no other', async () =>
+    expect(await told(restarted('Stopping nats.service - Messages...'))).toContainEqual(
+      expect.stringMatching(/^node-crash etcd@box1 /),
+    ));
+});
+
+describe('a client that calls a machine of several servers by its name alone', () => {
+  const missing = (port: string): Logs => ({
+    ...inFiles(),
+    'shop.log': log4j(
+      every(1, 1, 140, 'INFO shelves counted'),
+      `3 INFO connected to box2${port}`,
+      every(2, 52, 80, 'ERROR connect to box1: no route to host'),
+    ),
+  });
+  const touched = async (logs: Logs): Promise<string[]> => (await analysed(logs)).findings[0]?.nodes ?? [];
+
+  it('means the one whose port it names elsewhere', async () =>
+    expect(await touched(missing(':2379'))).toContain('etcd@box1'));
+  it('means the one that holds the data where it names no port', async () =>
+    expect(await touched(missing(''))).toContain('nats@box1'));
+});
