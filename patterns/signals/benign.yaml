@@ -101,6 +101,8 @@
     systemd:
       - 'systemd[1]: Reached target Shutdown'
       - 'Reached target Reboot'
+      # The first word of a shutdown; rsyslog may be stopped before any unit's is written.
+      - 'Stopped target {multi-user.target|Multi-User System}'
     mysql:
       - 'Received SHUTDOWN from user'
     redis:
@@ -121,10 +123,12 @@
     - 'too stale to catch up'
   cases:
     says:
+      - 'systemd[1]: Stopped target multi-user.target - Multi-User System.'
       - 'systemd[1]: Reached target Shutdown.'
       - 'FATAL:  terminating connection due to administrator command'
       - 'node/worker-3 cordoned'
     silent:
+      - 'systemd[1]: Reached target multi-user.target - Multi-User System.'
       - 'systemd[2305]: Reached target Shutdown.'
       - 'Feature flags:   [x] maintenance_mode_status'
       - 'FATAL:  terminating connection due to unexpected postmaster exit'

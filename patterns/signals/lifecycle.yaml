@@ -601,6 +601,7 @@
     fastd:
       - 'terminating fastd'
     systemd:
+      - 'Stopped target {multi-user.target|Multi-User System}'
       - 'systemd[1]: Stopping'
       - 'Stopping <any>.service'
       - 'Main process exited, code=exited, status=143'
@@ -1185,6 +1186,7 @@
       - 'アドレスは既に使用中です'
       - '주소가 이미 사용 중입니다'
   unless:
+    - 'Failed to check for updates'
     - 'WAL streaming'
     - 'failed to start: []'
     - 'skip loading plugin'
@@ -1211,6 +1213,7 @@
       - 'krb5kdc: cannot initialize realm SHOP.TEST - see log file for details'
       - 'systemd[1]: postgresql@15-main.service: Job postgresql@15-main.service/start failed with result ''dependency''.'
     silent:
+      - '==> Failed to check for updates: Get "https://checkpoint.example/v1/check/nomad": context deadline exceeded'
       - '[8] LOG:  configuration file "/etc/postgresql/postgresql.conf" contains errors; unaffected changes were applied'
       - 'server startup complete'
       - 'request refused: json: unknown field "colour"'

@@ -1,6 +1,7 @@
 import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
 import type { Ranked } from '../diagnosis/ranking/rank.ts';
 import { addressesIn } from '../nodes/address.ts';
+import { givenNames } from '../nodes/given-names.ts';
 import { OPAQUE_IDS } from '../nodes/opaque-ids.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
@@ -73,7 +74,7 @@ function findingOf(
     summary: (timed ? hypothesis.summary : untimedSummary(hypothesis)) + aliasesTold(hypothesis, evidence),
     role,
     ...(cause && { caused_by: [cause] }),
-    culprits: hypothesis.culprits.map((node) => node.name),
+    culprits: givenNames(hypothesis.culprits),
     nodes: hypothesis.nodes.map((node) => node.name),
     ...(timed && timesOf(hypothesis)),
     ...(timed &&

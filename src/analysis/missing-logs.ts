@@ -1,5 +1,6 @@
 import type { Case } from '../diagnosis/case.ts';
 import { listNames } from '../diagnosis/hypothesis.ts';
+import { givenNames } from '../nodes/given-names.ts';
 import { hasOwnLog } from '../nodes/node-directory.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import type { BuiltCase } from './case/build-case.ts';
@@ -24,7 +25,11 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
   const warnings = new Map<string, string>();
   for (const { id, role, culprits, start } of findings) {
     if (role !== 'root-cause') continue;
-    for (const node of directory.nodes.filter(({ name }) => culprits.includes(name) && !warnings.has(name))) {
+    // The logs of a machine are missing for all its servers, and told of once.
+    const blamed = culprits.flatMap(
+      (name) => directory.nodes.find((node) => givenNames([node])[0] === name) ?? [],
+    );
+    for (const node of blamed.filter(({ name }) => !warnings.has(name))) {
       const { firstMs, isTailed } = activity.get(node) ?? {};
       // A log that was cut has a warning of its own.
       if (isTailed) continue;

@@ -51,6 +51,7 @@ import { withBannerTimes } from './naming/with-banner-times.ts';
 import { withKnownOwners } from './naming/with-owners.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
 import { withoutFailedLookups } from './naming/without-failed-lookups.ts';
+import { withoutOtherServers } from './naming/without-other-servers.ts';
 import { BACK } from './signal-groups.ts';
 import type { Span } from './span.ts';
 
@@ -89,6 +90,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameSuccessor,
   forgiveRedirects,
   nameBehindProxy,
+  withoutOtherServers,
 ];
 
 /** The cluster over time: lives, absences, leadership, and what trouble between nodes these leave unexplained. */

@@ -63,6 +63,8 @@ export interface Hypothesis {
   absorbs?: readonly Hypothesis[];
   /** The node that the last words of a process which died could not reach. */
   wanted?: Node;
+  /** Its machine booted afterwards, and was not shut down: all that ran there went with it. */
+  lostMachine?: boolean;
   /** Some members still reach all: a partition that cuts nobody off wholly. */
   partial?: boolean;
   /** The groups that a partition left, the largest first. */

@@ -25,12 +25,8 @@ export function chooseProgram(
 const PORT = /^(?:(?:\/[\d.]{7,15})?:|['"]?(?: \([\d.]{7,15}\))?,? port[= ])(\d{2,5})(?!\d)/;
 
 /** The server that is meant where a line calls its machine by name; `after`: what follows the name there. */
-export function serverMeant(
-  named: Node | undefined,
-  after: string,
-  near: Node | undefined,
-): Node | undefined {
-  if (named?.housed === undefined) return named;
+export function serverMeant(named: Node, after: string, near: Node | undefined): Node {
+  if (named.housed === undefined) return named;
   const port = PORT.exec(after)?.[1];
-  return chooseProgram(named.housed.servers, port === undefined ? undefined : Number(port), near);
+  return chooseProgram(named.housed.servers, port === undefined ? undefined : Number(port), near) ?? named;
 }

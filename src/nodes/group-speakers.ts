@@ -8,6 +8,8 @@ export interface HintedSpeaker extends Speaker {
   hints: IdentityHints;
   /** The server whose tag its records bear, beside those of the machine's own programs. */
   server?: KnownServer | undefined;
+  /** The name of its log, where that tells both its machine and its server. */
+  calledAs?: string;
   /** The key of the speaker in whose log it writes, where it is a further server there. */
   carvedFrom?: string | undefined;
   /** The signals that it states. */

@@ -24,8 +24,8 @@ function server(
  */
 export const KNOWN_SERVERS: readonly KnownServer[] = [
   server('postgres', 'postgres|postmaster|patroni|repmgr', [5432, 8008]),
-  server('mysql', 'mysql(?!router)', [3306, 33061]),
-  server('mariadb', 'mariadb', [3306, 4567]),
+  // MariaDB keeps many of MySQL's names.
+  server('mysql', 'mysql(?!router)|mariadb', [3306, 33061, 4567]),
   server('mongodb', 'mongod', [27017, 27018, 27019]),
   server('cassandra', 'cassandra', [7000, 9042]),
   server('cockroach', 'cockroach', [26257]),
@@ -67,7 +67,7 @@ const OF_USER =
 export function serverCalled(name: string): KnownServer | undefined {
   for (const part of name.split(/[/# ]/).reverse()) {
     const known = KNOWN_SERVERS.find(({ called }) => called.test(part));
-    if (known !== undefined) return OF_USER.test(part) ? undefined : known;
+    if (known !== undefined) return OF_USER.test(part.replace(/@.*/, '')) ? undefined : known;
   }
   return undefined;
 }

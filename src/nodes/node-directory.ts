@@ -134,7 +134,7 @@ export class NodeDirectory {
       this.beforeUuid(text) ??
       (at > 0 ? this.named(hostOf(text.slice(at + 1)), near) : undefined) ??
       (text.endsWith('@localhost') ? near : undefined);
-    return serverMeant(named, text.slice(hostOf(text).length), near);
+    return named && serverMeant(named, text.slice(hostOf(text).length), near);
   }
 
   /** A node that no log speaks for, known by its host name alone. */

@@ -63,7 +63,9 @@ function addPart(
   layer: NodeDirectory | undefined,
 ): Node {
   const keys = speakers.map(({ key }) => key);
-  const node = directory.add(isShared && server ? `${server.name}@${machine.name}` : machine.name, keys);
+  const calledAs = speakers.find((speaker) => speaker.calledAs !== undefined)?.calledAs;
+  const made = isShared && server ? `${server.name}@${machine.name}` : machine.name;
+  const node = directory.add(calledAs ?? made, keys);
   const [host = machine.name] = machine.hosts;
   const alone = layer?.ofSpeaker(keys[0] ?? '') ?? layer?.resolve(machine.name) ?? layer?.resolve(host);
   const isId = (alias: string): boolean => isOpaqueId(alias) || NUMBER.test(alias);
@@ -82,8 +84,8 @@ function addPart(
 /** The servers of a machine, the main one first: what is of none, as the machine's own log, is that one's. */
 function partsOf(machine: Node, speakers: readonly HintedSpeaker[]): Part[] {
   const byServer = groupBy(speakers, (speaker) => serverOf(speaker, machine));
-  const parts: Part[] = KNOWN_SERVERS.flatMap((server) => {
-    const own = byServer.get(server);
+  const parts: Part[] = [...new Set([...KNOWN_SERVERS, ...byServer.keys()])].flatMap((server) => {
+    const own = server && byServer.get(server);
     return own ? { machine, server, speakers: own } : [];
   });
   const rest = byServer.get(undefined) ?? [];
@@ -104,5 +106,10 @@ function serverOf({ server, source, isSpokenFor }: HintedSpeaker, { name }: Node
   if (isSpokenFor === true || server !== undefined) return server;
   const path = source.split('/');
   const at = path.findLastIndex((part) => part === name || part.startsWith(`${name}.`));
-  return serverCalled(path.slice(at + 1).join('/'));
+  return serverCalled(
+    path
+      .slice(at + 1)
+      .join('/')
+      .replaceAll(name, ''),
+  );
 }

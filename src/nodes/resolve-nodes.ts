@@ -6,6 +6,7 @@ import { displayNames } from './display-names.ts';
 import { familyOf, workloadOf } from './family-of.ts';
 import { findFamilies, type KindsOf } from './find-families.ts';
 import { addFolderIds } from './folder-ids.ts';
+import { gatherMachines } from './gather-machines.ts';
 import { groupSpeakers, type HintedSpeaker } from './group-speakers.ts';
 import { nameJoinedLogs } from './name-joined-logs.ts';
 import { type Node, NodeDirectory } from './node-directory.ts';
@@ -35,12 +36,17 @@ export function resolveNodes(
 ): NodeDirectory {
   const sites = sitesOf(speakers);
   const byName = sites.length === 0 ? byNames(speakers) : new Map(sites.flatMap(byNamesInSite));
-  const { directory, members } = identify(byName, speakers, kindsOf, troublesOf);
-  return partMachines(
-    directory,
-    members,
-    (some) => identify(some, [...some.values()].flat(), kindsOf, troublesOf).directory,
-  );
+  const among = (some: Speakers): Identified =>
+    identify(some, [...some.values()].flat(), kindsOf, troublesOf);
+  const named = identify(byName, speakers, kindsOf, troublesOf);
+  const gathered = gatherMachines(named.members);
+  const { directory, members } = gathered ? among(gathered) : named;
+  return partMachines(directory, members, (some) => among(some).directory);
+}
+
+interface Identified {
+  directory: NodeDirectory;
+  members: Map<Node, HintedSpeaker[]>;
 }
 
 function identify(
@@ -48,7 +54,7 @@ function identify(
   speakers: readonly HintedSpeaker[],
   kindsOf: KindsOf,
   troublesOf: (speaker: string) => readonly string[],
-): { directory: NodeDirectory; members: Map<Node, HintedSpeaker[]> } {
+): Identified {
   const directory = new NodeDirectory();
   const members = addSpeakers(directory, byName);
   addOwnNames(directory, members);

@@ -2,6 +2,7 @@ import { groupBy } from '../statistics/group-by.ts';
 import { isAddress } from './address.ts';
 import { familyOf } from './family-of.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
+import { serverCalled } from './known-servers.ts';
 import { ownNames } from './own-names.ts';
 
 /** Logs of one name that make two folders copies of one layout; hosts that make a folder more than a machine. */
@@ -25,6 +26,8 @@ interface Folder {
 export function sitesOf<T extends HintedSpeaker>(speakers: readonly T[]): T[][] {
   const byFolder = groupBy(speakers, ({ source }) => siteOf(source));
   if (byFolder.size < SEVERAL || byFolder.has('')) return [];
+  // `etcd/db1.log`, `kafka/db1.log`: the servers of the same machines.
+  if (new Set([...byFolder.keys()].flatMap((site) => serverCalled(site) ?? [])).size >= SEVERAL) return [];
   const folders = [...byFolder.values()].map(folderOf);
   const othersOf = (one: Folder): Folder[] => folders.filter((other) => other !== one);
   const areSites = folders.every(

@@ -32,9 +32,12 @@ export function isNeighbour(voice: Voice, all: readonly Voice[]): boolean {
   );
 }
 
-/** Whether a program is known for a neighbour, and another writes no less. */
+/** Whether a program is known for a neighbour, and another is a known server or writes no less. */
 export function isUsualNeighbour({ name, records }: Voice, all: readonly Voice[]): boolean {
-  return USUAL.test(name) && all.some((other) => !USUAL.test(other.name) && other.records >= records);
+  return (
+    USUAL.test(name) &&
+    all.some((other) => isKnownServer(other) || (!USUAL.test(other.name) && other.records >= records))
+  );
 }
 
 /** Whether a program bears the name of a server that is widely run. */

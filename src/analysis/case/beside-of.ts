@@ -19,13 +19,10 @@ export function besideOf(node: Node, speakersOf: ReadonlyMap<Node, readonly Spea
   return {
     logs: others.flatMap((other) => speakersOf.get(other) ?? []),
     whose: (name) => {
-      const called = serverCalled(name);
-      if (called === undefined) return undefined;
-      return others.some(({ server }) => server === called)
-        ? 'other'
-        : called === node.server
-          ? 'own'
-          : undefined;
+      const known = serverCalled(name);
+      const isIt = ({ server }: Node): boolean =>
+        known ? server === known : server?.called.test(name) === true;
+      return others.some(isIt) ? 'other' : isIt(node) ? 'own' : undefined;
     },
   };
 }

@@ -1,6 +1,7 @@
 import { byTime, type Observation } from '../../diagnosis/case.ts';
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { addressesIn } from '../../nodes/address.ts';
+import { serverMeant } from '../../nodes/choose-program.ts';
 import { clientIn, withoutWord } from '../../nodes/client-in.ts';
 import { hostInField, hostInWords, serverSpokenOf } from '../../nodes/host-called.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
@@ -102,7 +103,7 @@ function namesIn(
       hostInWords(text) === peer.toLowerCase() ||
       (isAboutPeer(context, sighting) && NODE_NAME.test(peer) && !NO_NODE.test(peer))
     )
-      return [context.directory.byHostName(peer)];
+      return [serverMeant(context.directory.byHostName(peer), peer.replace(/^[^:]*/, ''), observer)];
     const id = isAboutPeer(context, sighting) ? idOf(peer, text) : undefined;
     if (id !== undefined && isLoneSpeaker(context.directory)) return [context.directory.byHostName(id)];
   }
@@ -123,7 +124,9 @@ function namesIn(
       : undefined) ?? context.ofKind(text);
   if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
   const called = calledIn(context, sighting, text);
-  return called === undefined ? named : [...named, context.directory.byHostName(called)];
+  return called === undefined
+    ? named
+    : [...named, serverMeant(context.directory.byHostName(called), '', observer)];
 }
 
 /** The host that a complaint tells of, where it is none of the nodes. */

@@ -77,10 +77,16 @@ export function serviceSightings(
   const all = [...speakers, ...beside.logs];
   const endMs = Math.max(...all.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
   const isOfService = ofServiceUnit(all, ofService, kept, endMs, beside);
+  const planned = kept.filter(
+    ({ signal, program }) => signal === 'planned-maintenance' && program === SYSTEMD,
+  );
+  // A machine that is shut down stops whatever it runs.
+  const isShutdown = ({ file, line }: SignalSighting): boolean =>
+    planned.some((seen) => seen.file === file && seen.line === line);
   return kept.filter((seen) => {
     // Logins and timers come again all day, each with a process of its own.
     if (isUnworded(seen.signal)) return seen.program === 'kernel' || !isMachineProgram(seen.program);
-    return seen.program !== SYSTEMD || OF_ALL.has(seen.signal) || isOfService(seen);
+    return seen.program !== SYSTEMD || OF_ALL.has(seen.signal) || isShutdown(seen) || isOfService(seen);
   });
 }
 

@@ -22,6 +22,7 @@ export function withLostMachine(
     summary: `${death.summary} Its machine booted at ${clock(boot.timeMs)}, with no word of a shutdown before.`,
     firstMove: { lasting: move, over: move },
     proofs: [{ ...proofOf(boot, 5), note: 'its machine boots' }, ...death.proofs],
+    lostMachine: true,
     mayBeBenign: false,
     undecided: false,
   };

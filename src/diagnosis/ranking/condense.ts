@@ -77,11 +77,11 @@ function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
 
 /** What befalls several servers of a machine alike, for no cause but each other, is one fault: its key. */
 function housedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
-  const isAlike = (other: Ranked): boolean =>
-    other.hypothesis.pattern === one.hypothesis.pattern && areOfOneMachine(one.hypothesis, other.hypothesis);
-  const group = all.filter((other) => other === one || isAlike(other));
-  const isOwn = group.every(({ causedBy }) => causedBy === undefined || group.includes(causedBy));
-  return group.length > 1 && isOwn ? `${all.findIndex((other) => group.includes(other))}` : undefined;
+  const isAlike = ({ hypothesis }: Ranked): boolean =>
+    hypothesis === one.hypothesis ||
+    (hypothesis.pattern === one.hypothesis.pattern && areOfOneMachine(one.hypothesis, hypothesis));
+  const isOwn = (other: Ranked): boolean => isAlike(other) && isAlike(rootOf(other));
+  return isOwn(one) ? `${all.findIndex(isOwn)}` : undefined;
 }
 
 const STOPS = new Map([

@@ -25,11 +25,13 @@ export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
     const isGuise = kept.some(
       (other) =>
         isSameAbsence(other, hypothesis) ||
-        isSeenBeside(other, hypothesis) ||
+        (hypothesis.undecided && isOtherAbsence(other, hypothesis)) ||
         isShutOut(other, hypothesis) ||
         namesWhom(other, hypothesis),
     );
-    if (!same && !isGuise && isWorthTelling(hypothesis, kept) && !isTold(hypothesis)) kept.push(hypothesis);
+    const wentAlong = hypotheses.some((other) => other.lostMachine && isOtherAbsence(other, hypothesis));
+    if (!same && !isGuise && !wentAlong && isWorthTelling(hypothesis, kept) && !isTold(hypothesis))
+      kept.push(hypothesis);
   }
   return kept;
 }
@@ -55,13 +57,13 @@ function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
   );
 }
 
-/** Whether the weaker cannot tell how a server was away, while another on its machine is known to have been so in another way. */
-function isSeenBeside(stronger: Hypothesis, weaker: Hypothesis): boolean {
+/** Whether two servers of one machine are told to have been away at one time in different ways. */
+function isOtherAbsence(one: Hypothesis, other: Hypothesis): boolean {
   return (
-    weaker.undecided === true &&
-    stronger.pattern !== weaker.pattern &&
-    AWAY.has(stronger.pattern) &&
-    areOfOneMachine(stronger, weaker)
+    one.pattern !== other.pattern &&
+    AWAY.has(one.pattern) &&
+    AWAY.has(other.pattern) &&
+    areOfOneMachine(one, other)
   );
 }
 

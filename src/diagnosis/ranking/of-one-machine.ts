@@ -9,8 +9,9 @@ const BEFELL = new Map([
   ['network-partition', 'was cut off'],
   ['disk-full', 'ran out of disk space'],
 ]);
-/** One software misses a member at once, another after its session has timed out. */
+/** One software misses a member at once, another after its session has timed out; Erlang takes a minute to notice a cut. */
 const NOTICED_MS = 30_000;
+const CUT_NOTICED_MS = 90_000;
 /** The restart of one server may end before another is missed. */
 const SLACK_MS = 2_000;
 
@@ -27,19 +28,26 @@ function begunBy({ onset, startMs }: Hypothesis): number {
 
 /** Whether two faults befall different servers of one machine at one time. */
 export function areOfOneMachine(one: Hypothesis, other: Hypothesis): boolean {
+  const apartMs = Math.max(one.startMs - begunBy(other), other.startMs - begunBy(one));
+  const withinMs = [one, other].every(({ pattern }) => pattern === 'network-partition')
+    ? CUT_NOTICED_MS
+    : NOTICED_MS;
   return (
     machineOf(one) !== undefined &&
     machineOf(one) === machineOf(other) &&
     distinct(one.culprits, other.culprits).length > 1 &&
-    one.startMs <= begunBy(other) + NOTICED_MS &&
-    other.startMs <= begunBy(one) + NOTICED_MS &&
+    (apartMs <= withinMs || (one.lostMachine === true && other.lostMachine === true)) &&
     overlap(one, other, SLACK_MS)
   );
 }
 
 /** Faults of one kind of the servers of a machine, told as its own, by the one that shows it first. The same where one server is at fault. */
 export function asOfMachine(any: Hypothesis, all: readonly Hypothesis[] = [any]): Hypothesis {
-  const first = all.reduce((best, one) => (begunBy(one) < begunBy(best) ? one : best), any);
+  // The machine was well as long as any of them is known to have been.
+  const wellMs = Math.max(...all.map(({ onset }) => onset?.earliestMs ?? 0));
+  const [first = any] = all
+    .filter(({ startMs }) => startMs >= wellMs)
+    .sort((a, b) => begunBy(a) - begunBy(b));
   const machine = machineOf(first);
   const servers = distinct(...all.map(({ culprits }) => culprits));
   if (machine === undefined || servers.length < 2) return first;

@@ -1,3 +1,4 @@
+import { givenNames } from '../../nodes/given-names.ts';
 import { type Observation, placeOf, placesOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import type { Ranked } from '../ranking/rank.ts';
@@ -44,7 +45,7 @@ export function rivalsOf(model: ClusterModel, ranked: readonly Ranked[]): Rival[
 
 function rivalsOfCause(model: ClusterModel, cause: Hypothesis, found: ReadonlySet<string>): Rival[] {
   const { confusable = [], causes = [] } = model.input.catalogue.patterns.get(cause.pattern) ?? {};
-  const culprits = cause.culprits.map(({ name }) => name);
+  const culprits = givenNames(cause.culprits);
   if (culprits.length === 0)
     return confusable
       .slice(0, MOST_EACH)

@@ -18,7 +18,8 @@ export function hungAndKilled(model: ClusterModel): Hypothesis[] {
         one.culprits.includes(node) &&
         overlap(one, { startMs: fromMs, endMs: toMs }, 0),
     );
-    if (crash === undefined) return [];
+    // A machine that loses power closes no connection until it has booted.
+    if (crash === undefined || crash.lostMachine) return [];
     const move = `find why ${node.name} hung (a stack dump before the next kill, its collector, its disk): what killed it, most likely a liveness probe or a watchdog, only answered to that`;
     return {
       ...crash,

@@ -61,6 +61,11 @@ describe('a neighbour of the server on a whole machine', () => {
     expect(await told(logs)).toEqual([expect.stringMatching(/^network-partition store. 60$/)]);
   });
 
+  it('is known by its name beside a well-known server that writes next to nothing', async () => {
+    const log = journal('store1', as('mosquitto[90]:', starts(0)), misses('collectd', '10.9.9.9:2003'));
+    expect(await told({ 'store1.log': log })).toEqual([]);
+  });
+
   it('is never a well-known server, however little that writes', async () => {
     const log = journal('store1', as('agent[90]:', ...RUNNING), misses('redis-server', '10.9.9.9:6379'));
     expect(await told({ 'store1.log': log })).toEqual([expect.stringMatching(/^network-partition /)]);

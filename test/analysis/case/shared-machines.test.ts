@@ -45,6 +45,8 @@ function inJournals(...paused: Server[]): Logs {
   return Object.fromEntries(HOSTS.map((host) => [`${host}.log`, journalOf(host)]));
 }
 
+const titlesOf = async (logs: Logs): Promise<string[]> =>
+  (await analysed(logs)).findings.flatMap(({ role, title }) => (role === 'root-cause' ? title : []));
 const namesIn = async (logs: Logs): Promise<string[]> =>
   (await analysed(logs)).summary.nodes.map(({ node }) => node).sort();
 
@@ -57,20 +59,44 @@ describe.each([
     expect(await told(logs())).toEqual([]);
   });
 
-  it.each(['nats', 'etcd'] as const)('do not hide that %s stands still', async (server) =>
-    expect(await told(logs(server))).toEqual([`process-pause ${server}@box1 50`]),
-  );
+  it.each(['nats', 'etcd'] as const)('do not hide that %s stands still', async (server) => {
+    expect(await told(logs(server))).toEqual(['process-pause box1 50']);
+    expect(await titlesOf(logs(server))).toEqual([expect.stringMatching(`^${server}@box1 `)]);
+  });
 
   it('are told as their machine where both stand still', async () =>
-    expect(await told(logs('nats', 'etcd'))).toEqual(['process-pause box1 50']));
+    expect(await titlesOf(logs('nats', 'etcd'))).toEqual(['box1 stood still, with nats@box1 and etcd@box1']));
 
   it('are all asked for by the name of their machine', async () => {
     const { analysis } = await analyzeLogs(
       { ...REQUEST, paths: ['.'], nodes: ['box1'] },
       { baseFolder: temporaryFolder(logs('etcd')) },
     );
-    expect(analysis.findings[0]?.culprits).toEqual(['etcd@box1']);
+    expect(analysis.findings[0]?.nodes).toContain('etcd@box1');
   });
+});
+
+describe.each([
+  ['$1-$2', 'box1-nats'],
+  ['$2_$1', 'nats_box1'],
+  ['$2/$1', 'nats/box1'],
+])('logs that are called %s after host and server', (shape, first) => {
+  const called = (networkOf: (file: string) => number): Logs =>
+    Object.fromEntries(
+      Object.entries(inFiles('nats', 'etcd')).map(([file, text]) => [
+        file.replace(/(\w+)\/(\w+)/, shape),
+        log4j(`0 INFO listening on 10.0.${networkOf(file)}.${file[3]}:7000`) + text,
+      ]),
+    );
+
+  it('are of one machine where they tell one address, and keep their names', async () => {
+    expect(await told(called(() => 1))).toEqual(['process-pause box1 50']);
+    expect(await namesIn(called(() => 1))).toContain(first);
+  });
+  it('are not where each has an address of its own', async () =>
+    expect(await told(called((file) => (file.includes('nats') ? 1 : 2)))).not.toContain(
+      'process-pause box1 50',
+    ));
 });
 
 describe('the logs of one machine', () => {
@@ -114,14 +140,14 @@ describe('what systemd says in a log that servers share', () => {
     );
 
   it('is said of the one whose unit it names', async () =>
-    expect(await told(restarted('etcd.service: Main process exited, code=killed, status=9/KILL'))).toEqual([
-      'node-crash etcd@box1 50',
-    ]));
+    expect(
+      await titlesOf(restarted('etcd.service: Main process exited, code=killed, status=9/KILL')),
+    ).toEqual([expect.stringMatching(/^etcd@box1 /)]));
   it('excuses that one where it is stopped', async () =>
     expect(await told(restarted('Stopping etcd.service - Key-value store...'))).toEqual([]));
   it('excuses no other', async () =>
-    expect(await told(restarted('Stopping nats.service - Messages...'))).toContainEqual(
-      expect.stringMatching(/^node-crash etcd@box1 /),
+    expect(await titlesOf(restarted('Stopping nats.service - Messages...'))).toContainEqual(
+      expect.stringMatching(/^etcd@box1 /),
     ));
 });
 

@@ -177,3 +177,22 @@ describe('a server that its supervisor starts only after a while', () => {
       expect.stringMatching(/^node-crash store1 2[45]$/),
     ]));
 });
+
+describe('a server without last words whose machine boots', () => {
+  const rebooted = (...told: string[]): Logs => ({
+    'store1.log': journal(
+      as('store[90]:', starts(0), serves(1, 50)),
+      systemd(50.2, ...told),
+      systemd(79, 'Reached target sysinit.target - System Initialization.'),
+      as('store[95]:', starts(80), serves(81, 140)),
+    ),
+    ...callers('connection refused'),
+  });
+
+  it('was stopped where the machine began to shut down', async () =>
+    expect(await told(rebooted('Stopped target multi-user.target - Multi-User System.'))).toEqual([]));
+  it('has crashed where only a session ended', async () =>
+    expect(await told(rebooted('Stopped target default.target - Main User Target.'))).toEqual([
+      expect.stringMatching(/^node-crash store1 /),
+    ]));
+});
