@@ -5,7 +5,8 @@ const ACCESS = /^(?:[\w.-]{1,80}:\d{1,5} )?([\w.:-]{3,80}) \S{1,80} \S{1,80} \[\
 const CLIENT = /(?:\[client |, client: )([\da-f.]{7,45}|[\da-f:]{7,39})(?::\d{1,5}\]|\]|,)/;
 
 /** `haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] front back/<NOSRV>`. */
-const OF_HAPROXY = /\]: ([\d.]{7,15}):\d{1,5} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:/;
+const OF_HAPROXY =
+  /\]: ([\d.]{7,15}):\d{1,5} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:[\d:.]{8,12}\] \S{1,80} \S{1,160} -?\d/;
 
 /** `Exception occurred during processing of request from ('10.0.0.9', 51234)`: Python's socketserver. */
 const OF_PYTHON = /during processing of request from (?:\(')?([\d.]{7,15})[:']/;

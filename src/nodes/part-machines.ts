@@ -1,20 +1,12 @@
 import { groupBy } from '../statistics/group-by.ts';
+import { isAddress } from './address.ts';
 import type { HintedSpeaker } from './group-speakers.ts';
-import { KNOWN_SERVERS, type KnownServer, serverCalled } from './known-servers.ts';
 import { type Node, NodeDirectory } from './node-directory.ts';
 import { isOpaqueId } from './opaque-ids.ts';
-import { tellsOfMembers } from './tells-of-members.ts';
+import { type Part, partsOf } from './parts-of.ts';
 
 /** The speakers of each node, by its name. */
 export type Speakers = ReadonlyMap<string, readonly HintedSpeaker[]>;
-
-/** One server of a machine. */
-interface Part {
-  machine: Node;
-  /** Undefined for a member of some cluster whose logs are called after no server. */
-  server: KnownServer | undefined;
-  speakers: HintedSpeaker[];
-}
 
 const NUMBER = /^#\d/;
 
@@ -41,6 +33,7 @@ export function partMachines(
         [server, identify(new Map(parts.map(({ machine, speakers }) => [machine.name, speakers])))] as const,
     ),
   );
+  for (const family of new Set(shared.map(([machine]) => machine.family))) joinMissing(whole, family);
   const directory = new NodeDirectory(whole);
   for (const machine of whole.nodes) {
     // A machine without logs runs what its fellows do.
@@ -58,58 +51,44 @@ export function partMachines(
 function addPart(
   directory: NodeDirectory,
   whole: NodeDirectory,
-  { machine, server, speakers }: Part,
+  { machine, server, speakers, isMixed }: Part,
   isShared: boolean,
   layer: NodeDirectory | undefined,
 ): Node {
   const keys = speakers.map(({ key }) => key);
   const calledAs = speakers.find((speaker) => speaker.calledAs !== undefined)?.calledAs;
-  const made = isShared && server ? `${server.name}@${machine.name}` : machine.name;
+  const made = isShared && server && !isMixed ? `${server.name}@${machine.name}` : machine.name;
   const node = directory.add(calledAs ?? made, keys);
-  const [host = machine.name] = machine.hosts;
-  const alone = layer?.ofSpeaker(keys[0] ?? '') ?? layer?.resolve(machine.name) ?? layer?.resolve(host);
+  const alone = layer ? twinsIn(layer, machine, keys) : [];
   const isId = (alias: string): boolean => isOpaqueId(alias) || NUMBER.test(alias);
   const inherited = whole.aliasesOf(machine).filter((alias) => !isShared || !isId(alias));
-  const own = alone ? [...(layer?.aliasesOf(alone) ?? []), ...alone.hosts] : [];
+  const own = alone.flatMap((twin) => [...(layer?.aliasesOf(twin) ?? []), ...twin.hosts]);
   for (const alias of new Set([...inherited, ...machine.hosts, ...own])) directory.addAlias(node, alias);
   const { name, speakers: all, hosts, ids, ports, reports = [], ...rest } = machine;
   return Object.assign(node, rest, {
     ...(layer && server && { server }),
+    ...(layer && server?.role === 'proxy' && { kind: 'proxy' }),
     reports: reports.filter((key) => keys.includes(key)),
-    ports: new Set(isShared ? [...(alone?.ports ?? []), ...(server?.ports ?? [])] : ports),
+    ports: new Set(
+      isShared ? [...alone.flatMap((twin) => [...twin.ports]), ...(server?.ports ?? [])] : ports,
+    ),
     family: layer && server ? `/${server.name}` : machine.family,
   });
 }
 
-/** The servers of a machine, the main one first: what is of none, as the machine's own log, is that one's. */
-function partsOf(machine: Node, speakers: readonly HintedSpeaker[]): Part[] {
-  const byServer = groupBy(speakers, (speaker) => serverOf(speaker, machine));
-  const parts: Part[] = [...new Set([...KNOWN_SERVERS, ...byServer.keys()])].flatMap((server) => {
-    const own = server && byServer.get(server);
-    return own ? { machine, server, speakers: own } : [];
-  });
-  const rest = byServer.get(undefined) ?? [];
-  const [main] = parts;
-  const isMember = (logs: readonly HintedSpeaker[]): boolean =>
-    logs.some(({ rates }) => rates && tellsOfMembers(rates));
-  if (
-    main === undefined ||
-    (main.server?.role === 'coordinator' && isMember(main.speakers) && isMember(rest))
-  )
-    return [{ machine, server: undefined, speakers: rest }, ...parts];
-  main.speakers.push(...rest);
-  return parts;
+/** What a machine is among the servers of one software; one without logs may be two there, a name and an address. */
+function twinsIn(layer: NodeDirectory, { name, hosts }: Node, [key]: readonly string[]): Node[] {
+  if (key !== undefined) return [layer.ofSpeaker(key) ?? []].flat();
+  return layer.nodes.filter(
+    (node) =>
+      node.speakers.length === 0 && (node.name === name || [...hosts].some((host) => node.hosts.has(host))),
+  );
 }
 
-/** By the tag of its records, else by its path below the machine's own name, which may be that of any of its servers. */
-function serverOf({ server, source, isSpokenFor }: HintedSpeaker, { name }: Node): KnownServer | undefined {
-  if (isSpokenFor === true || server !== undefined) return server;
-  const path = source.split('/');
-  const at = path.findLastIndex((part) => part === name || part.startsWith(`${name}.`));
-  return serverCalled(
-    path
-      .slice(at + 1)
-      .join('/')
-      .replaceAll(name, ''),
-  );
+/** One name and one address that no log speaks for are one machine: one software calls its members by name, another by address. */
+function joinMissing(whole: NodeDirectory, family: string): void {
+  const missing = whole.nodes.filter((node) => node.speakers.length === 0 && node.family === family);
+  const named = missing.find(({ name, hosts }) => !isAddress(name) && hosts.size === 0);
+  const addressed = missing.find(({ name }) => isAddress(name));
+  if (missing.length === 2 && named && addressed) whole.absorb(addressed, named);
 }

@@ -1,4 +1,5 @@
 import type { Speaker } from './display-names.ts';
+import { serverCalled } from './known-servers.ts';
 
 /**
  * Names by speaker key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`): it is
@@ -18,7 +19,8 @@ export function underMachines(
       const own = names.get(key) ?? key;
       const machine = machines.find(
         ({ folder, name }) =>
-          source.startsWith(`${folder}${own}/`) || (source.startsWith(folder) && own.endsWith(`@${name}`)),
+          source.startsWith(`${folder}${own}/`) ||
+          (source.startsWith(folder) && (own.endsWith(`@${name}`) || serverCalled(own) !== undefined)),
       );
       return [key, machine === undefined || isSpokenFor ? own : machine.name];
     }),

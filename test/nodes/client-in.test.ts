@@ -8,7 +8,7 @@ it.each([
 ])('finds who asked in: %s', (text) => expect(clientIn(text)).toBe('10.0.0.9'));
 
 it.each([
-  'lb1 haproxy[56]: 10.0.0.9:6379 is DOWN',
+  'Mar 11 10:15:24 lb1 haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] front/1: SSL handshake failure',
   'no answer to a request from the store at 10.0.0.9:6379',
   'Exception occurred during processing of the answer from 10.0.0.9:6379',
 ])('finds nobody who asked in: %s', (text) => expect(clientIn(text)).toBeUndefined());

@@ -70,9 +70,8 @@ export function serviceSightings(
       return isOwn(seen) ? seen : [];
     });
   });
-  const kept = [...own, ...beside.logs.flatMap(({ sightings }) => sightings.all().filter(isOverseen))].filter(
-    (seen) => beside === ALONE || beside.whose(processIn(seen)) !== 'other',
-  );
+  const overseen = beside.logs.flatMap(({ sightings }) => sightings.all().filter(isOverseen));
+  const kept = [...own, ...overseen].filter((seen) => beside.whose(processIn(seen)) !== 'other');
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
   const all = [...speakers, ...beside.logs];
   const endMs = Math.max(...all.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));

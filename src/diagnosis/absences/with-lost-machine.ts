@@ -15,13 +15,14 @@ export function withLostMachine(
   if (life?.ending !== 'unclean' || boot === undefined || fromMs < (input.activity.get(node)?.firstMs ?? 0))
     return death;
   if (observationsOf(input, ['planned-maintenance'], { ...away, toMs: boot.timeMs }).length > 0) return death;
-  const move = `find why the machine of ${node.name} went down (events of its hypervisor or its management board, the kernel's last lines: journalctl -k -b -1)`;
+  const machine = node.housed?.machine ?? node;
+  const move = `find why the machine of ${machine.name} went down (events of its hypervisor or its management board, the kernel's last lines: journalctl -k -b -1)`;
   return {
     ...death,
     title: `${node.name} went down with its machine`,
     summary: `${death.summary} Its machine booted at ${clock(boot.timeMs)}, with no word of a shutdown before.`,
     firstMove: { lasting: move, over: move },
-    proofs: [{ ...proofOf(boot, 5), note: 'its machine boots' }, ...death.proofs],
+    proofs: [{ ...proofOf(boot, 5), node: machine, note: 'its machine boots' }, ...death.proofs],
     lostMachine: true,
     mayBeBenign: false,
     undecided: false,

@@ -58,7 +58,11 @@ function ownersOf(input: Case, losses: readonly Observation[]): Map<string | und
     else if (others?.length === 0 && lost !== undefined) ofNone.push([id, lost]);
   }
   for (const [id, { observer }] of ofNone.length === 1 ? ofNone : []) {
-    const unheard = input.directory.byHostName(id);
+    // The other servers of its machine may have told its name.
+    const [housed, ...more] = input.directory.nodes.filter(
+      (node) => node.housed && node.family === observer.family && node.speakers.length === 0,
+    );
+    const unheard = housed && more.length === 0 ? housed : input.directory.byHostName(id);
     unheard.family = observer.family;
     owners.set(id, unheard);
   }

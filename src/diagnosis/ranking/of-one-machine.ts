@@ -58,7 +58,7 @@ export function asOfMachine(any: Hypothesis, all: readonly Hypothesis[] = [any])
     // One that is back shows that the machine is.
     endMs: ends.length > 0 ? Math.min(...ends) : undefined,
     title: `${machine.name} ${BEFELL.get(first.pattern)}, with ${listNames(servers)}`,
-    summary: `${first.summary} It befell ${listNames(servers)} at one time: look at the machine, not at one of its programs.`,
+    summary: `${first.summary} It befell ${listNames(servers)} at one time: look at their machine first.`,
     proofs: all.flatMap(({ proofs }) => proofs),
     mayBeBenign: all.every(({ mayBeBenign }) => mayBeBenign),
   };

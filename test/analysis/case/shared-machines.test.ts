@@ -128,6 +128,31 @@ describe('the logs of one machine', () => {
     ]));
 });
 
+describe('a server beside a log that may be of another program', () => {
+  const beside = (file: string): Logs => ({
+    ...inFiles(),
+    ...Object.fromEntries(HOSTS.map((host) => [`${host}/${file}`, log4j(`3 INFO ${host} has room`)])),
+  });
+
+  it('goes by the name of its machine', async () =>
+    expect(await namesIn(beside('shop.log'))).toContain('box1'));
+  it('keeps its own where any server writes such a log', async () =>
+    expect(await namesIn(beside('gc.log'))).toContain('nats@box1'));
+});
+
+describe('the log of a server that no other machine has', () => {
+  const beside = (file: string): Logs => ({
+    'box1/syslog': syslog('box1')(MACHINE),
+    'box2/syslog': syslog('box2')(MACHINE),
+    [`box1/${file}`]: log4j(as('INFO', starts(0))),
+  });
+
+  it('is that of the machine in whose folder it lies', async () =>
+    expect(await namesIn(beside('redis/redis-server.log'))).toEqual(['box1', 'box2']));
+  it('is a node where it is called after no known server', async () =>
+    expect(await namesIn(beside('shop.log'))).toContain('shop'));
+});
+
 describe('what systemd says in a log that servers share', () => {
   const journal = (...etcd: string[]): Logs => ({
     'box1.log': syslog('box1')(as('nats-server[90]:', starts(0), works('nats', 2, 140)), ...etcd, MACHINE),
