@@ -23,11 +23,14 @@ type Logs = Pick<Case, 'directory' | 'activity'>;
 export function missingLogs(findings: readonly Finding[], { directory, activity }: Logs): string[] {
   if (!findings.some(({ role }) => role === 'root-cause')) return lateLogs(activity);
   const warnings = new Map<string, string>();
-  for (const { id, role, culprits, start } of findings) {
+  for (const { id, role, culprits, nodes, start } of findings) {
     if (role !== 'root-cause') continue;
     // The logs of a machine are missing for all its servers, and told of once.
     const blamed = culprits.flatMap(
-      (name) => directory.nodes.find((node) => givenNames([node])[0] === name) ?? [],
+      (name) =>
+        directory.nodes.find(
+          (node) => node.name === name || (nodes.includes(node.name) && givenNames([node]).includes(name)),
+        ) ?? [],
     );
     for (const node of blamed.filter(({ name }) => !warnings.has(name))) {
       const { firstMs, isTailed } = activity.get(node) ?? {};

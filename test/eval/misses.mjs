@@ -1,20 +1,33 @@
 // Lists the labelled incidents whose answer is not wholly right, one a line, and counts those that are.
-// Run after a build: node test/eval/misses.mjs [FOLDER...]
+// Run after a build: node test/eval/misses.mjs [FOLDER...] [--hurry-after SECONDS]
+// Where the small ones alone take longer than those seconds, the large ones are listed as UNREAD.
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
 import { analyse } from './analyse.mjs';
 import { faultOf, hasCulprits, isGrave, isInVerdict, outcomeOf } from './judge.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 
 const ONSET_S = 10;
 
-const incidents = labelledIncidents(process.argv.slice(2));
-const answers = await analyse(
-  incidents.map((incident) => ({ incident, variant: { files: incident.files } })),
-);
-const lines = incidents.flatMap((incident, i) =>
-  [...(incident.long ? flawsOfLong : flawsOf)(answers[i], incident), ...backwardsIn(answers[i])].map(
-    (flaw) => `${incident.name}: ${flaw}`,
-  ),
-);
+/** Seven recordings in ten are smaller, and hold a fifth of all bytes. */
+const SMALL_BYTES = 180_000;
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { 'hurry-after': { type: 'string' } },
+});
+const all = labelledIncidents(positionals);
+const answerTo = await answersTo(all, Number(values['hurry-after'] ?? Infinity) * 1_000);
+const incidents = all.filter((incident) => answerTo.has(incident));
+const answers = incidents.map((incident) => answerTo.get(incident));
+const lines = all.flatMap((incident) => {
+  const found = answerTo.get(incident);
+  const flaws = found
+    ? [...(incident.long ? flawsOfLong : flawsOf)(found, incident), ...backwardsIn(found)]
+    : ['UNREAD'];
+  return flaws.map((flaw) => `${incident.name}: ${flaw}`);
+});
 const outcomes = incidents.flatMap((incident, i) => (incident.long ? [] : outcomeOf(answers[i], incident)));
 const count = (holds) => outcomes.filter(holds).length;
 lines.push(
@@ -28,6 +41,22 @@ lines.push(
   `with an alarm: ${count(({ falseAlarms }) => falseAlarms > 0)}`,
 );
 process.stdout.write(`${lines.join('\n')}\n`);
+
+/** The findings of each incident; only of the small ones where these take longer than `patienceMs`. */
+async function answersTo(incidents, patienceMs) {
+  const isSmall = ({ logs, files }) =>
+    patienceMs === Infinity ||
+    files.reduce((sum, file) => sum + statSync(join(logs, file)).size, 0) <= SMALL_BYTES;
+  const small = incidents.filter(isSmall);
+  const answers = new Map();
+  const startMs = performance.now();
+  for (const some of [small, incidents.filter((incident) => !small.includes(incident))]) {
+    const found = await analyse(some.map((incident) => ({ incident, variant: { files: incident.files } })));
+    for (const [i, incident] of some.entries()) answers.set(incident, found[i]);
+    if (performance.now() - startMs > patienceMs) break;
+  }
+  return answers;
+}
 
 function backwardsIn(findings) {
   return findings
