@@ -164,7 +164,8 @@ describe('a server that its supervisor starts only after a while', () => {
   const supervised = (...more: string[]): Logs => ({
     'store1.log': journal(
       systemd(1, 'Started warden.service - Runs the store.'),
-      every(1, 2, 14, 'warden[40]: waiting for the lock, try #'),
+      every(1, 2, 12, 'warden[40]: INFO: Lock owner: None; I am store1, try #'),
+      '8 warden[40]: ConnectionResetError: [Errno 104] Connection reset by peer',
       as('warden[90]:', starts(15), serves(16, 25)),
       ...more,
     ),
