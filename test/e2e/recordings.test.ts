@@ -11,7 +11,7 @@ const HURRY_AFTER_S = '180';
 
 // A file of its own: it takes a third of all the time, and no other test should wait behind it.
 describe('the recordings of the lab', () => {
-  it('are diagnosed rightly, but for the known misses', { timeout: 900_000 }, async ({ annotate }) => {
+  it('are diagnosed rightly, but for the known misses', { timeout: 900_000 }, async () => {
     const script = [
       join(ROOT, 'test/eval/misses.mjs'),
       join(ROOT, 'test/recordings'),
@@ -21,7 +21,7 @@ describe('the recordings of the lab', () => {
     const { stdout } = await promisify(execFile)(process.execPath, script);
     const unread = new Set(stdout.match(/^\S+(?=: UNREAD$)/gm));
     if (unread.size === 0) return expect(stdout).toMatchFileSnapshot('../recordings/misses.txt');
-    await annotate(`${unread.size} large recordings were left out on this slow machine`, 'warning');
+    process.stderr.write(`warning: ${unread.size} large recordings were left out on this slow machine\n`);
     const ofRead = (text: string): string[] =>
       (text.split('\n\n')[0] ?? '').split('\n').filter((line) => !unread.has(line.split(':')[0] ?? ''));
     expect(ofRead(stdout)).toEqual(ofRead(readFileSync(join(ROOT, 'test/recordings/misses.txt'), 'utf8')));
