@@ -4,7 +4,10 @@ import type { Node } from './node-directory.ts';
 /** From here on ports are those from which one calls (Linux). */
 const EPHEMERAL = 32_768;
 
-/** Which of the programs of one machine is meant: the one that serves the port, else the one that the speaker (`near`) calls, or its fellow, else the first. */
+/**
+ * Which of the programs of one machine is meant: the one that serves the port, or its proxy where an outsider names a port
+ * that none is known to serve; else the one that the speaker (`near`) calls, or its fellow; else the first.
+ */
 export function chooseProgram(
   nodes: readonly Node[],
   port: number | undefined,

@@ -72,6 +72,7 @@ function addPart(
     ports: new Set(
       isShared ? [...alone.flatMap((twin) => [...twin.ports]), ...(server?.ports ?? [])] : ports,
     ),
+    // The slash keeps it apart from the family of machines that are called after the software (`kafka1`).
     family: layer && server ? `/${server.name}` : machine.family,
   });
 }
