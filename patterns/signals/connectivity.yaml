@@ -719,6 +719,8 @@
       - 'is marked as running by disconnected worker'
     nut:
       - 'Communications with UPS <any> lost'
+    pgbouncer:
+      - 'closing because: connect {failed|timeout}'
   unless:
     # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
     - 'expect string ''role:master'''
@@ -760,6 +762,7 @@
     - 'rpc error making call: {rpc error|No cluster leader}'
   cases:
     says:
+      - 'LOG S-0x55c5e101f3f0: resort/sales@10.0.0.1:5432 closing because: connect failed (age=15s)'
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 2 of tcp-check (expect string ''+PONG'')", check duration: 2001ms.'
       - '18:M 29 Dec 2026 09:26:28.675 - Connection with Node 83c6542c722add96f68fc5c053a09c48fe69fe20 at 10.0.0.9:17443 failed: (null)'
       - 'INFO  master.RegionServerTracker: RegionServer ephemeral node deleted, processing expiration [rs-2,16020,1700000000000]'
@@ -1388,8 +1391,12 @@
       - 'Can''t connect to ... server on ... (timed out)'
     rdkafka:
       - 'Connection setup timed out in state CONNECT'
+    # Not Net::OpenTimeout alone: that also ends a TLS handshake with a process that stands still.
+    ruby:
+      - 'Failed to open TCP connection to <any> ({Connection timed out|execution expired}'
   cases:
     says:
+      - 'Failed to open TCP connection to puppet:8140 (Connection timed out - user specified timeout)'
       - 'dial tcp 10.0.0.3:2380: i/o timeout'
       - 'TimeoutError: Timeout connecting to server'
       - '2026-12-18 10:01:35 7 [ERROR] Slave I/O: error reconnecting to master ''copy@db1:3306'' - retry-time: 5 message: Can''t connect to server on ''db1'' (110 "Connection timed out")'
@@ -1398,6 +1405,7 @@
       - 'Nov  2 10:00:27 mx1 postfix/smtp[439]: D5005: status=deferred (connect to hub[10.0.0.3]:25: Connection timed out)'
       - 'Error: connect ETIMEDOUT 10.0.0.3:8080'
     silent:
+      - 'Failed to open TCP connection to puppet:8140 (Connection refused - connect(2) for "puppet" port 8140)'
       - 'dial tcp: lookup db.internal: i/o timeout'
       - '(2013, ''Lost connection to MySQL server during query (timed out)'')'
       - 'Can''t connect to MySQL server on ''db1'' ([Errno 111] Connection refused)'

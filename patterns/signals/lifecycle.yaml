@@ -157,6 +157,8 @@
     pm2:
       # Its other processes start beside the first, not in its place.
       - 'App [<any>:0] starting in -{fork|cluster} mode-'
+    pgbouncer:
+      - 'process up: PgBouncer'
   unless:
     - '] init - starting'
     - 'Starting up server gossip'
@@ -170,6 +172,7 @@
     - 'remote master <any> at <any> running'
   cases:
     says:
+      - '2026-12-31 21:16:03.174 UTC [9] LOG process up: PgBouncer 1.18.0, libevent 2.1.12-stable (epoll)'
       - 'INFO  [main] regionserver.HRegionServer: STARTING executorService HRegionServer'
       - 'INFO  ComponentStarter - Starting component bookie-server.'
       - 'INFO  org.apache.pulsar.broker.PulsarService - Starting Pulsar Broker service; version: ''3.0.1'''

@@ -997,7 +997,6 @@
       - 'too many connections for database'
       - '"code":"53300"'
       - 'no more connections allowed'
-      - 'pgbouncer cannot connect to server'
     mysql:
       - 'has exceeded the ''max_user_connections'''
       - 'ER_CON_COUNT_ERROR'

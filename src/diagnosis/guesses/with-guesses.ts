@@ -7,6 +7,7 @@ import { guessedEnds } from './guessed-ends.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
 import { loneComplaints } from './lone-complaints.ts';
+import { longWaits } from './long-waits.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
 import { ownComplaints } from './own-complaints.ts';
 
@@ -14,7 +15,7 @@ import { ownComplaints } from './own-complaints.ts';
 const GUESSED = 0.54;
 
 /** Each speaks only of what those before it leave unexplained. */
-const LAST_RESORTS = [loneComplaints, ownComplaints, lapsedNodes];
+const LAST_RESORTS = [loneComplaints, ownComplaints, lapsedNodes, longWaits];
 
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {

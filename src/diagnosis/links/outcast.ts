@@ -6,6 +6,7 @@ import { lostMinority, OUTCAST_WORDS } from './lost-minority.ts';
 import type { Outage } from './reachability.ts';
 import { strandedIn } from './stranded-node.ts';
 import { unroutedEnd } from './unrouted-end.ts';
+import { unservedCaller } from './unserved-caller.ts';
 
 /** Of two that lost each other, the one that lost the cluster with it, where only one did. */
 export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): Node[] {
@@ -13,7 +14,8 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
   if (stranded !== undefined) return [stranded];
   const spoke = spokeIn(model, outage, cover);
   if (spoke !== undefined) return [spoke];
-  const caller = loneCaller(model, outage) ?? unreachedCaller(model, outage, cover);
+  const caller =
+    loneCaller(model, outage) ?? unreachedCaller(model, outage, cover) ?? unservedCaller(model, outage);
   if (caller !== undefined) return [caller];
   const span = { fromMs: outage.startMs - 2_000, toMs: outage.endMs + 2_000 };
   const losses = (node: Node): number =>

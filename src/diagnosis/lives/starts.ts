@@ -21,6 +21,7 @@ import {
 import { HAS_RUN } from './has-run.ts';
 import { isFurtherProgram } from './is-further-program.ts';
 import { isOfSideLog } from './is-of-side-log.ts';
+import { isStillStarting } from './is-still-starting.ts';
 import { lacksBanner } from './lacks-banner.ts';
 import { firstBannerTest } from './setting-up.ts';
 
@@ -40,7 +41,9 @@ function oneANode(own: readonly Observation[], starts: readonly Observation[]): 
     const last = kept.at(-1);
     const span = { fromMs: last?.timeMs ?? 0, toMs: start.timeMs };
     const other =
-      last !== undefined && last.templateId !== start.templateId && start.timeMs - last.timeMs < TOGETHER_MS;
+      last !== undefined &&
+      last.templateId !== start.templateId &&
+      (start.timeMs - last.timeMs < TOGETHER_MS || isStillStarting(own, last, start));
     const ended =
       observationsOf({ observations: own }, ['panic', 'startup-failed', 'process-stopping'], span).length > 0;
     // A server says that it is ready once for each of its addresses.

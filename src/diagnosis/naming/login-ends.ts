@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
+import { loneRestart } from '../lives/lone-restart.ts';
 
 // Which end of refused logins and handshakes is at fault.
 
@@ -26,10 +27,15 @@ function isReplica({ input }: ClusterModel, node: Node, episode: readonly Observ
   return episode.some((seen) => seen.signal === 'auth-failure' && broken.has(placeOf(seen)));
 }
 
-/** Whether a node finds fault with the certificate of the other end: its own is not the one in question. */
-function looksAtCertificates({ input }: ClusterModel, node: Node, episode: readonly Observation[]): boolean {
-  const span = { fromMs: episode[0]?.timeMs ?? 0, toMs: episode.at(-1)?.timeMs ?? 0 };
-  return observationsOf(input, ['certificate-rejected'], { ...span, observer: node }).length > 0;
+/** Whose certificate a node speaks of: 1 where it is told that its own is not accepted, -1 where it finds fault with that of the other end. */
+function ownCertificateInQuestion(
+  { input }: ClusterModel,
+  node: Node,
+  episode: readonly Observation[],
+): number {
+  const span = { observer: node, fromMs: episode[0]?.timeMs ?? 0, toMs: episode.at(-1)?.timeMs ?? 0 };
+  if (observationsOf(input, ['certificate-rejected'], span).length > 0) return -1;
+  return observationsOf(input, ['own-certificate-refused'], span).length > 0 ? 1 : 0;
 }
 
 /**
@@ -75,6 +81,19 @@ function startedAbout({ lives }: ClusterModel, node: Node, timeMs: number): bool
   );
 }
 
+/**
+ * The one node that had a planned restart just before the first refusal, where it is an end of them or may be the end that
+ * they do not name: a server says whom it turns away by an address, or not at all.
+ */
+export function restartedEnd({ lives }: ClusterModel, episode: readonly Observation[]): Node | undefined {
+  const node = loneRestart(lives, episode[0]?.timeMs ?? 0)?.node;
+  if (node === undefined) return undefined;
+  const mayBeIt = (other: Node): boolean => other.speakers.length === 0 && node.hosts.size === 0;
+  const isOfIt = ({ observer, subjects }: Observation): boolean =>
+    observer === node || subjects.includes(node) || subjects.every(mayBeIt);
+  return episode.every(isOfIt) ? node : undefined;
+}
+
 const MANY = 50;
 
 /** Nodes that one record among many names beside another: two writers may have run into one line. */
@@ -118,8 +137,8 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
       named * 0.3 +
       (initiates ? 0.6 : 0) +
       (hasSiblingLetIn(model, node, episode) ? 0.4 : 0) +
-      (isReplica(model, node, episode) ? 0.4 : 0) -
-      (looksAtCertificates(model, node, episode) ? 0.6 : 0)
+      (isReplica(model, node, episode) ? 0.4 : 0) +
+      ownCertificateInQuestion(model, node, episode) * 0.6
     );
   };
   const scored = [...partners.keys()].map((node) => ({ node, score: score(node) }));

@@ -1,57 +1,92 @@
-import { observationsOf } from '../case.ts';
-import { AWAY, type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Observation, observationsOf } from '../case.ts';
+import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
+import { BANNER_MS, beginsJustBefore, loneRestart, SOON_MS } from '../lives/lone-restart.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { BACK } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
-/** What comes with a start is seen with the first requests. */
-const SOON_MS = 20_000;
-/** A banner is seldom the first thing that a process does. */
-const BANNER_MS = 2_000;
 /** A call to an address that nobody has is given up after half a minute. */
 const GIVEN_UP_MS = 35_000;
 /** These tell of the start themselves, or come from outside whatever was started. */
 const NO_MATTER = new Set([...AWAY, 'node-crash', 'quorum-loss', 'version-skew']);
+/** No change on another node brings these about. */
+const OF_ITS_MACHINE = new Set(['disk-full', 'disk-failure', 'slow-disk', 'crash-loop']);
 
-/** A root cause that begins with a planned restart of its culprit says so: what was changed is the first thing to ask. */
+/**
+ * A root cause that begins with a change says so: what was changed is the first thing to ask. A planned restart or settings
+ * read anew count, those of its culprit before those of others.
+ */
 export function afterRestart(model: ClusterModel, fault: Hypothesis): Hypothesis {
-  const { lives } = model;
   if (fault.pattern === 'network-partition') return unreachedSinceRestart(model, fault);
   if (NO_MATTER.has(fault.pattern) || fault.background) return fault;
+  const own = afterOwnRestart(model, fault) ?? afterReload(model, fault, fault.culprits);
+  if (own !== undefined || OF_ITS_MACHINE.has(fault.pattern)) return own ?? fault;
+  return afterOthersRestart(model, fault) ?? afterReload(model, fault, model.input.nodes) ?? fault;
+}
+
+const WHAT_CHANGES = '(a release, a setting, a secret)';
+
+function afterOwnRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
   const start = fault.culprits
     .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => stoppedBefore(all[i - 1], fault)))
-    .find(({ startMs }) => startMs <= fault.startMs + BANNER_MS && startMs >= fault.startMs - SOON_MS);
-  if (start?.startBy === undefined) return afterReload(model, fault);
+    .find((life) => beginsJustBefore(life, fault.startMs));
+  if (start?.startBy === undefined) return undefined;
   return {
     ...fault,
-    summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it (a release, a setting, a secret).`,
+    summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it ${WHAT_CHANGES}.`,
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
+  };
+}
+
+/** The advice of its pattern is aimed at the one where it shows, which may be whole: the change is looked at first. */
+function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
+  const start = loneRestart(lives, fault.startMs);
+  if (start === undefined || fault.culprits.includes(start.node)) return undefined;
+  const { name } = start.node;
+  const move = `find what was changed on ${name} with its restart at ${clock(start.startMs)} ${WHAT_CHANGES}: it began then`;
+  return {
+    ...fault,
+    nodes: distinct(fault.nodes, [start.node]),
+    summary: `${fault.summary} It came with a planned restart of ${name} at ${clock(start.startMs)}, the only one about then: the fault may lie there, and only show here.`,
+    firstMove: { lasting: move, over: move },
+    proofs: [...fault.proofs, ...proofOfStart(start, 4.5)],
   };
 }
 
 /** Who reads its settings anew more often does so by a timer. */
 const FEW_RELOADS = 6;
+/** A member that is given another role writes that into its settings. */
+const NEW_ROLE = ['role-primary', 'role-replica'];
 
-/** The same where its culprit read its settings anew just before, as it seldom does. */
-function afterReload({ input, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
-  const [reload] = fault.culprits.flatMap((observer) => {
-    const all = observationsOf(input, ['config-reloaded'], { observer });
-    const just = all.filter(
-      ({ timeMs, untimed }) =>
-        !untimed &&
-        timeMs <= fault.startMs &&
-        timeMs >= fault.startMs - SOON_MS &&
-        !isForming(observer, timeMs),
-    );
-    return all.length > FEW_RELOADS ? [] : just;
-  });
-  if (reload === undefined) return fault;
+function afterReload(model: ClusterModel, fault: Hypothesis, nodes: readonly Node[]): Hypothesis | undefined {
+  const reloads = nodes.flatMap((node) => reloadBefore(model, node, fault.startMs) ?? []);
+  const [first] = reloads.sort((a, b) => a.timeMs - b.timeMs);
+  if (first === undefined) return undefined;
+  const who = listNames(reloads.map(({ observer }) => observer));
   return {
     ...fault,
-    summary: `${fault.summary} Just before, at ${clock(reload.timeMs)}, ${reload.observer.name} read its settings anew: ask what was changed.`,
-    proofs: [...fault.proofs, proofOf(reload, 4.5)],
+    summary: `${fault.summary} Just before, at ${clock(first.timeMs)}, ${who} read ${reloads.length > 1 ? 'their' : 'its'} settings anew: ask what was changed.`,
+    proofs: [...fault.proofs, proofOf(first, 4.5)],
   };
+}
+
+function reloadBefore(
+  { input, isForming }: ClusterModel,
+  observer: Node,
+  startMs: number,
+): Observation | undefined {
+  const all = observationsOf(input, ['config-reloaded'], { observer });
+  if (all.length > FEW_RELOADS) return undefined;
+  return all.find(
+    ({ timeMs, untimed }) =>
+      !untimed &&
+      timeMs <= startMs &&
+      timeMs >= startMs - SOON_MS &&
+      !isForming(observer, timeMs) &&
+      observationsOf(input, NEW_ROLE, { observer, fromMs: timeMs - BANNER_MS, toMs: timeMs }).length === 0,
+  );
 }
 
 /** Whether a life was ended in order, and before its node told of the fault: else the restart came of that, not that of it. */

@@ -32,7 +32,7 @@ const LOCK_WAITS: StatedFault = {
   atLeast: 5,
   strength: [0.35, 0.58],
   title: (who) => `lock waits at ${who} end in failure`,
-  unless: ({ observer }) => observer.kind === 'database',
+  unless: isAtDatabase,
 };
 
 /** A database looks for circles itself: where it tells of none, the holder of the lock is slow. */
@@ -40,8 +40,14 @@ const LOCK_QUEUES: StatedFault = {
   ...LOCK_WAITS,
   pattern: 'latency-spike',
   title: (who) => `statements at ${who} queued before locks`,
-  unless: ({ observer }) => observer.kind !== 'database',
+  unless: (seen, model) => !isAtDatabase(seen, model),
 };
+
+/** Whether a wait for a lock is told by a database, or by its client while it tells of such waits itself. */
+function isAtDatabase({ timeMs }: Observation, { input }: ClusterModel): boolean {
+  const near = { fromMs: timeMs - CALM_MS, toMs: timeMs + CALM_MS };
+  return observationsOf(input, ['lock-wait'], near).some(({ observer }) => observer.kind === 'database');
+}
 
 const DIVERGED: StatedFault = {
   pattern: 'state-divergence',

@@ -7,7 +7,7 @@ import { neededIn } from '../excerpt.ts';
 import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
-import { endAtFault, withoutRelayed } from '../naming/login-ends.ts';
+import { endAtFault, restartedEnd, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during, opening } from '../wording.ts';
@@ -36,7 +36,7 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
       isScan(model.input, episode)
     )
       continue;
-    const culprit = endAtFault(model, episode);
+    const culprit = restartedEnd(model, episode) ?? endAtFault(model, episode);
     if (culprit)
       found.push(withReason(model.input, refusedAt(model.input, culprit, episode, first, last), episode));
   }
@@ -98,7 +98,10 @@ function turnedAway({ input }: ClusterModel): Observation[] {
 /** The other end of the refusals, where they tell of one alone. */
 function othersThan(culprit: Node, episode: readonly Observation[]): string {
   const ends = distinct(episode.flatMap((seen) => [seen.observer, ...seen.subjects.slice(0, 1)]));
-  const others = ends.filter((node) => node !== culprit);
+  const all = ends.filter((node) => node !== culprit);
+  const heard = all.filter(({ speakers }) => speakers.length > 0);
+  // An address that no log claims may be the culprit's own.
+  const others = culprit.hosts.size === 0 && heard.length > 0 ? heard : all;
   return others.length > 0 && others.length <= 2 ? others.map(({ name }) => name).join(' or ') : 'others';
 }
 

@@ -20,6 +20,8 @@ const SEVERITIES: ReadonlyMap<string, Level> = new Map([
   ['LOCATION', 'info'],
 ]);
 const MAX_PREFIX = 200;
+/** `port 5432 failed: `, `OperationalError: `; the escapes of `log_line_prefix` end in a number, a bracket or `user@database`. */
+const INTRODUCED = / [A-Za-z.]{1,80}: $/;
 
 /** Reads PostgreSQL behind its time, whatever `log_line_prefix` puts between: a severity, a colon and two spaces begin the message. */
 export function readPostgres(text: string, pos: number, context: FormatContext): ReadResult {
@@ -30,8 +32,8 @@ export function readPostgres(text: string, pos: number, context: FormatContext):
   const level = SEVERITIES.get(text.slice(start, colon).replace(/[1-5]$/, ''));
   if (level === undefined) return undefined;
   const prefix = text.slice(pos, start);
-  // A client's record that quotes an error of several lines in one.
-  if (prefix.endsWith('\\n')) return undefined;
+  // A client's record that quotes an error of several lines in one, or behind words of its own.
+  if (prefix.endsWith('\\n') || (level !== 'info' && INTRODUCED.test(prefix))) return undefined;
   const pid = /\[(\d+)(?:-\d+)?\]|\bpid[= :]*(\d+)|:(\d+)(?:-\d+)?:? *$/i.exec(prefix);
   const digits = pid?.[1] ?? pid?.[2] ?? pid?.[3];
   return createEvent('postgres', trimEnd(text.slice(colon + 3)), {

@@ -26,6 +26,48 @@ describe('a fault that begins with a planned restart', () => {
   });
 });
 
+describe('a fault that begins with a change on another node', () => {
+  const crowded = (fromS: number): string =>
+    every(2, fromS, fromS + 20, 'error "sorry, too many clients already"');
+  const RELOAD = '60 info "configuration reloaded"';
+  const ofShop = (logs: Record<string, string[]>, trouble = crowded(63)) =>
+    diagnoseLogs({
+      'shop.log': app('shop', '20 info "called rates, stock and mail"', trouble),
+      ...Object.fromEntries(
+        ['rates', 'stock', 'mail'].map((name) => [`${name}.log`, app(name, ...(logs[name] ?? []))]),
+      ),
+    })[0];
+
+  it('names the one that was restarted, shows its start, and sends the reader there first', () => {
+    const finding = ofShop({ stock: [RESTART] });
+    expect(finding?.summary).toContain('It came with a planned restart of stock at 10:01:01');
+    expect(finding?.nodes).toContain('stock');
+    expect(finding?.evidence.some(({ file }) => file === 'stock.log')).toBe(true);
+    expect(finding?.recommendations?.[0]).toContain('what was changed on stock');
+  });
+  it('names those that read their settings anew', () => {
+    expect(ofShop({ stock: [RELOAD], mail: [RELOAD] })?.summary).toContain(
+      'at 10:01:00, stock and mail read their settings anew',
+    );
+  });
+
+  it('picks none of several that were restarted', () => {
+    expect(ofShop({ stock: [RESTART], mail: [RESTART] })?.summary).not.toContain('planned restart');
+  });
+  it('names none that was stopped when it had begun', () => {
+    expect(ofShop({ stock: [RESTART] }, crowded(59.5))?.summary).not.toContain('planned restart');
+  });
+  it('lays no full disk at the restart of another', () => {
+    const finding = ofShop({ stock: [RESTART] }, every(2, 63, 83, 'error "write: no space left on device"'));
+    expect(finding?.pattern).toBe('disk-full');
+    expect(finding?.summary).not.toContain('planned restart');
+  });
+  it('takes the settings that go with a new role for no change', () => {
+    const promoted = `59.9 info "transition to primary complete"\n${RELOAD}`;
+    expect(ofShop({ stock: [promoted] })?.summary).not.toContain('settings anew');
+  });
+});
+
 describe('a node that is out of reach while it runs', () => {
   const missed = (fromS: number): string =>
     every(2, fromS, fromS + 24, 'error "call failed" "err":"dial tcp kv3:2380: i/o timeout"');

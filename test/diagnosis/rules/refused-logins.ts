@@ -1,12 +1,56 @@
 import type { RuleCases } from '../describe-rule.ts';
 import { app, checkpoints, etcdMember, postgresStart, rabbitNode } from '../everyday-logs.ts';
-import { etcd, every, postgres, syslog } from '../write-log.ts';
+import { etcd, every, postgres, service, syslog } from '../write-log.ts';
 
 // The cases are written for this test, in the wording of the systems they name.
+
+const RESTART =
+  '48 info "received SIGTERM, shutting down"\n49 info "service starting"\n49.2 info "listening"';
+const REFUSING = every(1, 50, 80, 'warn "charge rejected: invalid API key"');
 
 export const refusedLogins: RuleCases = {
   patterns: ['tls-auth-failure'],
   fires: [
+    {
+      name: 'the one that is told that its own certificate is not accepted',
+      pattern: 'tls-auth-failure',
+      culprits: ['kiosk'],
+      startS: 50,
+      logs: {
+        'kiosk.log': app(
+          'kiosk',
+          every(2, 50, 80, 'error "https://hub:8140/catalog: SSL_read: sslv3 alert certificate unknown"'),
+        ),
+        'hub.log': service('hub')(every(1, 0, 120, 'info "catalog compiled" "n":#')),
+      },
+    },
+    {
+      name: 'the one that was restarted just before, where the server does not say whom it refuses',
+      pattern: 'tls-auth-failure',
+      culprits: ['desk'],
+      startS: 50,
+      logs: {
+        'cards.log': app('cards', REFUSING),
+        'desk.log': app('desk', '20 info "connected to cards"', RESTART),
+      },
+    },
+    {
+      name: 'the server, where it names another than the one that was restarted',
+      pattern: 'tls-auth-failure',
+      culprits: ['cards'],
+      startS: 50,
+      logs: {
+        'cards.log': app(
+          'cards',
+          ...['till', 'kiosk'].map((name) =>
+            every(1, 50, 80, `warn "authentication failed for ${name}:4711"`),
+          ),
+        ),
+        'till.log': app('till'),
+        'kiosk.log': app('kiosk'),
+        'desk.log': app('desk', '20 info "connected to cards"', RESTART),
+      },
+    },
     {
       name: 'a client that is refused at once after a quick restart',
       pattern: 'tls-auth-failure',
@@ -259,6 +303,14 @@ export const refusedLogins: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'one refusal after a planned restart',
+      healthy: true,
+      logs: {
+        'cards.log': app('cards', '50 warn "charge rejected: invalid API key"'),
+        'desk.log': app('desk', '20 info "connected to cards"', RESTART),
+      },
+    },
     {
       name: 'two tries of a stranger, each told in two records',
       logs: {

@@ -442,6 +442,13 @@ const SAMPLES: Sample[] = [
     message: 'save failed: disk full\\nHINT:  Check free disk space.',
   },
   {
+    name: 'a client that quotes the error of pg behind words of its own',
+    text: '2024-01-15 10:30:45,123 WARNING [13] connection to server at "db", port 5432 failed: FATAL:  too many clients',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'warn',
+    message: 'connection to server at "db", port 5432 failed: FATAL:  too many clients',
+  },
+  {
     name: 'mysql mariadb',
     text: '2024-01-15  9:30:45 0 [Warning] Aborted connection 7 to db',
     time: '2024-01-15T09:30:45.000Z',

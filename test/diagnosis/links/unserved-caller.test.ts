@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest';
+import { diagnoseLogs } from '../diagnose-logs.ts';
+import { every, service, syslog } from '../write-log.ts';
+
+const compiled = (fromS: number, toS: number): string =>
+  every(1, fromS, toS, 'info "catalog compiled" "n":#');
+
+/** A server, one that finds no route to it for 30 s, and another that works on. */
+const culpritsOf = (...ofServer: string[]) =>
+  diagnoseLogs({
+    'hub.log': service('hub')(...ofServer),
+    'kiosk.log': service('kiosk')(
+      every(5, 0, 60, 'info "applied"'),
+      every(3, 60, 90, 'error "dial tcp hub:8140: connect: no route to host"'),
+      every(5, 92, 130, 'info "applied"'),
+    ),
+    'printer.log': syslog('printer', 'agent', 40)(every(5, 0, 130, 'run # finished')),
+  }).find(({ pattern }) => pattern === 'network-partition')?.culprits;
+
+describe('the only one that finds no route to a server', () => {
+  it('is cut off itself where the server works on', () => {
+    expect(culpritsOf(compiled(0, 130))).toEqual(['kiosk']);
+  });
+  it('is not where the server has little to do meanwhile', () => {
+    expect(culpritsOf(compiled(0, 59), compiled(70, 72), compiled(92, 130))).toEqual(['hub']);
+  });
+});
