@@ -14,7 +14,7 @@ const culpritsOf = (...ofServer: string[]) =>
       every(3, 60, 90, 'error "dial tcp hub:8140: connect: no route to host"'),
       every(5, 92, 130, 'info "applied"'),
     ),
-    'printer.log': syslog('printer', 'agent', 40)(every(5, 0, 130, 'run # finished')),
+    'printer.log': syslog('printer')(every(5, 0, 130, 'agent[40]: run # finished')),
   }).find(({ pattern }) => pattern === 'network-partition')?.culprits;
 
 describe('the only one that finds no route to a server', () => {
