@@ -2350,11 +2350,16 @@
       - 'unhealthy HTTP increment'
       - 'unhealthy TCP increment'
       - 'unhealthy TIMEOUT increment'
+    pgbouncer:
+      # Its last try failed, and it turns clients away until the next (pgbouncer#582).
+      - 'pgbouncer cannot connect to server'
+      - 'server login has been failing'
   unless:
     - 'returned {500|502|503|504} {rows|records|results|items|entries|bytes|characters|tokens|documents}'
     - 'Resource temporarily unavailable'
   cases:
     says:
+      - 'WARNING C-0x1942c00: shop/sales@10.0.0.9:52278 pooler error: pgbouncer cannot connect to server'
       - '{"level":"error","err":{"message":"inventory answered 503: database connection failed"},"msg":"request failed"}'
       - 'rpc error: code = Unavailable desc = connection error'
       - '[warning] backend api has no server available!'
