@@ -11,21 +11,14 @@ const OF_HAPROXY =
 /** `Exception occurred during processing of request from ('10.0.0.9', 51234)`: Python's socketserver. */
 const OF_PYTHON = /during processing of request from (?:\(')?([\d.]{7,15})[:']/;
 
-/** `C-0x55d805bb81f0: shop/sales@10.0.0.9:51234`: a client's connection in PgBouncer, whose servers' begin with `S-`. */
-const OF_PGBOUNCER = / C-0x[\da-f]{1,16}: \S{1,130}@([\d.]{7,15}):/;
-
 /** Who asked, where a record is of a request that its speaker served; an address or a host name. */
 export function clientIn(text: string): string | undefined {
-  return (ACCESS.exec(text) ??
-    CLIENT.exec(text) ??
-    OF_HAPROXY.exec(text) ??
-    OF_PYTHON.exec(text) ??
-    OF_PGBOUNCER.exec(text))?.[1];
+  return (ACCESS.exec(text) ?? CLIENT.exec(text) ?? OF_HAPROXY.exec(text) ?? OF_PYTHON.exec(text))?.[1];
 }
 
-/** A text without a word, where that stands alone in it or behind `user@`. */
+/** A text without a word, where that stands alone in it. */
 export function withoutWord(text: string, word: string): string {
   const at = text.indexOf(word);
-  const isWord = !/[\w.-]/.test(text.charAt(at - 1)) && !/[\w.@-]/.test(text.charAt(at + word.length));
+  const isWord = !/[\w.@-]/.test(`${text.charAt(at - 1)}${text.charAt(at + word.length)}`);
   return at >= 0 && isWord ? `${text.slice(0, at)}${text.slice(at + word.length)}` : text;
 }

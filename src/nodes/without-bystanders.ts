@@ -17,6 +17,9 @@ const CALLER = /"request":\{(?:"(?:remote_ip|remote_port|client_ip)":"[\w.:]{1,4
 /** `"host":"db1,db2,db3"`, `hosts=db1:5432,db2:5432`: those whom a client was told to try; it speaks with one of them. */
 const TO_TRY = /(?<![\w.-])hosts?"?[:=] ?"?[\w.:-]{1,80}(?:,[\w.:-]{1,80}){1,9}(?=["\s]|$)/;
 
+/** `C-0x55d805bb81f0: shop/sales@10.0.0.9:51234`: the client that PgBouncer turns away; its servers' connections begin with `S-`. */
+const POOLED = / C-0x[\da-f]{1,16}: \S{1,130}@[\d.]{7,15}:\d{1,5}/;
+
 /** A record without the names that stand in it only in passing: it does not speak of their bearers. */
 export function withoutBystanders(text: string): string {
   return text
@@ -25,5 +28,6 @@ export function withoutBystanders(text: string): string {
     .replace(VIEW, '')
     .replace(RESOLVER, '')
     .replace(CALLER, '')
+    .replace(POOLED, '')
     .replace(TO_TRY, '');
 }

@@ -5,12 +5,10 @@ it.each([
   'Mar 11 10:15:24 lb1 haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] redis redis/<NOSRV> -1/-1/0 0 SC',
   'WARNING: Exception happened during processing of request from 10.0.0.9:40628',
   "Exception occurred during processing of request from ('10.0.0.9', 40628)",
-  'WARNING C-0x55d805bb81f0: shop/sales@10.0.0.9:51234 pooler error: query_wait_timeout',
 ])('finds who asked in: %s', (text) => expect(clientIn(text)).toBe('10.0.0.9'));
 
 it.each([
   'Mar 11 10:15:24 lb1 haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] front/1: SSL handshake failure',
   'no answer to a request from the store at 10.0.0.9:6379',
   'Exception occurred during processing of the answer from 10.0.0.9:6379',
-  'LOG S-0x55c5e101f3f0: shop/sales@10.0.0.9:5432 closing because: connect failed (age=15s)',
 ])('finds nobody who asked in: %s', (text) => expect(clientIn(text)).toBeUndefined());

@@ -9,6 +9,11 @@ describe('the names in a record', () => {
     ['the name server that was asked', 'lookup db2 on 10.96.0.10:53: no such host', '10.96.0.10'],
     ['the servers that a client may try', '"host":"db1,db2,db3","err":"db2 closed the connection"', 'db3'],
     [
+      'the client of a pooler',
+      'LOG C-0x55d8: shop/sales@10.0.0.9:51234 closing because: db2 is down',
+      '10.0.0.9',
+    ],
+    [
       'who asked a proxy',
       '"msg":"db2 is down","request":{"remote_ip":"10.0.0.9","client_ip":"10.0.0.9","uri":"/"}',
       '10.0.0.9',
@@ -21,6 +26,7 @@ describe('the names in a record', () => {
   it.each([
     '[studio] db2 is down',
     '"host":"db2","err":"closed"',
+    'LOG S-0x55c5: shop/sales@10.0.0.9:5432 closing because: connect failed',
     'Node db1 reported an error',
     'view(6aa46c64-9b4f) changed',
     'dial tcp 10.96.0.10:53: connection refused',

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { loneRestart } from '../lives/lone-restart.ts';
+import { reloadBefore } from '../lives/reload-before.ts';
 
 // Which end of refused logins and handshakes is at fault.
 
@@ -108,7 +109,7 @@ function straysIn(episode: readonly Observation[]): Set<Node> {
 }
 
 /**
- * The node in most refusals; between two, the one that restarted shortly before or whose login it is, the one whose
+ * The node in most refusals; between two, the one that was changed shortly before or whose login it is, the one whose
  * siblings are let in, else the one that was let in nowhere.
  */
 export function endAtFault(model: ClusterModel, episode: readonly Observation[]): Node | undefined {
@@ -133,7 +134,7 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
     );
     return (
       (partners.get(node)?.size ?? 0) +
-      (startedAbout(model, node, startMs) ? 0.6 : 0) +
+      (startedAbout(model, node, startMs) || reloadBefore(model, node, startMs) ? 0.6 : 0) +
       named * 0.3 +
       (initiates ? 0.6 : 0) +
       (hasSiblingLetIn(model, node, episode) ? 0.4 : 0) +

@@ -1,8 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
-import { BANNER_MS, beginsJustBefore, loneRestart, SOON_MS } from '../lives/lone-restart.ts';
+import { BANNER_MS, beginsJustBefore, loneRestart } from '../lives/lone-restart.ts';
+import { reloadBefore } from '../lives/reload-before.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { BACK } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
@@ -55,11 +56,6 @@ function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothe
   };
 }
 
-/** Who reads its settings anew more often does so by a timer. */
-const FEW_RELOADS = 6;
-/** A member that is given another role writes that into its settings. */
-const NEW_ROLE = ['role-primary', 'role-replica'];
-
 function afterReload(model: ClusterModel, fault: Hypothesis, nodes: readonly Node[]): Hypothesis | undefined {
   const reloads = nodes.flatMap((node) => reloadBefore(model, node, fault.startMs) ?? []);
   const [first] = reloads.sort((a, b) => a.timeMs - b.timeMs);
@@ -70,23 +66,6 @@ function afterReload(model: ClusterModel, fault: Hypothesis, nodes: readonly Nod
     summary: `${fault.summary} Just before, at ${clock(first.timeMs)}, ${who} read ${reloads.length > 1 ? 'their' : 'its'} settings anew: ask what was changed.`,
     proofs: [...fault.proofs, proofOf(first, 4.5)],
   };
-}
-
-function reloadBefore(
-  { input, isForming }: ClusterModel,
-  observer: Node,
-  startMs: number,
-): Observation | undefined {
-  const all = observationsOf(input, ['config-reloaded'], { observer });
-  if (all.length > FEW_RELOADS) return undefined;
-  return all.find(
-    ({ timeMs, untimed }) =>
-      !untimed &&
-      timeMs <= startMs &&
-      timeMs >= startMs - SOON_MS &&
-      !isForming(observer, timeMs) &&
-      observationsOf(input, NEW_ROLE, { observer, fromMs: timeMs - BANNER_MS, toMs: timeMs }).length === 0,
-  );
 }
 
 /** Whether a life was ended in order, and before its node told of the fault: else the restart came of that, not that of it. */
