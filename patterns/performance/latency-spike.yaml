@@ -142,6 +142,7 @@ accounts:
   - After we had put the proxy in front, calls to the old services began to take about a second longer each, though these hadn't been touched.
 signals:
   - { signal: slow-operation, from: any, weight: 3 }
+  - { signal: worker-held, from: any, weight: 3 }
   - { signal: request-timeout, from: client, weight: 2 }
   - { signal: heartbeat-late, from: any, weight: 1 }
   - { signal: lock-wait, from: any, weight: 1 }

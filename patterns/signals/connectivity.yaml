@@ -2185,6 +2185,8 @@
     rdkafka:
       - 'Timed out <word> in flight (after <ms>'
   unless:
+    # The server has answered, and says what it waited for.
+    - 'Lock wait timeout exceeded'
     - 'being disconnected (elapsed time since creation'
     - 'waiting for reply of binlog'
     - '{RoundStepNewHeight|RoundStepNewRound|RoundStepCommit}'

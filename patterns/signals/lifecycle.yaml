@@ -106,7 +106,6 @@
     python:
       - 'Started server process [<n>]'
       - 'Starting gunicorn <any>'
-      - 'Booting worker with pid'
       - 'celery@<any> ready.'
     nginx:
       - 'start worker processes'
@@ -159,6 +158,10 @@
       - 'App [<any>:0] starting in -{fork|cluster} mode-'
     pgbouncer:
       - 'process up: PgBouncer'
+    puma:
+      - 'Puma starting in {cluster|single} mode'
+    php:
+      - 'fpm is running, pid'
   unless:
     - '] init - starting'
     - 'Starting up server gossip'
@@ -172,6 +175,8 @@
     - 'remote master <any> at <any> running'
   cases:
     says:
+      - '[10] Puma starting in cluster mode...'
+      - 'NOTICE: fpm is running, pid 11'
       - '2026-12-31 21:16:03.174 UTC [9] LOG process up: PgBouncer 1.18.0, libevent 2.1.12-stable (epoll)'
       - 'INFO  [main] regionserver.HRegionServer: STARTING executorService HRegionServer'
       - 'INFO  ComponentStarter - Starting component bookie-server.'
@@ -547,7 +552,7 @@
       - 'signal 3 (SIGQUIT) received'
     python:
       - 'Handling signal: term'
-      - 'Worker exiting (pid'
+      - 'Shutting down: Master'
       - 'Waiting for application shutdown'
     akka:
       - 'Running CoordinatedShutdown'
@@ -609,7 +614,15 @@
       - 'Stopping <any>.service'
       - 'Main process exited, code=exited, status=143'
       - 'Main process exited, code=killed, status=15/TERM'
+    puma:
+      - 'Gracefully shutting down workers'
+      - 'Gracefully stopping, waiting for requests to finish'
+    php:
+      # The master runs itself anew.
+      - 'reloading: execvp('
+      - 'exiting, bye-bye!'
   unless:
+    - 'Parent changed, shutting down'
     # What the kernel keeps of a boot.
     - '] systemd[1]: Stopping'
     - 'lost connection to ... shutting down'
@@ -633,6 +646,8 @@
     - 'WAL receiver process'
   cases:
     says:
+      - '[11] - Gracefully shutting down workers...'
+      - 'NOTICE: reloading: execvp("php-fpm8.2", {"php-fpm8.2", "--nodaemonize"})'
       - 'INFO  regionserver.HRegionServer: ***** STOPPING region server ''rs-2,16020,1700000000000'' *****'
       - 'INFO  ComponentStarter - Closing component bookie-server in shutdown hook.'
       - 'INFO  org.apache.pulsar.broker.PulsarService - Closing PulsarService'
@@ -996,7 +1011,14 @@
       - 'Critical system error detected. Will be handled accordingly'
     hbase:
       - 'ABORTING region server'
+    gunicorn:
+      # Workers whose master has died.
+      - 'Parent changed, shutting down'
+    puma:
+      - 'Detected parent died, dying'
   unless:
+    # It ends a request; the process serves the next.
+    - 'PHP Fatal error'
     - 'Uncaught exception {in \<function|GET /|POST /|PUT /|DELETE /}'
     - 'code=killed, status=15/TERM'
     - 'in scheduled task'
@@ -1013,12 +1035,15 @@
     - 'terminated by signal 10'
   cases:
     says:
+      - '[13] [INFO] Parent changed, shutting down: <Worker 13>'
+      - '[25] ! Detected parent died, dying'
       - 'panic: runtime error: invalid memory address or nil pointer dereference'
       - '11525:M 22 Nov 2026 16:29:21.725 # Guru Meditation: Redis aborting for OUT OF MEMORY. Allocating 200012 bytes! #server.c:6658'
       - 'systemd[1]: db.service: Main process exited, code=killed, status=9/KILL'
       - 'thread ''raftstore-1'' panicked at ''attempt to subtract with overflow'', src/peer.rs:42'
       - '[ERROR] Critical system error detected. Will be handled accordingly to configured handler [hnd=StopNodeOrHaltFailureHandler [tryStop=false, timeout=0]]'
     silent:
+      - 'PHP Fatal error:  Uncaught DivisionByZeroError: Division by zero in /srv/app/index.php:37'
       - '[IPController] ERROR | Uncaught exception in <function Hub.dispatch_query at 0x7f1d8e92e2a0>: list indices must be integers'
       - 'ERROR:tornado.application:Uncaught exception GET /api/orders (10.0.0.3)'
       - 'systemd[1]: app.service: Main process exited, code=killed, status=15/TERM'
@@ -1368,7 +1393,6 @@
       - 'Killing process <n> (<word>) with signal SIGKILL'
     gunicorn:
       - 'Worker <any> was sent SIGKILL'
-      - 'WORKER TIMEOUT'
     spark:
       - 'killed by YARN for exceeding'
   unless:

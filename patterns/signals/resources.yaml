@@ -1515,6 +1515,27 @@
       - 'setting maximum number of CPUs to 2'
       - 'cpu usage 12 %'
 
+- signal: worker-held
+  summary: One request has held a worker of an application server for too long, most often by waiting for another server.
+  tone: bad
+  about: self
+  phrases:
+    gunicorn:
+      - 'WORKER TIMEOUT (pid'
+    php:
+      - 'child <n>, script ... {executing too slow|execution timed out} ('
+    uwsgi:
+      - 'HARAKIRI ON WORKER'
+  cases:
+    says:
+      - '[2026-12-31 22:11:49 +0000] [10] [CRITICAL] WORKER TIMEOUT (pid:13)'
+      - 'WARNING: [pool www] child 12, script ''/srv/app/index.php'' (request: "GET /index.php") executing too slow (5.487392 sec), logging'
+      - 'Thu Dec 31 10:00:00 2026 - *** HARAKIRI ON WORKER 2 (pid: 14, try: 1) ***'
+    silent:
+      - 'worker timeout is set to 30 s'
+      - 'NOTICE: [pool www] child 12 exited with code 0 after 310.2 seconds from start'
+      - 'setting request body buffering size to 65536 bytes; harakiri = 30'
+
 - signal: slow-operation
   summary: An operation took longer than it should.
   tone: bad
@@ -1719,6 +1740,7 @@
       - '{1114|ER_RECORD_FILE_FULL} ... is full'
       - 'max_prepared_stmt_count statements'
       - 'WSREP has not yet prepared node'
+      - 'Lock wait timeout exceeded; try restarting transaction'
       - '(167, "Out of range value'
     kafka:
       - '{NotEnoughReplicasException|NOT_ENOUGH_REPLICAS|LeaderNotAvailableException|LEADER_NOT_AVAILABLE|KafkaStorageException}'

@@ -48,6 +48,7 @@ import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
 import { tellLostTime } from './naming/tell-lost-time.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withBannerTimes } from './naming/with-banner-times.ts';
+import { withConsoleTimes } from './naming/with-console-times.ts';
 import { withKnownOwners } from './naming/with-owners.ts';
 import { withTrueTimes } from './naming/with-true-times.ts';
 import { withoutFailedLookups } from './naming/without-failed-lookups.ts';
@@ -64,6 +65,7 @@ const FORMING_MS = 12_000;
 const NAMING: readonly ((input: Case) => Case)[] = [
   withKnownOwners,
   withBannerTimes,
+  withConsoleTimes,
   withTrueTimes,
   nameLaggingReplica,
   nameSecondAddresses,

@@ -184,12 +184,14 @@ function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefi
 /** Whether a record is a client's, in the words of a server that it does not name. */
 export function quotesUnnamedServer(
   model: ClusterModel,
-  { signal, observer, subjects, timeMs }: Observation,
+  { signal, observer, subjects, timeMs, file }: Observation,
 ): boolean {
   // A deadlock or a conflict that a server reports is its client's doing.
   const marks = PASSED_ON.has(signal) ? ['server-answer', 'server-quoted'] : ['server-answer'];
   const answers = observationsOf(model.input, marks, { observer, fromMs: timeMs, toMs: timeMs });
-  return answers.length > 0 && subjects.length === 0 && isMereClient(model, observer);
+  return (
+    answers.some((answer) => answer.file === file) && subjects.length === 0 && isMereClient(model, observer)
+  );
 }
 
 function onlyServer(input: Case): Node | undefined {

@@ -89,7 +89,8 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     foldersOf.set(stem, (foldersOf.get(stem) ?? new Set<string>()).add(folder));
     stemsIn.set(folder, (stemsIn.get(folder) ?? new Set<string>()).add(stem));
   }
-  const isCommonLog = (stem: string): boolean => OF_LOG.test(stem) && (foldersOf.get(stem)?.size ?? 0) > 1;
+  const isCommon = (stem: string): boolean => (foldersOf.get(stem)?.size ?? 0) > 1;
+  const isCommonLog = (stem: string): boolean => OF_LOG.test(stem) && isCommon(stem);
   const names = new Map<string, string>();
   /** Folders by which files of one name in several were told apart, and how many such files each holds. */
   const machines = new Map<string, number>();
@@ -98,7 +99,10 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     const folders = [...(foldersOf.get(stem) ?? [])].map((folder) => folder.split('/'));
     const own = folderOf(source).split('/');
     // `node1_log` may be named after its node: only a log that other folders hold too shows that this one is a machine's.
-    const isOfMachine = OF_LOG.test(stem) && [...(stemsIn.get(folderOf(source)) ?? [])].some(isCommonLog);
+    const beside = [...(stemsIn.get(folderOf(source)) ?? [])];
+    const isOfMachine = OF_LOG.test(stem)
+      ? beside.some(isCommonLog)
+      : isOfProgram(stem) && beside.some(isCommon);
     if (folders.length < 2 && !((GENERIC.test(stem) || isOfMachine) && own[0] !== '')) {
       names.set(source, stem);
       continue;
@@ -227,6 +231,12 @@ function placeOf(source: string, name: string): string {
 
 /** What one process writes into several files: `web1-access.log` and `web1-error.log` are one node. */
 const ROLE = /^(.+?)[._-](?:access|errors?|err|out|gc|slow|audit|general|query|console)$/i;
+
+/** `php-error`, `mysql-slow`: a kind of log of a program, not of a numbered member. */
+function isOfProgram(stem: string): boolean {
+  const base = ROLE.exec(stem)?.[1];
+  return base !== undefined && familyOf(base) === base.toLowerCase();
+}
 
 /** Stems by source; the role of a file is left off where its folder holds another file of the same base. */
 function stemsOf(sources: readonly string[]): Map<string, string> {

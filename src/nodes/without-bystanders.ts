@@ -20,6 +20,9 @@ const TO_TRY = /(?<![\w.-])hosts?"?[:=] ?"?[\w.:-]{1,80}(?:,[\w.:-]{1,80}){1,9}(
 /** `C-0x55d805bb81f0: shop/sales@10.0.0.9:51234`: the client that PgBouncer turns away; its servers' connections begin with `S-`. */
 const POOLED = / C-0x[\da-f]{1,16}: \S{1,130}@[\d.]{7,15}:\d{1,5}/;
 
+/** `[pool www]`: what PHP-FPM calls its workers, as many call their web server. */
+const POOL = /\[pool [\w.-]{1,40}\]/;
+
 /** A record without the names that stand in it only in passing: it does not speak of their bearers. */
 export function withoutBystanders(text: string): string {
   return text
@@ -29,5 +32,6 @@ export function withoutBystanders(text: string): string {
     .replace(RESOLVER, '')
     .replace(CALLER, '')
     .replace(POOLED, '')
+    .replace(POOL, '')
     .replace(TO_TRY, '');
 }

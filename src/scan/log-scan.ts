@@ -231,6 +231,9 @@ export class LogScan {
   /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
   #changeProcess(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
     if (speaker.pidTurns > MAX_PID_TURNS && speaker.perhapsNew === undefined) return;
+    // PostgreSQL has a process for each session, and each tells its client of the server's end.
+    if (event.format.startsWith('postgres') && (!speaker.saidEnd || kind.signals.includes('server-answer')))
+      return;
     const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(speaker, event.pid);
     if (speaker.perhapsNew !== undefined) {
       const isBack = event.pid === speaker.perhapsNew.previousPid;

@@ -11,6 +11,7 @@ import { doubleClaims } from './rules/double-claims.ts';
 import { failingDisk } from './rules/failing-disk.ts';
 import { failingRelease } from './rules/failing-release.ts';
 import { heldUp } from './rules/held-up.ts';
+import { heldWorkers } from './rules/held-workers.ts';
 import { hotSpot } from './rules/hot-spot.ts';
 import { hungAndKilled } from './rules/hung-and-killed.ts';
 import { idleWorker } from './rules/idle-worker.ts';
@@ -76,6 +77,7 @@ const CASES: Record<string, RuleCases> = {
   'never-came': neverCame,
   'never-joined': neverJoined,
   'never-led': neverLed,
+  'held-workers': heldWorkers,
   'hot-spot': hotSpot,
   'late-messages': lateMessages,
   'leader-election-churn': leaderElectionChurn,

@@ -108,3 +108,9 @@ export const mysql = writer((iso, text) => `${iso.slice(0, 10)} ${iso.slice(11, 
 
 /** `12.5 sshd[812]: text`: syslog with a host. */
 export const syslog = (host: string) => writer((iso, text) => `${iso} ${host} ${text}`);
+
+/** `12.5 [11] [INFO] text`. */
+export const gunicorn = writer((iso, text) => `[${iso.slice(0, 10)} ${iso.slice(11, 19)} +0000] ${text}`);
+
+/** `12.5 NOTICE: text`; all logs of the tests are of one day. */
+export const phpFpm = writer((iso, text) => `[20-Nov-2026 ${iso.slice(11, 19)}] ${text}`);

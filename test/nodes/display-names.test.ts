@@ -9,6 +9,12 @@ const namesOf = (...sources: string[]): (string | undefined)[] => {
 };
 
 describe('names of nodes by their files', () => {
+  it('are the machine for the error log of a program that only one of them has', () => {
+    expect(namesOf('app1/fpm.log', 'app1/php-error.log', 'app2/fpm.log')).toEqual(['app1', 'app1', 'app2']);
+  });
+  it('are not the folder for the error log of a numbered member', () => {
+    expect(namesOf('east/load.log', 'east/web1-error.log', 'west/load.log')[1]).toBe('web1-error');
+  });
   it('are the stems where these differ', () => {
     expect(namesOf('db-1.log', 'x/db-2.log')).toEqual(['db-1', 'db-2']);
   });

@@ -13,6 +13,7 @@ describe('the names in a record', () => {
       'LOG C-0x55d8: shop/sales@10.0.0.9:51234 closing because: db2 is down',
       '10.0.0.9',
     ],
+    ['a pool of workers', 'WARNING: [pool www] child 12 waits for db2', 'www'],
     [
       'who asked a proxy',
       '"msg":"db2 is down","request":{"remote_ip":"10.0.0.9","client_ip":"10.0.0.9","uri":"/"}',

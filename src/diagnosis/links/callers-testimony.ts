@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { isOnlyWaitedFor, lostMessages } from '../absences/silent-nodes.ts';
-import { factsOf, observationsBy } from '../case.ts';
+import { factsOf, observationsBy, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
 import { WAITED } from '../signal-groups.ts';
@@ -81,14 +81,17 @@ const BORDER_MS = 2_000;
 /** So surprising a silence is against all habit. */
 const SURPRISING = 1.5;
 
-/** Whether a node is silent all the time, and what was sent to it meanwhile never came to it, or others wait on in vain. */
+/** Whether a node is silent all the time, and what was sent to it meanwhile never came to it, its machine takes no connection, or others wait on in vain. */
 function isUnheard({ input }: ClusterModel, node: Node, fromMs: number, toMs: number): boolean {
+  const isUnanswering = observationsOf(input, ['connect-unanswered'], { fromMs, toMs }).some(({ subjects }) =>
+    subjects.includes(node),
+  );
   return factsOf(input, 'silence').some(
     (fact) =>
       fact.node === node &&
       fact.startMs <= fromMs + BORDER_MS &&
       fact.endMs >= toMs - BORDER_MS &&
       (lostMessages(input, node, { fromMs: fact.startMs, toMs: fact.endMs }) ||
-        (fact.surprise >= SURPRISING && isOnlyWaitedFor(input, node, fromMs))),
+        (fact.surprise >= SURPRISING && (isUnanswering || isOnlyWaitedFor(input, node, fromMs)))),
   );
 }

@@ -10,8 +10,6 @@ import {
   observationsAbout,
   observationsBy,
   observationsOf,
-  placeOf,
-  placesOf,
 } from '../case.ts';
 import { beginsInRounds } from './begins-in-rounds.ts';
 import { firstKindsIn, SURE_FIRST } from './first-lines-again.ts';
@@ -33,7 +31,7 @@ const ENDS = ['process-stopping', 'panic', 'startup-failed', 'process-killed', C
  * was said then: a checkpoint, a job, a client. That comes again by itself.
  */
 export function withoutMereReturns(input: Case, node: Node): readonly Observation[] {
-  const own = withoutSessions(withoutNeighbours(observationsBy(input, node)));
+  const own = withoutNeighbours(observationsBy(input, node));
   const returns = observationsOf(input, [FIRST_LINES_AGAIN], { observer: node });
   if (returns.length === 0) return own;
   const starts = observationsOf(input, STARTS, { observer: node });
@@ -54,18 +52,6 @@ function withoutNeighbours(own: readonly Observation[]): readonly Observation[] 
       own.some((seen) => seen.file === file && seen.timeMs > timeMs + NEAR_MS && seen.pid === previousPid),
   );
   return neighbours.length === 0 ? own : own.filter((seen) => !neighbours.includes(seen));
-}
-
-const TOGETHER_MS = 1_000;
-
-/** Without new processes whose first word is an answer to a client: where each session has one, all tell of their server's death at once. */
-function withoutSessions(own: readonly Observation[]): readonly Observation[] {
-  const answers = placesOf(observationsOf({ observations: own }, ['server-answer']));
-  const isSession = (seen: Observation): boolean =>
-    [NEW_PROCESS, FIRST_LINES_AGAIN].includes(seen.signal) &&
-    seen.timeMs - (seen.previous?.timeMs ?? 0) < TOGETHER_MS &&
-    answers.has(placeOf(seen));
-  return answers.size === 0 ? own : own.filter((seen) => !isSession(seen));
 }
 
 /** Of logs that do not open like a start, the kinds that mostly come again where nothing else speaks for one. */

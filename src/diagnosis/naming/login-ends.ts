@@ -86,13 +86,20 @@ function startedAbout({ lives }: ClusterModel, node: Node, timeMs: number): bool
  * The one node that had a planned restart just before the first refusal, where it is an end of them or may be the end that
  * they do not name: a server says whom it turns away by an address, or not at all.
  */
-export function restartedEnd({ lives }: ClusterModel, episode: readonly Observation[]): Node | undefined {
+export function restartedEnd(
+  { input, lives }: ClusterModel,
+  episode: readonly Observation[],
+): Node | undefined {
   const node = loneRestart(lives, episode[0]?.timeMs ?? 0)?.node;
   if (node === undefined) return undefined;
   const mayBeIt = (other: Node): boolean => other.speakers.length === 0 && node.hosts.size === 0;
   const isOfIt = ({ observer, subjects }: Observation): boolean =>
     observer === node || subjects.includes(node) || subjects.every(mayBeIt);
-  return episode.every(isOfIt) ? node : undefined;
+  const quoted = placesOf(observationsOf(input, ['server-answer', 'server-quoted']));
+  // A fellow of it that is refused by a server is the other end itself.
+  const isOfFellow = (seen: Observation): boolean =>
+    seen.observer !== node && seen.observer.family === node.family && quoted.has(placeOf(seen));
+  return episode.every(isOfIt) && !episode.some(isOfFellow) ? node : undefined;
 }
 
 const MANY = 50;

@@ -1,6 +1,13 @@
 import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import {
+  type Case,
+  factsOf,
+  type Observation,
+  observationsAbout,
+  observationsOf,
+  placesOf,
+} from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { HAS_RUN } from '../lives/has-run.ts';
 import { isOnlyOfStart, startWordsOf } from '../lives/start-words.ts';
@@ -34,7 +41,9 @@ function sleepersOf(input: Case, address: Node): Node[] {
   );
   const lostMs = losses[0]?.timeMs ?? input.endMs;
   const back = told.find(({ signal, timeMs }) => BACK.includes(signal) && timeMs > lostMs);
-  if (!back || back.timeMs - lostMs < AWAY_MS) return [];
+  if (!back)
+    return told.some(({ signal }) => signal === 'connection-refused') ? [] : silentThrough(input, losses);
+  if (back.timeMs - lostMs < AWAY_MS) return [];
   if (distinct(losses.map(({ observer }) => observer)).length < WITNESSES) return [];
   return input.nodes.filter(
     (node) =>
@@ -43,6 +52,31 @@ function sleepersOf(input: Case, address: Node): Node[] {
       !told.some(({ observer }) => observer === node) &&
       comesBack(input, node, back.timeMs),
   );
+}
+
+const PORT = /(?<=\d:|port )\d{2,5}/g;
+const LOSSES = 3;
+const SURPRISING = 3;
+/** The first call is given up so soon; a proxy tries a server that has failed again after so long. */
+const NOTICED_MS = 15_000;
+
+/** Where nobody tells of its return, as proxies do not: those without an address that are silent against all habit just while it is missed. One that refuses is known by its crash. */
+function silentThrough(input: Case, losses: readonly Observation[]): Node[] {
+  const [firstMs, lastMs] = [losses[0]?.timeMs ?? 0, losses.at(-1)?.timeMs ?? 0];
+  if (placesOf(losses).size < LOSSES || lastMs - firstMs < AWAY_MS) return [];
+  const isJustThen = ({ startMs, endMs }: { startMs: number; endMs: number }): boolean =>
+    startMs <= firstMs + MOMENT_MS &&
+    startMs >= firstMs - NOTICED_MS &&
+    endMs >= lastMs - MOMENT_MS &&
+    endMs <= lastMs + NOTICED_MS;
+  // Whoever waits for the one that is missed is silent too.
+  const numbers = new Set(losses[0]?.text.match(PORT)?.map(Number));
+  const servers = input.nodes.filter(({ ports }) => [...ports].some((port) => numbers.has(port)));
+  return factsOf(input, 'silence')
+    .filter((silence) => silence.after !== undefined && silence.surprise >= SURPRISING && isJustThen(silence))
+    .map(({ node }) => node)
+    .filter((node) => node.hosts.size === 0 && !losses.some(({ observer }) => observer === node))
+    .filter((node) => servers.length === 0 || servers.includes(node));
 }
 
 function comesBack(input: Case, observer: Node, timeMs: number): boolean {

@@ -140,11 +140,11 @@ function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependenci
   );
 }
 
-/** A slow database holds the connections of those who slowed down with it, though they do not name it. */
+/** A slow database, or something slow that is not known, holds the connections of those who slowed down with it, though they do not name it. */
 function fillsPool(cause: Hypothesis, effect: Hypothesis): boolean {
   return (
     effect.pattern === 'connection-exhaustion' &&
-    cause.culprits.some(({ kind }) => kind === 'database') &&
+    (cause.culprits.length === 0 || cause.culprits.some(({ kind }) => kind === 'database')) &&
     effect.culprits.every((node) => cause.nodes.includes(node))
   );
 }

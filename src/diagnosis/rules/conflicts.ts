@@ -43,10 +43,13 @@ const LOCK_QUEUES: StatedFault = {
   unless: (seen, model) => !isAtDatabase(seen, model),
 };
 
-/** Whether a wait for a lock is told by a database, or by its client while it tells of such waits itself. */
-function isAtDatabase({ timeMs }: Observation, { input }: ClusterModel): boolean {
+/** Whether a wait for a lock is told by a database; or by its client, in its words or while it tells of such waits itself. */
+function isAtDatabase({ observer, timeMs }: Observation, { input }: ClusterModel): boolean {
   const near = { fromMs: timeMs - CALM_MS, toMs: timeMs + CALM_MS };
-  return observationsOf(input, ['lock-wait'], near).some(({ observer }) => observer.kind === 'database');
+  return (
+    observationsOf(input, ['server-quoted'], { observer, fromMs: timeMs, toMs: timeMs }).length > 0 ||
+    observationsOf(input, ['lock-wait'], near).some((seen) => seen.observer.kind === 'database')
+  );
 }
 
 const DIVERGED: StatedFault = {

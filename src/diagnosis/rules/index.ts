@@ -8,6 +8,7 @@ import { doubleClaims } from './double-claims.ts';
 import { failingDisk } from './failing-disk.ts';
 import { failingRelease } from './failing-release.ts';
 import { heldUp } from './held-up.ts';
+import { heldWorkers } from './held-workers.ts';
 import { hotSpot } from './hot-spot.ts';
 import { hungAndKilled } from './hung-and-killed.ts';
 import { idleWorker } from './idle-worker.ts';
@@ -69,6 +70,7 @@ export const RULES: readonly Rule[] = [
   failingDisk,
   failingRelease,
   heldUp,
+  heldWorkers,
   hotSpot,
   hungAndKilled,
   idleWorker,

@@ -1,5 +1,5 @@
 import { toldMs } from '../absences/told-duration.ts';
-import { isReported, type Observation } from '../case.ts';
+import { isReported, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
 import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
@@ -174,6 +174,7 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 8,
     strength: [0.45, 0.65],
     title: (who) => `queries at ${who} do not fit the schema`,
+    unless: isToldBySender,
   },
   {
     pattern: 'latency-spike',
@@ -229,4 +230,15 @@ function diesUnder(who: string, episode: readonly Observation[]): string {
 /** Hypotheses for faults that the lines name outright. */
 export function namedFaults(model: ClusterModel): Hypothesis[] {
   return FAULTS.flatMap((fault) => statedFaults(model, fault));
+}
+
+const ANSWERED_MS = 2_000;
+
+/** Whether a database tells of a query that does not fit while its client does: the one that sent it is to be looked at. */
+function isToldBySender({ observer, signal, timeMs }: Observation, { input }: ClusterModel): boolean {
+  const near = { fromMs: timeMs - ANSWERED_MS, toMs: timeMs + ANSWERED_MS };
+  return (
+    observer.kind === 'database' &&
+    observationsOf(input, [signal], near).some((seen) => seen.observer.kind === undefined)
+  );
 }

@@ -14,7 +14,9 @@ const LEAST_USUAL = 10;
 
 /** One that fails many times more often than it usually writes at all: it tries again and again, whether or not it says so. */
 export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
-  const byCaller = groupBy(onePerRecord(observationsOf(input, FAILED)), ({ observer }) => observer);
+  // A proxy tells of each request that it was sent, and in several logs.
+  const own = observationsOf(input, FAILED).filter(({ caller }) => caller === undefined);
+  const byCaller = groupBy(onePerRecord(own), ({ observer }) => observer);
   return [...byCaller].flatMap(([caller, failures]) =>
     episodesOf(failures, 5_000).flatMap((episode) => {
       const first = episode[0];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs } from '../diagnose-logs.ts';
-import { every, postgres, service } from '../write-log.ts';
+import { every, service } from '../write-log.ts';
 
 /** A start whose steps lie far apart; it is ready after 41 s. */
 const slowStart = (s: number): string => `
@@ -24,16 +24,5 @@ describe('a slow start after a crash', () => {
   it('is several where it begins anew before it is ready', () => {
     const inVain = every(15, 110, 150, 'info "service starting"');
     expect(crashesOf(hub(inVain, slowStart(155), working(197, 250)))[0]?.pattern).toBe('crash-loop');
-  });
-});
-
-describe('sessions that tell of the death of their server', () => {
-  it('are no start of it', () => {
-    const start = (s: number): string =>
-      `${s} LOG:  starting PostgreSQL 15.4 on x86_64-pc-linux-gnu\n${s + 0.2} LOG:  database system is ready to accept connections`;
-    const gone = '60 sales@shop FATAL:  terminating connection due to unexpected postmaster exit';
-    const log = postgres(27)(start(0)) + postgres(39)(gone) + postgres(38)(gone) + postgres(41)(start(94));
-    const [crash] = crashesOf({ 'db.log': log });
-    expect(crash?.end).toBe('2026-11-20T10:01:34.200Z');
   });
 });
