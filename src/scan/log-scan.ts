@@ -231,9 +231,6 @@ export class LogScan {
   /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
   #changeProcess(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
     if (speaker.pidTurns > MAX_PID_TURNS && speaker.perhapsNew === undefined) return;
-    // PostgreSQL has a process for each session, and each tells its client of the server's end.
-    if (event.format.startsWith('postgres') && (!speaker.saidEnd || kind.signals.includes('server-answer')))
-      return;
     const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(speaker, event.pid);
     if (speaker.perhapsNew !== undefined) {
       const isBack = event.pid === speaker.perhapsNew.previousPid;
@@ -244,6 +241,9 @@ export class LogScan {
     const alone = speaker.samePid >= STABLE_PID;
     if (!alone && !speaker.saidEnd) speaker.pidTurns++;
     if (speaker.pidTurns > MAX_PID_TURNS) return;
+    // PostgreSQL has a process for each session, and each tells its client of the server's end.
+    if (event.format.startsWith('postgres') && (!speaker.saidEnd || kind.signals.includes('server-answer')))
+      return;
     if (speaker.saidEnd) speaker.sightings.add(this.#unworded(NEW_PROCESS, speaker, event, kind));
     else if (alone) speaker.perhapsNew = this.#unworded(NEW_PROCESS, speaker, event, kind);
     speaker.saidEnd = false;
