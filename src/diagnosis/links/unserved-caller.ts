@@ -10,8 +10,8 @@ const WORKS_ON = 0.4;
 const UNANSWERED = ['no-route', 'connect-unanswered'];
 
 /**
- * The only one that cannot connect to a server for long, while that server works on without complaint, and so do others that
- * it can be working for: a server that is cut off has nothing to do.
+ * The only one that cannot connect to a server for long, while that server works on and others write that it can be
+ * working for: a server that is cut off has nothing to do.
  */
 export function unservedCaller(model: ClusterModel, outage: Pick<Outage, 'edges'>): Node | undefined {
   const { input } = model;

@@ -20,7 +20,8 @@ const MOMENT_MS = 1_500;
 
 /**
  * An address that several miss, and have back in the moment in which one node ends a silence that was as long, with the words
- * of one that wakes or starts, is that node's. Most programs tell their own address at their start alone.
+ * of one that wakes or starts, is that node's; so is one that nobody has back, where one node is silent just while it is missed.
+ * Most programs tell their own address at their start alone.
  */
 export function nameSleeper(input: Case): Case {
   const missed = distinct(observationsOf(input, UNREACHABLE).flatMap(({ subjects }) => subjects));
