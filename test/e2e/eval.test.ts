@@ -219,6 +219,11 @@ describe('the scripts that judge findings', () => {
     expect(stdout).toContain('| until 3 s before it begins | 0 | 0 | 0 | 0 | 1 |');
   });
 
+  it('list as unread what there was no time for, and count none of it', () => {
+    const { stdout } = run('misses.mjs', folder, '--hurry-after', '0');
+    expect(stdout).toMatch(/^redis-crash-loop: UNREAD\n\nfaults: 0\n/m);
+  });
+
   it('say so where a folder holds no labelled incident', () => {
     const { status, stderr } = run('calibration.mjs', join(ROOT, 'patterns'));
     expect(status).toBe(2);

@@ -6,8 +6,10 @@ import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-/** The tests are to end within 20 minutes: a machine that takes longer for the small recordings leaves the large ones out. */
-const HURRY_AFTER_S = '180';
+/** The tests are to end within 20 minutes: the largest recordings, which a slow machine has not reached by then, are left out. */
+const HURRY_AFTER_S = '330';
+/** A run that reads fewer faults proves too little to pass. */
+const FEWEST_READ = 500;
 
 // A file of its own: it takes a third of all the time, and no other test should wait behind it.
 describe('the recordings of the lab', () => {
@@ -22,6 +24,7 @@ describe('the recordings of the lab', () => {
     const unread = new Set(stdout.match(/^\S+(?=: UNREAD$)/gm));
     if (unread.size === 0) return expect(stdout).toMatchFileSnapshot('../recordings/misses.txt');
     process.stderr.write(`warning: ${unread.size} large recordings were left out on this slow machine\n`);
+    expect(Number(/^faults: (\d+)$/m.exec(stdout)?.[1])).toBeGreaterThan(FEWEST_READ);
     const ofRead = (text: string): string[] =>
       (text.split('\n\n')[0] ?? '').split('\n').filter((line) => !unread.has(line.split(':')[0] ?? ''));
     expect(ofRead(stdout)).toEqual(ofRead(readFileSync(join(ROOT, 'test/recordings/misses.txt'), 'utf8')));

@@ -1,6 +1,6 @@
 // Analyses incidents in processes of their own, one a core, so that the vocabulary can be cut before it is first used.
-//   fork, then send { jobs: [{ incident, variant }], leaveOut: [systems], drop: ['signal\nphrase'] }; it answers with the
-//   findings of each job.
+//   fork, then send { jobs: [{ incident, variant }], leaveOut: [systems], drop: ['signal\nphrase'], deadlineMs? }; it
+//   answers with the findings of each job.
 
 import { fork } from 'node:child_process';
 import { cpSync, linkSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -16,12 +16,12 @@ const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'
 /**
  * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, end, isOver, traits }]`.
  * The wording that the catalogue keeps under the names in `leaveOut` is not known, nor are the phrases in `drop`
- * (`signal\nphrase`), under whatever name they stand.
+ * (`signal\nphrase`), under whatever name they stand. A job that is not begun by `deadlineMs` (epoch) has `undefined`.
  */
-export async function analyse(jobs, leaveOut = [], drop = []) {
+export async function analyse(jobs, leaveOut = [], drop = [], deadlineMs = undefined) {
   const count = Math.min(availableParallelism(), Math.ceil(jobs.length / JOBS_A_PROCESS));
   const shares = Array.from({ length: count }, (_, share) => jobs.filter((_, i) => i % count === share));
-  const answers = await Promise.all(shares.map((share) => inChild({ jobs: share, leaveOut, drop })));
+  const answers = await Promise.all(shares.map((share) => inChild({ jobs: share, leaveOut, drop, deadlineMs })));
   return jobs.map((_, i) => answers[i % count][Math.floor(i / count)]);
 }
 
@@ -35,7 +35,7 @@ function inChild(request) {
   });
 }
 
-async function work({ jobs, leaveOut, drop }) {
+async function work({ jobs, leaveOut, drop, deadlineMs = Infinity }) {
   const { tuneEngine } = await import('../../dist/commands/tune-engine.js');
   tuneEngine();
   const { loadCatalogue } = await import('../../dist/patterns/load-catalogue.js');
@@ -45,6 +45,7 @@ async function work({ jobs, leaveOut, drop }) {
   const answers = [];
   try {
     for (const [i, { incident, variant }] of jobs.entries()) {
+      if (Date.now() > deadlineMs) break;
       const logs = join(folder, String(i));
       for (const file of variant.files) link(join(incident.logs, file), join(logs, file));
       const request = {

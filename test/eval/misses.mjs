@@ -1,6 +1,6 @@
 // Lists the labelled incidents whose answer is not wholly right, one a line, and counts those that are.
 // Run after a build: node test/eval/misses.mjs [FOLDER...] [--hurry-after SECONDS]
-// Where the small ones alone take longer than those seconds, the large ones are listed as UNREAD.
+// The smallest are read first; those that are not begun after so many seconds are listed as UNREAD.
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -10,16 +10,13 @@ import { labelledIncidents } from './labelled-incidents.mjs';
 
 const ONSET_S = 10;
 
-/** Seven recordings in ten are smaller, and hold a fifth of all bytes. */
-const SMALL_BYTES = 180_000;
-
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { 'hurry-after': { type: 'string' } },
 });
 const all = labelledIncidents(positionals);
-const answerTo = await answersTo(all, Number(values['hurry-after'] ?? Infinity) * 1_000);
-const incidents = all.filter((incident) => answerTo.has(incident));
+const answerTo = await answersTo(all, values['hurry-after']);
+const incidents = all.filter((incident) => answerTo.get(incident));
 const answers = incidents.map((incident) => answerTo.get(incident));
 const lines = all.flatMap((incident) => {
   const found = answerTo.get(incident);
@@ -42,20 +39,18 @@ lines.push(
 );
 process.stdout.write(`${lines.join('\n')}\n`);
 
-/** The findings of each incident; only of the small ones where these take longer than `patienceMs`. */
-async function answersTo(incidents, patienceMs) {
-  const isSmall = ({ logs, files }) =>
-    patienceMs === Infinity ||
-    files.reduce((sum, file) => sum + statSync(join(logs, file)).size, 0) <= SMALL_BYTES;
-  const small = incidents.filter(isSmall);
-  const answers = new Map();
-  const startMs = performance.now();
-  for (const some of [small, incidents.filter((incident) => !small.includes(incident))]) {
-    const found = await analyse(some.map((incident) => ({ incident, variant: { files: incident.files } })));
-    for (const [i, incident] of some.entries()) answers.set(incident, found[i]);
-    if (performance.now() - startMs > patienceMs) break;
-  }
-  return answers;
+/** The findings of each incident that is begun within `patienceS` seconds, the smallest first. */
+async function answersTo(incidents, patienceS) {
+  const jobs = incidents
+    .map((incident) => ({
+      incident,
+      variant: { files: incident.files },
+      bytes: incident.files.reduce((sum, file) => sum + statSync(join(incident.logs, file)).size, 0),
+    }))
+    .sort((a, b) => a.bytes - b.bytes);
+  const deadlineMs = patienceS === undefined ? undefined : Date.now() + Number(patienceS) * 1_000;
+  const found = await analyse(jobs, [], [], deadlineMs);
+  return new Map(jobs.map(({ incident }, i) => [incident, found[i]]));
 }
 
 function backwardsIn(findings) {
