@@ -9,7 +9,7 @@ import { withGuesses } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withLead } from './leaders/with-lead.ts';
 import { type Proposal, propose } from './proposal.ts';
-import { afterRestart } from './ranking/after-restart.ts';
+import { afterChange } from './ranking/after-change.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
 import { overshadowed } from './ranking/overshadowed.ts';
@@ -100,7 +100,7 @@ function ranking(
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   const causes = roots.map(({ hypothesis }) => hypothesis);
   for (const root of roots)
-    root.hypothesis = afterRestart(model, sinceFirstSign(model, datedByDeath(root, ranked), causes));
+    root.hypothesis = afterChange(model, sinceFirstSign(model, datedByDeath(root, ranked), causes));
   for (const root of roots) root.hypothesis = untilResumed(model, untilMended(model, root.hypothesis));
   for (const effect of ranked.filter((one) => !roots.includes(one))) {
     effect.hypothesis = untilMended(model, effect.hypothesis, rootOf(effect).hypothesis);

@@ -21,7 +21,9 @@ const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'
 export async function analyse(jobs, leaveOut = [], drop = [], deadlineMs = undefined) {
   const count = Math.min(availableParallelism(), Math.ceil(jobs.length / JOBS_A_PROCESS));
   const shares = Array.from({ length: count }, (_, share) => jobs.filter((_, i) => i % count === share));
-  const answers = await Promise.all(shares.map((share) => inChild({ jobs: share, leaveOut, drop, deadlineMs })));
+  const answers = await Promise.all(
+    shares.map((share) => inChild({ jobs: share, leaveOut, drop, deadlineMs })),
+  );
   return jobs.map((_, i) => answers[i % count][Math.floor(i / count)]);
 }
 

@@ -19,7 +19,7 @@ const OF_ITS_MACHINE = new Set(['disk-full', 'disk-failure', 'slow-disk', 'crash
  * A root cause that begins with a change says so: what was changed is the first thing to ask. A planned restart or settings
  * read anew count, those of its culprit before those of others.
  */
-export function afterRestart(model: ClusterModel, fault: Hypothesis): Hypothesis {
+export function afterChange(model: ClusterModel, fault: Hypothesis): Hypothesis {
   if (fault.pattern === 'network-partition') return unreachedSinceRestart(model, fault);
   if (NO_MATTER.has(fault.pattern) || fault.background) return fault;
   const own = afterOwnRestart(model, fault) ?? afterReload(model, fault, fault.culprits);
