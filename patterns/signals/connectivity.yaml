@@ -1386,6 +1386,7 @@
     python:
       - 'urlopen error timed out'
       - 'urlopen error [Errno 110]'
+      - '{httpx|httpcore|exceptions}.ConnectTimeout'
     mysql:
       - 'Can''t connect to ... server on ... (110'
       - 'Can''t connect to ... server on ... (timed out)'
@@ -1411,6 +1412,29 @@
       - 'Can''t connect to MySQL server on ''db1'' ([Errno 111] Connection refused)'
       - 'read tcp 10.0.0.1:5000->10.0.0.3:2380: i/o timeout'
       - 'lost connection with hub[10.0.0.3]: timed out while receiving the initial server greeting'
+
+- signal: read-unanswered
+  summary: What timed out was the wait for an answer on a connection that had come about.
+  tone: neutral
+  about: peer
+  phrases:
+    any:
+      - 'read tcp <any> i/o timeout'
+      - 'read timed out'
+      - 'timeout reading from'
+    nginx:
+      - 'timed out) while reading response header from upstream'
+  cases:
+    says:
+      - 'read tcp 10.0.0.1:5000->10.0.0.3:6379: i/o timeout'
+      - 'Caused by: java.net.SocketTimeoutException: Read timed out'
+      - 'redis.exceptions.TimeoutError: Timeout reading from socket'
+      - 'upstream timed out (110: Connection timed out) while reading response header from upstream, client: 10.0.0.9'
+    silent:
+      - 'dial tcp 10.0.0.3:6379: i/o timeout'
+      - 'Caused by: java.net.SocketTimeoutException: Connect timed out'
+      - 'read tcp 10.0.0.1:5000->10.0.0.3:6379: read: connection reset by peer'
+      - 'upstream timed out (110: Connection timed out) while connecting to upstream, client: 10.0.0.9'
 
 - signal: connection-timeout
   summary: A connection, a read or a heartbeat on a connection got no answer in time.

@@ -154,8 +154,9 @@
     hbase:
       - 'STARTING executorService HRegionServer'
     pm2:
-      # Its other processes start beside the first, not in its place.
-      - 'App [<any>:0] starting in -{fork|cluster} mode-'
+      # Its other processes start beside the first, not in its place; in cluster mode a new one does so at each reload.
+      - 'App [<any>:0] starting in -fork mode-'
+      - 'New PM2 Daemon started'
     pgbouncer:
       - 'process up: PgBouncer'
     puma:
@@ -1019,6 +1020,7 @@
   unless:
     # It ends a request; the process serves the next.
     - 'PHP Fatal error'
+    - 'An unhandled exception {was thrown by the application|has occurred while executing the request}'
     - 'Uncaught exception {in \<function|GET /|POST /|PUT /|DELETE /}'
     - 'code=killed, status=15/TERM'
     - 'in scheduled task'

@@ -448,6 +448,7 @@
       - '{NFS3ERR_IO|NFS4ERR_IO|NFS3ERR_ROFS|NFS4ERR_ROFS}'
   unless:
     - 'write error looks solved'
+    - '{read|write} error on {connection|socket}'
     # Virtual machines have drives for floppies and CDs, without one in them.
     - 'dev {fd0|sr0}'
     - 'fuse'

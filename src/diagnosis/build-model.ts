@@ -30,6 +30,7 @@ import { nameAttempts } from './naming/name-attempts.ts';
 import { nameBehindProxy } from './naming/name-behind-proxy.ts';
 import { nameByRecord } from './naming/name-by-record.ts';
 import { nameCandidates } from './naming/name-candidates.ts';
+import { nameCauses } from './naming/name-causes.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
 import { nameInstances } from './naming/name-instances.ts';
 import { nameLaggingReplica } from './naming/name-lagging-replica.ts';
@@ -83,6 +84,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   tellLostTime,
   forgiveNewcomers,
   nameAttempts,
+  nameCauses,
   nameSharedServer,
   nameSilentCallee,
   nameTimeouts,

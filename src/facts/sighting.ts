@@ -1,4 +1,4 @@
-import type { LogEvent } from '../logs/event.ts';
+import { type LogEvent, lineIn } from '../logs/event.ts';
 
 /** One line that was seen. `text` is a verbatim part of it, at most 800 characters. */
 export interface Sighting {
@@ -40,11 +40,15 @@ const MAX_TEXT = 800;
 const LONG_TEXT = 2000;
 
 /** Where a record stands and what its first line says. */
-export type Spot = Pick<LogEvent, 'line' | 'timeMs' | 'raw'>;
+export type Spot = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
+  Partial<Pick<LogEvent, 'format' | 'rest' | 'isTurned'>>;
 
-/** Remembers a line. Of a long one the beginning is kept. */
+/** Remembers a record by its first line, or by its second where the first is only a header. Of a long one the beginning is kept. */
 export function sightingOf(file: string, event: Spot): Sighting {
-  return makeSighting(file, event.line, event.timeMs, event.raw);
+  const message = event.format === 'dotnet-console' && event.raw.endsWith(']') ? event.rest?.[0] : undefined;
+  return message === undefined
+    ? makeSighting(file, event.line, event.timeMs, event.raw)
+    : makeSighting(file, lineIn(event, 1), event.timeMs, message);
 }
 
 /** As `sightingOf`, from the parts of a record. */

@@ -45,7 +45,7 @@ export function sameness({ timeMs, raw }: Pick<LogEvent, 'timeMs' | 'raw'>): str
 }
 
 /** Line number of a physical line of a record: 0 for the first. */
-export function lineIn({ line, isTurned }: LogEvent, offset: number): number {
+export function lineIn({ line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>, offset: number): number {
   return isTurned === true ? line - offset : line + offset;
 }
 

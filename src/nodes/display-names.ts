@@ -16,7 +16,7 @@ export interface Speaker {
 }
 
 const GENERIC =
-  /^(?:logs?|out|output|stdout|stderr|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|f?\d+)$/i;
+  /^(?:logs?|out|output|stdout|stderr|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|supervisord|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|f?\d+)$/i;
 
 /** Without an ending that says so, a name itself tells that it is a log, and of what: `MasterLog`, `StarterLog.slot1`, `error_log`. */
 const OF_LOG = /(?:[a-z]Log|_log)(?:\.|$)/;
@@ -238,10 +238,16 @@ function isOfProgram(stem: string): boolean {
   return base !== undefined && familyOf(base) === base.toLowerCase();
 }
 
+/** pm2 keeps two files for each process of an application, beside its own `pm2.log`: `shop-out-1.log`, `shop-error-1.log`. */
+const OF_PM2 = /^(.+)-(?:out|error)-\d+$/;
+
 /** Stems by source; the role of a file is left off where its folder holds another file of the same base. */
 function stemsOf(sources: readonly string[]): Map<string, string> {
   const bases = new Map<string, number>();
-  const baseOf = (source: string): string => ROLE.exec(stemOf(source))?.[1] ?? stemOf(source);
+  const underPm2 = new Set(sources.filter((source) => stemOf(source) === 'pm2').map(folderOf));
+  const baseOf = (source: string): string =>
+    ((underPm2.has(folderOf(source)) && OF_PM2.exec(stemOf(source))) || ROLE.exec(stemOf(source)))?.[1] ??
+    stemOf(source);
   for (const source of sources) {
     const key = `${folderOf(source)}/${baseOf(source)}`;
     bases.set(key, (bases.get(key) ?? 0) + 1);
@@ -249,7 +255,7 @@ function stemsOf(sources: readonly string[]): Map<string, string> {
   return new Map(
     sources.map((source) => {
       const shared = (bases.get(`${folderOf(source)}/${baseOf(source)}`) ?? 0) > 1;
-      return [source, shared ? baseOf(source) : stemOf(source)];
+      return [source, shared || underPm2.has(folderOf(source)) ? baseOf(source) : stemOf(source)];
     }),
   );
 }

@@ -1,7 +1,10 @@
 import type { LogEvent } from '../logs/event.ts';
 import { type KeptTokens, shapeOf } from '../templates/shape.ts';
 
+/** Behind so many lines a stack trace counts by its causes, and not by its frames. */
 const REST_LINES = 20;
+/** A line that is not indented, or the cause as Node.js and .NET print it. */
+const CAUSE = /^(?:\S|\s{1,16}(?:\[cause\]|---> |Caused by))/;
 
 /** Members that say who, when, where or how grave, and not what: they do not make another kind of record. */
 const BESIDE_THE_POINT =
@@ -28,9 +31,9 @@ export function shapeOfRecord(event: LogEvent, kept: KeptTokens, shapeOfLine?: n
       ? shapeOfMembers(event, event.fields, kept)
       : ((event.own === undefined ? shapeOfLine : undefined) ?? shapeOf(raw, kept));
   if (rest !== undefined) {
-    for (let i = 0; i < rest.length && i < REST_LINES; i++) {
-      const line = rest[i];
-      if (line !== undefined) shape = mix(shape, shapeOf(line, kept), i + 1);
+    for (let i = 0; i < rest.length; i++) {
+      const line = rest[i] ?? '';
+      if (i < REST_LINES || CAUSE.test(line)) shape = mix(shape, shapeOf(line, kept), i + 1);
     }
   }
   return shape;

@@ -15,6 +15,15 @@ describe('names of nodes by their files', () => {
   it('are not the folder for the error log of a numbered member', () => {
     expect(namesOf('east/load.log', 'east/web1-error.log', 'west/load.log')[1]).toBe('web1-error');
   });
+  it('are the machine for what pm2 keeps of each process, and for the log of a supervisor', () => {
+    const ofPm2 = (host: string) =>
+      ['pm2', 'shop-out-0', 'shop-error-0', 'shop-out-1'].map((stem) => `${host}/${stem}.log`);
+    expect(new Set(namesOf(...ofPm2('app1'), ...ofPm2('app2')))).toEqual(new Set(['app1', 'app2']));
+    expect(namesOf('jobs/supervisord.log', 'db-1.log')[0]).toBe('jobs');
+  });
+  it('are apart for numbered files without a log of pm2 beside them', () => {
+    expect(new Set(namesOf('shop-out-0.log', 'shop-out-1.log')).size).toBe(2);
+  });
   it('are the stems where these differ', () => {
     expect(namesOf('db-1.log', 'x/db-2.log')).toEqual(['db-1', 'db-2']);
   });

@@ -14,6 +14,19 @@ const json = (members: Record<string, unknown>): string =>
   JSON.stringify({ time: '2026-11-20T10:00:00.000Z', level: 'info', msg: 'request done', ...members });
 const plain = (message: string): string => `2026-11-20T10:00:00.000Z INFO ${message}`;
 
+const trace = (cause: string, frame = 'main'): string =>
+  plain(`failed\n${'\tat Filter.doFilter(Filter.java:17)\n'.repeat(30)}\tat ${frame}\n${cause}`);
+
+describe('the shape of a long stack trace', () => {
+  it.each(['Caused by: SocketException:', '    [cause]: Error:', '       ---> SocketException:'])(
+    'depends on what follows %s',
+    (link) => expect(shape(trace(`${link} refused`))).not.toBe(shape(trace(`${link} timeout`))),
+  );
+  it('does not depend on its far frames', () => {
+    expect(shape(trace('Caused by: x', 'main'))).toBe(shape(trace('Caused by: x', 'run')));
+  });
+});
+
 describe('the shape of a record', () => {
   it.each([
     [

@@ -4,6 +4,7 @@ import { WARM_UP } from '../../facts/column-set.ts';
 import { crossSpeakerFacts } from '../../facts/compare-speakers.ts';
 import { dropSharedCounts } from '../../facts/drop-shared-counts.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
+import { isSharedCounter } from '../../facts/is-shared-counter.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
 import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
@@ -245,12 +246,16 @@ export function stateFacts(
   startMs: number,
   endMs: number,
 ): NodeFact[] {
-  dropSharedCounts([...collectors.values()]);
+  const all = [...collectors.values()];
+  dropSharedCounts(all);
   const byName = new Map([...collectors.keys()].map((node) => [node.name, node]));
   const single = [...collectors].flatMap(([node, collector]) =>
-    collector.facts({ startMs, endMs }).map((fact) => ({ ...fact, node })),
+    collector
+      .facts({ startMs, endMs })
+      .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
+      .map((fact) => ({ ...fact, node })),
   );
-  const crossed = crossSpeakerFacts([...collectors.values()]).flatMap((fact) => {
+  const crossed = crossSpeakerFacts(all).flatMap((fact) => {
     const node = byName.get(fact.speaker);
     return node ? [{ ...fact, node }] : [];
   });

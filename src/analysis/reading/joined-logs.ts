@@ -10,6 +10,8 @@ const CONFIRMING_RECORDS = 5;
  */
 const TOGETHER = { ms: 30_000, share: 0.1 };
 const AGAIN = { ms: 60_000, share: 0.5 };
+/** A step back that is no longer than so many times that of a late line is a run of them. */
+const AS_LATE = 1.1;
 /** A file out of order steps back all the time. */
 const MAX_STEPS = 64;
 
@@ -42,6 +44,8 @@ export class JoinedLogs {
   /** The longest step forward so far, and the time that it left. */
   #leap = { ms: 0, fromMs: 0 };
   #lastNode: string | undefined;
+  /** The longest step back of a late line: a proxy writes a request when it ends, with the time when it began. */
+  #lateMs = 0;
   #pending: { step: Step; records: number } | undefined;
 
   see({ timeMs, line, node, origin }: Pick<LogEvent, 'timeMs' | 'line' | 'node' | 'origin'>): void {
@@ -79,8 +83,10 @@ export class JoinedLogs {
   #settle(timeMs: number): void {
     const { step, records } = this.#pending ?? {};
     if (step === undefined || records === undefined) return;
-    if (timeMs >= step.fromMs - BACK_MS / 2) this.#pending = undefined;
-    else if (records + 1 < CONFIRMING_RECORDS) this.#pending = { step, records: records + 1 };
+    if (timeMs >= step.fromMs - BACK_MS / 2) {
+      this.#pending = undefined;
+      this.#lateMs = Math.max(this.#lateMs, step.fromMs - step.toMs);
+    } else if (records + 1 < CONFIRMING_RECORDS) this.#pending = { step, records: records + 1 };
     else {
       this.#pending = undefined;
       if (this.#steps.length < MAX_STEPS) this.#steps.push(step);
@@ -92,7 +98,9 @@ export class JoinedLogs {
     if (this.#steps.length >= MAX_STEPS || this.#recurring.size > MAX_RECURRING) return [];
     const firstMs = this.#firstMs ?? 0;
     const isUndone = ({ fromMs, toMs, forwardMs }: Step): boolean => forwardMs >= (fromMs - toMs) * 0.9;
-    const steps = this.#steps.filter((step) => !(step.ofOne || this.#steps.length === 1) || !isUndone(step));
+    const steps = this.#steps
+      .filter(({ fromMs, toMs }) => fromMs - toMs > this.#lateMs * AS_LATE)
+      .filter((step) => !(step.ofOne || this.#steps.length === 1) || !isUndone(step));
     const near = steps.length > 1 ? AGAIN : TOGETHER;
     const isAnew = ({ fromMs, toMs }: Step): boolean =>
       Math.abs(toMs - firstMs) <= Math.max(near.ms, (fromMs - firstMs) * near.share);

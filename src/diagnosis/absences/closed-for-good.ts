@@ -34,6 +34,9 @@ export function isClosedForGood(input: Case, node: Node, lastMs: number, servesS
   if (first === undefined || closed.every(({ timeMs }) => timeMs < upMs)) return false;
   if (isOfStart(input, node, lastMs, closed)) return false;
   const refused = closed.filter(({ signal }) => signal === 'connection-refused').length;
+  // Who waits for an answer afterwards had a connection.
+  if (refused === 0 && told.some((seen) => seen.signal === 'read-unanswered' && isAfter(seen, first)))
+    return false;
   if (refused < AT_LEAST && new Set(closed.map(({ observer }) => observer)).size < AT_LEAST) return false;
   return !observationsAbout(input, node).some(
     (seen) =>

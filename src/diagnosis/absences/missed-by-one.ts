@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, factsOf, type Observation, observationsAbout } from '../case.ts';
+import { type Case, factsOf, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import { GIVEN_UP } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
@@ -30,8 +30,15 @@ export function isMissedByOne(
     (other) => other !== caller && other !== node && other.family === caller.family,
   );
   return (
-    fellows.length >= FELLOWS &&
+    fellows.length >= (isUnanswered(input, caller, node, { fromMs, toMs }) ? 1 : FELLOWS) &&
     fellows.every((fellow) => (input.activity.get(fellow)?.count(fromMs, toMs) ?? 0) >= AT_WORK)
+  );
+}
+
+/** Whether a caller gets no connection: the machine of a server that stands still would take it. */
+function isUnanswered(input: Case, observer: Node, server: Node, span: Span): boolean {
+  return observationsOf(input, ['connect-unanswered'], { ...span, observer }).some(({ subjects }) =>
+    subjects.includes(server),
   );
 }
 

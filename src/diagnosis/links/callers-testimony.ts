@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { isOnlyWaitedFor, lostMessages } from '../absences/silent-nodes.ts';
-import { factsOf, observationsBy, observationsOf } from '../case.ts';
+import { factsOf, observationsBy, observationsOf, placeOf, placesOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
 import { WAITED } from '../signal-groups.ts';
@@ -29,7 +29,8 @@ export function callersTestimony(model: ClusterModel, edges: readonly Edge[], cu
   if (!byCallers || called.length === 0 || haveLostEachOther(edges)) return 0;
   if (called.every(({ speakers }) => speakers.length === 0)) {
     const areMembers = called.every((node) => isUnheardMember(model.input, node));
-    return (areMembers || complain.size > 1) && isLasting(edges, fromMs, toMs) ? 0.2 : 0;
+    const isGone = (areMembers || complain.size > 1) && isLasting(edges, fromMs, toMs);
+    return isGone || takeNoConnection(model, called, fromMs, toMs) ? 0.2 : 0;
   }
   const rates = called.map((node) => rateDuring(model, node, fromMs, toMs));
   if (rates.every((rate) => rate === 'working')) return -0.4;
@@ -74,6 +75,28 @@ const LASTING_MS = 8_000;
 /** Whether callers give up on a node that has no log, all the time and for long: it is gone, whatever ails it. */
 function isLasting(edges: readonly Edge[], fromMs: number, toMs: number): boolean {
   return edges.length >= MANY && toMs - fromMs >= LASTING_MS;
+}
+
+const ATTEMPTS = 5;
+
+/**
+ * Whether a proxy gets no connection to some of its servers, time and again and for long; it tries a failed one seldom. What
+ * any other client calls may be no part of the system.
+ */
+function takeNoConnection(
+  { input }: ClusterModel,
+  called: readonly Node[],
+  fromMs: number,
+  toMs: number,
+): boolean {
+  const ofProxy = placesOf(observationsOf(input, ['upstream-failed'], { fromMs, toMs }));
+  const calls = observationsOf(input, ['connect-unanswered'], { fromMs, toMs }).filter((seen) =>
+    ofProxy.has(placeOf(seen)),
+  );
+  return (
+    toMs - fromMs >= LASTING_MS &&
+    called.every((node) => calls.filter(({ subjects }) => subjects.includes(node)).length >= ATTEMPTS)
+  );
 }
 
 const BORDER_MS = 2_000;

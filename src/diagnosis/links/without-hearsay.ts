@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { quotesStatus } from '../server-error.ts';
 import type { Edge, Outage } from './reachability.ts';
 
 const AT_ONCE_MS = 100;
@@ -27,10 +28,29 @@ export function withoutHearsay(outage: Outage): Outage {
         Math.abs(source.timeMs - timeMs) <= AT_ONCE_MS &&
         doesCall(observer, source.observer),
     );
-  const hearsay = new Set(waits.filter((edge) => isHearsay(edge) || isQuoted(edge, waits)));
+  const hearsay = new Set([
+    ...waits.filter((edge) => isHearsay(edge) || isQuoted(edge, waits)),
+    ...passedOn(outage.edges),
+  ]);
   return hearsay.size === 0
     ? outage
     : { ...outage, edges: outage.edges.filter((edge) => !hearsay.has(edge)) };
+}
+
+/** What callers quote of the status that a callee answered with, where that one has just written the same of the same node. */
+export function passedOn(edges: readonly Edge[]): Edge[] {
+  const quoting = new Set(edges.filter(({ seen }) => quotesStatus(seen)));
+  if (quoting.size === 0) return [];
+  const own = edges.filter((edge) => !quoting.has(edge));
+  return [...quoting].filter(({ observer, subject, timeMs, seen }) =>
+    own.some(
+      (source) =>
+        Math.abs(source.timeMs - timeMs) <= AT_ONCE_MS &&
+        source.subject === subject &&
+        source.seen.signal === seen.signal &&
+        source.observer.family !== observer.family,
+    ),
+  );
 }
 
 const QUOTED_WITHIN_MS = 2_000;

@@ -6,7 +6,7 @@ import { reloadBefore } from '../lives/reload-before.ts';
 
 // Which end of refused logins and handshakes is at fault.
 
-/** Whether others of its kind, alive before and after the first refusal, take no part in them: then the other end lets such in. */
+/** Whether others of its kind, alive before and after the first refusal for all that is known, take no part in them: then the other end lets such in. */
 function hasSiblingLetIn({ input }: ClusterModel, node: Node, episode: readonly Observation[]): boolean {
   const fromMs = episode[0]?.timeMs ?? 0;
   const involved = new Set(episode.flatMap((seen) => [seen.observer, ...seen.subjects]));
@@ -15,9 +15,9 @@ function hasSiblingLetIn({ input }: ClusterModel, node: Node, episode: readonly 
     return (
       other.family === node.family &&
       !involved.has(other) &&
-      activity !== undefined &&
-      activity.firstMs < fromMs &&
-      activity.lastMs > fromMs
+      (activity === undefined
+        ? other.speakers.length > 0
+        : activity.firstMs < fromMs && activity.lastMs > fromMs)
     );
   });
 }
@@ -102,6 +102,26 @@ export function restartedEnd(
   return episode.every(isOfIt) && !episode.some(isOfFellow) ? node : undefined;
 }
 
+/**
+ * Whose certificate is rejected by callers that do not name it: that of the only other node that was restarted just before.
+ * A server reads its certificate when it starts.
+ */
+export function restartedHolder(model: ClusterModel, episode: readonly Observation[]): Node | undefined {
+  const tellers = new Set(episode.map(({ observer }) => observer));
+  if (episode.some(({ subjects }) => subjects.length > 0)) return undefined;
+  if ([...tellers].some((node) => ownCertificateInQuestion(model, node, episode) >= 0)) return undefined;
+  const firstMs = episode[0]?.timeMs ?? 0;
+  const [holder, ...others] = [...model.lives].flatMap(([node, lives]) =>
+    lives.slice(1).some(({ startMs }) => startMs <= firstMs && startMs > firstMs - STARTING_MS) ? node : [],
+  );
+  return others.length === 0 && holder !== undefined && !tellers.has(holder) ? holder : undefined;
+}
+
+/** A database logs in at no application. */
+function isClientOf(server: Node, other: Node): boolean {
+  return server.kind === 'database' && other.kind === undefined && other.speakers.length > 0;
+}
+
 const MANY = 50;
 
 /** Nodes that one record among many names beside another: two writers may have run into one line. */
@@ -137,7 +157,10 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
   const score = (node: Node): number => {
     const named = episode.filter((seen) => seen.subjects.includes(node)).length / episode.length;
     const initiates = episode.some(
-      (seen) => seen.observer === node && seen.signal === 'auth-failure' && seen.subjects.length > 0,
+      (seen) =>
+        seen.observer === node &&
+        seen.signal === 'auth-failure' &&
+        seen.subjects.some((other) => !isClientOf(node, other)),
     );
     return (
       (partners.get(node)?.size ?? 0) +

@@ -13,7 +13,7 @@ const AFTER_MS = 1_000;
 const TIMES = 3;
 const CALLERS = 2;
 /** So many timeouts of one caller, all within one silence, are no chance either. */
-const MANY_TIMES = 15;
+const MANY_TIMES = 8;
 
 type Silence = SilenceFact & { node: Node };
 

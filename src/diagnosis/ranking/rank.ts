@@ -114,6 +114,7 @@ function canCause(cause: Hypothesis, effect: Hypothesis, { catalogue, dependenci
   if (isDeathForWant(cause, effect)) return true;
   if (effect.standsAlone || !isSureEnough(cause, effect)) return false;
   if (effect.inTurn && cause.culprits.length < effect.culprits.length) return false;
+  if (slowsApplications(cause, effect)) return true;
   if (cause.isOld || !bringsAbout(catalogue, cause.pattern, effect.pattern)) return false;
   if (cause.pattern === CLIMBING && cause.culprits.some((node) => effect.culprits.includes(node)))
     return false;
@@ -146,6 +147,19 @@ function fillsPool(cause: Hypothesis, effect: Hypothesis): boolean {
     effect.pattern === 'connection-exhaustion' &&
     (cause.culprits.length === 0 || cause.culprits.some(({ kind }) => kind === 'database')) &&
     effect.culprits.every((node) => cause.nodes.includes(node))
+  );
+}
+
+/** Applications that slow down while a database is slow wait for it, though they do not name it. */
+function slowsApplications(cause: Hypothesis, effect: Hypothesis): boolean {
+  return (
+    cause.pattern === 'latency-spike' &&
+    !cause.isOld &&
+    cause.startMs < effect.startMs &&
+    overlap(cause, effect, 0) &&
+    cause.culprits.some(({ kind }) => kind === 'database') &&
+    SYMPTOMS.has(effect.pattern) &&
+    effect.culprits.every(({ kind }) => kind === undefined)
   );
 }
 

@@ -1,10 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { observationsAbout, observationsOf, placesOf } from '../case.ts';
+import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { FAILED } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Edge } from '../links/reachability.ts';
 import { isSlow, shareOfUsualWork } from '../links/usual-rate.ts';
+import { passedOn } from '../links/without-hearsay.ts';
 import { quotesServerError } from '../server-error.ts';
 import { WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
@@ -21,22 +22,28 @@ const STRAY = 0.1;
  * complaint: neither it nor the server is cut off, but the way between them.
  */
 export function loneCaller(model: ClusterModel): Hypothesis[] {
-  return model.outages.flatMap(({ edges }) =>
-    distinct(edges.map(({ observer }) => observer)).flatMap((caller) => {
+  return model.outages.flatMap((outage) => {
+    const passed = new Set(passedOn(outage.edges));
+    const edges = outage.edges.filter((edge) => !passed.has(edge));
+    return distinct(edges.map(({ observer }) => observer)).flatMap((caller) => {
       // Its own callers wait because it does.
       const below = edges.filter(({ subject }) => subject !== caller);
       const own = below.filter(
         ({ observer, seen }) => observer === caller && WAITED_OR_UNROUTED.includes(seen.signal),
       );
       const pair = own.filter(({ subject }) => subject === own[own.length >> 1]?.subject);
-      return pair.length >= AT_LEAST && below.length <= pair.length * (1 + STRAY)
-        ? brokenWay(model, pair)
+      const strays = below.filter(
+        ({ observer, subject }) => observer !== caller || subject !== pair[0]?.subject,
+      );
+      return pair.length >= AT_LEAST && strays.length <= pair.length * STRAY
+        ? brokenWay(model, pair, [...passed])
         : [];
-    }),
-  );
+    });
+  });
 }
 
-function brokenWay(model: ClusterModel, edges: readonly Edge[]): Hypothesis[] {
+/** `passed`: what others quote of the caller's errors. */
+function brokenWay(model: ClusterModel, edges: readonly Edge[], passed: readonly Edge[]): Hypothesis[] {
   const { input } = model;
   const [first] = edges;
   if (first === undefined) return [];
@@ -51,7 +58,12 @@ function brokenWay(model: ClusterModel, edges: readonly Edge[]): Hypothesis[] {
   const answers = [
     ...observationsAbout(input, caller),
     ...observationsOf(input, ['request-failed'], { observer: caller }),
-  ].filter((seen) => seen.timeMs >= fromMs && seen.timeMs <= toMs && quotesServerError(seen));
+  ]
+    .filter((seen) => seen.timeMs >= fromMs && seen.timeMs <= toMs && quotesServerError(seen))
+    .concat(
+      passed.map(({ seen }) => seen),
+      failedInFront(model, edges),
+    );
   if (answers.length < ANSWERS) return [];
   return [
     {
@@ -74,4 +86,23 @@ function brokenWay(model: ClusterModel, edges: readonly Edge[]): Hypothesis[] {
       partial: true,
     },
   ];
+}
+
+/** An access log has its times to the second. */
+const SAME_REQUEST_MS = 1_000;
+/** The status that a service answers with; a proxy that gets no answer has others (RFC 9110, 15.6). */
+const OWN_ERROR = / 500 /;
+
+/** The errors that a proxy got for an answer just when the caller gave up, where its lines do not say from whom. */
+function failedInFront({ input }: ClusterModel, edges: readonly Edge[]): Observation[] {
+  // One that waits for its own pool answers so too.
+  const unconnected = edges.filter(({ seen }) => seen.signal !== 'request-timeout');
+  return unconnected.flatMap(({ observer, timeMs }) =>
+    observationsOf(input, ['request-failed'], {
+      fromMs: timeMs - SAME_REQUEST_MS,
+      toMs: timeMs + SAME_REQUEST_MS,
+    })
+      .filter((seen) => seen.observer !== observer && seen.subjects.length === 0 && OWN_ERROR.test(seen.text))
+      .slice(0, 1),
+  );
 }

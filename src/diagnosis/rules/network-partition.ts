@@ -1,9 +1,8 @@
-import { hasOwnLog, type Node } from '../../nodes/node-directory.ts';
+import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { goneSilent, isGoneSince } from '../absences/gone-silent.ts';
 import { refusalsOfLiving } from '../absences/refusals-of-living.ts';
-import { isKeptOnlyAfter, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
-import { firstOfEach } from '../complaints.ts';
+import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
@@ -24,7 +23,9 @@ import { isSurvivor } from '../links/survivor.ts';
 import { tellLoss } from '../links/tell-loss.ts';
 import { tellSides } from '../links/tell-sides.ts';
 import { isToldBack } from '../links/told-back.ts';
+import { unlessConnected } from '../links/unless-connected.ts';
 import { unlessStalled } from '../links/unless-stalled.ts';
+import { OTHER_SIDE, unreachableNode } from '../links/unreachable-node.ts';
 import { withoutAnswered } from '../links/without-answered.ts';
 import { withoutForwarded } from '../links/without-forwarded.ts';
 import { withoutHearsay } from '../links/without-hearsay.ts';
@@ -84,7 +85,11 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
       found.push(
         sides.length > 0 && dead.length === 0
           ? tellSides(model, partition, sides)
-          : narrowToLink(model, unlessStalled(partition, lost.edges), lost.edges),
+          : narrowToLink(
+              model,
+              unlessConnected(model, unlessStalled(partition, lost.edges), edges),
+              lost.edges,
+            ),
       );
   }
   for (const node of dead) {
@@ -92,7 +97,7 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
       outage.edges.filter((edge) => edge.subject === node).map((edge) => placeOf(edge.seen)),
     );
     if (lines.size >= REFUSALS && !isNotYetUp(model, outage, node) && !runsOn(model, outage, node))
-      found.push(unreachable(model, withoutLater(outage, dead, node), node));
+      found.push(unreachableNode(model, withoutLater(outage, dead, node), node));
   }
   return found;
 }
@@ -227,9 +232,6 @@ function partitionOf(
 /** Requests that time out say little of the network by themselves; here they say as much as connections. */
 const LOST_BOTH_WAYS = 0.3;
 
-/** What a member would have said itself, had its log been here. */
-const OTHER_SIDE = 0.15;
-
 /** A loss of which one that told of it also tells the end was one, however seldom it looked. */
 const TOLD_BACK = 0.15;
 
@@ -246,52 +248,4 @@ function onsetOf(edges: readonly Edge[]): number {
     onsetMs = Math.min(onsetMs, edge.timeMs - waitedMs);
   }
   return onsetMs;
-}
-
-const FAILED_STARTS = 3;
-
-function unreachable(model: ClusterModel, outage: Outage, node: Node): Hypothesis {
-  const about = outage.edges.filter((edge) => edge.subject === node);
-  const witnesses = distinct(about.map((edge) => edge.observer));
-  const refused = about.filter((edge) => edge.seen.signal === 'connection-refused');
-  // Its own log, though it tells no times, may tell why.
-  const failed = observationsOf(model.input, ['startup-failed'], { observer: node }).filter(
-    ({ untimed }) => untimed,
-  );
-  const isLoop = failed.length >= FAILED_STARTS;
-  const startMs = about[0]?.timeMs ?? outage.startMs;
-  const lacksLastWords = isKeptOnlyAfter(model.input, node, startMs);
-  const silence = lacksLastWords ? '; its own log begins only later' : silenceOf(model, node);
-  return {
-    pattern: isLoop ? 'crash-loop' : 'node-crash',
-    culprits: [node],
-    nodes: distinct([node], witnesses),
-    startMs,
-    endMs: endOfTrouble(model.input, outage.edges),
-    title: isLoop ? `${node.name} failed to start ${failed.length} times` : `${node.name} was down`,
-    summary:
-      refused.length > 0
-        ? `${listNames(witnesses)} found nothing listening at ${node.name}${silence}.`
-        : `${listNames(witnesses)} had their connections to ${node.name} closed at one blow, as when a process ends or is stopped${silence}.`,
-    ...(refused.length === 0 && { undecided: true }),
-    lacksLastWords,
-    proofs: [
-      ...failed.slice(0, 2).map((seen) => proofOf(seen, 4)),
-      ...firstOfEach([...refused, ...about].map(({ seen }) => seen)).map((seen) => proofOf(seen, 3)),
-      ...about.slice(-1).map(({ seen }) => proofOf(seen, 2.5)),
-    ],
-    support: about.length,
-    strength: Math.min(
-      0.8,
-      0.3 +
-        0.1 * witnesses.length +
-        0.02 * about.length +
-        (isUnheardMember(model.input, node) ? OTHER_SIDE : 0),
-    ),
-  };
-}
-
-function silenceOf({ input }: ClusterModel, node: Node): string {
-  if (input.activity.has(node)) return ', which wrote nothing meanwhile';
-  return `; its own log ${hasOwnLog(node) ? 'tells no times' : 'is not among the files'}`;
 }

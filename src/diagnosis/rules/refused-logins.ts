@@ -7,7 +7,7 @@ import { neededIn } from '../excerpt.ts';
 import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
-import { endAtFault, restartedEnd, withoutRelayed } from '../naming/login-ends.ts';
+import { endAtFault, restartedEnd, restartedHolder, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during, opening } from '../wording.ts';
@@ -36,7 +36,8 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
       isScan(model.input, episode)
     )
       continue;
-    const culprit = restartedEnd(model, episode) ?? endAtFault(model, episode);
+    const culprit =
+      restartedEnd(model, episode) ?? restartedHolder(model, episode) ?? endAtFault(model, episode);
     if (culprit)
       found.push(withReason(model.input, refusedAt(model.input, culprit, episode, first, last), episode));
   }

@@ -89,9 +89,12 @@ const WAITS: StatedFault = {
   unless: (seen, model) => !isNotice(seen) || dependencyFails(model, seen),
 };
 
+/** A pool finds its connections dead one by one, and tries for new ones only then. */
+const RECONNECTS_MS = 15_000;
+
 /** A pool also runs dry when what it connects to does not answer: then connections time out or are refused as well. */
 function dependencyFails(model: ClusterModel, seen: Observation): boolean {
-  const near = { observer: seen.observer, fromMs: seen.timeMs - 30_000, toMs: seen.timeMs + 1_000 };
+  const near = { observer: seen.observer, fromMs: seen.timeMs - 30_000, toMs: seen.timeMs + RECONNECTS_MS };
   return observationsOf(
     model.input,
     ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'],

@@ -40,7 +40,7 @@ const STRENGTH = 0.5;
 const BYSTANDER = 0.35;
 
 /**
- * Several nodes lose connections at one time and never say to whom, while no other trouble between nodes is known. By
+ * Several nodes lose connections at one time and never say to whom, while no other trouble between nodes is known and nobody waits for locks. By
  * elimination it is the one node that wrote nothing meanwhile.
  */
 export function unnamedLoss(model: ClusterModel): Hypothesis[] {
@@ -79,7 +79,8 @@ function isExplained(
   return (
     span.startMs - input.startMs < LASTING_MS ||
     [...absences, ...outages].some((other) => overlap(other, span, 0)) ||
-    input.nodes.some((node) => isExcused(node, span.startMs))
+    input.nodes.some((node) => isExcused(node, span.startMs)) ||
+    observationsOf(input, ['lock-wait'], { fromMs: span.startMs, toMs: span.endMs }).length >= RECORDS
   );
 }
 

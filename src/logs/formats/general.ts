@@ -6,8 +6,9 @@ import { raftMember } from './json.ts';
 import { levelInside } from './level-search.ts';
 import { levelOfMessage } from './levels.ts';
 import { splitTrailingPairs } from './logfmt.ts';
+import { readDotnetConsole } from './reports.ts';
 import { scanHeader } from './scan-header.ts';
-import { CLOSE_PAREN, isLetter, OPEN_BRACKET, QUOTE, requestIn, trimEnd } from './text.ts';
+import { CLOSE_PAREN, COLON, isLetter, OPEN_BRACKET, QUOTE, requestIn, trimEnd } from './text.ts';
 
 const scan = new HeaderState();
 const WORDS_SEARCHED = 6;
@@ -24,6 +25,11 @@ export function readTimed(
   context: FormatContext,
   prefix?: string,
 ): LogEvent {
+  const ofDotnet = codeAt(text, pos + 5) === COLON ? readDotnetConsole(text.slice(pos + 1)) : undefined;
+  if (ofDotnet !== undefined) {
+    ofDotnet.timeMs = context.time.ms;
+    return ofDotnet;
+  }
   scan.reset(text, pos, context.time, context.time.ms, open);
   scanHeader(scan);
   if (prefix !== undefined) scan.component ??= prefix;

@@ -27,8 +27,10 @@ import { EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
 import { isContinuation } from './unwrap.ts';
 import { withoutEscapes } from './without-escapes.ts';
 
-/** Lines that a record may hold beside its first. */
+/** A record of so many lines goes on only with what is plainly a part of it. */
 const MAX_REST = 200;
+/** Lines that it keeps beside its first: a Java trace tells its cause last, behind some hundred frames. */
+const MAX_KEPT = 1_000;
 /** What a program prints at once, a collector takes in within so long. */
 const AT_ONCE_MS = 100;
 /** A record's own trace is not later than this, though envelopes tell the time to the second. */
@@ -254,8 +256,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
 /** Blank lines that were passed over keep their place, so that `rest[i]` is the line `i + 1` after the first. */
 function addLine(lines: Pick<LogEvent, 'rest'>, text: string, offset: number): void {
   lines.rest ??= [];
-  while (lines.rest.length < Math.min(MAX_REST, offset - 1)) lines.rest.push('');
-  if (lines.rest.length < MAX_REST) lines.rest.push(text);
+  while (lines.rest.length < Math.min(MAX_KEPT, offset - 1)) lines.rest.push('');
+  if (lines.rest.length < MAX_KEPT) lines.rest.push(text);
 }
 
 /** Whether the records that share a line stand as a search in a log store gives them. */

@@ -1,4 +1,4 @@
-import type { Level } from '../event.ts';
+import type { Level, LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
 import { lettersEnd, levelBetween } from './levels.ts';
@@ -38,7 +38,7 @@ const DOTNET: ReadonlyMap<string, Level> = new Map([
 ]);
 
 /** Reads .NET's console logger: `fail: Category.Name[13]`, the message indented on the next line. */
-export function readDotnetConsole(text: string): ReadResult {
+export function readDotnetConsole(text: string): LogEvent | undefined {
   if (codeAt(text, 4) !== 58) return undefined;
   const level = DOTNET.get(text.slice(0, 4));
   if (level === undefined) return undefined;

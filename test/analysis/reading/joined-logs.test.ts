@@ -27,6 +27,10 @@ describe('a file with several logs, one after the other', () => {
     ['a clock that was put back and right again', joinsAt([0, 100], [40, 60], [120, 200])],
     ['a clock that was put back in the midst of a log', joinsAt([0, 100], [50, 200])],
     ['a few old lines', joinsAt([0, 100], [0, 2], [102, 200])],
+    [
+      'runs of requests that were written when they ended, like a single one before',
+      joinsAt([0, 40], [20, 21], [40, 45], [25, 32], [46, 50], [30, 37], [51, 70]),
+    ],
     ['one log', joinsAt([0, 100], [150, 200])],
   ])('is not %s', (_, joins) => {
     expect(joins).toEqual([]);

@@ -81,6 +81,7 @@ const SAMPLES: Sample[] = [
     text: '2024-01-15 10:30:45 info: Microsoft.Hosting.Lifetime[14]\n      Now listening on: http://[::]:80',
     time: '2024-01-15T10:30:45.000Z',
     level: 'info',
+    message: 'Now listening on: http://[::]:80',
     events: 1,
   },
   {
