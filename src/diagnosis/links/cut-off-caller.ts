@@ -1,13 +1,13 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { observationsOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
-import { LINKED, UNREACHABLE } from '../signal-groups.ts';
+import { LINKED, UNREACHABLE, WAITED } from '../signal-groups.ts';
 import type { Outage } from './reachability.ts';
 import { shareOfUsualWork } from './usual-rate.ts';
 
 const AROUND_MS = 2_000;
 const LASTING_MS = 10_000;
-/** So many records show that a node works. */
+/** So many records show that a node works, or that it waits. */
 const AT_WORK = 5;
 /** A server that does this share of its usual work has callers. */
 const WORKS_ON = 0.4;
@@ -139,8 +139,12 @@ function fellowsOf({ model, caller, server }: Reading): Node[] {
   return model.input.nodes.filter((node) => isFellow(node, caller) && node !== server);
 }
 
-function isAtWork({ model, outage }: Reading, node: Node): boolean {
-  return (model.input.activity.get(node)?.count(outage.startMs, outage.endMs) ?? 0) >= AT_WORK;
+/** One that times out itself, on whomever, does not show that the server answers. */
+function isAtWork({ model: { input }, outage: { startMs, endMs } }: Reading, observer: Node): boolean {
+  return (
+    (input.activity.get(observer)?.count(startMs, endMs) ?? 0) >= AT_WORK &&
+    observationsOf(input, WAITED, { observer, fromMs: startMs, toMs: endMs }).length < AT_WORK
+  );
 }
 
 function findsNoRoute({ edges }: Outage): boolean {
