@@ -121,7 +121,8 @@ function namesIn(
   const spokenOf =
     (LEADER_WORD.test(text) && !NO_LEADER.test(text)
       ? context.upstreamOf(observer, sighting.timeMs)
-      : undefined) ?? context.ofKind(isAboutPeer(context, sighting) ? text : text.replace(SOURCE_FILE, ''));
+      : undefined) ??
+    context.ofKind(sighting.signal === 'out-of-memory' ? text.replace(SOURCE_FILE, '') : text);
   if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
   const called = calledIn(context, sighting, text);
   return called === undefined
@@ -129,7 +130,7 @@ function namesIn(
     : [...named, serverMeant(context.directory.byHostName(called), '', observer)];
 }
 
-/** Where a program was when it ran out of something itself says nothing of a server: `/Database/Connection.php:373`. */
+/** Where a program was when its memory ran out says nothing of a server: `/Database/Connection.php:373`. */
 const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 
 /** The host that a complaint tells of, where it is none of the nodes. */
