@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { quotesStatus } from '../server-error.ts';
+import { passedOn } from './passed-on.ts';
 import type { Edge, Outage } from './reachability.ts';
 
 const AT_ONCE_MS = 100;
@@ -35,22 +35,6 @@ export function withoutHearsay(outage: Outage): Outage {
   return hearsay.size === 0
     ? outage
     : { ...outage, edges: outage.edges.filter((edge) => !hearsay.has(edge)) };
-}
-
-/** What callers quote of the status that a callee answered with, where that one has just written the same of the same node. */
-export function passedOn(edges: readonly Edge[]): Edge[] {
-  const quoting = new Set(edges.filter(({ seen }) => quotesStatus(seen)));
-  if (quoting.size === 0) return [];
-  const own = edges.filter((edge) => !quoting.has(edge));
-  return [...quoting].filter(({ observer, subject, timeMs, seen }) =>
-    own.some(
-      (source) =>
-        Math.abs(source.timeMs - timeMs) <= AT_ONCE_MS &&
-        source.subject === subject &&
-        source.seen.signal === seen.signal &&
-        source.observer.family !== observer.family,
-    ),
-  );
 }
 
 const QUOTED_WITHIN_MS = 2_000;

@@ -3,9 +3,9 @@ import { type Observation, observationsAbout, observationsOf, placesOf } from '.
 import { FAILED } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { passedOn } from '../links/passed-on.ts';
 import type { Edge } from '../links/reachability.ts';
 import { isSlow, shareOfUsualWork } from '../links/usual-rate.ts';
-import { passedOn } from '../links/without-hearsay.ts';
 import { quotesServerError } from '../server-error.ts';
 import { WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
@@ -95,7 +95,7 @@ const OWN_ERROR = / 500 /;
 
 /** The errors that a proxy got for an answer just when the caller gave up, where its lines do not say from whom. */
 function failedInFront({ input }: ClusterModel, edges: readonly Edge[]): Observation[] {
-  // One that waits for its own pool answers so too.
+  // A request that timed out may have waited for the caller's own pool, and not for the link.
   const unconnected = edges.filter(({ seen }) => seen.signal !== 'request-timeout');
   return unconnected.flatMap(({ observer, timeMs }) =>
     observationsOf(input, ['request-failed'], {
