@@ -725,6 +725,36 @@
       - 'connected to Tarantool 2.6.0 at 10.0.0.2:3301'
       - 'Using iptables to block the port'
 
+- signal: application-framework
+  summary: The banner of a framework or a server that runs any application; what different services on it write is much alike.
+  tone: neutral
+  about: self
+  phrases:
+    dotnet:
+      - 'Application started. Press Ctrl+C to shut down'
+    spring:
+      - 'Started <word> in <any> seconds ({JVM|process} running for'
+    python:
+      - 'Starting gunicorn <any>'
+      - 'Uvicorn running on'
+    nestjs:
+      - 'Nest application successfully started'
+    puma:
+      - 'Puma starting in {cluster|single} mode'
+    php:
+      - 'fpm is running, pid'
+  cases:
+    says:
+      - 'Application started. Press Ctrl+C to shut down.'
+      - 'c.e.App : Started App in 4.2 seconds (process running for 5.0)'
+      - '[2026-12-31 22:11:02 +0000] [10] [INFO] Starting gunicorn 20.1.0'
+      - 'INFO:     Uvicorn running on http://0.0.0.0:8000 (Press CTRL+C to quit)'
+    silent:
+      - 'INFO Kafka Server started'
+      - 'Started compaction in 4.2 seconds'
+      - 'Application submitted to the queue'
+      - 'systemd[1]: Stopping gunicorn daemon...'
+
 - signal: unclean-shutdown-recovery
   summary: A process starts and finds that it was not stopped in an orderly way.
   tone: bad
@@ -1713,6 +1743,11 @@
       - 'local class incompatible'
     arq:
       - 'job <any> function <any> not found'
+    # A caller asks for a method that its server does not have.
+    grpc:
+      - 'code = Unimplemented desc = unknown {method|service}'
+      - 'StatusCode.UNIMPLEMENTED'
+      - 'UNIMPLEMENTED: {Method not found|The server does not implement}'
   unless:
     - 'tls'
     - 'ssl'

@@ -161,6 +161,8 @@
       - '{JSONDecodeError|SerializationException|DeserializationException|DeserializationError|JsonParseException|JsonMappingException|InvalidFormatException|UnicodeDecodeError|DecodeError|MessageConversionException|AvroRuntimeException|SchemaValidationError|JSONSyntaxError|MismatchedInputException|NumberFormatException|DateTimeParseException|DateTimeException}'
       - 'SyntaxError: Unexpected token'
       - 'Unexpected token ... in JSON'
+      - '{in|after} JSON at position <n>'
+      - 'Unexpected end of JSON input'
       - 'is not valid JSON'
       - 'does not match {the|its} schema'
       - 'schema validation failed'
@@ -1040,6 +1042,7 @@
       - 'operation <any> caused a connection exception'
     grpc:
       - 'rpc error: code ='
+      - 'Exception calling application'
     elasticsearch:
       - 'all shards failed'
       - 'search_phase_execution_exception'
@@ -1236,6 +1239,11 @@
       - 'completed by another worker'
       - '{activity|job|task} already timed out'
       - '{lease|claim} not held'
+    # The coordinator's answer to a consumer whose partitions it has given to others.
+    kafka:
+      - 'member_id was not recognized'
+      - '{UnknownMemberId|UNKNOWN_MEMBER_ID|IllegalGeneration|ILLEGAL_GENERATION}'
+      - 'The coordinator is not aware of this member'
     bullmq:
       - 'Missing lock for job'
     temporal:

@@ -58,7 +58,8 @@ function findingOf(
 ): Finding {
   const { hypothesis } = one;
   const cause = one.causedBy && ids.get(one.causedBy);
-  const lines = evidenceOf(chooseProofs(hypothesis), writerOf);
+  const quotes = chooseProofs(hypothesis);
+  const lines = evidenceOf(quotes, writerOf);
   const evidence = lines.map(quoted);
   const severity = severityOf(one, pattern);
   const minor = !one.causedBy && SEVERITIES.indexOf(severity) >= SEVERITIES.indexOf('low');
@@ -71,7 +72,10 @@ function findingOf(
     severity,
     confidence: Math.round(one.confidence * 100) / 100,
     title: hypothesis.title,
-    summary: (timed ? hypothesis.summary : untimedSummary(hypothesis)) + aliasesTold(hypothesis, evidence),
+    summary:
+      (timed ? hypothesis.summary : untimedSummary(hypothesis)) +
+      aliasesTold(hypothesis, evidence) +
+      guessesTold(quotes),
     role,
     ...(cause && { caused_by: [cause] }),
     culprits: givenNames(hypothesis.culprits),
@@ -123,6 +127,14 @@ function evidenceOf(proofs: readonly Quote[], writerOf: NonNullable<LogContext['
 
 /** So many lines an answer mostly shows. */
 const SHOWN = 5;
+
+/** A sentence on whom the first lines of evidence are taken to mean, where they name nobody. */
+function guessesTold(quotes: readonly Quote[]): string {
+  const meant = quotes.slice(0, SHOWN).flatMap(({ meantByTime }) => meantByTime ?? []);
+  return meant.length === 0
+    ? ''
+    : ` Lines that name nobody are taken to mean ${listNames(meant)}, by their times.`;
+}
 
 /** A sentence on whose addresses or ids the first lines of evidence give, where they call a culprit by no name. */
 function aliasesTold({ culprits }: Hypothesis, evidence: readonly Evidence[]): string {

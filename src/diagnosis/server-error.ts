@@ -13,6 +13,6 @@ const STATUS =
   /rpc error: code = \w+ desc = |Status \{ code: \w+, message: |<_\w*RpcError of RPC |StatusRuntimeException: [A-Z_]+: |\b\d\d? [A-Z_]{5,}: /;
 
 /** Whether the trouble that a record names is what a server answered, not the speaker's own. */
-export function quotesStatus({ text }: Pick<Observation, 'text'>): boolean {
-  return STATUS.test(text);
+export function quotesStatus({ text, head = '' }: Pick<Observation, 'text' | 'head'>): boolean {
+  return STATUS.test(text) || STATUS.test(head);
 }

@@ -11,9 +11,18 @@ const OF_HAPROXY =
 /** `Exception occurred during processing of request from ('10.0.0.9', 51234)`: Python's socketserver. */
 const OF_PYTHON = /during processing of request from (?:\(')?([\d.]{7,15})[:']/;
 
+/** `"req":{"method":"GET",...,"remoteAddress":"::ffff:10.0.0.9","remotePort":51234}`: pino-http and Fastify. */
+const OF_PINO = /"remoteAddress":"(?:::ffff:)?([\da-f.:]{3,45})","remotePort":\d{1,5}\}/;
+
+const CLIENTS = [ACCESS, CLIENT, OF_HAPROXY, OF_PYTHON, OF_PINO];
+
 /** Who asked, where a record is of a request that its speaker served; an address or a host name. */
 export function clientIn(text: string): string | undefined {
-  return (ACCESS.exec(text) ?? CLIENT.exec(text) ?? OF_HAPROXY.exec(text) ?? OF_PYTHON.exec(text))?.[1];
+  for (const form of CLIENTS) {
+    const client = form.exec(text)?.[1];
+    if (client !== undefined) return client;
+  }
+  return undefined;
 }
 
 /** A text without a word, where that stands alone in it. */

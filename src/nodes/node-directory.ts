@@ -271,8 +271,8 @@ export class NodeDirectory {
 /** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */
 const UPSTREAM =
   /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:.]{3,45}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
-/** Before an address: it is the one who asked, not the one who was asked. */
-const REQUESTER = /(?:client|remote_addr|src|source)(?:_?(?:ip|addr(?:ess)?))?"?[:=] ?"?$/i;
+/** Before an address: it is the one who asked, not the one who was asked; not so in grpc-js's `after 5.000s,remote_addr=`. */
+const REQUESTER = /(?:client|(?<!\ds,)remote_addr|src|source)(?:_?(?:ip|addr(?:ess)?))?"?[:=] ?"?$/i;
 /** Before a word: it names what a database holds (`database: 'shop'`, `user "shop"`), not a node that may bear the same name. */
 const STORED = /(?<![\w"'-])(?:database|db|schema|table|user)(?::? |=)["'`]$/i;
 /** `db1.lan`, `db.shop.svc`, not the table `shop.orders` or the event `order.paid`: a number or a hyphen in its first label, a third label, or a known end. */

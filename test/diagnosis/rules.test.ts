@@ -56,6 +56,7 @@ import { supervisedUnits } from './rules/supervised-units.ts';
 import { throughput } from './rules/throughput.ts';
 import { unansweredRequests } from './rules/unanswered-requests.ts';
 import { unnamedLoss } from './rules/unnamed-loss.ts';
+import { unreadableOffset } from './rules/unreadable-offset.ts';
 import { unreadyMachines } from './rules/unready-machines.ts';
 import { unstartedPods } from './rules/unstarted-pods.ts';
 import { unsteadyMember } from './rules/unsteady-member.ts';
@@ -116,6 +117,7 @@ const CASES: Record<string, RuleCases> = {
   'supervised-units': supervisedUnits,
   throughput,
   'unanswered-requests': unansweredRequests,
+  'unreadable-offset': unreadableOffset,
   'unready-machines': unreadyMachines,
   'unstarted-pods': unstartedPods,
   'unsteady-member': unsteadyMember,

@@ -26,6 +26,7 @@ import { keptFrom } from './kept-from.ts';
 import { activityOf } from './node-activity.ts';
 import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partFamilies } from './part-families.ts';
+import { partServices } from './part-services.ts';
 import { partSystems } from './part-systems.ts';
 import { serviceLogs, serviceSightings } from './service-sightings.ts';
 import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
@@ -146,7 +147,8 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
   const heard = observe(context, told.standing);
   joinFellows(directory.nodes, heard);
   // Who is meant by a name or a number that two clusters have is known once they are told apart.
-  const isParted = partFamilies(directory.nodes, { speakersOf, observations: heard });
+  const testimony = { speakersOf, observations: heard };
+  const isParted = [partServices(testimony), partFamilies(directory.nodes, testimony)].includes(true);
   const observations = isParted ? observe(context, told.standing) : heard;
   let steady: Observation[] | undefined;
   let unworded: Observation[] | undefined;

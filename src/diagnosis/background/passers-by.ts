@@ -16,13 +16,18 @@ export function passersBy(input: Case): Set<Node> {
   return new Set(unheard.filter((node) => onlyCalls(input, node)));
 }
 
+/** What is said of one that was called: an application calls its database from ever new ports too. */
+const CALLED = new Set(['connect-unanswered', 'connection-refused', 'upstream-failed']);
+
 function onlyCalls(input: Case, node: Node): boolean {
+  const told = observationsAbout(input, node);
+  if (told.some(({ signal }) => CALLED.has(signal))) return false;
   const byPort = groupBy(
-    observationsAbout(input, node),
+    told,
     ({ text, head = '' }) => addressesIn(`${head} ${text}`).find(({ host }) => host === node.name)?.port,
   );
   byPort.delete(undefined);
-  const uses = [...byPort.values()].map((told) => episodesOf(told, CALL_MS));
+  const uses = [...byPort.values()].map((ofPort) => episodesOf(ofPort, CALL_MS));
   const lasting = uses.filter((use) => spanMs(use.flat()) > CALL_MS);
   return (
     uses.length >= LEAST_CALLS &&

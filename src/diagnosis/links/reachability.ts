@@ -3,7 +3,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf, recordOf } from '../case.ts';
 import { joinPaced, sayingOf } from '../join-paced.ts';
 import { quotesServerError } from '../server-error.ts';
-import { UNREACHABLE } from '../signal-groups.ts';
+import { GIVEN_UP, UNREACHABLE } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 
 /** One testimony that a node could not be reached. */
@@ -42,6 +42,7 @@ export function edgesOf(
       // No link lies between the servers of one machine.
       if (subject.housed?.servers.includes(seen.observer)) continue;
       if (isReadySoon(input, seen, subject) || hasLeft(leavers, seen, subject)) continue;
+      if (isOfStoppedClient(input, seen, subject)) continue;
       if (isBetween(input, ['process-stopping'], seen, subject, STOPPED_NEAR_MS)) continue;
       if (isAnswering(answers, seen, subject) || isRefusedLogin(input, seen, subject)) continue;
       if (CLOSED.has(seen.signal) && isHandover(seen.observer, subject, seen.timeMs)) continue;
@@ -109,6 +110,16 @@ function hasLeft(leavers: readonly Observation[], { signal, timeMs }: Observatio
         leaver.observer === subject && leaver.timeMs <= timeMs && leaver.timeMs >= timeMs - LEFT_WITHIN_MS,
     )
   );
+}
+
+/** Kafka keeps a consumer that does not answer for 45 s (`session.timeout.ms`). */
+const SESSION_MS = 50_000;
+
+/** Whether a broker strikes off a client that was stopped within a session's time: that is the process before, which did not sign off. */
+function isOfStoppedClient(input: Case, { signal, observer, timeMs }: Observation, subject: Node): boolean {
+  if (!GIVEN_UP.includes(signal) || observer.kind !== 'broker' || subject.kind !== undefined) return false;
+  const session = { observer: subject, fromMs: timeMs - SESSION_MS, toMs: timeMs };
+  return observationsOf(input, ['process-stopping'], session).length > 0;
 }
 
 const READY_WITHIN_MS = 1_000;

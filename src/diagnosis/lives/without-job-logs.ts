@@ -24,9 +24,16 @@ export function withoutJobLogs(
   const starts = logs.map(([, said]) => startsIn(said));
   const many = MANY_STARTS + Math.min(...starts.filter((count) => count > 0));
   const ofJobs = new Set(
-    logs.flatMap(([file, said], i) => ((starts[i] ?? 0) >= many && isOfJobs(said, spanMs) ? file : [])),
+    logs.flatMap(([file, said], i) =>
+      (starts[i] ?? 0) >= many && isOfJobs(said, spanMs) ? unnumbered(file) : [],
+    ),
   );
-  return ofJobs.size === 0 ? own : own.filter(({ file }) => !ofJobs.has(file));
+  return ofJobs.size === 0 ? own : own.filter(({ file }) => !ofJobs.has(unnumbered(file)));
+}
+
+/** A program may have a log for each slot, and few jobs in some. */
+function unnumbered(file: string): string {
+  return file.replace(/\d+$/, '');
 }
 
 /** Whether a program starts often, over most of the time or several times at once, and never ends badly. */

@@ -3,6 +3,7 @@ import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts'
 import type { ClusterModel } from '../hypothesis.ts';
 import { loneRestart } from '../lives/lone-restart.ts';
 import { reloadBefore } from '../lives/reload-before.ts';
+import { quotesStatus } from '../server-error.ts';
 
 // Which end of refused logins and handshakes is at fault.
 
@@ -52,9 +53,25 @@ export function withoutRelayed(model: ClusterModel, refusals: readonly Observati
   return refusals.filter((seen) => {
     const { subjects } = seen;
     const place = placeOf(seen);
+    if (isFromFurtherDown(refusals, seen)) return false;
     if (!answers.has(place) || !subjects.some((subject) => tellers.has(subject))) return true;
     return rejecting.has(place) && !subjects.some((subject) => rejecters.has(subject));
   });
+}
+
+/** An error climbs a chain of calls so fast. */
+const CLIMBS_MS = 1_000;
+
+/** Whether a record quotes, as the status that it was answered with, what a third has just told of the same server. */
+function isFromFurtherDown(refusals: readonly Observation[], seen: Observation): boolean {
+  if (!quotesStatus(seen)) return false;
+  const before = { fromMs: seen.timeMs - CLIMBS_MS, toMs: seen.timeMs };
+  return observationsOf({ observations: refusals }, [seen.signal], before).some(
+    (source) =>
+      source.observer.family !== seen.observer.family &&
+      !quotesStatus(source) &&
+      source.subjects.some((server) => seen.subjects.includes(server)),
+  );
 }
 
 /**

@@ -1,4 +1,5 @@
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { takenToMean } from './taken-to-mean.ts';
 
 /** A refused call for votes was made just before; clocks of two nodes differ by a little. */
 const JUST_BEFORE_MS = 1_000;
@@ -19,7 +20,7 @@ export function nameCandidates(input: Case): Case {
     );
     const [candidate, ...others] = new Set(near.map(({ observer }) => observer));
     if (candidate === undefined || candidate === seen.observer || others.length > 0) return seen;
-    return { ...seen, subjects: [candidate], named: [seen.observer, candidate] };
+    return takenToMean(seen, candidate);
   };
   return { ...input, observations: input.observations.map(name) };
 }

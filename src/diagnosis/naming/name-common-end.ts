@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { episodesOf } from '../stated-fault.ts';
+import { takenToMean } from './taken-to-mean.ts';
 
 const TOGETHER_MS = 1_000;
 const OTHERS = 3;
@@ -19,11 +20,7 @@ export function nameCommonEnd(input: Case): Case {
     if (end) for (const seen of group) if (seen.observer !== end) ends.set(seen, end);
   }
   if (ends.size === 0) return input;
-  const name = (seen: Observation): Observation => {
-    const end = ends.get(seen);
-    return end === undefined ? seen : { ...seen, subjects: [end], named: [seen.observer, end] };
-  };
-  return { ...input, observations: input.observations.map(name) };
+  return { ...input, observations: input.observations.map((seen) => takenToMean(seen, ends.get(seen))) };
 }
 
 function commonEnd(group: readonly Observation[]): Node | undefined {

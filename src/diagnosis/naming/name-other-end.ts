@@ -1,5 +1,6 @@
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
+import { takenToMean } from './taken-to-mean.ts';
 
 const TIMED_OUT = 'connection-timeout';
 const AT_ONCE_MS = 500;
@@ -18,7 +19,7 @@ export function nameOtherEnd(input: Case): Case {
     const [other, ...more] = distinct(told.map(({ observer }) => observer));
     // A caller that gives up a service tells nothing of whom that service waits for.
     if (other?.family !== seen.observer.family || more.length > 0) return seen;
-    return { ...seen, subjects: [other], named: [...seen.named, other] };
+    return takenToMean(seen, other);
   };
   return { ...input, observations: input.observations.map(named) };
 }

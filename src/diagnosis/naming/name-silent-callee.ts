@@ -4,12 +4,17 @@ import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { WAITED } from '../signal-groups.ts';
 import { isNamedBeside } from './is-named-beside.ts';
+import { takenToMean } from './taken-to-mean.ts';
 
 const SURE = 3;
+/** One lull in its past makes a silence less surprising, however much it leaves unwritten. */
+const MANY_RECORDS = 40;
 const LEAST_MS = 5_000;
 /** A caller waits before it gives up, and may give up just after the other is back. */
 const WAITED_MS = 1_000;
 const AFTER_MS = 1_000;
+/** Few callers wait longer. */
+const PATIENCE_MS = 30_000;
 const TIMES = 3;
 const CALLERS = 2;
 /** So many timeouts of one caller, all within one silence, are no chance either. */
@@ -27,12 +32,10 @@ export function nameSilentCallee(input: Case): Case {
     (seen) => seen.subjects.length === 0 && !isNamedBeside(input, seen),
   );
   if (unnamed.length < TIMES) return input;
-  const silences = factsOf(input, 'silence').filter(
-    ({ after, gapMs }) => after !== undefined && gapMs >= LEAST_MS,
-  );
+  const silences = factsOf(input, 'silence').filter(({ gapMs }) => gapMs >= LEAST_MS);
   const callees = new Map<Observation, Node>();
   for (const silence of silences) {
-    if (silence.surprise < SURE) continue;
+    if (silence.surprise < (silence.expected >= MANY_RECORDS ? SURE / 2 : SURE)) continue;
     const during = unnamed.filter((seen) => isDuring(silence, seen));
     const callers = new Set(during.map(({ observer }) => observer));
     const isUnheard = isLost(input, silence);
@@ -43,17 +46,14 @@ export function nameSilentCallee(input: Case): Case {
       isAllItSays(input, silence, during);
     if (during.length < TIMES || !isEnough || callers.has(silence.node)) continue;
     if ([...callers].every((caller) => isClientOf(silence.node, caller))) continue;
+    if (silence.after === undefined && !isMissedAtOnce(input, silence, during)) continue;
     const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
     const rivals = silences.filter((other) => other.node !== silence.node && isAsLong(other, during));
     if (isOnly && !rivals.some((other) => !isUnheard || isLost(input, other)))
       for (const seen of during) callees.set(seen, silence.node);
   }
   if (callees.size === 0) return input;
-  const name = (seen: Observation): Observation => {
-    const callee = callees.get(seen);
-    return callee === undefined ? seen : { ...seen, subjects: [callee], named: [seen.observer, callee] };
-  };
-  return { ...input, observations: input.observations.map(name) };
+  return { ...input, observations: input.observations.map((seen) => takenToMean(seen, callees.get(seen))) };
 }
 
 /** Whether a caller writes nothing but timeouts in a silence, and other things before it and after it. */
@@ -68,6 +68,23 @@ function isAllItSays(
     own.firstMs < startMs &&
     own.lastMs > endMs + AFTER_MS &&
     own.count(startMs + WAITED_MS, endMs - AFTER_MS) <= during.length
+  );
+}
+
+/**
+ * A log may end because it was fetched first, or because its node waits as the callers do. Not so where the timeouts of another
+ * service begin just then, and a fellow's log goes on.
+ */
+function isMissedAtOnce(
+  { nodes, activity }: Case,
+  { node, startMs }: Silence,
+  during: readonly Observation[],
+): boolean {
+  const [firstMs, lastMs] = [during[0]?.timeMs ?? startMs, during.at(-1)?.timeMs ?? startMs];
+  return (
+    firstMs - startMs <= PATIENCE_MS &&
+    during.every(({ observer }) => observer.family !== node.family) &&
+    nodes.some((other) => other.family === node.family && activity.get(other)?.count(firstMs, lastMs))
   );
 }
 

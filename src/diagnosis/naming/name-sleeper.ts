@@ -42,10 +42,9 @@ function sleepersOf(input: Case, address: Node): Node[] {
   );
   const lostMs = losses[0]?.timeMs ?? input.endMs;
   const back = told.find(({ signal, timeMs }) => BACK.includes(signal) && timeMs > lostMs);
-  if (!back)
+  if (!back || distinct(losses.map(({ observer }) => observer)).length < WITNESSES)
     return told.some(({ signal }) => signal === 'connection-refused') ? [] : silentThrough(input, losses);
   if (back.timeMs - lostMs < AWAY_MS) return [];
-  if (distinct(losses.map(({ observer }) => observer)).length < WITNESSES) return [];
   return input.nodes.filter(
     (node) =>
       [...node.hosts].every((host) => address.hosts.has(host)) &&
@@ -58,8 +57,10 @@ function sleepersOf(input: Case, address: Node): Node[] {
 const PORT = /(?<=\d:|port )\d{2,5}/g;
 const LOSSES = 3;
 const SURPRISING = 3;
-/** The first call is given up so soon; a proxy tries a server that has failed again after so long. */
+/** The first call is given up so soon. */
 const NOTICED_MS = 15_000;
+/** A proxy leaves a server that has failed alone for so long. */
+const SPARED_MS = 30_000;
 
 /** Where nobody tells of its return, as proxies do not: those without an address that are silent against all habit just while it is missed. One that refuses is known by its crash. */
 function silentThrough(input: Case, losses: readonly Observation[]): Node[] {
@@ -69,15 +70,20 @@ function silentThrough(input: Case, losses: readonly Observation[]): Node[] {
     startMs <= firstMs + MOMENT_MS &&
     startMs >= firstMs - NOTICED_MS &&
     endMs >= lastMs - MOMENT_MS &&
-    endMs <= lastMs + NOTICED_MS;
+    endMs <= lastMs + SPARED_MS;
   // Whoever waits for the one that is missed is silent too.
   const numbers = new Set(losses[0]?.text.match(PORT)?.map(Number));
   const servers = input.nodes.filter(({ ports }) => [...ports].some((port) => numbers.has(port)));
-  return factsOf(input, 'silence')
+  const silent = factsOf(input, 'silence')
     .filter((silence) => silence.after !== undefined && silence.surprise >= SURPRISING && isJustThen(silence))
-    .map(({ node }) => node)
-    .filter((node) => node.hosts.size === 0 && !losses.some(({ observer }) => observer === node))
-    .filter((node) => servers.length === 0 || servers.includes(node));
+    .filter(({ node }) => node.hosts.size === 0 && !losses.some(({ observer }) => observer === node))
+    .filter(({ node }) => servers.length === 0 || servers.includes(node));
+  // Those whom it calls only had no work, and find no connection broken afterwards.
+  const hurt = silent.filter(({ node: observer, endMs }) => {
+    const waking = { observer, fromMs: endMs, toMs: endMs + MOMENT_MS };
+    return observationsOf(input, ['connection-reset'], waking).length > 0;
+  });
+  return (hurt.length > 0 ? hurt : silent).map(({ node }) => node);
 }
 
 function comesBack(input: Case, observer: Node, timeMs: number): boolean {

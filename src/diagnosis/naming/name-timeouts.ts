@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { MET } from '../signal-groups.ts';
 import { isNamedBeside } from './is-named-beside.ts';
+import { takenToMean } from './taken-to-mean.ts';
 
 /** Two logs of one node may have times of different precision. */
 const TOGETHER_MS = 1_500;
@@ -91,8 +92,8 @@ export function nameTimeouts(input: Case): Case {
       : undefined;
     const named =
       seen.signal === 'connection-timeout' ? (whoLeft(left, seen) ?? whoSlept(input, late, seen)) : undefined;
-    const subject = named ?? source;
-    return subject === undefined ? seen : { ...seen, subjects: [subject], named: [seen.observer, subject] };
+    if (named !== undefined || source === undefined) return takenToMean(seen, named);
+    return { ...seen, subjects: [source], named: [seen.observer, source] };
   };
   return { ...input, observations: input.observations.map(name) };
 }

@@ -53,6 +53,7 @@ import { supervisedUnits } from './supervised-units.ts';
 import { throughput } from './throughput.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { unnamedLoss } from './unnamed-loss.ts';
+import { unreadableOffset } from './unreadable-offset.ts';
 import { unreadyMachines } from './unready-machines.ts';
 import { unstartedPods } from './unstarted-pods.ts';
 import { unsteadyMember } from './unsteady-member.ts';
@@ -115,6 +116,7 @@ export const RULES: readonly Rule[] = [
   throughput,
   unansweredRequests,
   unnamedLoss,
+  unreadableOffset,
   unreadyMachines,
   unstartedPods,
   unsteadyMember,

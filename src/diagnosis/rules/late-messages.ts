@@ -1,5 +1,5 @@
 import type { LateTransferFact } from '../../facts/fact.ts';
-import { isWaitName } from '../../facts/field-role.ts';
+import { isRequestName, isWaitName } from '../../facts/field-role.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
@@ -16,8 +16,9 @@ export function lateMessages(model: ClusterModel): Hypothesis[] {
 function reordered(model: ClusterModel): Hypothesis[] {
   const facts = factsOf(model.input, 'out-of-order');
   return facts.flatMap((fact) => {
-    if (fact.node.datesByRequest) return [];
     const sent = fact.sentBy !== undefined;
+    // Requests are numbered as they come, and logged as they end.
+    if (fact.node.datesByRequest || (!sent && isRequestName(fact.field))) return [];
     const noted = observationsOf(model.input, ['message-reordered'], {
       fromMs: fact.startMs - 5_000,
       toMs: fact.endMs + 5_000,

@@ -80,12 +80,13 @@ function asOne(model: ClusterModel, series: readonly Absence[]): Hypothesis[] {
 
 /**
  * Whether nothing that a node says on waking tells whether it stood still or its link was cut. Connections are found reset
- * after both: they tell only where the silence before them was unusual.
+ * after both: they tell only where the silence before them was unusual, and more than single requests were given up.
  */
 function isOpen(model: ClusterModel, absence: Absence): boolean {
   const { waking, silence } = absence;
-  const telling = silence === undefined ? DEPOSED : BROKEN;
   const missed = missing(model, absence);
+  const isGivenUp = missed.some(({ signal }) => signal !== 'request-timeout');
+  const telling = silence !== undefined && isGivenUp ? BROKEN : DEPOSED;
   return (
     missed.length > 0 &&
     !waking.some(({ signal }) => telling.includes(signal)) &&

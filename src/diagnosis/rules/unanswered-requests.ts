@@ -5,6 +5,7 @@ import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { NO_ANSWER } from '../signal-groups.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, during } from '../wording.ts';
@@ -128,7 +129,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     support: count,
     strength: Math.max(isLasting ? WORTH_TELLING : 0, Math.min(0.66, strength)),
   };
-  if (!isNamed) return ofSharedServer(model, slow, episode, first) ?? slow;
+  if (!isNamed) return ofSharedServer(model, slow, episode, first) ?? besideFellows(model, slow, callee);
   if (!isStill(model, callee, first.timeMs, last.timeMs)) return slow;
   return {
     ...slow,
@@ -137,6 +138,22 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     summary: `${told} and tell of no connection that failed. It wrote nothing meanwhile: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
     undecided: true,
     firstMove: tellApartMove(callee.name),
+  };
+}
+
+/** The same with a word on those who do the same work, and do it meanwhile without a timeout: then it is hardly their server. */
+function besideFellows({ input }: ClusterModel, slow: Hypothesis, node: Node): Hypothesis {
+  const span = { fromMs: slow.startMs, toMs: slow.endMs ?? input.endMs };
+  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  const isWell = (observer: Node): boolean =>
+    (input.activity.get(observer)?.count(span.fromMs, span.toMs) ?? 0) >= AT_LEAST &&
+    observationsOf(input, NO_ANSWER, { ...span, observer }).length === 0;
+  if (fellows.length === 0 || !fellows.every(isWell)) return slow;
+  const move = `compare ${node.name} with ${listNames(fellows)}: their links to the servers that they call, and what each is given to do`;
+  return {
+    ...slow,
+    summary: `${slow.summary} No timeout is told by ${listNames(fellows)}, at the same work meanwhile.`,
+    firstMove: { lasting: move, over: move },
   };
 }
 

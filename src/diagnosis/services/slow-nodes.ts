@@ -9,6 +9,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from
 import { clock, duration } from '../wording.ts';
 import { blameAwaited } from './blame-awaited.ts';
 import { isLateAlone } from './is-late-alone.ts';
+import { isTimeoutBelow } from './is-timeout-below.ts';
 import { isOfBacklog } from './piles.ts';
 
 /** What lasts for most of the log is how this system is, unless it was otherwise for so long before. */
@@ -30,6 +31,7 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         fact.shiftedMs - fact.usualMs > 50 &&
         !isOneTick(fact) &&
         fact.count >= 5 &&
+        !isTimeoutBelow(model.input, fact) &&
         !(isWaitName(fact.field) && (isOfBacklog(model.input, fact) || isLateAlone(model.input, fact))) &&
         (fact.startMs - model.input.startMs >= KNOWN_CALM_MS ||
           fact.endMs - fact.startMs < (model.input.endMs - model.input.startMs) * FOR_A_TIME),

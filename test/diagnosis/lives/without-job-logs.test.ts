@@ -29,6 +29,21 @@ describe('a program that is started many times beside one that runs on', () => {
   it('ends none where several start at once', () =>
     expect(livesWith(...runs(50, 60, 70, 80, 90), `95 ${BANNER}\n95 ${BANNER}`)).toBe(1));
 
+  it.each([
+    ['ends none by its few starts in the log of another slot', 'StarterLog.slot1_2', true],
+    ['ends lives by those in the log of another program', 'agent.log', false],
+  ])('%s', (_, file, isOne) => {
+    const { lives, input } = modelOf({
+      'render1/daemon.log': log4j(`0 ${BANNER}`, every(2, 1, 120, 'INFO slots counted #')),
+      'render1/StarterLog.slot1_1': log4j(...runs(1, 20, 40, 60, 80, 100, 115)),
+      [`render1/${file}`]: log4j(...runs(1, 50, 90)),
+      'render2/daemon.log': log4j(`0 ${BANNER}`, every(2, 1, 120, 'INFO slots counted #')),
+      'render2/StarterLog.slot1_1': log4j(...runs(1)),
+      [`render2/${file}`]: log4j(...runs(1)),
+    });
+    expect(lives.get(nodeNamed(input, 'render1'))?.length === 1).toBe(isOne);
+  });
+
   it('ends lives where it begins amid a calm, one start after the other', () =>
     expect(livesWith(...runs(60, 70, 80, 90, 100, 110))).toBeGreaterThan(1));
 
