@@ -17,6 +17,7 @@ import {
 import { homedir, tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { PACKAGES_FOLDER } from './packages.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -62,6 +63,7 @@ function removePaths(path) {
   if (!stats.isFile()) return;
   const text = readFileSync(path, 'latin1')
     .replaceAll(resolve(ROOT), '/opt')
+    .replaceAll(PACKAGES_FOLDER, '/opt/lab-packages')
     .replaceAll(join(tmpdir(), 'lab'), '/opt/lab')
     .replaceAll(`${homedir()}/.`, '/opt/.');
   writeFileSync(path, text, 'latin1');

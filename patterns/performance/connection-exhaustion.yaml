@@ -214,6 +214,7 @@ reasons:
     title: 'the connection pool of <node> ran dry'
     advice:
       - find what holds the pooled connections of <node> (slow queries, open transactions, a path that never gives one back)
+      - 'if it filled again without a restart, or others ran dry with it, suspect no leak: see whether its server answered'
       - turn on leak detection, and bound the time that a connection may be held
       - enlarge the pool only if the server's limit allows it for all instances together
   - signal: session-limit-reached

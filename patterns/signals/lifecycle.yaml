@@ -1751,8 +1751,12 @@
   unless:
     - 'tls'
     - 'ssl'
+    # Clients ask for these to see whether a server has them.
+    - '{grpc.health|grpc.reflection}'
   cases:
     says:
+      - 'rpc error: code = Unimplemented desc = unknown method Reserve for service shop.Stock'
+      - 'status = StatusCode.UNIMPLEMENTED'
       - 'Received unregistered task of type ''albums.frame''.'
       - 'warning [TOTEM ] Message received from 10.0.0.3 has bad magic number (probably sent by unencrypted Kronosnet).. Ignoring'
       - 'java.lang.IllegalStateException: Received message from unsupported version: [2.0.0] minimal compatible version is: [5.6.0]'
@@ -1761,6 +1765,8 @@
       - 'remote error reported: topic types do not match: [std_msgs/Float32MultiArray] vs. [std_msgs/Float64MultiArray]'
       - 'job 2aad4108c500446b8c9205fb593fd76a, function ''print_card'' not found'
     silent:
+      - 'rpc error: code = Unimplemented desc = unknown service grpc.health.v1.Health'
+      - 'rpc error: code = Unimplemented desc = unknown service grpc.reflection.v1.ServerReflection'
       - 'tls: client offered only unsupported versions: [301]'
       - 'server version 3.5.9, cluster version 3.5'
       - 'function ''print_card'' not found in the cache'

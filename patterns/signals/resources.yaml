@@ -119,6 +119,7 @@
       - 'Short write while writing to the AOF file'
     rabbitmq:
       - 'disk resource limit alarm set'
+      - 'connection.blocked ... low on disk'
       - 'Disk free space is insufficient'
       - 'Free disk space is insufficient'
       - 'free disk space alarm'
@@ -226,6 +227,7 @@
     - 'low disk {usage|activity}'
   cases:
     says:
+      - 'WARNING pika.connection: Received method=<Connection.Blocked([''reason=low on disk''])> from broker'
       - '''data'' space usage 100.0% matches resource limit [space usage > 90.0%]'
       - 'java.io.IOException: Auf dem Gerät ist kein Speicherplatz mehr verfügbar'
       - 'SMTP error from remote mail server after end of data: 452 Space shortage, please try later'
@@ -830,6 +832,7 @@
     - 'cannot allocate chunk of'
     # The kernel says so at its start.
     - 'for low memory corruption'
+    - 'connection.blocked ... low on disk'
     - 'memory limit: 0'
     - 'NodeHasSufficientMemory'
     - 'bool,true'
@@ -855,6 +858,7 @@
       - '10:00:06 query: exceeded per-node memory limit of 2GB'
       - '10:00:06 broker: starting paging on address orders'
     silent:
+      - 'WARNING pika.connection: Received method=<Connection.Blocked([''reason=low on disk''])> from broker'
       - 'INFO Maximum memory usage reached (512.000MiB), cannot allocate chunk of 1.000MiB'
       - 'kernel: check: Scanning for low memory corruption every 60 seconds'
       - 'INFO  [CompactionExecutor:14] NoSpamLogger.java:91 - Maximum memory usage reached (512.000MiB), cannot allocate chunk of 1.000MiB'

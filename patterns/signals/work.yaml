@@ -185,9 +185,11 @@
     says:
       - '10:00:05 error worker: json: cannot unmarshal string into Go struct field Order.total of type int'
       - '10:00:05 mapper_parsing_exception: failed to parse field [year] of type [integer] in document with id 70001'
+      - 'SyntaxError: Unterminated string in JSON at position 24'
       - 'json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0)'
     silent:
       - '10:00:05 info worker: parsed 12 records'
+      - 'SyntaxError: configuration file: Unterminated string in JSON at position 24'
       - '10:00:05 error worker: failed to parse configuration file /etc/worker.yaml'
 
 - signal: redelivery

@@ -130,10 +130,8 @@ const SHOWN = 5;
 
 /** A sentence on whom the first lines of evidence are taken to mean, where they name nobody. */
 function guessesTold(quotes: readonly Quote[]): string {
-  const meant = quotes.slice(0, SHOWN).flatMap(({ meantByTime }) => meantByTime ?? []);
-  return meant.length === 0
-    ? ''
-    : ` Lines that name nobody are taken to mean ${listNames(meant)}, by their times.`;
+  const meant = quotes.slice(0, SHOWN).flatMap(({ inferredSubject }) => inferredSubject ?? []);
+  return meant.length === 0 ? '' : ` Lines that name nobody are taken to mean ${listNames(meant)}.`;
 }
 
 /** A sentence on whose addresses or ids the first lines of evidence give, where they call a culprit by no name. */

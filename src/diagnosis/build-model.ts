@@ -38,6 +38,7 @@ import { nameMirrored } from './naming/name-mirrored.ts';
 import { nameOnlyFellow } from './naming/name-only-fellow.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
 import { nameOtherEnd } from './naming/name-other-end.ts';
+import { namePrimary } from './naming/name-primary.ts';
 import { nameSecondAddresses } from './naming/name-second-addresses.ts';
 import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
@@ -88,6 +89,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameSharedServer,
   nameSilentCallee,
   nameTimeouts,
+  namePrimary,
   nameOtherEnd,
   nameCommonEnd,
   nameCandidates,

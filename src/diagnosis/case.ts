@@ -21,8 +21,8 @@ export interface Observation extends SignalSighting {
   subjects: Node[];
   /** All nodes that the record names, the speaker included, in order. */
   named: Node[];
-  /** Its subject, where the record names nobody and only its time points to one. */
-  meantByTime?: Node;
+  /** Its subject, where the record names nobody and only its circumstances point to one. */
+  inferredSubject?: Node;
   /** Who asked, where the record is of a request that its speaker served. */
   caller?: Node;
   /** The server that is meant where the record names a fellow who is only heard through it, if the logs know it. */

@@ -19,7 +19,7 @@ export interface Proof extends Sighting {
   /** The end of the words for which it is quoted: a line that has to be cut keeps them. */
   words?: string | undefined;
   /** Whom it is taken to mean, where it names nobody. */
-  meantByTime?: Node | undefined;
+  inferredSubject?: Node | undefined;
 }
 
 /** Between which times a fault began, where its first sign tells only that it had begun by then. */
@@ -131,7 +131,7 @@ export function proofOf(seen: Observation, weight = 1): Proof {
     node: seen.observer,
     weight,
     head: seen.head,
-    meantByTime: seen.meantByTime,
+    inferredSubject: seen.inferredSubject,
     words:
       wordsEnd === undefined ? undefined : seen.text.slice(Math.max(0, wordsEnd - WORDS_CHARS), wordsEnd),
   };

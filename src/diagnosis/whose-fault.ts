@@ -1,8 +1,9 @@
 import type { Node } from '../nodes/node-directory.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { kindCalledIn } from '../nodes/node-kinds.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { type ClusterModel, distinct } from './hypothesis.ts';
+import { primaryAt } from './leaders/primary-at.ts';
 import { quotesServerError, quotesStatus } from './server-error.ts';
 
 // Who states a fault need not have it: callers and clients pass on what they were told.
@@ -174,11 +175,7 @@ function hasUntroubledFellows(
 /** The primary of the time, or the only server, where a client that names nobody was refused a write in the words of a server. */
 function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefined {
   if (!quotesUnnamedServer(model, seen)) return undefined;
-  return (
-    model.leadership.reigns.findLast(({ startMs }) => startMs <= seen.timeMs)?.leader ??
-    followedByMost(model, seen.timeMs) ??
-    onlyServer(model.input)
-  );
+  return primaryAt(model.input, model.leadership, seen.timeMs) ?? onlyServer(model.input);
 }
 
 /** Whether a record is a client's, in the words of a server that it does not name. */
@@ -189,24 +186,15 @@ export function quotesUnnamedServer(
   // A deadlock or a conflict that a server reports is its client's doing.
   const marks = PASSED_ON.has(signal) ? ['server-answer', 'server-quoted'] : ['server-answer'];
   const answers = observationsOf(model.input, marks, { observer, fromMs: timeMs, toMs: timeMs });
-  return (
-    answers.some((answer) => answer.file === file) && subjects.length === 0 && isMereClient(model, observer)
-  );
+  const own = answers.filter((answer) => answer.file === file);
+  // An application serves others, and is a client all the same.
+  const isClient = isMereClient(model, observer) || (observer.kind === undefined && own.some(kindCalledIn));
+  return own.length > 0 && subjects.length === 0 && isClient;
 }
 
 function onlyServer(input: Case): Node | undefined {
   const [server, ...others] = input.nodes.filter(({ kind }) => kind !== undefined);
   return others.length === 0 ? server : undefined;
-}
-
-/** The node that more others have replicated from or to than any other, and at least two. */
-function followedByMost({ input }: ClusterModel, toMs: number): Node | undefined {
-  const resumed = observationsOf(input, ['replication-resumed'], { toMs });
-  const [first, second] = [...groupBy(resumed, ({ subjects }) => subjects[0])]
-    .map(([node, told]) => ({ node, followers: distinct(told.map(({ observer }) => observer)).length }))
-    .filter(({ node }) => node !== undefined)
-    .sort((a, b) => b.followers - a.followers);
-  return first && first.followers > (second?.followers ?? 1) ? first.node : undefined;
 }
 
 /** Answers that a client only passes on: nobody ever speaks of it, others speak of the node it names. */

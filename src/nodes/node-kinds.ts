@@ -30,6 +30,30 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
   },
 };
 
+/** Client libraries, as their names stand in errors and stack traces, by the kind of server that they call. */
+const LIBRARIES = Object.entries({
+  database: /(?<![a-z])(?:psycopg2?|pymongo|mongoose|pymysql|npgsql|asyncpg)(?![a-z])/i,
+  cache: /(?<![a-z])(?:ioredis|jedis|io\.lettuce|redis\.exceptions|StackExchange\.Redis)(?![a-z])/i,
+});
+
+/** A line, and the first of its record where it is a later one. */
+interface Said {
+  text: string;
+  head?: string | undefined;
+}
+
+/** The kind of server whose client library a record names. */
+export function kindCalledIn({ text, head = '' }: Said): string | undefined {
+  return LIBRARIES.find(([, library]) => library.test(text) || library.test(head))?.[0];
+}
+
+const HTTP_CLIENT = /(?<![a-z])(?:undici|axios|HttpClient|okhttp3?|urllib3|httpx|aiohttp\.client)(?![a-z])/;
+
+/** Whether a record is of a call over HTTP, by the library that it names: that went to no database and no cache. */
+export function isHttpCall({ text }: Said): boolean {
+  return HTTP_CLIENT.test(text);
+}
+
 /** What tells the kind of a node: its name, the formats of its log, its start banners. */
 export interface KindSigns {
   node: Node;

@@ -23,8 +23,8 @@ const POOLED = / C-0x[\da-f]{1,16}: \S{1,130}@[\d.]{7,15}:\d{1,5}/;
 /** `[pool www]`: what PHP-FPM calls its workers, as many call their web server. */
 const POOL = /\[pool [\w.-]{1,40}\]/;
 
-/** `"headers":{"host":"shop","x-forwarded-for":"10.0.0.9"}`: what came with a request that was served. */
-const HEADERS = /"headers":\{[^{}]{0,2000}\}(?=,"remoteAddress":)/;
+/** `"headers":{"host":"shop","x-forwarded-for":"10.0.0.9"}`, or the host alone: what came with a request that was served. */
+const HEADERS = /"(?:headers":\{[^{}]{0,2000}\}|host(?:name)?":"[^"]{1,260}")(?=,"remoteAddress":)/;
 
 /** A record without the names that stand in it only in passing: it does not speak of their bearers. */
 export function withoutBystanders(text: string): string {

@@ -86,7 +86,9 @@ function namesIn(
   const tried = layoutOf(sighting.text)?.(sighting.text)?.upstream;
   const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
   if (server !== undefined) return [server];
-  const whole = sighting.head === undefined ? sighting.text : `${sighting.head} ${sighting.text}`;
+  // A line behind a JSON record is no part of it: a library has printed it in between.
+  const { head = '{}' } = sighting;
+  const whole = head.startsWith('{') && head.endsWith('}') ? sighting.text : `${head} ${sighting.text}`;
   const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;

@@ -1,6 +1,7 @@
 import { dirname } from 'node:path/posix';
 import type { Case } from '../../diagnosis/case.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { kindCalledIn } from '../../nodes/node-kinds.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { componentsOf } from '../../statistics/components-of.ts';
 import { strangerClusters } from './stranger-clusters.ts';
@@ -90,7 +91,20 @@ function sharersOf({ nodes, observations }: Case, speakersOf: SpeakersOf): Map<u
   for (const { observer, named } of observations)
     for (const other of named)
       if (!MERE_WORD.test(other.name)) for (const node of [observer, other]) share(other, node);
+  for (const [client, kind] of kindsCalled(observations))
+    for (const node of nodes) if (node === client || node.kind === kind) share(client, node);
   return sharers;
+}
+
+/** Applications whose errors are those of a client library → the kind of server that it calls. */
+function kindsCalled(observations: Case['observations']): Map<Node, string> {
+  const called = new Map<Node, string>();
+  for (const seen of observations) {
+    if (seen.tone !== 'bad' || seen.observer.kind !== undefined || called.has(seen.observer)) continue;
+    const kind = kindCalledIn(seen);
+    if (kind !== undefined) called.set(seen.observer, kind);
+  }
+  return called;
 }
 
 function groupOf({ activity, startMs, endMs }: Case, nodes: readonly Node[]): Group {

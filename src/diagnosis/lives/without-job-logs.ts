@@ -33,7 +33,7 @@ export function withoutJobLogs(
 
 /** A program may have a log for each slot, and few jobs in some. */
 function unnumbered(file: string): string {
-  return file.replace(/\d+$/, '');
+  return file.replace(/\d{1,9}$/, '');
 }
 
 /** Whether a program starts often, over most of the time or several times at once, and never ends badly. */

@@ -1,5 +1,6 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { isHttpCall } from '../../nodes/node-kinds.ts';
 import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { WAITED } from '../signal-groups.ts';
@@ -34,26 +35,39 @@ export function nameSilentCallee(input: Case): Case {
   if (unnamed.length < TIMES) return input;
   const silences = factsOf(input, 'silence').filter(({ gapMs }) => gapMs >= LEAST_MS);
   const callees = new Map<Observation, Node>();
-  for (const silence of silences) {
-    if (silence.surprise < (silence.expected >= MANY_RECORDS ? SURE / 2 : SURE)) continue;
+  for (const silence of silences.filter(isStriking)) {
     const during = unnamed.filter((seen) => isDuring(silence, seen));
+    if (!isWaitedFor(input, silence, during)) continue;
     const callers = new Set(during.map(({ observer }) => observer));
-    const isUnheard = isLost(input, silence);
-    const isEnough =
-      isUnheard ||
-      callers.size >= CALLERS ||
-      during.length >= MANY_TIMES ||
-      isAllItSays(input, silence, during);
-    if (during.length < TIMES || !isEnough || callers.has(silence.node)) continue;
-    if ([...callers].every((caller) => isClientOf(silence.node, caller))) continue;
-    if (silence.after === undefined && !isMissedAtOnce(input, silence, during)) continue;
     const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
-    const rivals = silences.filter((other) => other.node !== silence.node && isAsLong(other, during));
-    if (isOnly && !rivals.some((other) => !isUnheard || isLost(input, other)))
+    const rivals = silences.filter(
+      (other) => other.node !== silence.node && isAsLong(other, during) && mayBeCalled(other.node, during),
+    );
+    if (isOnly && !rivals.some((other) => !isLost(input, silence) || isLost(input, other)))
       for (const seen of during) callees.set(seen, silence.node);
   }
   if (callees.size === 0) return input;
   return { ...input, observations: input.observations.map((seen) => takenToMean(seen, callees.get(seen))) };
+}
+
+/** A server may owe the records that it is expected to write to its start; an application writes as it is called. */
+function isStriking({ node, surprise, expected }: Silence): boolean {
+  return surprise >= (node.kind === undefined && expected >= MANY_RECORDS ? SURE / 2 : SURE);
+}
+
+/** Whether the timeouts in a silence are too many for chance, and of those who may call its node. */
+function isWaitedFor(input: Case, silence: Silence, during: readonly Observation[]): boolean {
+  const { node, after } = silence;
+  const callers = [...new Set(during.map(({ observer }) => observer))];
+  if (during.length < TIMES || callers.includes(node) || !mayBeCalled(node, during)) return false;
+  if (callers.every((caller) => isClientOf(node, caller))) return false;
+  if (after === undefined && !isMissedAtOnce(input, silence, during)) return false;
+  return (
+    callers.length >= CALLERS ||
+    during.length >= MANY_TIMES ||
+    isLost(input, silence) ||
+    isAllItSays(input, silence, during)
+  );
 }
 
 /** Whether a caller writes nothing but timeouts in a silence, and other things before it and after it. */
@@ -86,6 +100,10 @@ function isMissedAtOnce(
     during.every(({ observer }) => observer.family !== node.family) &&
     nodes.some((other) => other.family === node.family && activity.get(other)?.count(firstMs, lastMs))
   );
+}
+
+function mayBeCalled({ kind }: Node, during: readonly Observation[]): boolean {
+  return (kind !== 'database' && kind !== 'cache') || !during.every(isHttpCall);
 }
 
 /** A database does not wait for an application: that is silent because it waits itself. */

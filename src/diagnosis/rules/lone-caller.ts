@@ -1,4 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
+import { kindCalledIn } from '../../nodes/node-kinds.ts';
 import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { FAILED } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
@@ -95,8 +96,10 @@ const OWN_ERROR = / 500 /;
 
 /** The errors that a proxy got for an answer just when the caller gave up, where its lines do not say from whom. */
 function failedInFront({ input }: ClusterModel, edges: readonly Edge[]): Observation[] {
-  // A request that timed out may have waited for the caller's own pool, and not for the link.
-  const unconnected = edges.filter(({ seen }) => seen.signal !== 'request-timeout');
+  // A request that timed out may have waited for the caller's own pool, and not for the link; a driver's command has not.
+  const unconnected = edges.filter(
+    ({ seen }) => seen.signal !== 'request-timeout' || kindCalledIn(seen) !== undefined,
+  );
   return unconnected.flatMap(({ observer, timeMs }) =>
     observationsOf(input, ['request-failed'], {
       fromMs: timeMs - SAME_REQUEST_MS,

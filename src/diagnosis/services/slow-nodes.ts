@@ -17,6 +17,8 @@ const FOR_A_TIME = 0.6;
 const KNOWN_CALM_MS = 20_000;
 /** Every busy machine has moments so short in which answers take up to so long. */
 const HICCUP = { lastsMs: 10_000, takesMs: 1_000 };
+/** And so few operations that take so little longer hurt nobody, however they are spread. */
+const TRIFLE = { records: 15, takesMs: 100 };
 
 /** A duration beyond it is none of one operation. */
 const LONGEST_MS = 60_000;
@@ -65,7 +67,7 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         endMs,
         nodes,
         title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
-        summary: `The duration ${first.field && `"${first.field}" `}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
+        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
           fact.sightings.slice(0, fact === first ? 5 : 1).map((sighting, i) => ({
             ...sighting,
@@ -124,7 +126,8 @@ function atDatabase({ input }: ClusterModel, slow: Hypothesis): Hypothesis {
   };
 }
 
-function isHiccup({ startMs, endMs, shiftedMs }: LatencyShiftFact): boolean {
+function isHiccup({ startMs, endMs, shiftedMs, count }: LatencyShiftFact): boolean {
+  if (count < TRIFLE.records && shiftedMs < TRIFLE.takesMs) return true;
   return endMs - startMs < HICCUP.lastsMs && shiftedMs < HICCUP.takesMs;
 }
 

@@ -1,0 +1,19 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import { type Case, observationsOf } from '../case.ts';
+import { distinct } from '../hypothesis.ts';
+import type { Leadership } from './leadership.ts';
+
+/** Who last took the lead before a time; where nobody says so, the node that more others replicate from than any other, and at least two. */
+export function primaryAt(input: Case, { reigns }: Leadership, timeMs: number): Node | undefined {
+  return reigns.findLast(({ startMs }) => startMs <= timeMs)?.leader ?? followedByMost(input, timeMs);
+}
+
+function followedByMost(input: Case, toMs: number): Node | undefined {
+  const resumed = observationsOf(input, ['replication-resumed'], { toMs });
+  const [first, second] = [...groupBy(resumed, ({ subjects }) => subjects[0])]
+    .map(([node, told]) => ({ node, followers: distinct(told.map(({ observer }) => observer)).length }))
+    .filter(({ node }) => node !== undefined)
+    .sort((a, b) => b.followers - a.followers);
+  return first && first.followers > (second?.followers ?? 1) ? first.node : undefined;
+}

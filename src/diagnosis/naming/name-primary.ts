@@ -1,0 +1,33 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { kindCalledIn } from '../../nodes/node-kinds.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
+import { leadershipOf } from '../leaders/leadership.ts';
+import { primaryAt } from '../leaders/primary-at.ts';
+import { episodesOf } from '../stated-fault.ts';
+import { isNamedBeside } from './is-named-beside.ts';
+import { takenToMean } from './taken-to-mean.ts';
+
+const CALM_MS = 15_000;
+
+/**
+ * Commands that time out in a client library, which does not say at which member of its cluster: at the one that was the primary
+ * when they began to. A client stays with that one until its connection breaks, whoever is elected meanwhile.
+ */
+export function namePrimary(input: Case): Case {
+  const waits = observationsOf(input, ['request-timeout']).filter(
+    (seen) => seen.subjects.length === 0 && seen.observer.kind === undefined && !isNamedBeside(input, seen),
+  );
+  const byKind = groupBy(waits, kindCalledIn);
+  byKind.delete(undefined);
+  if (byKind.size === 0) return input;
+  const leadership = leadershipOf(input);
+  const meant = new Map<Observation, Node>();
+  for (const [kind, own] of byKind)
+    for (const episode of episodesOf(own, CALM_MS)) {
+      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0);
+      if (primary !== undefined && primary.kind === kind)
+        for (const seen of episode) meant.set(seen, primary);
+    }
+  return { ...input, observations: input.observations.map((seen) => takenToMean(seen, meant.get(seen))) };
+}
