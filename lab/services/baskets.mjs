@@ -2,11 +2,11 @@
 import { randomBytes } from 'node:crypto';
 import { createRequire } from 'node:module';
 
-const require = createRequire(`${process.env.PACKAGES}/`);
-const express = require('express');
-const Redis = require('ioredis');
-const morgan = require('morgan');
-const { createLogger, format, transports } = require('winston');
+const load = createRequire(`${process.env.PACKAGES}/`);
+const express = load('express');
+const Redis = load('ioredis');
+const morgan = load('morgan');
+const { createLogger, format, transports } = load('winston');
 
 const { RELEASE, DATABASE_PASSWORD } = process.env;
 const logger = createLogger({

@@ -3,9 +3,9 @@
 //   node hotel.mjs rates      knows the prices; release 1.9.0 keeps a calendar for every request
 import { createRequire } from 'node:module';
 
-const require = createRequire(`${process.env.PACKAGES}/`);
-const mongoose = require('mongoose');
-const app = require('fastify')({ logger: true, trustProxy: true });
+const load = createRequire(`${process.env.PACKAGES}/`);
+const mongoose = load('mongoose');
+const app = load('fastify')({ logger: true, trustProxy: true });
 
 const { RELEASE, DATABASE_PASSWORD } = process.env;
 const Booking = mongoose.model(

@@ -41,6 +41,14 @@ describe('applications before a replicated cache', () => {
   it('wait for the primary where its library times out', () => {
     expect(culpritsOf(logsOf(fails('Command timed out', 'ioredis')))).toEqual(['cache1']);
   });
+  it('do not show that it stands still where only one of them waits', () => {
+    expect(rootsOf(logsOf(fails('Command timed out', 'ioredis'), ''))).not.toContain('process-pause cache1');
+  });
+  it('do not wait for it while they are not let in', () => {
+    const refused = fails('WRONGPASS invalid username-password pair', 'ioredis');
+    const findings = diagnoseLogs(logsOf(`${refused}\n${fails('Command timed out', 'ioredis')}`, ''));
+    expect(findings.flatMap(({ culprits }) => culprits)).not.toContain('cache1');
+  });
   it('do not where another library does', () => {
     expect(culpritsOf(logsOf(fails('Command timed out', 'execa')))).not.toContain('cache1');
   });

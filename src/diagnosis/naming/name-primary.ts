@@ -4,6 +4,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { leadershipOf } from '../leaders/leadership.ts';
 import { primaryAt } from '../leaders/primary-at.ts';
+import { ANSWERED } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { isNamedBeside } from './is-named-beside.ts';
 import { takenToMean } from './taken-to-mean.ts';
@@ -24,10 +25,18 @@ export function namePrimary(input: Case): Case {
   const leadership = leadershipOf(input);
   const meant = new Map<Observation, Node>();
   for (const [kind, own] of byKind)
-    for (const episode of episodesOf(own, CALM_MS)) {
+    for (const episode of episodesOf(own, CALM_MS).filter((each) => !isTurnedAway(input, each))) {
       const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0);
       if (primary !== undefined && primary.kind === kind)
         for (const seen of episode) meant.set(seen, primary);
     }
   return { ...input, observations: input.observations.map((seen) => takenToMean(seen, meant.get(seen))) };
+}
+
+/** Commands also time out in the library's own queue, while it is refused or not let in. */
+function isTurnedAway(input: Case, episode: readonly Observation[]): boolean {
+  const span = { fromMs: episode[0]?.timeMs ?? 0, toMs: episode.at(-1)?.timeMs ?? 0 };
+  return observationsOf(input, ANSWERED, span).some(({ observer }) =>
+    episode.some((seen) => seen.observer === observer),
+  );
 }

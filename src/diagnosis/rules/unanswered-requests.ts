@@ -130,7 +130,9 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     strength: Math.max(isLasting ? WORTH_TELLING : 0, Math.min(0.66, strength)),
   };
   if (!isNamed) return ofSharedServer(model, slow, episode, first) ?? besideFellows(model, slow, callee);
-  if (!isStill(model, callee, first.timeMs, last.timeMs)) return slow;
+  const servesOthers =
+    first.inferredSubject !== undefined && contentFellows(model, slow, first.observer).length > 0;
+  if (servesOthers || !isStill(model, callee, first.timeMs, last.timeMs)) return slow;
   return {
     ...slow,
     pattern: 'process-pause',
@@ -141,14 +143,23 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   };
 }
 
-/** The same with a word on those who do the same work, and do it meanwhile without a timeout: then it is hardly their server. */
-function besideFellows({ input }: ClusterModel, slow: Hypothesis, node: Node): Hypothesis {
-  const span = { fromMs: slow.startMs, toMs: slow.endMs ?? input.endMs };
+/** Those who do the same work as a node, where all of them do it meanwhile without a timeout: then their server answers. */
+function contentFellows(
+  { input }: ClusterModel,
+  { startMs, endMs = input.endMs }: Hypothesis,
+  node: Node,
+): Node[] {
   const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
-  const isWell = (observer: Node): boolean =>
-    (input.activity.get(observer)?.count(span.fromMs, span.toMs) ?? 0) >= AT_LEAST &&
-    observationsOf(input, NO_ANSWER, { ...span, observer }).length === 0;
-  if (fellows.length === 0 || !fellows.every(isWell)) return slow;
+  const isContent = (observer: Node): boolean =>
+    (input.activity.get(observer)?.count(startMs, endMs) ?? 0) >= AT_LEAST &&
+    observationsOf(input, NO_ANSWER, { observer, fromMs: startMs, toMs: endMs }).length === 0;
+  return fellows.every(isContent) ? fellows : [];
+}
+
+/** The timeouts of a node with a word on its fellows that have none. */
+function besideFellows(model: ClusterModel, slow: Hypothesis, node: Node): Hypothesis {
+  const fellows = contentFellows(model, slow, node);
+  if (fellows.length === 0) return slow;
   const move = `compare ${node.name} with ${listNames(fellows)}: their links to the servers that they call, and what each is given to do`;
   return {
     ...slow,
