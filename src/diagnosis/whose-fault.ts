@@ -175,7 +175,7 @@ function hasUntroubledFellows(
 /** The primary of the time, or the only server, where a client that names nobody was refused a write in the words of a server. */
 function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefined {
   if (!quotesUnnamedServer(model, seen)) return undefined;
-  return primaryAt(model.input, model.leadership, seen.timeMs) ?? onlyServer(model.input);
+  return primaryAt(model.input, model.leadership, seen.timeMs, kindCalledIn(seen)) ?? onlyServer(model.input);
 }
 
 /** Whether a record is a client's, in the words of a server that it does not name. */

@@ -35,6 +35,16 @@ describe('applications before a replicated cache', () => {
     const full = fails("ReplyError: OOM command not allowed when used memory > 'maxmemory'.", 'ioredis');
     expect(rootsOf(logsOf(full))).toEqual(['memory-exhaustion cache1']);
   });
+  it('do not mean a database that has had an election since', () => {
+    const db = postgres(27)(
+      postgresStart,
+      '20 LOG:  received promote request',
+      '20.1 LOG:  selected new timeline ID: 2',
+    );
+    const full = fails("ReplyError: OOM command not allowed when used memory > 'maxmemory'.", 'ioredis');
+    for (const error of [full, fails('Command timed out', 'ioredis')])
+      expect(culpritsOf({ ...logsOf(error), 'db.log': db })).toEqual(['cache1']);
+  });
   it('speak of themselves where their own heap is full', () => {
     expect(culpritsOf(logsOf(fails('JavaScript heap out of memory', 'ioredis'), ''))).toEqual(['app1']);
   });

@@ -4,16 +4,26 @@ import { type Case, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import type { Leadership } from './leadership.ts';
 
-/** Who last took the lead before a time; where nobody says so, the node that more others replicate from than any other, and at least two. */
-export function primaryAt(input: Case, { reigns }: Leadership, timeMs: number): Node | undefined {
-  return reigns.findLast(({ startMs }) => startMs <= timeMs)?.leader ?? followedByMost(input, timeMs);
+/**
+ * Who last took the lead before a time; where nobody says so, the node that more others replicate from than any other, and at
+ * least two. Among the servers of one `kind` where that is given: an application may have a cache and a database.
+ */
+export function primaryAt(
+  input: Case,
+  { reigns }: Leadership,
+  timeMs: number,
+  kind: string | undefined,
+): Node | undefined {
+  const isOfKind = (node: Node): boolean => kind === undefined || node.kind === kind;
+  const reign = reigns.findLast(({ startMs, leader }) => startMs <= timeMs && isOfKind(leader));
+  return reign?.leader ?? followedByMost(input, timeMs, isOfKind);
 }
 
-function followedByMost(input: Case, toMs: number): Node | undefined {
+function followedByMost(input: Case, toMs: number, isOfKind: (node: Node) => boolean): Node | undefined {
   const resumed = observationsOf(input, ['replication-resumed'], { toMs });
   const [first, second] = [...groupBy(resumed, ({ subjects }) => subjects[0])]
     .map(([node, told]) => ({ node, followers: distinct(told.map(({ observer }) => observer)).length }))
-    .filter(({ node }) => node !== undefined)
+    .filter(({ node }) => node !== undefined && isOfKind(node))
     .sort((a, b) => b.followers - a.followers);
   return first && first.followers > (second?.followers ?? 1) ? first.node : undefined;
 }

@@ -26,9 +26,8 @@ export function namePrimary(input: Case): Case {
   const meant = new Map<Observation, Node>();
   for (const [kind, own] of byKind)
     for (const episode of episodesOf(own, CALM_MS).filter((each) => !isTurnedAway(input, each))) {
-      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0);
-      if (primary !== undefined && primary.kind === kind)
-        for (const seen of episode) meant.set(seen, primary);
+      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0, kind);
+      if (primary !== undefined) for (const seen of episode) meant.set(seen, primary);
     }
   return { ...input, observations: input.observations.map((seen) => takenToMean(seen, meant.get(seen))) };
 }
