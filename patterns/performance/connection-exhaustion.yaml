@@ -217,6 +217,12 @@ reasons:
       - 'if it filled again without a restart, or others ran dry with it, suspect no leak: see whether its server answered'
       - turn on leak detection, and bound the time that a connection may be held
       - enlarge the pool only if the server's limit allows it for all instances together
+  - signal: workers-exhausted
+    mostly: true
+    title: 'all workers of <node> were busy'
+    advice:
+      - find what the workers of <node> wait for (its slow log, its status page); mostly it is a server that they call
+      - raise their number only if the requests grew in number and not in time, and memory allows it
   - signal: session-limit-reached
     mostly: true
     title: '<node> reached its limit of channels, subscriptions or requests in flight'

@@ -67,6 +67,16 @@ reasons:
     advice:
       - widen the column and its sequence at <node> to 64 bits; that rewrites the table, so plan for its lock
       - see which other columns of 32 bits are near their end, foreign keys to this one too
+  - signal: account-used-up
+    title: 'the credit or quota of an account is used up, as <node> tells'
+    advice:
+      - see the usage and the billing of the account in the errors of <node>; trying again does not help, though the status may be 429
+      - 'find what used it up until <time>: a loop, a new caller, a key in other hands'
+  - signal: rate-limited
+    title: 'calls of <node> are turned away by a rate limit'
+    advice:
+      - read the limit in the errors of <node>, and find who shares that account and called more from <time> on (a loop, a batch, retries)
+      - queue the calls below the limit, wait as Retry-After says, or have the limit raised
   - signal: addresses-exhausted
     title: '<node> has no more addresses to give'
     over: see how many addresses <node> has free now, and whether those of holders that are gone come back

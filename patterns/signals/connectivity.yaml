@@ -2206,6 +2206,9 @@
       - 'Request timeout to {host: <peer>'
     node:
       - 'Timeout has occurred'
+      - 'network timeout at:'
+    symfony:
+      - '{Idle timeout|Max duration was} reached for'
     rdkafka:
       - 'Timed out <word> in flight (after <ms>'
   unless:

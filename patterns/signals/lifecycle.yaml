@@ -159,6 +159,8 @@
       - 'New PM2 Daemon started'
     pgbouncer:
       - 'process up: PgBouncer'
+    django-q:
+      - 'Q Cluster <any> starting'
     puma:
       - 'Puma starting in {cluster|single} mode'
     php:
@@ -229,6 +231,7 @@
       - 'is accepting connections'
       - 'server is ready'
       - 'service is ready'
+      - 'ready at {http|https}://'
       - 'server ready'
       - 'server running'
       - '{server|service|successfully|application|node|broker} started'
@@ -1246,6 +1249,7 @@
       - 'アドレスは既に使用中です'
       - '주소가 이미 사용 중입니다'
   unless:
+    - 'start {a|the|new|a new} transaction'
     - 'Failed to check for updates'
     - 'WAL streaming'
     - 'failed to start: []'

@@ -785,6 +785,39 @@
       - 'Duplicate entry ''88213'' for key ''PRIMARY'''
       - 'ERROR:  database is not accepting commands to avoid wraparound data loss in database "orders"'
 
+- signal: workers-exhausted
+  summary: What has run out are the worker processes or threads of a web server.
+  tone: neutral
+  about: self
+  phrases:
+    php:
+      - 'server reached pm.max_children'
+    apache:
+      - 'server reached MaxRequestWorkers'
+  cases:
+    says:
+      - 'WARNING: [pool www] server reached pm.max_children setting (5), consider raising it'
+    silent:
+      - 'NOTICE: pm.max_children = 5'
+
+- signal: account-used-up
+  summary: What has run out is the credit or the quota of an account with a provider.
+  tone: neutral
+  about: either
+  phrases:
+    openai:
+      - 'insufficient_quota'
+      - 'You exceeded your current quota'
+    anthropic:
+      - 'credit balance is too low'
+    aws:
+      - 'Daily message quota exceeded'
+  cases:
+    says:
+      - 'RateLimitError: 429 You exceeded your current quota, please check your plan and billing details.'
+    silent:
+      - 'RateLimitError: 429 Rate limit reached for requests'
+
 - signal: addresses-exhausted
   summary: What has run out are the IP addresses of a range.
   tone: neutral

@@ -1214,6 +1214,7 @@
       - 'ResourceRequest timed out'
       - 'Knex: Timeout acquiring a connection. The pool is probably full'
       - 'Timed out fetching a new connection from the connection pool'
+      - 'Unable to start a transaction in the given time'
     mongodb:
       - 'Timed out after <ms> while waiting for a connection'
       - 'MongoWaitQueueFullException'
@@ -1833,6 +1834,29 @@
       - "Can't open file: './shop/orders.frm' (errno: 24 - Too many open files)"
       - 'listen tcp 10.0.1.1:8300: bind: cannot assign requested address'
 
+- signal: rate-limited
+  summary: A provider turns a call away since its account calls more often than it may.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{RateLimitError|StripeRateLimitError|rate_limit_error}'
+    openai:
+      - 'Rate limit reached for'
+    aws:
+      - '{ThrottlingException|ProvisionedThroughputExceededException|RequestLimitExceeded}'
+    github:
+      - 'API rate limit exceeded for'
+  unless:
+    - '{insufficient_quota|You exceeded your current quota|Daily message quota exceeded}'
+  cases:
+    says:
+      - 'RateLimitError: 429 Rate limit reached for gpt-4o in organization org-1 on requests per min (RPM): Limit 60'
+      - 'ThrottlingException: Rate exceeded'
+    silent:
+      - 'RateLimitError: 429 You exceeded your current quota, please check your plan and billing details.'
+      - 'rate limiter set to 100 requests a second'
+
 - signal: limit-reached
   summary: A count has reached its fixed limit (ids, addresses, shards, series, a quota of objects), and nothing new is taken.
   tone: bad
@@ -1861,6 +1885,7 @@
     aws:
       - 'InsufficientFreeAddressesInSubnet'
       - '{VcpuLimitExceeded|InstanceLimitExceeded|ServiceQuotaExceededException}'
+      - 'Daily message quota exceeded'
     docker:
       - 'could not find an available, non-overlapping IPv4 address pool'
       - 'all predefined address pools have been fully subnetted'
@@ -1884,6 +1909,7 @@
       - '{max-series-per-database|max-values-per-tag} limit exceeded'
     openai:
       - 'insufficient_quota'
+      - 'You exceeded your current quota'
     anthropic:
       - 'credit balance is too low'
     rabbitmq:
@@ -1894,6 +1920,8 @@
       - 'skip series <any> because -storage.{maxDailySeries|maxHourlySeries}'
   unless:
     - '<n>% of max-values-per-tag'
+    - 'RESOURCE_EXHAUSTED ... current quota'
+    - 'current quota ... RESOURCE_EXHAUSTED'
     - 'rate limit'
     - '{evicting|rolling over|rotating}'
   cases:

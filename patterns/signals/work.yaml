@@ -177,6 +177,10 @@
       - 'Invalid isoformat string'
       - 'could not convert string to float'
       - 'time data ... does not match format'
+    java:
+      - 'NumberFormatException: For input string'
+    symfony:
+      - 'MessageDecodingFailedException'
     kafka:
       - 'Tolerance exceeded in error handler'
   unless:
@@ -191,6 +195,53 @@
       - '10:00:05 info worker: parsed 12 records'
       - 'SyntaxError: configuration file: Unterminated string in JSON at position 24'
       - '10:00:05 error worker: failed to parse configuration file /etc/worker.yaml'
+
+- signal: program-error
+  summary: A program's own code fails at a value, a name or a type that it does not expect.
+  tone: bad
+  about: self
+  phrases:
+    java:
+      - '{NullPointerException|ClassCastException|IndexOutOfBoundsException|ArrayIndexOutOfBoundsException|StringIndexOutOfBoundsException|ArithmeticException}'
+      - '{NoSuchMethodError|NoSuchFieldError|AbstractMethodError|NoClassDefFoundError|UninitializedPropertyAccessException}'
+    python:
+      - '{KeyError|AttributeError|IndexError|NameError|UnboundLocalError|ZeroDivisionError}{:|(}'
+      - 'object has no attribute'
+      - 'object is not {subscriptable|iterable|callable}'
+      - 'unsupported operand type'
+      - 'got an unexpected keyword argument'
+      - 'required positional {argument|arguments}'
+    node:
+      - 'Cannot {read|set} properties of {undefined|null}'
+      - 'Cannot {read|destructure} property'
+      - 'is not {a function|a constructor|iterable}'
+      - 'ReferenceError: ... is not defined'
+    ruby:
+      - 'NoMethodError'
+      - 'undefined {method|local variable or method}'
+      - 'uninitialized constant'
+    php:
+      - 'Call to a member function ... on {null|bool|array|string}'
+      - 'Call to undefined {method|function}'
+      - 'Undefined array key'
+      - 'Attempt to read property'
+      - 'must be of type ... given'
+    dotnet:
+      - '{NullReferenceException|InvalidCastException|KeyNotFoundException|IndexOutOfRangeException|DivideByZeroException|MissingMethodException}'
+    go:
+      - 'runtime error: {invalid memory address or nil pointer dereference|index out of range|slice bounds out of range|integer divide by zero}'
+      - 'assignment to entry in nil map'
+  cases:
+    says:
+      - 'java.lang.NullPointerException: Cannot invoke "String.length()" because "coupon" is null'
+      - "KeyError: 'cents'"
+      - "TypeError: Cannot read properties of undefined (reading 'id')"
+      - "NoMethodError (undefined method `total' for nil:NilClass):"
+      - 'System.NullReferenceException: Object reference not set to an instance of an object.'
+    silent:
+      - 'TypeError: fetch failed'
+      - '    except KeyError as error:'
+      - 'ValueError: the IBAN has a wrong check digit'
 
 - signal: redelivery
   summary: A message is delivered again because it was not acknowledged.

@@ -88,7 +88,10 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   );
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
   if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
-  diagnosis.ranked = condense(diagnosis.ranked);
+  diagnosis.ranked = condense(
+    diagnosis.ranked,
+    diagnosis.models.flatMap(({ input }) => input.nodes),
+  );
   await quoteLastErrors(diagnosis, around ?? pass, request, context);
   const id = `an-${randomBytes(4).toString('hex')}`;
   const asked = askedOf(request, judged, warnings);

@@ -5,6 +5,7 @@ import { endOfTrouble } from './end-of-trouble.ts';
 import { neededIn } from './excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
 import { joinPaced, sayingOf } from './join-paced.ts';
+import { takenToMean } from './naming/taken-to-mean.ts';
 import { splitAtCalm } from './split-at-calm.ts';
 import { isEcho, quotesUnnamedServer, whoseFault } from './whose-fault.ts';
 import { titleWith, withReason } from './with-reason.ts';
@@ -141,13 +142,18 @@ function hypothesisOf(
         ? `One record of ${listNames(speakers)} says so, at ${clock(first.timeMs)}.`
         : `${count} records of ${listNames(speakers)} ${during(first.timeMs, last.timeMs)} say so.${longest}`,
     ...(move !== undefined && { firstMove: { lasting: move, over: move } }),
-    proofs: pickTelling(episode).map((seen, i) => proofOf(seen, 5 - i * 0.3)),
+    proofs: pickTelling(episode).map((seen, i) => proofOf(laidAt(node, seen), 5 - i * 0.3)),
     support: count,
     ...(fault.standsAlone && { standsAlone: true }),
     strength:
       (strong - (strong - weak) / Math.sqrt(Math.max(1, count - fault.atLeast + 1))) *
       (count <= FEW && episode.every(fault.weakAsNews ? isNews : isDebugging) ? AS_NEWS : 1),
   };
+}
+
+/** A record as one of the node at which its fault is laid, where it is another's and names nobody. */
+function laidAt(node: Node, seen: Observation): Observation {
+  return takenToMean(seen, seen.observer !== node && seen.subjects.length === 0 ? node : undefined);
 }
 
 const FEW = 3;

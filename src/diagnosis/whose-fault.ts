@@ -1,5 +1,5 @@
+import { protocolCalledIn } from '../nodes/client-libraries.ts';
 import type { Node } from '../nodes/node-directory.ts';
-import { kindCalledIn } from '../nodes/node-kinds.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { type ClusterModel, distinct } from './hypothesis.ts';
@@ -175,7 +175,10 @@ function hasUntroubledFellows(
 /** The primary of the time, or the only server, where a client that names nobody was refused a write in the words of a server. */
 function answeredByLeader(model: ClusterModel, seen: Observation): Node | undefined {
   if (!quotesUnnamedServer(model, seen)) return undefined;
-  return primaryAt(model.input, model.leadership, seen.timeMs, kindCalledIn(seen)) ?? onlyServer(model.input);
+  const protocol = protocolCalledIn(seen);
+  const only = onlyServer(model.input);
+  const mayBeIt = protocol === undefined || (only?.protocol ?? protocol) === protocol;
+  return primaryAt(model.input, model.leadership, seen.timeMs, protocol) ?? (mayBeIt ? only : undefined);
 }
 
 /** Whether a record is a client's, in the words of a server that it does not name. */
@@ -188,7 +191,8 @@ export function quotesUnnamedServer(
   const answers = observationsOf(model.input, marks, { observer, fromMs: timeMs, toMs: timeMs });
   const own = answers.filter((answer) => answer.file === file);
   // An application serves others, and is a client all the same.
-  const isClient = isMereClient(model, observer) || (observer.kind === undefined && own.some(kindCalledIn));
+  const isClient =
+    isMereClient(model, observer) || (observer.kind === undefined && own.some(protocolCalledIn));
   return own.length > 0 && subjects.length === 0 && isClient;
 }
 

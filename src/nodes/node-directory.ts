@@ -32,6 +32,8 @@ export interface Node {
   podsBeganMs?: number[];
   /** What it is, where its log tells: `database`, `broker`, `cache`. */
   kind?: string;
+  /** What its clients speak, where it is a well-known server: `postgres`, `redis`. */
+  protocol?: string | undefined;
   /** Whether it writes a record when a request ends and dates it when it began: its times are out of order. */
   datesByRequest?: boolean;
   /** Where it is one of several servers on a machine: that machine, which is no node of the directory, and all of them. */

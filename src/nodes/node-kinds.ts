@@ -1,9 +1,10 @@
+import { protocolServedBy } from './client-libraries.ts';
 import type { Node } from './node-directory.ts';
 
 /** Kinds of services that others speak of by their kind ("the database") and not by name, with the products of each. */
 const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
   database: {
-    spokenOf: /(?<![a-z\d])(?:database|db|sql|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
+    spokenOf: /(?<![a-z\d])(?:database|db|sql|prisma|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
     products: /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle|mssql/i,
   },
   coordinator: {
@@ -15,7 +16,7 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
     products: /rabbitmq|kafka|nats|activemq|pulsar|mosquitto|artemis/i,
   },
   cache: {
-    spokenOf: /(?<![a-z\d])(?:cache|redis|memcached?|valkey)(?![a-z\d])/i,
+    spokenOf: /(?<![a-z\d])(?:cache|redis(?:exception)?|memcached?|valkey)(?![a-z\d])/i,
     products: /redis|valkey|memcached/i,
   },
   proxy: {
@@ -30,30 +31,6 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
   },
 };
 
-/** Client libraries, as their names stand in errors and stack traces, by the kind of server that they call. */
-const LIBRARIES = Object.entries({
-  database: /(?<![a-z])(?:psycopg2?|pymongo|mongoose|pymysql|npgsql|asyncpg)(?![a-z])/i,
-  cache: /(?<![a-z])(?:ioredis|jedis|io\.lettuce|redis\.exceptions|StackExchange\.Redis)(?![a-z])/i,
-});
-
-/** A line, and the first of its record where it is a later one. */
-interface Said {
-  text: string;
-  head?: string | undefined;
-}
-
-/** The kind of server whose client library a record names. */
-export function kindCalledIn({ text, head = '' }: Said): string | undefined {
-  return LIBRARIES.find(([, library]) => library.test(text) || library.test(head))?.[0];
-}
-
-const HTTP_CLIENT = /(?<![a-z])(?:undici|axios|HttpClient|okhttp3?|urllib3|httpx|aiohttp\.client)(?![a-z])/;
-
-/** Whether a record is of a call over HTTP, by the library that it names: that went to no database and no cache. */
-export function isHttpCall({ text }: Said): boolean {
-  return HTTP_CLIENT.test(text);
-}
-
 /** What tells the kind of a node: its name, the formats of its log, its start banners. */
 export interface KindSigns {
   node: Node;
@@ -61,10 +38,11 @@ export interface KindSigns {
 }
 
 /**
- * Notes the kind of each node, and finds the one node that a text without names speaks of by its kind; undefined where there is none or several.
+ * Notes the kind and the protocol of each node, and finds the one node that a text without names speaks of by its kind; undefined where there is none or several.
  * @returns a function over texts
  */
 export function kindResolver(all: readonly KindSigns[]): (text: string) => Node | undefined {
+  for (const { node, signs } of all) node.protocol ??= protocolServedBy(signs);
   const only = new Map<string, Node>();
   for (const [kind, { products }] of Object.entries(KINDS)) {
     const nodes = all.filter(({ signs }) => signs.some((sign) => products.test(sign)));

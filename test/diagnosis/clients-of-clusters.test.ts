@@ -64,6 +64,27 @@ describe('applications before a replicated cache', () => {
   });
 });
 
+describe('an application before two kinds of databases', () => {
+  const [found] = diagnoseLogs({
+    'app1.log': app(
+      'app1',
+      fails('could not extend file: No space left on device (SQLSTATE 53100)', 'psycopg2'),
+    ),
+    'db.log': postgres(27)(
+      postgresStart,
+      '10 LOG:  received promote request',
+      '10.1 LOG:  selected new timeline ID: 2',
+    ),
+    'mongod.log': service('mongod')(
+      '0 info "MongoDB starting"',
+      '20 info "Transition to primary complete; database writes are now permitted"',
+    ),
+  });
+
+  it('quotes the primary of the one that its library calls', () => expect(found?.culprits).toEqual(['db']));
+  it('is said to be taken so', () => expect(found?.summary).toContain('are taken to mean db'));
+});
+
 describe('timeouts while a service and a database are silent', () => {
   const logsOf = (library: string): Logs => {
     const waits = fails('TimeoutError: The operation was aborted due to timeout', library);

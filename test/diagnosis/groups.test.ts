@@ -78,7 +78,8 @@ describe('members that die', () => {
       every(5, s, 120, `warn "dial kv${n}: connection refused"`),
     );
     const logs = cluster(9, (n) => (n in deaths ? [work(deaths[n])] : [work(), ...refusals]));
-    return condense(diagnose([caseOf(logs)]).ranked).map(({ hypothesis }) => hypothesis.title);
+    const input = caseOf(logs);
+    return condense(diagnose([input]).ranked, input.nodes).map(({ hypothesis }) => hypothesis.title);
   };
   it('are one finding where they die at one moment, and no lost quorum while most are left', () => {
     expect(titles({ 2: 60, 3: 60, 4: 60 })).toEqual(['kv2, kv3 and kv4 went down together']);

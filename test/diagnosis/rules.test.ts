@@ -38,6 +38,7 @@ import { orphanedTasks } from './rules/orphaned-tasks.ts';
 import { overload } from './rules/overload.ts';
 import { poisonTask } from './rules/poison-task.ts';
 import { processPause } from './rules/process-pause.ts';
+import { programErrors } from './rules/program-errors.ts';
 import { quorumLoss } from './rules/quorum-loss.ts';
 import { recurringSilence } from './rules/recurring-silence.ts';
 import { refusedLogins } from './rules/refused-logins.ts';
@@ -113,6 +114,7 @@ const CASES: Record<string, RuleCases> = {
   'one-loss-too-many': oneLossTooMany,
   'orphaned-tasks': orphanedTasks,
   'poison-task': poisonTask,
+  'program-errors': programErrors,
   'unnamed-loss': unnamedLoss,
   'supervised-units': supervisedUnits,
   throughput,

@@ -1,98 +1,109 @@
 import { describe, expect, it } from 'vitest';
-import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
-import { app, postgresStart } from './everyday-logs.ts';
-import { atSecond, every, gunicorn, phpFpm, postgres, service } from './write-log.ts';
+import { caseOf, diagnoseLogs, type Logs } from './diagnose-logs.ts';
+import { postgresStart } from './everyday-logs.ts';
+import { restart, shopsWith } from './shops.ts';
+import { every, log4j, postgres, redis, service } from './write-log.ts';
 
-// Application servers before a database, in the words of their recordings in the lab.
+// Applications on common frameworks, in the words of their recordings in the lab.
 
-const isDeath = ({ pattern }: { pattern: string }): boolean =>
-  pattern === 'node-crash' || pattern === 'crash-loop';
-const deathsIn = (logs: Logs) => diagnoseLogs(logs).filter(isDeath);
-const iso = (second: number): string => new Date(atSecond(second)).toISOString();
+const db = { 'db.log': postgres(27)(postgresStart) };
+const rootsOf = (logs: Logs): string[] =>
+  diagnoseLogs(logs)
+    .filter(({ role, confidence }) => role === 'root-cause' && confidence >= 0.5)
+    .map(({ pattern, culprits }) => `${pattern} ${culprits.toSorted().join()}`);
+const UNCONNECTED = every(
+  2,
+  70,
+  100,
+  'error "connection to server at db, port 5432 failed: timeout expired"',
+);
 
-describe('the sessions of PostgreSQL, each of which is a process', () => {
-  const start = (s: number): string => `
-    ${s} LOG:  starting PostgreSQL 15.4 on x86_64-pc-linux-gnu
-    ${s + 0.1} LOG:  listening on IPv4 address "0.0.0.0", port 5432
-    ${s + 0.2} LOG:  database system is ready to accept connections`;
+describe('a pool that runs dry', () => {
+  const DRY = 'error "Transaction API error: Unable to start a transaction in the given time."';
+  const dry = every(2, 72, 100, DRY);
 
-  it('are no start where they tell of its death', () => {
-    const gone = '60 sales@shop FATAL:  terminating connection due to unexpected postmaster exit';
-    const log = postgres(27)(start(0)) + postgres(39)(gone) + postgres(38)(gone) + postgres(41)(start(94));
-    expect(deathsIn({ 'db.log': log }).map(({ end }) => end)).toEqual([iso(94.1)]);
-  });
-  it('are no crash where one after the other has many errors', () => {
-    const errors = [40, 50, 60, 70].map((s) =>
-      postgres(s)(every(0.01, s, s + 0.25, 'shop@shop ERROR:  column plays.subtitle does not exist')),
+  it('is the fault where its database answers', () =>
+    expect(rootsOf({ ...shopsWith([dry, '']), ...db })).toEqual(['connection-exhaustion shop-1']));
+  it('is not where another gets no connection to the database', () =>
+    expect(rootsOf({ ...shopsWith([dry, UNCONNECTED]), ...db })).not.toContain(
+      'connection-exhaustion shop-1',
+    ));
+  it('is no sure fault where one caller alone meets it', () =>
+    expect(diagnoseLogs(shopsWith([`72 ${DRY}`, '']))[0]?.confidence ?? 0).toBeLessThan(0.7));
+});
+
+describe('workers of a web server that are all busy', () => {
+  const BUSY = '62 warn "[pool www] server reached pm.max_children setting (5), consider raising it"';
+  const titlesOf = (log: string): string[] =>
+    diagnoseLogs({ ...shopsWith([log, '']), ...db }).map(({ title }) => title);
+
+  it('are told as such', () => expect(titlesOf(BUSY)).toEqual(['all workers of shop-1 were busy']));
+  it('are not the fault where they wait for a connection', () =>
+    expect(titlesOf(`${BUSY}\n${UNCONNECTED}`).join()).not.toContain('workers'));
+});
+
+describe('a rate limit of a provider', () => {
+  const limited = (level: string): string =>
+    every(
+      3,
+      60,
+      100,
+      `${level} "RateLimitError: 429 Rate limit reached for gpt-4o on requests per min (RPM)"`,
     );
-    expect(deathsIn({ 'db.log': postgres(27)(start(0)) + errors.join('') })).toEqual([]);
-  });
+
+  it('is one fault of all whose calls fail at it', () =>
+    expect(rootsOf(shopsWith([limited('error'), limited('error'), '']))).toEqual([
+      'limit-reached shop-1,shop-2',
+    ]));
+  it('is not reached where they only warn and try again', () =>
+    expect(rootsOf(shopsWith([limited('warn'), ''])).join()).not.toContain('limit-reached'));
 });
 
-describe('queries that do not fit the schema', () => {
-  const db = postgres(27)(postgresStart, every(2, 50, 80, 'ERROR:  column plays.subtitle does not exist'));
-  const blamed = (logs: Logs): string[] =>
-    diagnoseLogs(logs).flatMap(({ pattern, culprits }) => (pattern === 'version-skew' ? culprits : []));
-
-  it('are laid at the one that sends them, where it tells of them', () => {
-    const said = every(2, 50, 80, 'error "ProgrammingError: column plays.subtitle does not exist"');
-    expect(blamed({ 'db.log': db, 'shop.log': app('shop', said) })).toEqual(['shop']);
-  });
-  it('are told of the database where nobody else does', () => {
-    expect(blamed({ 'db.log': db, 'shop.log': app('shop') })).toEqual(['db']);
-  });
-});
-
-describe('an application server', () => {
-  it('has not died of the fatal errors of two requests', () => {
-    const fatal = 'PHP Fatal error:  Uncaught DivisionByZeroError: Division by zero in /srv/index.php:37';
-    expect(deathsIn({ 'app1.log': phpFpm(`30 ${fatal}\n70 ${fatal}`), 'shop.log': app('shop') })).toEqual([]);
-  });
-  it('has died where its workers find their parent gone', () => {
-    const start = (s: number, pid: number): string =>
-      `${s} [${pid}] [INFO] Starting gunicorn 20.1.0\n${s} [${pid}] [INFO] Listening at: http://0.0.0.0:8000 (${pid})`;
-    const orphaned =
-      '50 [13] [INFO] Parent changed, shutting down: <Worker 13>\n50 [13] [INFO] Worker exiting (pid: 13)';
-    const [death] = deathsIn({ 'app1.log': gunicorn(start(0, 11), orphaned, start(90, 20)) });
-    expect(death?.start).toBe(iso(50));
-  });
-});
-
-describe('a console without times beside a log of requests', () => {
-  const served = (fromS: number, toS: number): string => every(0.25, fromS, toS, 'info "request # done"');
-  const BANNER = '[10] Puma starting in cluster mode...\n[10] * Listening on http://0.0.0.0:3000\n';
-  const findingsOf = (end: string) =>
+describe('a worker that its supervisor starts again and again', () => {
+  const loopOf = (lastWords: string) =>
     diagnoseLogs({
-      'app1/puma.log': `${BANNER}${end}\n${BANNER}`,
-      'app1/production.log': service('shop')(served(0, 50), served(80, 130)),
-      'app2/puma.log': BANNER,
-      'app2/production.log': service('shop')(served(0, 130)),
+      'redis.log': redis(1)('0 M * Ready to accept connections'),
+      'worker.log': log4j(
+        every(1, 0, 60, 'INFO job # done'),
+        every(6, 64, 100, `ERROR ${lastWords}`),
+        every(6, 64.5, 100, 'WARN exited: laravel-worker (exit status 1; not expected)'),
+      ),
+    }).find(({ pattern }) => pattern === 'crash-loop');
+
+  it('is told with the server that it wants', () =>
+    expect(loopOf('RedisException: Connection timed out')?.summary).toContain('a call to redis that failed'));
+  it('is not where it ends with other words', () =>
+    expect(loopOf('the invoice has no lines')?.summary).not.toContain('a call to'));
+});
+
+describe('a line that a library prints', () => {
+  it('is not of the visitor in the access log before it', () => {
+    const served = '10.0.9.5 - - [20/Nov/2026:10:00:41 +0000] "POST /graphql HTTP/1.1" 200 39 "-" "curl"';
+    const { observations } = caseOf({
+      'catalog.log': `${served}\n${served}\nError: Connection terminated due to connection timeout\n${served}\n`,
     });
-
-  it('tells that the silence was a crash, and the silence when', () => {
-    const [first] = findingsOf('[25] ! Detected parent died, dying\n[23] ! Detected parent died, dying');
-    expect(first).toMatchObject({ pattern: 'node-crash', culprits: ['app1'] });
-    expect(Math.abs(Date.parse(first?.start ?? '') - atSecond(50))).toBeLessThan(2_000);
-  });
-  it('tells that it was a planned restart', () => {
-    expect(findingsOf('[10] - Gracefully shutting down workers...')).toEqual([]);
+    const errors = observations.filter(({ tone }) => tone === 'bad');
+    expect(errors).not.toEqual([]);
+    expect(errors.flatMap(({ subjects }) => subjects)).toEqual([]);
   });
 });
 
-describe('an address to which a proxy cannot connect for a while', () => {
-  const served = (fromS: number, toS: number): string => every(0.25, fromS, toS, 'info "request # done"');
-  const firstOf = (port: number) =>
-    diagnoseLogs({
-      'front.log': app('front', every(3, 55, 76, `error "dial tcp 10.0.0.4:${port}: i/o timeout"`)),
-      'app1.log': service('app1')(served(0, 130)),
-      'app2.log': service('app2')(served(0, 50), served(84, 130)),
-      'db.log': postgres(27)(postgresStart, '0.1 LOG:  listening on IPv4 address "0.0.0.0", port 5432'),
-    }).find(({ pattern }) => pattern === 'network-partition');
+describe('a log that is called after its environment', () => {
+  it('is of the machine in whose folder it lies', () => {
+    const log = service('shop')(every(1, 0, 30, 'info "order taken"')).replaceAll('"service":"shop",', '');
+    const { nodes } = caseOf({ 'web1/prod.log': log, 'web1/service.log': log, 'web2/service.log': log });
+    expect(nodes.map(({ name }) => name).sort()).toEqual(['web1', 'web2']);
+  });
+});
 
-  it('is that of the one that is silent just then, which was cut off', () => {
-    expect(firstOf(3000)?.culprits).toEqual(['app2']);
-  });
-  it('is not, where another serves that port', () => {
-    expect(firstOf(5432)?.culprits).not.toEqual(['app2']);
-  });
+describe('a service that is slow since its restart', () => {
+  const adviceOn = (change: string): string | undefined => {
+    const took = (ms: number) => (n: number) => `info "request completed" "durationMs":${ms + (n % 7)}`;
+    const log = `${every(0.5, 1, 60, took(20))}\n${change}\n${every(0.5, 63, 120, took(2400))}`;
+    return diagnoseLogs(shopsWith([log]))[0]?.recommendations?.[0];
+  };
+
+  it('is first asked what was changed', () =>
+    expect(adviceOn(restart(60))).toMatch(/^find what was changed/));
+  it('is not where there was none', () => expect(adviceOn('')).not.toMatch(/changed/));
 });

@@ -86,9 +86,10 @@ function namesIn(
   const tried = layoutOf(sighting.text)?.(sighting.text)?.upstream;
   const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
   if (server !== undefined) return [server];
-  // A line behind a JSON record is no part of it: a library has printed it in between.
+  // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
   const { head = '{}' } = sighting;
-  const whole = head.startsWith('{') && head.endsWith('}') ? sighting.text : `${head} ${sighting.text}`;
+  const isApart = (head.startsWith('{') && head.endsWith('}')) || layoutOf(head) !== undefined;
+  const whole = isApart ? sighting.text : `${head} ${sighting.text}`;
   const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));
   const { peer } = sighting.attrs;

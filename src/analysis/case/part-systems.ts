@@ -1,7 +1,7 @@
 import { dirname } from 'node:path/posix';
 import type { Case } from '../../diagnosis/case.ts';
+import { protocolCalledIn } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { kindCalledIn } from '../../nodes/node-kinds.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 import { componentsOf } from '../../statistics/components-of.ts';
 import { strangerClusters } from './stranger-clusters.ts';
@@ -91,18 +91,18 @@ function sharersOf({ nodes, observations }: Case, speakersOf: SpeakersOf): Map<u
   for (const { observer, named } of observations)
     for (const other of named)
       if (!MERE_WORD.test(other.name)) for (const node of [observer, other]) share(other, node);
-  for (const [client, kind] of kindsCalled(observations))
-    for (const node of nodes) if (node === client || node.kind === kind) share(client, node);
+  for (const [client, protocol] of protocolsCalled(observations))
+    for (const node of nodes) if (node === client || node.protocol === protocol) share(client, node);
   return sharers;
 }
 
-/** Applications whose errors are those of a client library → the kind of server that it calls. */
-function kindsCalled(observations: Case['observations']): Map<Node, string> {
+/** Applications whose errors are those of a client library → the protocol that it speaks. */
+function protocolsCalled(observations: Case['observations']): Map<Node, string> {
   const called = new Map<Node, string>();
   for (const seen of observations) {
     if (seen.tone !== 'bad' || seen.observer.kind !== undefined || called.has(seen.observer)) continue;
-    const kind = kindCalledIn(seen);
-    if (kind !== undefined) called.set(seen.observer, kind);
+    const protocol = protocolCalledIn(seen);
+    if (protocol !== undefined) called.set(seen.observer, protocol);
   }
   return called;
 }

@@ -1,9 +1,10 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
-import { distinct } from '../hypothesis.ts';
+import { distinct, type Hypothesis, proofOf } from '../hypothesis.ts';
 import type { Absence } from './absences.ts';
 
-const IN_VAIN = ['connection-refused', 'no-route', 'connect-unanswered', 'connection-timeout'];
+/** How a call fails that reaches nobody. */
+export const IN_VAIN = ['connection-refused', 'no-route', 'connect-unanswered', 'connection-timeout'];
 /** A stack trace follows the error at once. */
 const AT_ONCE_MS = 1_000;
 /** A start that ends so soon was not ended from outside. */
@@ -51,4 +52,20 @@ function withCallee(
     attempts.filter(({ level }) => isProblem(level)).flatMap(({ subjects }) => subjects),
   );
   return call && subjects.length === 1 ? { ...call, subjects } : undefined;
+}
+
+/** A death, or a loop of so many `ends`, with the node whose `calls` failed at half of them or more. */
+export function withWanted(death: Hypothesis, calls: readonly Observation[], ends: number): Hypothesis {
+  const [call] = calls;
+  const wanted = call?.subjects[0];
+  if (!call || !wanted || calls.length * 2 < ends) return death;
+  const move = `find why the calls to ${wanted.name} failed at <time> (its log, the way there): the process ends with them`;
+  return {
+    ...death,
+    firstMove: death.firstMove ?? { lasting: move, over: move },
+    wanted,
+    nodes: distinct(death.nodes, [wanted]),
+    summary: `${death.summary} Its last words are of a call to ${wanted.name} that failed.`,
+    proofs: [...death.proofs, proofOf(call, 5.5)],
+  };
 }

@@ -1,5 +1,6 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { type Case, type Observation, observationsOf, placesOf } from '../case.ts';
+import { byTime, type Case, type Observation, observationsOf, placesOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf } from '../stated-fault.ts';
@@ -11,15 +12,15 @@ type Told = (who: string, whom: string) => string;
 type Meaning = readonly [pattern: string, title: Told, move?: Told];
 
 const FAILS: Meaning = ['cascading-failure', (who, whom) => `${whom} fails the calls of ${who}`];
-const SILENT: Meaning = ['network-partition', (who, whom) => `${who} gets no answer from ${whom}`];
+const SILENT: Meaning = ['network-partition', (who, whom) => `calls of ${who} get no answer from ${whom}`];
 
 /** The first that a record states counts. */
 const MEANINGS: Readonly<Record<string, Meaning>> = {
   'read-only-rejected': [
     'stale-leader',
-    (who, whom) => `${whom} is read-only, and ${who} writes to it`,
+    (who, whom) => `${whom} is read-only, and refuses the writes of ${who}`,
     (who) =>
-      `see whether ${who} still calls the old leader after a failover (its connections, a cached name), and have it connect anew; if that is the leader, its own log tells why it takes no writes`,
+      `see whether the calls of ${who} still go to the old leader after a failover (open connections, a cached name), and connect anew; if that is the leader, its own log tells why it takes no writes`,
   ],
   overload: ['throughput-collapse', (who) => `work of ${who} is turned away as too much`],
   'connection-refused': ['node-crash', (who, whom) => `${whom} refuses the connections of ${who}`],
@@ -50,11 +51,13 @@ export function loneComplaints(
   for (const [signal, meaning] of Object.entries(MEANINGS)) {
     const errors = observationsOf(input, [signal]).filter((seen) => isComplaint(input, seen));
     const isAll = fillsOnlyLog(input, errors);
-    for (const spell of spellsOf(isAll ? NO_CALM_NEEDED : input, errors, () => signal)) {
+    const spells = spellsOf(isAll ? NO_CALM_NEEDED : input, errors, () => signal);
+    for (const spell of spells) {
       if (placesOf(spell.records).size < LEAST_RECORDS || !isLasting(spell)) continue;
       const times = isAll ? [spell.toMs] : [spell.fromMs, spell.toMs];
       if (input.nodes.some((node) => times.some((timeMs) => isExcused(node, timeMs)))) continue;
-      const one = { ...complaintOf(spell, meaning), endMs: endOfTrouble(input, spell.records) };
+      const records = withFellows(spell, spells);
+      const one = { ...complaintOf(records, meaning), endMs: endOfTrouble(input, records) };
       const mayOutdo = spell.records.some(({ level }) => level !== 'warn');
       const isTold = (other: Hypothesis): boolean =>
         other.strength >= (mayOutdo && other.pattern === one.pattern ? AS_GOOD : EXPLAINS) &&
@@ -63,6 +66,20 @@ export function loneComplaints(
     }
   }
   return found;
+}
+
+/** The records of a spell, and of those in which other instances say the same of the same meanwhile; in order of time. */
+function withFellows({ first, fromMs, toMs }: Spell, all: readonly Spell[]): Observation[] {
+  const isAlike = (other: Spell): boolean =>
+    other.first.observer.family === first.observer.family &&
+    other.first.templateId === first.templateId &&
+    other.first.subjects[0] === first.subjects[0] &&
+    other.fromMs <= toMs &&
+    other.toMs >= fromMs;
+  return all
+    .filter(isAlike)
+    .flatMap(({ records }) => records)
+    .sort(byTime);
 }
 
 /** Warnings do not count against a node whose own log could bear them out, nor of callers that hang up. */
@@ -80,22 +97,26 @@ function fillsOnlyLog({ activity, startMs, endMs }: Case, records: readonly Obse
   return only !== undefined && others.length === 0 && countOf(records) >= only.count(startMs, endMs) * MUCH;
 }
 
-function complaintOf({ first, records, fromMs, toMs }: Spell, [pattern, title, moveOf]: Meaning): Hypothesis {
-  const { observer } = first;
+function complaintOf(records: readonly Observation[], [pattern, title, moveOf]: Meaning): Hypothesis {
+  const [fromMs, toMs] = [records[0]?.timeMs ?? 0, records.at(-1)?.timeMs ?? 0];
+  const speakers = distinct(records.map(({ observer }) => observer));
+  const who = listNames(speakers);
   const named = distinct(records.flatMap(({ subjects }) => subjects));
   const { size } = placesOf(records);
   const whom = listNames(named) || 'a server';
-  const move = moveOf?.(observer.name, whom);
+  const move = moveOf?.(who, whom);
   return {
     pattern,
     culprits: named,
-    nodes: distinct(named, [observer]),
+    nodes: distinct(named, speakers),
     startMs: fromMs,
     endMs: toMs,
-    title: title(observer.name, whom),
+    title: title(who, whom),
     ...(move !== undefined && { firstMove: { lasting: move, over: move } }),
-    summary: `${size} records of ${observer.name} ${during(fromMs, toMs)} say so, and nothing else in these logs tells why: read them, and add the log of whatever it calls.`,
-    proofs: [...records.slice(0, QUOTED - 1), ...records.slice(-1)].map((seen) => proofOf(seen, 4)),
+    summary: `${size} records of ${who} ${during(fromMs, toMs)} say so, and nothing else in these logs tells why: read them, and add the log of whatever is called.`,
+    proofs: distinct(firstOfEach(records), records.slice(0, QUOTED - 1), records.slice(-1)).map((seen) =>
+      proofOf(seen, 4),
+    ),
     support: size,
     guessed: true,
     strength: STRENGTH,

@@ -3,6 +3,7 @@ import { caseWith, placeOf, placesOf } from '../case.ts';
 import { lapsedNodes } from '../exchanges/lapsed-nodes.ts';
 import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
+import { errorsSinceChange } from './errors-since-change.ts';
 import { guessedEnds } from './guessed-ends.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
@@ -15,7 +16,7 @@ import { ownComplaints } from './own-complaints.ts';
 const GUESSED = 0.54;
 
 /** Each speaks only of what those before it leave unexplained. */
-const LAST_RESORTS = [loneComplaints, ownComplaints, lapsedNodes, longWaits];
+const LAST_RESORTS = [loneComplaints, ownComplaints, lapsedNodes, longWaits, errorsSinceChange];
 
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {

@@ -6,24 +6,24 @@ import type { Leadership } from './leadership.ts';
 
 /**
  * Who last took the lead before a time; where nobody says so, the node that more others replicate from than any other, and at
- * least two. Among the servers of one `kind` where that is given: an application may have a cache and a database.
+ * least two. Among the servers of one `protocol` where that is given: an application may have a cache and a database.
  */
 export function primaryAt(
   input: Case,
   { reigns }: Leadership,
   timeMs: number,
-  kind: string | undefined,
+  protocol: string | undefined,
 ): Node | undefined {
-  const isOfKind = (node: Node): boolean => kind === undefined || node.kind === kind;
-  const reign = reigns.findLast(({ startMs, leader }) => startMs <= timeMs && isOfKind(leader));
-  return reign?.leader ?? followedByMost(input, timeMs, isOfKind);
+  const isCalled = (node: Node): boolean => protocol === undefined || node.protocol === protocol;
+  const reign = reigns.findLast(({ startMs, leader }) => startMs <= timeMs && isCalled(leader));
+  return reign?.leader ?? followedByMost(input, timeMs, isCalled);
 }
 
-function followedByMost(input: Case, toMs: number, isOfKind: (node: Node) => boolean): Node | undefined {
+function followedByMost(input: Case, toMs: number, isCalled: (node: Node) => boolean): Node | undefined {
   const resumed = observationsOf(input, ['replication-resumed'], { toMs });
   const [first, second] = [...groupBy(resumed, ({ subjects }) => subjects[0])]
     .map(([node, told]) => ({ node, followers: distinct(told.map(({ observer }) => observer)).length }))
-    .filter(({ node }) => node !== undefined && isOfKind(node))
+    .filter(({ node }) => node !== undefined && isCalled(node))
     .sort((a, b) => b.followers - a.followers);
   return first && first.followers > (second?.followers ?? 1) ? first.node : undefined;
 }

@@ -6,9 +6,16 @@ export const SOON_MS = 20_000;
 /** A banner is seldom the first thing that a process does. */
 export const BANNER_MS = 2_000;
 
+/** An application may take so long from its banner to its first request. */
+const SLOW_START_MS = 180_000;
+
+function servesFrom({ startMs, readyMs = startMs }: Life): number {
+  return readyMs - startMs > SLOW_START_MS ? startMs : Math.max(startMs, readyMs);
+}
+
 /** Whether a life begins so shortly before a time that what begins then may have come with it. */
-export function beginsJustBefore({ startMs }: Life, timeMs: number): boolean {
-  return startMs <= timeMs + BANNER_MS && startMs >= timeMs - SOON_MS;
+export function beginsJustBefore(life: Life, timeMs: number): boolean {
+  return life.startMs <= timeMs + BANNER_MS && servesFrom(life) >= timeMs - SOON_MS;
 }
 
 /** Who is restarted more often does so by a timer, or for each job. */

@@ -154,9 +154,9 @@ function straysIn(episode: readonly Observation[]): Set<Node> {
 
 /**
  * The node in most refusals; between two, the one that was changed shortly before or whose login it is, the one whose
- * siblings are let in, else the one that was let in nowhere.
+ * siblings are let in, else the one that was let in nowhere. Several where all say the same, name nobody, and nothing tells them apart.
  */
-export function endAtFault(model: ClusterModel, episode: readonly Observation[]): Node | undefined {
+export function endsAtFault(model: ClusterModel, episode: readonly Observation[]): Node[] {
   const partners = new Map<Node, Set<Node>>();
   const note = (node: Node, partner: Node): void => {
     partners.set(node, (partners.get(node) ?? new Set<Node>()).add(partner));
@@ -190,5 +190,10 @@ export function endAtFault(model: ClusterModel, episode: readonly Observation[])
     );
   };
   const scored = [...partners.keys()].map((node) => ({ node, score: score(node) }));
-  return scored.sort((a, b) => b.score - a.score)[0]?.node;
+  const most = Math.max(...scored.map((one) => one.score));
+  const best = scored.filter((one) => one.score === most).map(({ node }) => node);
+  const areAlike = episode.every(
+    ({ subjects, templateId }) => subjects.length === 0 && templateId === episode[0]?.templateId,
+  );
+  return areAlike ? best : best.slice(0, 1);
 }

@@ -1,4 +1,5 @@
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { takenToMean } from './taken-to-mean.ts';
 
 /** What is only ever said of a fellow member. */
 const OF_A_FELLOW = ['member-suspected', 'member-joined'];
@@ -13,7 +14,7 @@ export function nameOnlyFellow(input: Case): Case {
       (node) => node !== seen.observer && node.family === seen.observer.family,
     );
     return fellows.length === 1 && !missesUnheard(input, seen)
-      ? { ...seen, subjects: fellows, named: fellows }
+      ? { ...takenToMean(seen, fellows[0]), named: fellows }
       : seen;
   };
   return { ...input, observations: input.observations.map(name) };

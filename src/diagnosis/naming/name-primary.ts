@@ -1,5 +1,5 @@
+import { protocolCalledIn } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { kindCalledIn } from '../../nodes/node-kinds.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { leadershipOf } from '../leaders/leadership.ts';
@@ -19,14 +19,14 @@ export function namePrimary(input: Case): Case {
   const waits = observationsOf(input, ['request-timeout']).filter(
     (seen) => seen.subjects.length === 0 && seen.observer.kind === undefined && !isNamedBeside(input, seen),
   );
-  const byKind = groupBy(waits, kindCalledIn);
-  byKind.delete(undefined);
-  if (byKind.size === 0) return input;
+  const byProtocol = groupBy(waits, protocolCalledIn);
+  byProtocol.delete(undefined);
+  if (byProtocol.size === 0) return input;
   const leadership = leadershipOf(input);
   const meant = new Map<Observation, Node>();
-  for (const [kind, own] of byKind)
+  for (const [protocol, own] of byProtocol)
     for (const episode of episodesOf(own, CALM_MS).filter((each) => !isTurnedAway(input, each))) {
-      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0, kind);
+      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0, protocol);
       if (primary !== undefined) for (const seen of episode) meant.set(seen, primary);
     }
   return { ...input, observations: input.observations.map((seen) => takenToMean(seen, meant.get(seen))) };

@@ -1,6 +1,6 @@
 import type { SilenceFact } from '../../facts/fact.ts';
+import { mayBeCalled } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { isHttpCall } from '../../nodes/node-kinds.ts';
 import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { WAITED } from '../signal-groups.ts';
@@ -100,10 +100,6 @@ function isMissedAtOnce(
     during.every(({ observer }) => observer.family !== node.family) &&
     nodes.some((other) => other.family === node.family && activity.get(other)?.count(firstMs, lastMs))
   );
-}
-
-function mayBeCalled({ kind }: Node, during: readonly Observation[]): boolean {
-  return (kind !== 'database' && kind !== 'cache') || !during.every(isHttpCall);
 }
 
 /** A database does not wait for an application: that is silent because it waits itself. */

@@ -15,6 +15,9 @@ const NO_MATTER = new Set([...AWAY, 'node-crash', 'quorum-loss', 'version-skew']
 /** No change on another node brings these about. */
 const OF_ITS_MACHINE = new Set(['disk-full', 'disk-failure', 'slow-disk', 'crash-loop']);
 
+/** These name no cause of their own: the change is the best that is known. */
+const OF_ITS_CODE = new Set(['latency-spike', 'throughput-collapse', 'cascading-failure', 'memory-leak']);
+
 /**
  * A root cause that begins with a change says so: what was changed is the first thing to ask. A planned restart or settings
  * read anew count, those of its culprit before those of others.
@@ -29,6 +32,11 @@ export function afterChange(model: ClusterModel, fault: Hypothesis): Hypothesis 
 
 const WHAT_CHANGES = '(a release, a setting, a secret)';
 
+function changeMove({ node, startMs }: Life): Hypothesis['firstMove'] {
+  const move = `find what was changed on ${node.name} with its restart at ${clock(startMs)} ${WHAT_CHANGES}: it began then`;
+  return { lasting: move, over: move };
+}
+
 function afterOwnRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
   const start = fault.culprits
     .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => stoppedBefore(all[i - 1], fault)))
@@ -37,6 +45,7 @@ function afterOwnRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis
   return {
     ...fault,
     summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it ${WHAT_CHANGES}.`,
+    ...(OF_ITS_CODE.has(fault.pattern) && !fault.firstMove && { firstMove: changeMove(start) }),
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
   };
 }
@@ -46,12 +55,11 @@ function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothe
   const start = loneRestart(lives, fault.startMs);
   if (start === undefined || fault.culprits.includes(start.node)) return undefined;
   const { name } = start.node;
-  const move = `find what was changed on ${name} with its restart at ${clock(start.startMs)} ${WHAT_CHANGES}: it began then`;
   return {
     ...fault,
     nodes: distinct(fault.nodes, [start.node]),
     summary: `${fault.summary} It came with a planned restart of ${name} at ${clock(start.startMs)}, the only one about then: the fault may lie there, and only show here.`,
-    firstMove: { lasting: move, over: move },
+    firstMove: changeMove(start),
     proofs: [...fault.proofs, ...proofOfStart(start, 4.5)],
   };
 }

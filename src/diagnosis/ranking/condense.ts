@@ -1,6 +1,8 @@
+import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
+import { harmOf, instancesWith } from './instances-with.ts';
 import { areOfOneMachine, asOfMachine } from './of-one-machine.ts';
 import { type Ranked, rootOf } from './rank.ts';
 
@@ -16,7 +18,7 @@ const AWAY = new Set(['network-partition', 'node-crash', 'crash-loop', 'process-
  * Says each thing once, in the order given: a fault that repeats is its first time with the times of all; what one cause did
  * alike to several nodes is one consequence; a consequence that tells its cause over again, and wrongly, is left out.
  */
-export function condense(ranked: readonly Ranked[]): Ranked[] {
+export function condense(ranked: readonly Ranked[], nodes: readonly Node[]): Ranked[] {
   const whole = fold(
     ranked,
     groupsOf(ranked, (one) => housedWith(one, ranked)),
@@ -30,7 +32,12 @@ export function condense(ranked: readonly Ranked[]): Ranked[] {
     groupsOf(single, (one) => stoppedWith(one, single)),
     together,
   );
-  const told = once.filter((one) => !isRetelling(one) || once.some(({ causedBy }) => causedBy === one));
+  const shared = fold(
+    once,
+    groupsOf(once, (one) => (AWAY.has(one.hypothesis.pattern) ? undefined : instancesWith(one, once, nodes))),
+    ofAllInstances,
+  );
+  const told = shared.filter((one) => !isRetelling(one) || shared.some(({ causedBy }) => causedBy === one));
   const alike = groupsOf(told, (one) =>
     one.causedBy ? `${told.indexOf(one.causedBy)} ${harmOf(one)}` : sharedWith(one, told),
   );
@@ -73,6 +80,15 @@ function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
     overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS) &&
     (reason === undefined || Math.abs(other.hypothesis.startMs - one.hypothesis.startMs) <= AT_ONCE_MS);
   return `with ${all.findIndex(isAlike)}`;
+}
+
+function ofAllInstances(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
+  const joined = withOthers(first, all);
+  const others = listNames(joined.culprits.slice(1));
+  return {
+    ...joined,
+    summary: `${first.summary} The same befell ${others} at that time, and no instance was spared: look for what they share (a server, a setting, the load), not into one of them.`,
+  };
 }
 
 /** What befalls several servers of a machine alike, for no cause but each other, is one fault: its key. */
@@ -119,11 +135,6 @@ function faultOf({ causedBy, confidence, hypothesis }: Ranked): string | undefin
   if (causedBy !== undefined || Math.min(confidence, hypothesis.strength) < LIKELY || hypothesis.background)
     return undefined;
   return `${hypothesis.pattern} ${hypothesis.culprits.map(({ name }) => name).sort()}`;
-}
-
-/** What it says, of whomever and with whatever numbers. */
-function harmOf({ hypothesis: { pattern, title, culprits } }: Ranked): string {
-  return `${pattern} ${title.replace(listNames(culprits), '').replace(/[\d.]+/g, '')}`;
 }
 
 /**

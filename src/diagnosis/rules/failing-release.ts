@@ -2,17 +2,21 @@ import { isPod, templateOf, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
-import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { firstOfEach, onePerRecord } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
+import { beginsJustBefore } from '../lives/lone-restart.ts';
+import { goBackMove } from '../services/go-back-move.ts';
+import { isNewTrouble } from '../services/is-new-trouble.ts';
+import { countOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 /** What a server says of requests that it fails by itself. */
-const FAILS = ['request-failed', 'schema-mismatch', 'version-mismatch'];
+const FAILS = ['request-failed', 'schema-mismatch', 'version-mismatch', 'program-error'];
 const LEAST_FAILURES = 5;
 /** Whatever starts has some trouble at first. */
 const LASTS_MS = 10_000;
-/** What comes with a start is seen with the first requests. */
-const SOON_MS = 20_000;
 const BEFORE_MS = 60_000;
 /** Failures that are there without the start as well: of its own before it, of a fellow meanwhile. */
 const USUAL = 0.2;
@@ -30,11 +34,44 @@ export function failingRelease(model: ClusterModel): Hypothesis[] {
     const lives = model.lives.get(node) ?? [];
     return lives.flatMap((life, i) => {
       if (lives[i - 1]?.ending !== 'orderly') return [];
-      const failures = failuresSince(model, node, life, fellows);
+      const failures = failuresSince(model, life, fellows);
       return failures.length === 0 ? [] : [release(model, life, fellows, failures)];
     });
   });
-  return [...restarted, ...failingTemplates(model)];
+  const rollouts = [...groupBy(model.input.nodes, ({ family }) => family).values()]
+    .filter((members) => !restarted.some(({ culprits }) => culprits.some((node) => members.includes(node))))
+    .flatMap((members) => failingRollout(model, members) ?? []);
+  return [...restarted, ...rollouts, ...failingTemplates(model)];
+}
+
+/** The same of a release that goes to several instances, or to the only one: each fails from its own start on, and none did before. */
+function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothesis | undefined {
+  const failing = members
+    .flatMap((node) => (model.lives.get(node) ?? []).filter((_, i, all) => all[i - 1]?.ending === 'orderly'))
+    .map((life) => ({ life, failures: failuresSince(model, life, []) }))
+    .filter(
+      ({ life, failures }) => failures.length > 0 && isNewTrouble(model.input, FAILS, failures, life.startMs),
+    )
+    .sort((a, b) => a.life.startMs - b.life.startMs);
+  const [earliest] = failing;
+  if (earliest === undefined) return undefined;
+  const { startMs } = earliest.life;
+  const failures = failing.flatMap((one) => one.failures).sort((a, b) => a.timeMs - b.timeMs);
+  const span = { fromMs: startMs, toMs: failures.at(-1)?.timeMs ?? startMs };
+  const all = members.flatMap((observer) =>
+    onePerRecord(observationsOf(model.input, FAILS, { observer, ...span })),
+  );
+  if (all.length - failures.length > failures.length * USUAL) return undefined;
+  const culprits = distinct(failing.map(({ life }) => life.node));
+  const who = listNames(culprits);
+  return {
+    ...release(model, earliest.life, [], failures),
+    culprits,
+    nodes: culprits,
+    title: `${who} ${culprits.length > 1 ? 'fail since they were' : 'fails since it was'} started anew`,
+    summary: `Since a planned restart at ${clock(startMs)}, ${countOf(failures)} records of ${who} tell of failures${culprits.length > 1 ? ', of each from its own start on' : ''}; there was no such trouble before. Ask what came with it (a release, a setting).`,
+    firstMove: goBackMove(who),
+  };
 }
 
 /** The same of the pods of a new template, beside those of the templates before it. */
@@ -51,7 +88,7 @@ function failingTemplates(model: ClusterModel): Hypothesis[] {
     const failing = own
       .map((life) => ({
         life,
-        failures: older.length > 0 ? failuresSince(model, life.node, life, older) : [],
+        failures: older.length > 0 ? failuresSince(model, life, older) : [],
       }))
       .filter(({ failures }) => failures.length > 0);
     const [earliest] = failing;
@@ -63,6 +100,7 @@ function failingTemplates(model: ClusterModel): Hypothesis[] {
       culprits,
       nodes: culprits,
       unspecific: false,
+      firstMove: goBackMove(workload),
       title: `the new release of ${workload} fails requests`,
       summary: `Since ${clock(earliest.life.startMs)}, ${failures.length} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
       strength: STRENGTH + WORDED,
@@ -71,31 +109,24 @@ function failingTemplates(model: ClusterModel): Hypothesis[] {
 }
 
 /** What a node fails in a life, where it is much more than before and than its fellows do. */
-function failuresSince(
-  { input }: ClusterModel,
-  node: Node,
-  { startMs, endMs }: Life,
-  fellows: readonly Node[],
-): Observation[] {
+function failuresSince({ input }: ClusterModel, life: Life, fellows: readonly Node[]): Observation[] {
+  const { node, startMs, endMs } = life;
   const failed = (observer: Node, fromMs: number, toMs: number): Observation[] =>
-    oneALine(observationsOf(input, FAILS, { observer, fromMs, toMs }));
+    onePerRecord(observationsOf(input, FAILS, { observer, fromMs, toMs }));
   const own = failed(node, startMs, endMs);
   const firstMs = own[0]?.timeMs ?? 0;
   const lastMs = own.at(-1)?.timeMs ?? 0;
-  if (own.length < LEAST_FAILURES || lastMs - firstMs < LASTS_MS || firstMs - startMs > SOON_MS) return [];
+  if (own.length < LEAST_FAILURES || lastMs - firstMs < LASTS_MS || !beginsJustBefore(life, firstMs))
+    return [];
   const isUsual =
     failed(node, startMs - BEFORE_MS, startMs - 1).length > own.length * USUAL ||
     fellows.some((fellow) => failed(fellow, startMs, endMs).length > own.length * USUAL);
   return isUsual ? [] : own;
 }
 
-function oneALine(seen: readonly Observation[]): Observation[] {
-  return seen.filter(({ file, line }, i) => file !== seen[i - 1]?.file || line !== seen[i - 1]?.line);
-}
-
 function release(
   { input }: ClusterModel,
-  { node, startMs, startBy }: Life,
+  { node, startMs, startBy, ending }: Life,
   fellows: readonly Node[],
   failures: readonly Observation[],
 ): Hypothesis {
@@ -110,12 +141,15 @@ function release(
     culprits: [node],
     nodes: [node],
     startMs,
-    endMs: failures.at(-1)?.timeMs,
+    endMs: ending === 'running' ? endOfTrouble(input, failures) : failures.at(-1)?.timeMs,
     title: `${node.name} fails since it was started anew`,
     summary: `Since its start at ${clock(startMs)}, ${failures.length} records of ${node.name} tell of requests that it failed; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such trouble. What came with that start (a release, a setting) does not fit the rest.`,
+    firstMove: goBackMove(node.name),
     proofs: [
       ...(startBy === undefined ? [] : [proofOf(startBy, 5)]),
-      ...[...worded, ...failures].slice(0, 4).map((seen) => proofOf(seen, 4)),
+      ...distinct(firstOfEach(worded), firstOfEach(failures), failures.slice(-1)).map((seen) =>
+        proofOf(seen, 4),
+      ),
     ],
     support: failures.length,
     ...(worded.length === 0 && { unspecific: true }),

@@ -35,6 +35,7 @@ import { orphanedTasks } from './orphaned-tasks.ts';
 import { overload } from './overload.ts';
 import { poisonTask } from './poison-task.ts';
 import { processPause } from './process-pause.ts';
+import { programErrors } from './program-errors.ts';
 import { quorumLoss } from './quorum-loss.ts';
 import { recurringSilence } from './recurring-silence.ts';
 import { refusedLogins } from './refused-logins.ts';
@@ -99,6 +100,7 @@ export const RULES: readonly Rule[] = [
   overload,
   poisonTask,
   processPause,
+  programErrors,
   quorumLoss,
   recurringSilence,
   refusedLogins,

@@ -1,5 +1,5 @@
+import { protocolCalledIn } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { kindCalledIn } from '../../nodes/node-kinds.ts';
 import { type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { FAILED } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
@@ -98,7 +98,7 @@ const OWN_ERROR = / 500 /;
 function failedInFront({ input }: ClusterModel, edges: readonly Edge[]): Observation[] {
   // A request that timed out may have waited for the caller's own pool, and not for the link; a driver's command has not.
   const unconnected = edges.filter(
-    ({ seen }) => seen.signal !== 'request-timeout' || kindCalledIn(seen) !== undefined,
+    ({ seen }) => seen.signal !== 'request-timeout' || protocolCalledIn(seen) !== undefined,
   );
   return unconnected.flatMap(({ observer, timeMs }) =>
     observationsOf(input, ['request-failed'], {

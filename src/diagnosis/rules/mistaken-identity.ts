@@ -5,7 +5,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { isExcerpt } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
-import { endAtFault } from '../naming/login-ends.ts';
+import { endsAtFault } from '../naming/login-ends.ts';
 import { countOf, isNotice, troublesOf } from '../stated-fault.ts';
 import { during } from '../wording.ts';
 
@@ -58,7 +58,7 @@ function hypothesisOf(
   const last = episode.at(-1);
   if (!first || !last) return undefined;
   const newcomer = newcomerAt(model, first);
-  const culprit = newcomer ?? endAtFault(model, episode);
+  const culprit = newcomer ?? endsAtFault(model, episode)[0];
   const lasts = last.timeMs - first.timeMs >= LASTING_MS;
   // Some give up at the first refusal; in an excerpt it is all there is.
   const givesUp = episode.some(

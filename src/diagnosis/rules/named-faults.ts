@@ -1,4 +1,5 @@
 import { toldMs } from '../absences/told-duration.ts';
+import { withCallBeforeEnds } from '../absences/with-call-before-ends.ts';
 import { isReported, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
 import { LONGEST_BACK_OFF_MS } from '../lives/starts-in-vain.ts';
@@ -229,7 +230,9 @@ function diesUnder(who: string, episode: readonly Observation[]): string {
 
 /** Hypotheses for faults that the lines name outright. */
 export function namedFaults(model: ClusterModel): Hypothesis[] {
-  return FAULTS.flatMap((fault) => statedFaults(model, fault));
+  return FAULTS.flatMap((fault) => statedFaults(model, fault)).map((found) =>
+    found.pattern === 'crash-loop' ? withCallBeforeEnds(model, found) : found,
+  );
 }
 
 const ANSWERED_MS = 2_000;

@@ -1,6 +1,6 @@
 import { isOfDeployment } from '../../nodes/family-of.ts';
 import type { Absence } from '../absences/absences.ts';
-import { fatalCall } from '../absences/last-call.ts';
+import { fatalCall, withWanted } from '../absences/last-call.ts';
 import { tellDeath, tellLoop } from '../absences/tell-death.ts';
 import { type TimeOfDeath, timeOfDeath } from '../absences/time-of-death.ts';
 import { unansweredBeforeDeath } from '../absences/unanswered-before-death.ts';
@@ -53,16 +53,7 @@ export function nodeCrash(model: ClusterModel): Hypothesis[] {
 /** A death, or a loop of them, with the call that failed at (most of) its ends. */
 function withLastCall({ input }: ClusterModel, death: Hypothesis, ends: readonly Absence[]): Hypothesis {
   const calls = ends.flatMap((end) => fatalCall(input, end) ?? []);
-  const [call] = calls;
-  const wanted = call?.subjects[0];
-  if (!call || !wanted || calls.length * 2 < ends.length) return death;
-  return {
-    ...death,
-    wanted,
-    nodes: distinct(death.nodes, [wanted]),
-    summary: `${death.summary} Its last words are of a call to ${wanted.name} that failed.`,
-    proofs: [...death.proofs, proofOf(call, 5.5)],
-  };
+  return withWanted(death, calls, ends.length);
 }
 
 /** Deaths that follow each other closely: of one node, or of pods that took each other's place. */

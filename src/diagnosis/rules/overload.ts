@@ -5,15 +5,22 @@ import { type Dependencies, dependenciesOf, lowestOf } from '../dependencies.ts'
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { lostBothWays } from '../links/lost-both-ways.ts';
+import { rateLimits } from '../services/rate-limits.ts';
 import { silentRetries } from '../services/silent-retries.ts';
 import { slowNodes } from '../services/slow-nodes.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
 import { during, opening } from '../wording.ts';
 
-/** Retry storms, failures that climb from callee to caller, and latency that leaves its usual range. */
+/** Retry storms, rate limits, failures that climb from callee to caller, and latency that leaves its usual range. */
 export function overload(model: ClusterModel): Hypothesis[] {
   const storms = retryStorms(model);
-  return [...storms, ...silentRetries(model, storms), ...cascades(model), ...slowNodes(model)];
+  return [
+    ...storms,
+    ...silentRetries(model, storms),
+    ...rateLimits(model, storms),
+    ...cascades(model),
+    ...slowNodes(model),
+  ];
 }
 
 /** A retry so long before the next is an everyday one. */

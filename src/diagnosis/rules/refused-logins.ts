@@ -7,7 +7,7 @@ import { neededIn } from '../excerpt.ts';
 import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
-import { endAtFault, restartedEnd, restartedHolder, withoutRelayed } from '../naming/login-ends.ts';
+import { endsAtFault, restartedEnd, restartedHolder, withoutRelayed } from '../naming/login-ends.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during, opening } from '../wording.ts';
@@ -36,17 +36,17 @@ export function refusedLogins(model: ClusterModel): Hypothesis[] {
       isScan(model.input, episode)
     )
       continue;
-    const culprit =
-      restartedEnd(model, episode) ?? restartedHolder(model, episode) ?? endAtFault(model, episode);
-    if (culprit)
-      found.push(withReason(model.input, refusedAt(model.input, culprit, episode, first, last), episode));
+    const changed = restartedEnd(model, episode) ?? restartedHolder(model, episode);
+    const culprits = changed ? [changed] : endsAtFault(model, episode);
+    if (culprits.length > 0)
+      found.push(withReason(model.input, refusedAt(model.input, culprits, episode, first, last), episode));
   }
   return found;
 }
 
 function refusedAt(
   input: Case,
-  culprit: Node,
+  culprits: Node[],
   episode: readonly Observation[],
   first: Observation,
   last: Observation,
@@ -55,14 +55,22 @@ function refusedAt(
   const samples = [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).slice(0, 8);
   const speakers = distinct(episode.map((seen) => seen.observer));
   const what = episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshakes' : 'logins';
+  const [culprit] = culprits;
+  const isOne = culprit !== undefined && culprits.length === 1;
+  const where = isOne
+    ? `between ${culprit.name} and ${othersThan(culprit, episode)}`
+    : `at ${listNames(culprits)}`;
+  const unnamed = isOne
+    ? ''
+    : ' None says who is at the other end: look for a key or a secret that they share.';
   return {
     pattern: 'tls-auth-failure',
-    culprits: [culprit],
-    nodes: distinct([culprit], speakers),
+    culprits,
+    nodes: distinct(culprits, speakers),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, episode),
-    title: `${what} between ${culprit.name} and ${othersThan(culprit, episode)} are refused`,
-    summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.`,
+    title: `${what} ${where} are refused`,
+    summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.${unnamed}`,
     proofs: samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
     support: countOf(episode),
     strength: Math.min(0.94, 0.64 + 0.04 * countOf(episode)),

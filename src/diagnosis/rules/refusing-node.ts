@@ -46,12 +46,18 @@ function refusing(model: ClusterModel): Hypothesis[] {
     own.flatMap((life, i) => {
       const refusals = refusalsOfLiving(model.input, life);
       const [first] = refusals;
-      if (first === undefined) return [];
+      if (first === undefined || diesMeanwhile(model, life, refusals)) return [];
       const isSinceStart = i > 0 && first.timeMs <= (life.readyMs ?? life.startMs) + WITH_START_MS;
       if (isSinceStart) return listensElsewhere(model, life, refusals);
       return refusedByAll(model, life, refusals) ?? rejected(model, life, refusals);
     }),
   );
+}
+
+/** One that tells of its own end among the refusals has not run all the while, though its starts are in unknown words. */
+function diesMeanwhile({ input }: ClusterModel, { node }: Life, refusals: readonly Observation[]): boolean {
+  const span = { observer: node, fromMs: refusals[0]?.timeMs ?? 0, toMs: refusals.at(-1)?.timeMs ?? 0 };
+  return observationsOf(input, ['panic'], span).some(({ level }) => level === 'fatal');
 }
 
 function listensElsewhere(model: ClusterModel, life: Life, refusals: readonly Observation[]): Hypothesis {

@@ -1,5 +1,6 @@
 import type { GrowthFact } from '../../facts/fact.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
+import { neededIn } from '../excerpt.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
@@ -65,7 +66,9 @@ const CONNECTIONS: StatedFault = {
   strength: [0.7, 0.92],
   title: (who) => `${who} ran out of connections`,
   unless: (seen, model) =>
-    seen.signal === 'pool-exhausted' && (isNotice(seen) || dependencyFails(model, seen)),
+    seen.signal === 'pool-exhausted'
+      ? isNotice(seen) || dependencyFails(model, seen)
+      : workersWait(model, seen),
 };
 
 const LIMIT: StatedFault = {
@@ -92,14 +95,32 @@ const WAITS: StatedFault = {
 /** A pool finds its connections dead one by one, and tries for new ones only then. */
 const RECONNECTS_MS = 15_000;
 
-/** A pool also runs dry when what it connects to does not answer: then connections time out or are refused as well. */
-function dependencyFails(model: ClusterModel, seen: Observation): boolean {
-  const near = { observer: seen.observer, fromMs: seen.timeMs - 30_000, toMs: seen.timeMs + RECONNECTS_MS };
-  return observationsOf(
-    model.input,
-    ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'],
-    near,
-  ).some((other) => other.subjects.some((node) => seen.subjects.includes(node)));
+/**
+ * A pool also runs dry when what it connects to does not answer: then connections time out or are refused as well. One that
+ * names no server is most likely of a database, whoever misses that.
+ */
+function dependencyFails({ input }: ClusterModel, { observer, timeMs, subjects }: Observation): boolean {
+  const near = { fromMs: timeMs - 30_000, toMs: timeMs + RECONNECTS_MS };
+  return observationsOf(input, UNCONNECTED, near).some((other) =>
+    subjects.length > 0
+      ? other.observer === observer && other.subjects.some((node) => subjects.includes(node))
+      : other.observer.kind === undefined && other.subjects.some(({ kind }) => kind === 'database'),
+  );
+}
+
+const UNCONNECTED = ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'];
+
+/** Libraries wait so long for a connection, and the workers are all taken long before. */
+const CONNECTS_MS = 35_000;
+
+/** The workers of a web server are all busy also where each waits for a server that takes no connection. */
+function workersWait({ input }: ClusterModel, { observer, timeMs }: Observation): boolean {
+  const then = { observer, fromMs: timeMs, toMs: timeMs };
+  if (observationsOf(input, ['workers-exhausted'], then).length === 0) return false;
+  return observationsOf(input, ['connection-timeout', 'no-route'], {
+    ...then,
+    toMs: timeMs + CONNECTS_MS,
+  }).some(({ subjects }) => subjects.length > 0);
 }
 
 /** Disk, memory, connections, ids: what the software says it has run out of. */
@@ -139,8 +160,18 @@ function fullDisks(model: ClusterModel): Hypothesis[] {
 /** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */
 function sinceFirstWait({ input }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
   const [first] = observationsOf(input, ['pool-exhausted'], { fromMs: fault.startMs, toMs: fault.startMs });
-  return first && { ...fault, startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, FLOOD_MS) };
+  if (first === undefined) return undefined;
+  const isHiccup = fault.support < neededIn(input, STAYS_DRY);
+  return {
+    ...fault,
+    startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, FLOOD_MS),
+    strength: isHiccup ? HICCUP : fault.strength,
+  };
 }
+
+/** A pool that is dry fails all who come; fewer have met a slow moment. */
+const STAYS_DRY = 3;
+const HICCUP = 0.5;
 
 const FLOOD_MS = 60_000;
 const BORDER_MS = 3_000;

@@ -1,3 +1,4 @@
+import { mayBeCalled } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
@@ -57,6 +58,7 @@ export function unnamedLoss(model: ClusterModel): Hypothesis[] {
       const activity = model.input.activity.get(node);
       return (
         activity !== undefined &&
+        mayBeCalled(node, episode) &&
         activity.firstMs < span.startMs &&
         activity.count(span.startMs, span.endMs - BACK_MS) === 0
       );

@@ -35,7 +35,7 @@ export function endlessTries({ input, lives, crashes }: ClusterModel): Hypothesi
   if (facts.length === 0) return [];
   const said = [...input.observations, ...input.steady()].sort((a, b) => a.timeMs - b.timeMs);
   const own = facts.filter((fact) => !isSaidOf({ observations: said }, fact, NAMED_ERRORS));
-  const many = own.filter((fact) => fact.many);
+  const many = own.filter((fact) => fact.many && !isSaidOf(input, fact, ['unreadable-data']));
   return many.length > 0
     ? [livelock(many)]
     : own

@@ -114,6 +114,24 @@ const combined: Layout = (text) => {
   };
 };
 
+/** `GET /a 500 4 - 2.3 ms` (morgan, Next.js), `Completed 500 …` (Rails), `[GIN] … | 500 |`. */
+const FRAMEWORK =
+  /(?:(?:^| )(?:GET|POST|PUT|PATCH|DELETE) \/\S{0,500}|(?:^| )Completed|\[GIN\] [\d/ :-]{21} \|) ([1-5]\d\d) (?=[\d|-]|in |[A-Z][A-Za-z ]{1,30} in \d)/;
+
+/** An application's own word on a request: no server stands behind it. */
+const framework: Layout = (text) => {
+  const status = FRAMEWORK.exec(text)?.[1];
+  if (status === undefined) return undefined;
+  return {
+    status: Number(status),
+    service: undefined,
+    upstream: undefined,
+    failure: undefined,
+    durationMs: undefined,
+    isDatedAtEnd: true,
+  };
+};
+
 /** A line up to its first quote: behind that stands what a client wrote. */
 function beforeRequest(text: string): string {
   return text.slice(0, text.indexOf('"') + 1);
@@ -123,10 +141,10 @@ function beforeRequest(text: string): string {
 const LAYOUTS: readonly Layout[] = [envoy, haproxy, aws, combined];
 
 /**
- * What reads lines like this one, if it is of an access log: Envoy's and Istio's, HAProxy's, AWS's, Traefik's, or the common
- * format with what nginx is told to add.
+ * What reads lines like this one, if it is of an access log: Envoy's and Istio's, HAProxy's, AWS's, Traefik's, the common
+ * format with what nginx is told to add, or the short line of a web framework.
  */
 export function layoutOf(text: string): Layout | undefined {
-  if (!text.includes('"')) return undefined;
+  if (!text.includes('"')) return framework(text) && framework;
   return LAYOUTS.find((layout) => layout(text) !== undefined);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buildModel } from '../../../src/diagnosis/build-model.ts';
-import { endAtFault } from '../../../src/diagnosis/naming/login-ends.ts';
+import { endsAtFault } from '../../../src/diagnosis/naming/login-ends.ts';
 import { diagnoseLogs } from '../diagnose-logs.ts';
 import { app } from '../everyday-logs.ts';
 import { caseWith, says, speaker } from '../observe.ts';
@@ -12,7 +12,7 @@ function atFault(namingBoth: number): string | undefined {
   const refusals = Array.from({ length: 60 }, (_, i) =>
     says(20 + i, client, 'tls-failure', i < namingBoth ? [server, other] : [server]),
   );
-  return endAtFault(buildModel(caseWith([client, server, other], refusals)), refusals)?.name;
+  return endsAtFault(buildModel(caseWith([client, server, other], refusals)), refusals)[0]?.name;
 }
 
 describe('the end at fault in many failed handshakes', () => {

@@ -15,14 +15,14 @@ function found(pattern: string, node: Node, second: number, causedBy?: Ranked): 
   const hypothesis = guess(pattern, [node], second, second + 20, { title: `${pattern} of ${node.name}` });
   return { hypothesis, causedBy, confidence: causedBy ? 0.1 : 0.9 };
 }
-const titles = (...ranked: Ranked[]) => condense(ranked).map(({ hypothesis }) => hypothesis.title);
+const titles = (...ranked: Ranked[]) => condense(ranked, [a, b]).map(({ hypothesis }) => hypothesis.title);
 
 describe('a fault that repeats', () => {
   const crashes = [900, 100, 500].map((second) => found('node-crash', a, second));
 
   it('is told by its first time, with the times of all and what each brought about', () => {
     const lags = crashes.map((crash, i) => found('replication-lag', b, i, crash));
-    const [crash, lag, ...rest] = condense([...crashes, ...lags]);
+    const [crash, lag, ...rest] = condense([...crashes, ...lags], [a, b]);
     expect(crash?.hypothesis.startMs).toBe(atSecond(100));
     expect(crash?.hypothesis.occurrences?.map(({ startMs }) => startMs)).toEqual(
       [100, 500, 900].map(atSecond),

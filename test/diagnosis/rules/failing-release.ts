@@ -1,23 +1,20 @@
 import type { RuleCases } from '../describe-rule.ts';
 import type { Logs } from '../diagnose-logs.ts';
-import { every, service } from '../write-log.ts';
+import { restart, shopsWith, THROWN } from '../shops.ts';
+import { every } from '../write-log.ts';
 
 // Three shops behind a balancer; the second is given a new release.
 
-const sells = (from: number, to: number): string => every(1, from, to, 'info "order taken" "n":#');
 const fails = (from: number, to: number): string =>
   every(2, from, to, 'error "request failed: internal server error" "status":500');
 const UNKNOWN = 'error "ERROR: column \\"coupon\\" does not exist (SQLSTATE 42703)"';
-const restart = (s: number): string =>
-  `${s} info "received SIGTERM, shutting down"\n${s + 1} info "starting server"\n${s + 1.5} info "listening on port 8080"`;
-const begins = '0 info "starting server"\n0.5 info "listening on port 8080"';
-
-function shops(second: string, others = ''): Logs {
-  const shop = (name: string, ...blocks: string[]): Logs => ({
-    [`${name}.log`]: service(name)(begins, sells(1, 120), ...blocks.filter((block) => block !== '')),
-  });
-  return { ...shop('shop-1', others), ...shop('shop-2', second), ...shop('shop-3', others) };
-}
+const shops = (second: string, others = ''): Logs => shopsWith([others, second, others]);
+/** Each is restarted in turn, and then writes something. */
+const rollout = (after: (s: number) => string, bootS?: number): Logs =>
+  shopsWith(
+    [100, 140, 180].map((s) => `${restart(s, bootS)}\n${after(s)}`),
+    300,
+  );
 
 export const failingRelease: RuleCases = {
   patterns: ['version-skew'],
@@ -45,8 +42,38 @@ export const failingRelease: RuleCases = {
       startS: 61,
       logs: shops(`${restart(60)}\n${every(3, 63, 100, UNKNOWN)}`),
     },
+    {
+      name: 'each of three throws from its own restart on',
+      pattern: 'version-skew',
+      culprits: ['shop-1', 'shop-2', 'shop-3'],
+      startS: 101,
+      logs: rollout((s) => every(3, s + 3, 300, THROWN)),
+    },
+    {
+      name: 'the same where they take long to start',
+      pattern: 'version-skew',
+      culprits: ['shop-1', 'shop-2', 'shop-3'],
+      startS: 101,
+      logs: rollout((s) => every(3, s + 33, 300, THROWN), 30),
+    },
+    {
+      name: 'the only instance fails requests since its restart, and failed none before',
+      pattern: 'version-skew',
+      culprits: ['shop-1'],
+      startS: 61,
+      logs: shopsWith([`${restart(60)}\n${fails(64, 100)}`]),
+    },
   ],
   quiet: [
+    { name: 'a rollout amid errors that were always there', logs: rollout(() => every(3, 2, 300, THROWN)) },
+    {
+      name: 'a rollout after which each throws for a moment',
+      logs: rollout((s) => every(1, s + 2, s + 9, THROWN)),
+    },
+    {
+      name: 'the only instance where the time before its restart is too short to show a calm',
+      logs: shopsWith([`${restart(20)}\n${every(10, 24, 120, THROWN)}`]),
+    },
     { name: 'a server that has some trouble at its start', logs: shops(`${restart(60)}\n${fails(62, 69)}`) },
     { name: 'a server that fails requests without a start', logs: shops(fails(64, 100)) },
     {

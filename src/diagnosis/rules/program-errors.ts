@@ -1,0 +1,80 @@
+import { groupBy } from '../../statistics/group-by.ts';
+import { type Observation, observationsOf, recordOf } from '../case.ts';
+import { firstOfEach, onePerRecord } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { loneRestart } from '../lives/lone-restart.ts';
+import { proofOfStart } from '../plain-proofs.ts';
+import { NAMED_ERRORS } from '../services/endless-tries.ts';
+import { isNewTrouble } from '../services/is-new-trouble.ts';
+import { countOf, isNotice, troublesOf } from '../stated-fault.ts';
+import { clock, during } from '../wording.ts';
+
+const SIGNALS = ['program-error'];
+const AT_LEAST = 8;
+const LASTS_MS = 10_000;
+const CALM_MS = 30_000;
+const STRENGTH = { alone: 0.56, afterRelease: 0.7 };
+
+/**
+ * Code that worked begins to throw (a null, a missing key), again and again, and was not itself started anew: what it is
+ * given has changed. Where another application was released just then, that is where it comes from.
+ */
+export function programErrors(model: ClusterModel): Hypothesis[] {
+  const { input } = model;
+  // A trace of a call that failed may hold what was thrown on the way.
+  const explained = new Set(observationsOf(input, NAMED_ERRORS).map(recordOf));
+  const thrown = onePerRecord(observationsOf(input, SIGNALS)).filter(
+    (seen) => !seen.untimed && !isNotice(seen) && !explained.has(recordOf(seen)),
+  );
+  return [...groupBy(thrown, ({ observer }) => observer.family).values()]
+    .flatMap((own) => troublesOf(own, CALM_MS))
+    .flatMap((errors) => {
+      const [firstMs, lastMs] = [errors[0]?.timeMs ?? 0, errors.at(-1)?.timeMs ?? 0];
+      const isMuch = countOf(errors) >= AT_LEAST && lastMs - firstMs >= LASTS_MS;
+      if (!isMuch || !isNewTrouble(input, SIGNALS, errors, firstMs)) return [];
+      const found = failsAtInput(model, errors, during(firstMs, lastMs));
+      return afterRelease(model, found) ?? found;
+    });
+}
+
+function failsAtInput({ input }: ClusterModel, errors: readonly Observation[], when: string): Hypothesis {
+  const nodes = distinct(errors.map(({ observer }) => observer));
+  const who = listNames(nodes);
+  const move = `read the first stack trace of ${who}, and find what changed at <time> in what that code is given (a message, a row, an answer, a flag)`;
+  return {
+    pattern: 'poison-message',
+    culprits: nodes,
+    nodes,
+    startMs: errors[0]?.timeMs ?? 0,
+    endMs: endOfTrouble(input, errors),
+    title: `the code of ${who} throws at what it is given`,
+    summary: `${countOf(errors)} records of ${who} ${when} tell of a value that the code did not expect; it worked before.`,
+    firstMove: { lasting: move, over: move },
+    proofs: distinct(firstOfEach(errors), errors.slice(-1)).map((seen) => proofOf(seen, 4)),
+    support: countOf(errors),
+    unspecific: true,
+    strength: STRENGTH.alone,
+  };
+}
+
+/** A database or a broker that is restarted sends nothing new. */
+function afterRelease({ lives }: ClusterModel, found: Hypothesis): Hypothesis | undefined {
+  const start = loneRestart(lives, found.startMs);
+  if (start === undefined || start.node.kind !== undefined || found.nodes.includes(start.node))
+    return undefined;
+  const { name } = start.node;
+  const move = `compare what ${name} sends since its restart with what ${listNames(found.nodes)} read in the first stack trace`;
+  return {
+    ...found,
+    pattern: 'version-skew',
+    culprits: [start.node],
+    nodes: [start.node, ...found.nodes],
+    title: `the code of ${listNames(found.nodes)} throws since ${name} was started anew`,
+    summary: `${found.summary} It began with a planned restart of ${name} at ${clock(start.startMs)}, the only one about then. No line says that the value came from there.`,
+    firstMove: { lasting: move, over: move },
+    proofs: [...proofOfStart(start, 4.5), ...found.proofs],
+    unspecific: false,
+    strength: STRENGTH.afterRelease,
+  };
+}

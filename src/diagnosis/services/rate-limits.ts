@@ -1,0 +1,41 @@
+import { observationsOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { countOf, troublesOf } from '../stated-fault.ts';
+import { withReason } from '../with-reason.ts';
+import { during } from '../wording.ts';
+
+const AT_LEAST = 8;
+const CALM_MS = 30_000;
+const STRENGTH = 0.72;
+
+/**
+ * Calls that fail at the rate limit of a provider, where no storm of retries is what reaches it. The limit is one of an account,
+ * and so of all who call under it. A call that is tried again and goes through is told as a warning, and does not count.
+ */
+export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[]): Hypothesis[] {
+  const failed = observationsOf(input, ['rate-limited']).filter(
+    ({ level }) => level === 'error' || level === 'fatal',
+  );
+  return troublesOf(failed, CALM_MS).flatMap((episode) => {
+    const callers = distinct(episode.map(({ observer }) => observer));
+    const [startMs, lastMs] = [episode[0]?.timeMs ?? 0, episode.at(-1)?.timeMs ?? 0];
+    const count = countOf(episode);
+    const limit: Hypothesis = {
+      pattern: 'limit-reached',
+      culprits: callers,
+      nodes: callers,
+      startMs,
+      endMs: endOfTrouble(input, episode),
+      title: `calls of ${listNames(callers)} are turned away`,
+      summary: `${count} errors of ${listNames(callers)} ${during(startMs, lastMs)} say so. Who else calls under that account, these lines do not tell.`,
+      proofs: distinct(firstOfEach(episode), episode.slice(-1)).map((seen) => proofOf(seen, 4)),
+      support: count,
+      strength: STRENGTH,
+    };
+    return count < AT_LEAST || storms.some((storm) => overlap(storm, limit, 0))
+      ? []
+      : withReason(input, limit, episode);
+  });
+}
