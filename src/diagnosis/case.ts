@@ -1,5 +1,6 @@
 import type { Fact } from '../facts/fact.ts';
 import type { Lapse, TimedSighting } from '../facts/lapses-in.ts';
+import type { UsualRequest } from '../facts/requests/request-track.ts';
 import type { TaskLedger } from '../facts/tasks/task-ledger.ts';
 import type { Node, NodeDirectory } from '../nodes/node-directory.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
@@ -103,6 +104,8 @@ export interface Case {
   /** The routine between nodes, whatever its words; none is known of long logs. */
   exchanges?: () => Exchange[];
   facts: readonly NodeFact[];
+  /** The usual request of each node that logs how long its requests take. */
+  usualRequests?: ReadonlyMap<Node, UsualRequest | undefined>;
   /** Who had which task when; speakers bear the names of their nodes. */
   tasks?: TaskLedger;
   activity: ReadonlyMap<Node, NodeActivity>;

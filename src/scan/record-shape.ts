@@ -45,8 +45,8 @@ function shapeOfMembers(event: LogEvent, members: Record<string, unknown>, kept:
     const value = members[key];
     if (typeof value === 'string') {
       if (value !== event.message && isTelling(key)) shape = mix(shape, shapeOf(value, kept), key.length);
-    } else if (value === 0) {
-      if (isTellingZero(key, kept)) shape = mix(shape, shapeOf(key, kept), key.length);
+    } else if (typeof value === 'number') {
+      if (isTellingNumber(key, value, kept)) shape = mix(shape, shapeOf(key, kept) + value, key.length);
     } else if (hasMembers(value) && isTelling(key)) {
       shape = mix(shape, shapeOfInner(value, kept), key.length);
     }
@@ -75,8 +75,23 @@ export function isTellingPath(path: readonly string[]): boolean {
   return (path.length <= 2 || (path.length === 3 && ERRORS.has(path[1] ?? ''))) && path.every(isTelling);
 }
 
+const STATUS = 'status';
+/** RFC 9110, 15.6. */
+const SERVER_ERRORS = { from: 500, to: 599 };
+
+/** Whether a number is part of the shape of its record: a zero that denies something, or the status of a server error. */
+export function isTellingNumber(key: string, value: number, kept: KeptTokens): boolean {
+  if (value === 0) return isTellingZero(key, kept);
+  return value >= SERVER_ERRORS.from && value <= SERVER_ERRORS.to && key === STATUS;
+}
+
+/** Whether any number under a key is. */
+export function hasTellingNumbers(key: string, kept: KeptTokens): boolean {
+  return key === STATUS || isTellingZero(key, kept);
+}
+
 /** Whether the vocabulary has a zero beside that key: `"deadlocks":0` says the opposite of `"deadlocks":3`. */
-export function isTellingZero(key: string, kept: KeptTokens): boolean {
+function isTellingZero(key: string, kept: KeptTokens): boolean {
   let known = zeros.get(kept);
   if (known === undefined) {
     known = new Map();

@@ -64,6 +64,7 @@ describe('the shape of a record', () => {
       json({ error: 'connection refused' }),
       json({ error: 'no such host' }),
     ],
+    ['the status of a server error', json({ status: 200 }), json({ status: 500 })],
     [
       'the lines that belong to it',
       `${plain('failed')}\njava.io.IOException: refused`,

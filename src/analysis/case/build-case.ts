@@ -177,6 +177,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
       return exchanges;
     },
     facts: stateFacts(written, startMs, endMs),
+    usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
     tasks: taskLedger([...collectors.values()]),
     activity,
     templateText: (id) =>

@@ -16,6 +16,7 @@ import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { reloadBefore } from '../lives/reload-before.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock } from '../wording.ts';
+import { ownServerErrors } from './server-errors.ts';
 
 type Errors = Extract<Fact, { kind: 'burst' | 'bad-requests' }> & { node: Node };
 
@@ -57,9 +58,7 @@ function newErrors(input: Case): Errors[] {
     ...factsOf(input, 'burst').filter(
       ({ level, usualPerMinute }) => (level === 'error' || level === 'fatal') && usualPerMinute === 0,
     ),
-    ...factsOf(input, 'bad-requests').filter(
-      ({ trouble, service, servers }) => trouble === 'error' && service === undefined && servers.length === 0,
-    ),
+    ...ownServerErrors(input),
   ].sort((a, b) => a.startMs - b.startMs);
 }
 

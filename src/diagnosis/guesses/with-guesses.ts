@@ -11,12 +11,22 @@ import { loneComplaints } from './lone-complaints.ts';
 import { longWaits } from './long-waits.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
 import { ownComplaints } from './own-complaints.ts';
+import { serverErrors } from './server-errors.ts';
+import { worseRelease } from './worse-release.ts';
 
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
 const GUESSED = 0.54;
 
 /** Each speaks only of what those before it leave unexplained. */
-const LAST_RESORTS = [loneComplaints, ownComplaints, lapsedNodes, longWaits, errorsSinceChange];
+const LAST_RESORTS = [
+  loneComplaints,
+  ownComplaints,
+  lapsedNodes,
+  longWaits,
+  errorsSinceChange,
+  worseRelease,
+  serverErrors,
+];
 
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {

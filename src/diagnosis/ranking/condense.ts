@@ -4,6 +4,7 @@ import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts'
 import { clock } from '../wording.ts';
 import { harmOf, instancesWith } from './instances-with.ts';
 import { areOfOneMachine, asOfMachine } from './of-one-machine.ts';
+import { periodTold } from './period-told.ts';
 import { type Ranked, rootOf } from './rank.ts';
 
 /** From so many times on, the same fault of the same nodes is a habit; two are told each by itself. */
@@ -195,6 +196,7 @@ function withOccurrences(first: Hypothesis, all: readonly Hypothesis[]): Hypothe
   return {
     ...first,
     title: `${first.title}, the first of ${all.length} times`,
+    summary: first.summary + periodTold(all.map(({ startMs }) => startMs)),
     occurrences: all.map(({ startMs, endMs }) => ({ startMs, endMs })),
   };
 }

@@ -1,4 +1,3 @@
-import { isPod, templateOf, workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
@@ -7,6 +6,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { beginsJustBefore } from '../lives/lone-restart.ts';
+import { podReleases } from '../lives/pod-releases.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { isNewTrouble } from '../services/is-new-trouble.ts';
 import { countOf } from '../stated-fault.ts';
@@ -76,20 +76,9 @@ function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothes
 
 /** The same of the pods of a new template, beside those of the templates before it. */
 function failingTemplates(model: ClusterModel): Hypothesis[] {
-  const pods = [...model.lives].flatMap(([{ name }, [first]]) => (first && isPod(name) ? first : []));
-  pods.sort((a, b) => a.startMs - b.startMs);
-  return [...groupBy(pods, ({ node }) => templateOf(node.name)).values()].flatMap((own) => {
-    const [first] = own;
-    if (first === undefined) return [];
-    const workload = workloadOf(first.node.name);
-    const older = pods
-      .filter(({ node, startMs }) => workloadOf(node.name) === workload && startMs < first.startMs)
-      .map(({ node }) => node);
-    const failing = own
-      .map((life) => ({
-        life,
-        failures: older.length > 0 ? failuresSince(model, life, older) : [],
-      }))
+  return podReleases(model.lives).flatMap(({ workload, pods, older }) => {
+    const failing = pods
+      .map((life) => ({ life, failures: failuresSince(model, life, older) }))
       .filter(({ failures }) => failures.length > 0);
     const [earliest] = failing;
     if (earliest === undefined) return [];

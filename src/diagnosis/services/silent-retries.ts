@@ -1,8 +1,8 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import { observationsOf } from '../case.ts';
+import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { FAILED, firstOfEach, onePerRecord } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
-import { countOf, episodesOf } from '../stated-fault.ts';
+import { countOf, episodesOf, isNotice } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
 const STORM_PER_SECOND = 10;
@@ -15,7 +15,9 @@ const LEAST_USUAL = 10;
 /** One that fails many times more often than it usually writes at all: it tries again and again, whether or not it says so. */
 export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
   // A proxy tells of each request that it was sent, and in several logs.
-  const own = observationsOf(input, FAILED).filter(({ caller }) => caller === undefined);
+  const own = observationsOf(input, FAILED).filter(
+    (seen) => seen.caller === undefined && !isServed(input, seen),
+  );
   const byCaller = groupBy(onePerRecord(own), ({ observer }) => observer);
   return [...byCaller].flatMap(([caller, failures]) =>
     episodesOf(failures, 5_000).flatMap((episode) => {
@@ -44,5 +46,16 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
         },
       ];
     }),
+  );
+}
+
+/** Whether a record is the everyday one of a request that its speaker answered, with a server error. */
+function isServed(input: Case, seen: Observation): boolean {
+  const { observer, timeMs } = seen;
+  return (
+    isNotice(seen) &&
+    factsOf(input, 'bad-requests').some(
+      ({ node, startMs, endMs }) => node === observer && timeMs >= startMs && timeMs <= endMs,
+    )
   );
 }

@@ -11,6 +11,8 @@ import { blameAwaited } from './blame-awaited.ts';
 import { isLateAlone } from './is-late-alone.ts';
 import { isTimeoutBelow } from './is-timeout-below.ts';
 import { isOfBacklog } from './piles.ts';
+import { slowTogether } from './slow-together.ts';
+import { withLoad } from './with-load.ts';
 
 /** What lasts for most of the log is how this system is, unless it was otherwise for so long before. */
 const FOR_A_TIME = 0.6;
@@ -67,7 +69,7 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         endMs,
         nodes,
         title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
-        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
+        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.some(({ family }) => family !== first.node.family) || waiting.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
           fact.sightings.slice(0, fact === first ? 5 : 1).map((sighting, i) => ({
             ...sighting,
@@ -78,7 +80,12 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         ),
         support: group.reduce((sum, fact) => sum + fact.count, 0),
       },
-    ].map((slowness) => blameAwaited(model, atDatabase(model, slowness), first.count));
+    ]
+      .map((slowness) => blameAwaited(model, atDatabase(model, slowness), first.count))
+      .map((slowness) => slowTogether(model.input, slowness, first, group))
+      .map((slowness) =>
+        withLoad(model.input, slowness, ({ templateId }) => templateId === first.templateId),
+      );
   });
 }
 

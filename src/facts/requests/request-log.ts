@@ -4,7 +4,7 @@ import type { BadRequestsFact } from '../fact.ts';
 import type { Spot } from '../sighting.ts';
 import { isPlausibleTime } from '../time-bins.ts';
 import { badRequestsOf, type ServiceTracks } from './bad-requests-of.ts';
-import { RequestTrack } from './request-track.ts';
+import { RequestTrack, type UsualRequest } from './request-track.ts';
 
 /** Services and servers of one speaker beyond so many are not followed one by one. */
 const MAX_TRACKS = 2_000;
@@ -41,6 +41,12 @@ export class RequestLog {
   facts(speaker: string): BadRequestsFact[] {
     const services = groupBy(this.#all(), ({ service }) => service);
     return [...services.values()].flatMap((parts) => badRequestsOf(speaker, parts));
+  }
+
+  /** The usual one of the requests that it served itself, by the piece of its log that holds most. */
+  usual(): UsualRequest | undefined {
+    const own = this.#all().flatMap(({ service, all }) => (service === undefined ? (all.usual ?? []) : []));
+    return own.sort((a, b) => b.count - a.count)[0];
   }
 
   #all(): ServiceTracks[] {

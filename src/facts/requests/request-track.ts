@@ -1,6 +1,6 @@
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { quantile } from '../../statistics/quantile.ts';
-import type { Spot } from '../sighting.ts';
+import { type Sighting, type Spot, sightingOf } from '../sighting.ts';
 import { type BadRun, BadRuns } from './bad-runs.ts';
 
 /** What may be bad about a request: it got no answer, an error for an answer, or its answer late. */
@@ -19,6 +19,16 @@ const SLOW = { times: 4, byMs: 100 };
 /** After so many slow answers in a run, what is usual is not learned from them. */
 const SHIFTED = 3;
 
+/** How long the requests of a track usually take, among how many, and one that took about as long. */
+export interface UsualRequest {
+  durationMs: number;
+  count: number;
+  sighting: Sighting;
+}
+
+/** A request stands for the usual ones where its duration is within this share of theirs. */
+const ABOUT = 0.25;
+
 /** The requests that a proxy sent to one server or service: how many, and when they went badly. */
 export class RequestTrack {
   total = 0;
@@ -26,6 +36,7 @@ export class RequestTrack {
   lastMs = Number.NEGATIVE_INFINITY;
   /** Median of the durations; undefined until enough were seen. */
   usualMs: number | undefined;
+  #example: { durationMs: number; sighting: Sighting } | undefined;
   readonly #firstMs: number[] = [];
   readonly #unanswered = new BadRuns(SOME);
   readonly #someErrors = new BadRuns(SOME);
@@ -52,6 +63,16 @@ export class RequestTrack {
     if (request.durationMs === undefined) return;
     if (this.#isSlow(request.durationMs)) this.#slow.addBad(request, timeMs, event, file);
     else this.#slow.addGood(timeMs);
+    if (!this.#isUsual(this.#example?.durationMs) && this.#isUsual(request.durationMs))
+      this.#example = { durationMs: request.durationMs, sighting: sightingOf(file, event) };
+  }
+
+  /** Undefined until enough were seen. */
+  get usual(): UsualRequest | undefined {
+    const { usualMs: durationMs, total: count } = this;
+    return durationMs === undefined
+      ? undefined
+      : this.#example && { durationMs, count, sighting: this.#example.sighting };
   }
 
   /** All requests that had a trouble. */
@@ -65,10 +86,19 @@ export class RequestTrack {
     const many = this.#manyErrors.all();
     return this.#someErrors.all().flatMap((some) => {
       const within = many.filter(({ startMs, endMs }) => startMs <= some.endMs && endMs >= some.startMs);
-      const isEveryday = some.among > this.total * MOST && some.bad < some.among * MANY;
+      // A rush may hold most requests of a log in a small part of its time.
+      const isLong = some.endMs - some.startMs > (this.lastMs - this.firstMs) * MOST;
+      const isEveryday = isLong && some.among > this.total * MOST && some.bad < some.among * MANY;
       const sharp = within.filter(({ bad }) => bad >= some.bad * MOST);
       return sharp.length > 0 ? sharp : isEveryday ? within : [some];
     });
+  }
+
+  #isUsual(durationMs: number | undefined): boolean {
+    const { usualMs } = this;
+    return (
+      usualMs !== undefined && durationMs !== undefined && Math.abs(durationMs - usualMs) <= usualMs * ABOUT
+    );
   }
 
   #isSlow(durationMs: number): boolean {

@@ -13,7 +13,7 @@ import type { Found } from '../../logs/formats/json-members.ts';
 import type { GlimpsedEvent, LineHead } from '../../logs/glimpsed-event.ts';
 import { ClockFace } from '../../logs/times/clock-face.ts';
 import { type KeptTokens, shapeOf, shapeOfBytes } from '../../templates/shape.ts';
-import { isTellingPath, isTellingZero, mix } from '../record-shape.ts';
+import { hasTellingNumbers, isTellingNumber, isTellingPath, mix } from '../record-shape.ts';
 
 /** A line of a layout, read both ways. */
 interface Example {
@@ -31,8 +31,8 @@ export class JsonHead implements LineHead {
   readonly #pid: number;
   /** What level and speaker may follow from. */
   readonly #labels: number[] = [];
-  /** What has a part in the shape beside the message: texts, and numbers where they are 0. */
-  readonly #telling: { place: number; isText: boolean; salt: number }[] = [];
+  /** What has a part in the shape beside the message: texts, and some values of numbers. */
+  readonly #telling: { place: number; key: string; isText: boolean; salt: number }[] = [];
   readonly #clock: ClockFace | undefined;
 
   constructor(example: Example, kept: KeptTokens, { time }: FormatContext) {
@@ -48,9 +48,9 @@ export class JsonHead implements LineHead {
       const isText = typeof values.at(place) === 'string';
       const role = isText && path.length === 1 ? roleOfKey(key)?.role : undefined;
       if (labels.includes(place) || role === 'level' || role === 'node') this.#labels.push(place);
-      const tells = isText ? isTellingPath(path) : isTellingZero(key, kept);
+      const tells = isText ? isTellingPath(path) : hasTellingNumbers(key, kept);
       if (tells && place !== this.#message)
-        this.#telling.push({ place, isText, salt: shapeOf(path.join()) | 0 });
+        this.#telling.push({ place, key, isText, salt: shapeOf(path.join()) | 0 });
     }
     const written = this.#time < 0 ? undefined : values.at(this.#time);
     this.#clock = typeof written === 'string' ? ClockFace.of(written, 0, time) : undefined;
@@ -71,9 +71,11 @@ export class JsonHead implements LineHead {
   /** Tells apart all lines that `shapeOfRecord` does. */
   shapeOf(values: JsonValues): number {
     let shape = this.#shapeAt(this.#message, values);
-    for (const { place, isText, salt } of this.#telling) {
+    for (const { place, key, isText, salt } of this.#telling) {
+      const value = isText ? undefined : values.at(place);
       if (isText) shape = mix(shape, this.#shapeAt(place, values), salt);
-      else if (values.at(place) === 0) shape = mix(shape, 0, salt);
+      else if (typeof value === 'number' && isTellingNumber(key, value, this.#kept))
+        shape = mix(shape, value, salt);
     }
     return shape;
   }
