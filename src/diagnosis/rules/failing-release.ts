@@ -91,7 +91,7 @@ function failingTemplates(model: ClusterModel): Hypothesis[] {
       unspecific: false,
       firstMove: goBackMove(workload),
       title: `the new release of ${workload} fails requests`,
-      summary: `Since ${clock(earliest.life.startMs)}, ${failures.length} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
+      summary: `Since ${clock(earliest.life.startMs)}, ${countOf(failures)} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
       strength: STRENGTH + WORDED,
     };
   });
@@ -125,6 +125,7 @@ function release(
     ({ signal, templateId }) =>
       signal !== 'request-failed' && !usual.some((seen) => seen.templateId === templateId),
   );
+  const common = ofCommonKinds(failures);
   return {
     pattern: 'version-skew',
     culprits: [node],
@@ -132,16 +133,25 @@ function release(
     startMs,
     endMs: ending === 'running' ? endOfTrouble(input, failures) : failures.at(-1)?.timeMs,
     title: `${node.name} fails since it was started anew`,
-    summary: `Since its start at ${clock(startMs)}, ${failures.length} records of ${node.name} tell of requests that it failed; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such trouble. What came with that start (a release, a setting) does not fit the rest.`,
+    summary: `Since its start at ${clock(startMs)}, ${countOf(failures)} records of ${node.name} tell of requests that it failed; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such trouble. What came with that start (a release, a setting) does not fit the rest.`,
     firstMove: goBackMove(node.name),
     proofs: [
       ...(startBy === undefined ? [] : [proofOf(startBy, 5)]),
-      ...distinct(firstOfEach(worded), firstOfEach(failures), failures.slice(-1)).map((seen) =>
+      ...distinct(firstOfEach(ofCommonKinds(worded)), firstOfEach(common), common.slice(-1)).map((seen) =>
         proofOf(seen, 4),
       ),
     ],
-    support: failures.length,
+    support: countOf(failures),
     ...(worded.length === 0 && { unspecific: true }),
     strength: STRENGTH + (worded.length > 0 ? WORDED : 0),
   };
+}
+
+/** Without the kinds of records that are rare beside the commonest: the everyday errors go on amid a trouble. */
+function ofCommonKinds(failures: readonly Observation[]): Observation[] {
+  const counts = new Map(
+    [...groupBy(failures, ({ templateId }) => templateId)].map(([id, own]) => [id, countOf(own)]),
+  );
+  const most = Math.max(...counts.values());
+  return failures.filter(({ templateId }) => (counts.get(templateId) ?? 0) >= most * USUAL);
 }

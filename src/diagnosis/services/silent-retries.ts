@@ -1,5 +1,5 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
+import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { FAILED, firstOfEach, onePerRecord } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf, isNotice } from '../stated-fault.ts';
@@ -14,9 +14,10 @@ const LEAST_USUAL = 10;
 
 /** One that fails many times more often than it usually writes at all: it tries again and again, whether or not it says so. */
 export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
+  const served = factsOf(input, 'bad-requests');
   // A proxy tells of each request that it was sent, and in several logs.
   const own = observationsOf(input, FAILED).filter(
-    (seen) => seen.caller === undefined && !isServed(input, seen),
+    (seen) => seen.caller === undefined && !isServed(served, seen),
   );
   const byCaller = groupBy(onePerRecord(own), ({ observer }) => observer);
   return [...byCaller].flatMap(([caller, failures]) =>
@@ -50,12 +51,10 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
 }
 
 /** Whether a record is the everyday one of a request that its speaker answered, with a server error. */
-function isServed(input: Case, seen: Observation): boolean {
+function isServed(served: readonly NodeFact[], seen: Observation): boolean {
   const { observer, timeMs } = seen;
   return (
     isNotice(seen) &&
-    factsOf(input, 'bad-requests').some(
-      ({ node, startMs, endMs }) => node === observer && timeMs >= startMs && timeMs <= endMs,
-    )
+    served.some(({ node, startMs, endMs }) => node === observer && timeMs >= startMs && timeMs <= endMs)
   );
 }
