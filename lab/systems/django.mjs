@@ -1,6 +1,7 @@
 // Django: a theatre's box office under gunicorn on two hosts behind nginx, PostgreSQL, memcached, a payment service.
 import { crash, fillDisk, pause, restartEach } from '../faults.mjs';
 import { run, signal } from '../network.mjs';
+import { everydayScenarios } from '../services/everyday/django.mjs';
 import {
   APPS,
   addSite,
@@ -120,6 +121,7 @@ time.sleep(600)`;
       },
       heal: (_lab, [host]) => signal(host, 'SIGTERM', 'psycopg2'),
     },
+    ...everydayScenarios(stop),
   },
 };
 

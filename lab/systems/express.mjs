@@ -5,6 +5,7 @@ import { crash, cutOff, cutPair, fillDisk, pause, planned } from '../faults.mjs'
 import { run, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { badDeploy, startRedis, TIMES, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/express.mjs';
 import {
   APPS,
   addSite,
@@ -108,6 +109,7 @@ export const system = {
     ),
     'wrong-password': reloaded(wrongPassword('app1'), { DATABASE_PASSWORD: 'of-last-year' }),
     'disk-full': fillDisk('db', '/srv/disk', TIMES),
+    ...everydayScenarios(release),
   },
 };
 

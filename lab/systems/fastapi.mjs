@@ -2,6 +2,7 @@
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { pidsOn, run, writeFile } from '../network.mjs';
 import { badDeploy, startRedis, startService, TIMES, wrongPassword } from '../services/deploys.mjs';
+import { EVERYDAY } from '../services/everyday/fastapi.mjs';
 import {
   APPS,
   addSite,
@@ -121,6 +122,7 @@ export const system = {
         if (pidsOn(host, 'mariadbd').length === 0) await lab.startHost(host);
       },
     },
+    ...EVERYDAY,
   },
 };
 

@@ -2,6 +2,7 @@
 import { crash, cutOff, cutPair, fillDisk, pause, planned, smallDisk } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { badDeploy, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/laravel.mjs';
 import {
   APPS,
   addSite,
@@ -163,6 +164,7 @@ export const system = {
     ),
     'wrong-password': released(wrongPassword('app2'), { DATABASE_PASSWORD: 'of-last-year' }),
     'redis-disk-full': fillDisk('redis', '/srv/disk', { ...SHORT, seconds: 24 }),
+    ...everydayScenarios(release),
   },
 };
 

@@ -1,6 +1,7 @@
 // Ruby on Rails: a pottery's shop under Puma on two hosts behind nginx, a Sidekiq worker, PostgreSQL and Redis.
 import { cutOff, pause, restartEach } from '../faults.mjs';
 import { signal, writeFile } from '../network.mjs';
+import { everydayScenarios } from '../services/everyday/rails.mjs';
 import {
   APPS,
   addSite,
@@ -136,6 +137,7 @@ export const system = {
       },
       heal: (lab) => sql(lab, 'pottery', 'update orders set quantity = 1 where quantity is null'),
     },
+    ...everydayScenarios(release),
   },
 };
 

@@ -197,7 +197,7 @@
       - '10:00:05 error worker: failed to parse configuration file /etc/worker.yaml'
 
 - signal: program-error
-  summary: A program's own code fails at a value, a name or a type that it does not expect.
+  summary: A program's own code fails at a value, a name or a type that it does not expect, or writes one that its table does not take.
   tone: bad
   about: self
   phrases:
@@ -226,6 +226,10 @@
       - 'Undefined array key'
       - 'Attempt to read property'
       - 'must be of type ... given'
+      - 'Class <any> not found'
+    sql:
+      - '{Data too long for column|value too long for type}'
+      - 'violates not-null constraint'
     dotnet:
       - '{NullReferenceException|InvalidCastException|KeyNotFoundException|IndexOutOfRangeException|DivideByZeroException|MissingMethodException}'
     go:

@@ -42,7 +42,7 @@ export function unexplainedBurst({ models, asked }: Diagnosis): Unexplained | un
 /** Requests that were answered with a server error: an access log gives them no level. */
 function serverErrorsOf(input: Case) {
   return factsOf(input, 'bad-requests')
-    .filter(({ trouble }) => trouble !== 'slow')
+    .filter(({ trouble }) => trouble !== 'slow' && trouble !== 'rejected')
     .map((fact) => ({ ...fact, level: 'error' as const }));
 }
 

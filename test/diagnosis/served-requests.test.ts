@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
-import { every, service } from './write-log.ts';
+import { every, log4j, service } from './write-log.ts';
 
 // Services that log each request with its status and its duration; the cases are written for this test.
 
@@ -53,6 +53,30 @@ describe('answers with a server error', () => {
     expect(diagnoseLogs(instances({ status: 500, stepS: 10 }, {}))).toEqual([]));
   it("are none where the fault is the caller's", () =>
     expect(diagnoseLogs(instances({ status: 404 }, {}))).toEqual([]));
+});
+
+describe('answers with a client error', () => {
+  it.each([
+    [401, 'tls-auth-failure'],
+    [429, 'limit-reached'],
+  ])('are a fault of the server that gives %i to its usual callers', (status, pattern) =>
+    expect(first(instances({ status }))).toMatchObject({ pattern, culprits: ['shop-1'] }),
+  );
+  it('are none where they come in a rush, as when passwords are guessed', () =>
+    expect(diagnoseLogs(instances({ status: 401, stepS: 0.1 }))).toEqual([]));
+
+  const restartedAt = (s: number, status: number): Logs => ({
+    'www.log': service('www')(served(0, 200), served(200, 260, { status }), served(260, 400)),
+    'shop.log': log4j(
+      every(1, 0, 400, 'INFO order # taken'),
+      `${s} INFO received SIGTERM, shutting down`,
+      `${s + 1} INFO starting server`,
+    ),
+  });
+
+  it('are laid at the application whose restart they begin with', () =>
+    expect(first(restartedAt(198, 422))).toMatchObject({ pattern: 'version-skew', culprits: ['shop'] }));
+  it('are not where that was long before', () => expect(diagnoseLogs(restartedAt(100, 422))).toEqual([]));
 });
 
 describe('the pods of a new release', () => {

@@ -39,7 +39,7 @@ describe('workers of a web server that are all busy', () => {
 
   it('are told as such', () => expect(titlesOf(BUSY)).toEqual(['all workers of shop-1 were busy']));
   it('are not the fault where they wait for a connection', () =>
-    expect(titlesOf(`${BUSY}\n${UNCONNECTED}`).join()).not.toContain('workers'));
+    expect(titlesOf(`${BUSY}\n${UNCONNECTED}`).join()).not.toMatch(/workers|out of connections/));
 });
 
 describe('a rate limit of a provider', () => {

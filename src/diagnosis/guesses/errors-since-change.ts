@@ -1,4 +1,4 @@
-import type { Fact } from '../../facts/fact.ts';
+import type { BurstFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf } from '../case.ts';
@@ -16,9 +16,8 @@ import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { reloadBefore } from '../lives/reload-before.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock } from '../wording.ts';
-import { ownServerErrors } from './server-errors.ts';
 
-type Errors = Extract<Fact, { kind: 'burst' | 'bad-requests' }> & { node: Node };
+type Errors = BurstFact & { node: Node };
 
 /** Errors, and the record of the change of their node with which they began. */
 interface Changed {
@@ -33,14 +32,12 @@ const STRENGTH = 0.58;
 const EXPLAINS = 0.45;
 
 /**
- * A kind of error in unknown words, or answers with a server error, that nobody had before and that go on from a planned
- * restart or a reload of each node that has them: what came with that change fails.
+ * A kind of error in unknown words that nobody wrote before, and that goes on from a planned
+ * restart or a reload of each node that has it: what came with that change fails.
  */
 export function errorsSinceChange(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const found: Hypothesis[] = [];
-  const kinds = groupBy(newErrors(model.input), (fact) =>
-    fact.kind === 'burst' ? fact.templateId : fact.kind,
-  );
+  const kinds = groupBy(newErrors(model.input), ({ templateId }) => templateId);
   for (const all of kinds.values()) {
     const firsts = [...groupBy(all, ({ node }) => node).values()].flatMap((own) => own.slice(0, 1));
     const changed = firsts.flatMap((errors) => changeBefore(model, errors) ?? []);
@@ -54,12 +51,9 @@ export function errorsSinceChange(model: ClusterModel, known: readonly Hypothesi
 
 /** In order of time. */
 function newErrors(input: Case): Errors[] {
-  return [
-    ...factsOf(input, 'burst').filter(
-      ({ level, usualPerMinute }) => (level === 'error' || level === 'fatal') && usualPerMinute === 0,
-    ),
-    ...ownServerErrors(input),
-  ].sort((a, b) => a.startMs - b.startMs);
+  return factsOf(input, 'burst')
+    .filter(({ level, usualPerMinute }) => (level === 'error' || level === 'fatal') && usualPerMinute === 0)
+    .sort((a, b) => a.startMs - b.startMs);
 }
 
 function changeBefore(model: ClusterModel, errors: Errors): Changed | undefined {
@@ -83,15 +77,14 @@ function hypothesisOf(
   const startMs = first.change.timeMs ?? first.errors.startMs;
   const count = all.reduce((sum, errors) => sum + errors.count, 0);
   const change = first.isRestart ? 'a planned restart' : 'a reload of settings';
-  const what = first.errors.kind === 'burst' ? 'errors of a new kind' : 'answers with a server error';
   return {
     pattern: 'version-skew',
     culprits,
     nodes: culprits,
     startMs,
     endMs: endOfTrouble(input, [{ timeMs: Math.max(...all.map(({ endMs }) => endMs)) }]),
-    title: `${what} at ${who} since ${change}`,
-    summary: `Since ${change} at ${clock(startMs)}, ${who} logged ${count} ${what}${culprits.length > 1 ? ', each from its own change on' : ''}. No line here is known to say why: read them.`,
+    title: `errors of a new kind at ${who} since ${change}`,
+    summary: `Since ${change} at ${clock(startMs)}, ${who} logged ${count} errors of a new kind${culprits.length > 1 ? ', each from its own change on' : ''}. No line here is known to say why: read them.`,
     firstMove: goBackMove(who),
     proofs: [
       first.change,

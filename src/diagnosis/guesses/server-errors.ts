@@ -13,7 +13,7 @@ const STRENGTH = 0.55;
 const EXPLAINS = 0.35;
 
 /** The times in which nodes answered with server errors of their own: no record says that they passed them on. In order of time. */
-export function ownServerErrors(input: Case): Errors[] {
+function ownServerErrors(input: Case): Errors[] {
   return factsOf(input, 'bad-requests')
     .filter(
       ({ trouble, service, servers }) => trouble === 'error' && service === undefined && servers.length === 0,

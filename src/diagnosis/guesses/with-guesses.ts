@@ -3,6 +3,7 @@ import { caseWith, placeOf, placesOf } from '../case.ts';
 import { lapsedNodes } from '../exchanges/lapsed-nodes.ts';
 import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
+import { answersSinceRollout } from './answers-since-rollout.ts';
 import { errorsSinceChange } from './errors-since-change.ts';
 import { guessedEnds } from './guessed-ends.ts';
 import { guessedLosses } from './guessed-losses.ts';
@@ -12,6 +13,7 @@ import { longWaits } from './long-waits.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
 import { ownComplaints } from './own-complaints.ts';
 import { serverErrors } from './server-errors.ts';
+import { turnedAway } from './turned-away.ts';
 import { worseRelease } from './worse-release.ts';
 
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
@@ -24,6 +26,8 @@ const LAST_RESORTS = [
   lapsedNodes,
   longWaits,
   errorsSinceChange,
+  answersSinceRollout,
+  turnedAway,
   worseRelease,
   serverErrors,
 ];

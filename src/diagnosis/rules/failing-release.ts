@@ -17,6 +17,7 @@ const FAILS = ['request-failed', 'schema-mismatch', 'version-mismatch', 'program
 const LEAST_FAILURES = 5;
 /** Whatever starts has some trouble at first. */
 const LASTS_MS = 10_000;
+const STEPS = 2;
 const BEFORE_MS = 60_000;
 /** Failures that are there without the start as well: of its own before it, of a fellow meanwhile. */
 const USUAL = 0.2;
@@ -24,30 +25,39 @@ const STRENGTH = 0.62;
 const WORDED = 0.15;
 
 /**
- * One of several that do the same work was stopped and started in an orderly way, and fails requests from then on: what came
- * with that start, a release or a setting, does not fit the rest.
+ * Instances that were stopped and started in an orderly way, and fail requests from then on: what came with that start, a
+ * release or a setting, is at fault.
  */
 export function failingRelease(model: ClusterModel): Hypothesis[] {
-  const restarted = model.input.nodes.flatMap((node) => {
-    const fellows = model.input.nodes.filter((other) => other !== node && other.family === node.family);
-    if (fellows.length === 0) return [];
-    const lives = model.lives.get(node) ?? [];
-    return lives.flatMap((life, i) => {
-      if (lives[i - 1]?.ending !== 'orderly') return [];
-      const failures = failuresSince(model, life, fellows);
-      return failures.length === 0 ? [] : [release(model, life, fellows, failures)];
-    });
+  const families = [...groupBy(model.input.nodes, ({ family }) => family).values()];
+  const restarted = families.flatMap((members) => {
+    const rollout = failingRollout(model, members);
+    if (rollout && rollout.culprits.length > 1) return rollout;
+    const single = members.flatMap((node) => failingAlone(model, node, members));
+    return single.length > 0 ? single : (rollout ?? []);
   });
-  const rollouts = [...groupBy(model.input.nodes, ({ family }) => family).values()]
-    .filter((members) => !restarted.some(({ culprits }) => culprits.some((node) => members.includes(node))))
-    .flatMap((members) => failingRollout(model, members) ?? []);
-  return [...restarted, ...rollouts, ...failingTemplates(model)];
+  return [...restarted, ...failingTemplates(model)];
 }
 
-/** The same of a release that goes to several instances, or to the only one: each fails from its own start on, and none did before. */
+/** The lives of a node that followed an orderly stop. */
+function restartsOf({ lives }: ClusterModel, node: Node): Life[] {
+  return (lives.get(node) ?? []).filter((_, i, all) => all[i - 1]?.ending === 'orderly');
+}
+
+/** One of several that do the same work, while the others do not fail. */
+function failingAlone(model: ClusterModel, node: Node, members: readonly Node[]): Hypothesis[] {
+  const fellows = members.filter((other) => other !== node);
+  if (fellows.length === 0) return [];
+  return restartsOf(model, node).flatMap((life) => {
+    const failures = failuresSince(model, life, fellows);
+    return failures.length === 0 ? [] : release(model, life, fellows, failures);
+  });
+}
+
+/** A release that goes to several instances, or to the only one: each fails from its own start on, and none did before. */
 function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothesis | undefined {
   const failing = members
-    .flatMap((node) => (model.lives.get(node) ?? []).filter((_, i, all) => all[i - 1]?.ending === 'orderly'))
+    .flatMap((node) => restartsOf(model, node))
     .map((life) => ({ life, failures: failuresSince(model, life, []) }))
     .filter(
       ({ life, failures }) => failures.length > 0 && isNewTrouble(model.input, FAILS, failures, life.startMs),
@@ -74,7 +84,7 @@ function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothes
   };
 }
 
-/** The same of the pods of a new template, beside those of the templates before it. */
+/** The pods of a new template, beside those of the templates before it. */
 function failingTemplates(model: ClusterModel): Hypothesis[] {
   return podReleases(model.lives).flatMap(({ workload, pods, older }) => {
     const failing = pods
@@ -105,8 +115,9 @@ function failuresSince({ input }: ClusterModel, life: Life, fellows: readonly No
   const own = failed(node, startMs, endMs);
   const firstMs = own[0]?.timeMs ?? 0;
   const lastMs = own.at(-1)?.timeMs ?? 0;
-  if (own.length < LEAST_FAILURES || lastMs - firstMs < LASTS_MS || !beginsJustBefore(life, firstMs))
-    return [];
+  // What fails for few requests may be long in showing.
+  const dueMs = Math.max(startMs, firstMs - (STEPS * (lastMs - firstMs)) / own.length);
+  if (own.length < LEAST_FAILURES || lastMs - firstMs < LASTS_MS || !beginsJustBefore(life, dueMs)) return [];
   const isUsual =
     failed(node, startMs - BEFORE_MS, startMs - 1).length > own.length * USUAL ||
     fellows.some((fellow) => failed(fellow, startMs, endMs).length > own.length * USUAL);

@@ -2,13 +2,14 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { loneRestart } from '../lives/lone-restart.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { NAMED_ERRORS } from '../services/endless-tries.ts';
 import { isNewTrouble } from '../services/is-new-trouble.ts';
 import { countOf, isNotice, troublesOf } from '../stated-fault.ts';
 import { clock, during } from '../wording.ts';
+import { failingRelease } from './failing-release.ts';
 
 const SIGNALS = ['program-error'];
 const AT_LEAST = 8;
@@ -34,7 +35,11 @@ export function programErrors(model: ClusterModel): Hypothesis[] {
       const isMuch = countOf(errors) >= AT_LEAST && lastMs - firstMs >= LASTS_MS;
       if (!isMuch || !isNewTrouble(input, SIGNALS, errors, firstMs)) return [];
       const found = failsAtInput(model, errors, during(firstMs, lastMs));
-      return afterRelease(model, found) ?? found;
+      const isOwnRelease = failingRelease(model).some(
+        (release) =>
+          overlap(release, found, 0) && found.nodes.every((node) => release.culprits.includes(node)),
+      );
+      return isOwnRelease ? [] : (afterRelease(model, found) ?? found);
     });
 }
 

@@ -53,6 +53,7 @@ export const MEANINGS: Readonly<Record<BadRequestsFact['trouble'], Meaning>> = {
     (whom, proxy) => `${proxy} gets server errors from ${whom}`,
     'were answered with a server error',
   ],
+  rejected: ['version-skew', (whom) => `${whom} rejects requests`, 'were answered with a client error'],
   slow: ['latency-spike', (whom) => `${whom} became slow`, 'were slow'],
 };
 
@@ -60,21 +61,14 @@ const NAMED = 3;
 
 /** What an access log shows, in numbers; who was well meanwhile, and who else was not. */
 export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
-  const { node, callees, service, spared, trouble, count, among, retried, usualShare, usualMs } = root;
-  const [, , befell, doubt] = MEANINGS[trouble];
-  const to = callees.length === 0 ? '' : ` to ${listNames(callees)}`;
-  const usually =
-    trouble === 'slow'
-      ? `: about ${duration(root.tookMs)}, against usually ${duration(usualMs ?? 0)}`
-      : usualShare === undefined
-        ? ''
-        : `, against ${percent(usualShare)} otherwise`;
+  const { node, callees, service, spared, trouble, count, retried } = root;
+  const [, , , doubt] = MEANINGS[trouble];
   const others = [...spared.slice(0, NAMED), ...(spared.length > NAMED ? ['others'] : [])].join(', ');
   const of = serviceCalled(service);
   const fellows = distinct(rest.map((call) => call.node)).filter((other) => other !== node);
   const further = distinct(...rest.map((call) => call.callees)).filter((other) => !callees.includes(other));
   return [
-    `${count === among ? 'All' : `${count} of`} ${among} requests of ${node.name}${to} ${during(root.startMs, root.endMs)} ${befell}${usually}.`,
+    numbersOf(root, callees),
     retried > 0 && `Another server answered ${retried === count ? 'all' : retried} of them.`,
     spared.length > 0 && `Its other servers${of ? ` for ${of}` : ''} show no such trouble (${others}).`,
     fellows.length > 0 && `The access logs of ${listNames(fellows)} show trouble then too.`,
@@ -84,6 +78,20 @@ export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** A sentence on how many requests went badly, when, and how they usually go. */
+export function numbersOf(root: BadRequestsFact & { node: Node }, callees: readonly Node[] = []): string {
+  const { node, trouble, count, among, usualShare, usualMs } = root;
+  const [, , befell] = MEANINGS[trouble];
+  const to = callees.length === 0 ? '' : ` to ${listNames(callees)}`;
+  const usually =
+    trouble === 'slow'
+      ? `: about ${duration(root.tookMs)}, against usually ${duration(usualMs ?? 0)}`
+      : usualShare === undefined
+        ? ''
+        : `, against ${percent(usualShare)} otherwise`;
+  return `${count === among ? 'All' : `${count} of`} ${among} requests of ${node.name}${to} ${during(root.startMs, root.endMs)} ${befell}${usually}.`;
 }
 
 function percent(share: number): string {

@@ -50,6 +50,8 @@ export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis
 }
 
 function isLasting({ trouble, startMs, endMs, tookMs, service, servers }: BadRequestsFact): boolean {
+  // Any scanner brings these about.
+  if (trouble === 'rejected') return false;
   // Errors and durations of a server's own are no word about another.
   if ((trouble === 'error' || trouble === 'slow') && serviceCalled(service) === undefined)
     if (service !== undefined || servers.length === 0) return false;

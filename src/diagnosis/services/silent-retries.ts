@@ -14,7 +14,7 @@ const LEAST_USUAL = 10;
 
 /** One that fails many times more often than it usually writes at all: it tries again and again, whether or not it says so. */
 export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis[]): Hypothesis[] {
-  const served = factsOf(input, 'bad-requests');
+  const served = factsOf(input, 'bad-requests').filter(({ trouble }) => trouble !== 'rejected');
   // A proxy tells of each request that it was sent, and in several logs.
   const own = observationsOf(input, FAILED).filter(
     (seen) => seen.caller === undefined && !isServed(served, seen),

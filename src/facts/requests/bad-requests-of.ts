@@ -62,6 +62,7 @@ export function badRequestsOf(speaker: string, parts: readonly ServiceTracks[]):
         ),
         sightings: [...new Set([...first.slice(0, 3), ...last.slice(-1)])],
         trouble: trouble === 'unanswered' ? commonestFailure(runs) : trouble,
+        status: runs[0]?.status ?? 0,
         service: parts[0]?.service,
         servers,
         spared,

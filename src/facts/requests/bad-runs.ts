@@ -14,6 +14,9 @@ export interface BadRun {
   retried: number;
   /** Bad ones by why they got no answer. */
   failures: Partial<Record<Failure, number>>;
+  /** The status of most bad ones, if there is such, and by how many it leads (Boyer and Moore 1981). */
+  status: number;
+  lead: number;
   /** Sum of the natural logarithms of the milliseconds that the bad ones took. */
   logMs: number;
   /** The first ones; of the latest there is `last`. */
@@ -96,7 +99,8 @@ function withRequest(
   seen: Sighting,
 ): BadRun {
   const { status, failure, durationMs = 0, isDatedAtEnd } = request;
-  const { sightings = [], failures = {} } = run ?? {};
+  const { sightings = [], failures = {}, lead = 0, status: leading = status } = run ?? {};
+  const isAhead = lead === 0 || status === leading;
   return {
     startMs: Math.min(run?.startMs ?? timeMs, isDatedAtEnd ? timeMs - durationMs : timeMs),
     endMs: Math.max(run?.endMs ?? timeMs, timeMs),
@@ -104,6 +108,8 @@ function withRequest(
     among: 0,
     retried: (run?.retried ?? 0) + (failure !== undefined && status > 0 && status < 500 ? 1 : 0),
     failures: failure === undefined ? failures : { ...failures, [failure]: (failures[failure] ?? 0) + 1 },
+    status: isAhead ? status : leading,
+    lead: isAhead ? lead + 1 : lead - 1,
     logMs: (run?.logMs ?? 0) + Math.log(Math.max(1, durationMs)),
     sightings: sightings.length < SIGHTINGS ? [...sightings, seen] : sightings,
     last: seen,

@@ -3,15 +3,19 @@ import { quantile } from '../../statistics/quantile.ts';
 import { type Sighting, type Spot, sightingOf } from '../sighting.ts';
 import { type BadRun, BadRuns } from './bad-runs.ts';
 
-/** What may be bad about a request: it got no answer, an error for an answer, or its answer late. */
-export const TROUBLES = ['unanswered', 'error', 'slow'] as const;
+/** What may be bad about a request: it got no answer, an error for an answer, its answer late, or it was rejected as its sender's fault. */
+export const TROUBLES = ['unanswered', 'error', 'slow', 'rejected'] as const;
 export type Trouble = (typeof TROUBLES)[number];
 
 /** Shares of bad requests from which on a stretch counts. */
 const SOME = 0.04;
 const MANY = 0.4;
+/** Scanners and stale links are always there. */
+const SEVERAL = 0.2;
 /** A run of many stands for a run of some of which it holds this much: its ends are sharper. */
 const MOST = 0.7;
+/** nginx's status of a request whose client left. */
+const HUNG_UP = 499;
 /** So many answers tell what is usual; later ones move that by so much each (Ma, Muthukrishnan and Sandler 2013). */
 const WARM_UP = 15;
 const STEP = 1.01;
@@ -43,6 +47,7 @@ export class RequestTrack {
   /** Where a few always fail, a run of some never ends. */
   readonly #manyErrors = new BadRuns(MANY);
   readonly #slow = new BadRuns(MANY);
+  readonly #rejected = new BadRuns(SEVERAL);
 
   add(request: ServedRequest, timeMs: number, event: Spot, file: string): void {
     this.total++;
@@ -60,6 +65,9 @@ export class RequestTrack {
     }
     this.#someErrors.addGood(timeMs);
     this.#manyErrors.addGood(timeMs);
+    if (request.status >= 400 && request.status !== HUNG_UP)
+      this.#rejected.addBad(request, timeMs, event, file);
+    else this.#rejected.addGood(timeMs);
     if (request.durationMs === undefined) return;
     if (this.#isSlow(request.durationMs)) this.#slow.addBad(request, timeMs, event, file);
     else this.#slow.addGood(timeMs);
@@ -77,12 +85,12 @@ export class RequestTrack {
 
   /** All requests that had a trouble. */
   badOf(trouble: Trouble): number {
-    return { unanswered: this.#unanswered, error: this.#someErrors, slow: this.#slow }[trouble].bad;
+    return this.#runsFor(trouble).bad;
   }
 
   /** When many had it. */
   runsOf(trouble: Trouble): BadRun[] {
-    if (trouble !== 'error') return (trouble === 'slow' ? this.#slow : this.#unanswered).all();
+    if (trouble !== 'error') return this.#runsFor(trouble).all();
     const many = this.#manyErrors.all();
     return this.#someErrors.all().flatMap((some) => {
       const within = many.filter(({ startMs, endMs }) => startMs <= some.endMs && endMs >= some.startMs);
@@ -92,6 +100,15 @@ export class RequestTrack {
       const sharp = within.filter(({ bad }) => bad >= some.bad * MOST);
       return sharp.length > 0 ? sharp : isEveryday ? within : [some];
     });
+  }
+
+  #runsFor(trouble: Trouble): BadRuns {
+    return {
+      unanswered: this.#unanswered,
+      error: this.#someErrors,
+      slow: this.#slow,
+      rejected: this.#rejected,
+    }[trouble];
   }
 
   #isUsual(durationMs: number | undefined): boolean {

@@ -44,8 +44,6 @@ describe('the short line of a web framework', () => {
   });
 
   it('shows server errors since a restart', () =>
-    expect(changesOf(logsOf(500))[0]?.title).toBe(
-      'answers with a server error at shop since a planned restart',
-    ));
+    expect(changesOf(logsOf(500))[0]?.title).toBe('requests fail since a planned restart of shop'));
   it('shows nothing where requests succeed', () => expect(diagnoseLogs(logsOf(200))).toEqual([]));
 });

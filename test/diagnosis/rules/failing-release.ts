@@ -57,6 +57,13 @@ export const failingRelease: RuleCases = {
       logs: rollout((s) => every(3, s + 33, 300, THROWN), 30),
     },
     {
+      name: 'each throws for few requests, and is long in showing it',
+      pattern: 'version-skew',
+      culprits: ['shop-1', 'shop-2', 'shop-3'],
+      startS: 101,
+      logs: rollout((s) => every(15, s + 28, 300, THROWN)),
+    },
+    {
       name: 'the only instance fails requests since its restart, and failed none before',
       pattern: 'version-skew',
       culprits: ['shop-1'],
@@ -65,6 +72,10 @@ export const failingRelease: RuleCases = {
     },
   ],
   quiet: [
+    {
+      name: 'frequent errors that begin long after a rollout',
+      logs: rollout(() => every(2, 260, 300, THROWN)),
+    },
     { name: 'a rollout amid errors that were always there', logs: rollout(() => every(3, 2, 300, THROWN)) },
     {
       name: 'a rollout after which each throws for a moment',
