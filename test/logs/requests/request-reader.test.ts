@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { layoutOf } from '../../../src/logs/requests/request-in-text.ts';
 import { requestReaderOf } from '../../../src/logs/requests/request-reader.ts';
 
 function requestIn(line: string) {
@@ -109,4 +110,21 @@ describe('what an access log says of a request', () => {
   ])('is nothing in %s', (line) => {
     expect(requestIn(line)).toBeUndefined();
   });
+});
+
+describe('the short line of a web framework', () => {
+  const statusIn = (line: string): number | undefined => layoutOf(line)?.(line)?.status;
+
+  it.each([
+    'GET /books/7 500 33 - 2.314 ms',
+    ' POST /api/orders 500 in 41ms',
+    'I, [2026-11-20T10:00:00.000000 #18]  INFO -- : Completed 500 Internal Server Error in 12ms',
+    '[GIN] 2026/11/20 - 10:00:00 | 500 |     1.2ms |  10.0.0.7 | GET      /books',
+  ])('tells its status: %s', (line) => expect(statusIn(line)).toBe(500));
+  it.each([
+    'Completed 500 jobs in 12ms',
+    'GET /books/7 took 500 ms',
+    'GET /books 500 rows',
+    'import Completed 500 of them',
+  ])('is not: %s', (line) => expect(statusIn(line)).toBeUndefined());
 });
