@@ -12,8 +12,8 @@ import { loneComplaints } from './lone-complaints.ts';
 import { longWaits } from './long-waits.ts';
 import { mayBeGuessed } from './may-be-guessed.ts';
 import { ownComplaints } from './own-complaints.ts';
+import { rejectedRequests } from './rejected-requests.ts';
 import { serverErrors } from './server-errors.ts';
-import { turnedAway } from './turned-away.ts';
 import { worseRelease } from './worse-release.ts';
 
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
@@ -27,7 +27,7 @@ const LAST_RESORTS = [
   longWaits,
   errorsSinceChange,
   answersSinceRollout,
-  turnedAway,
+  rejectedRequests,
   worseRelease,
   serverErrors,
 ];

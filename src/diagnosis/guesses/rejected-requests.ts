@@ -3,12 +3,12 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { numbersOf } from '../services/bad-calls.ts';
 
-/** By status (RFC 9110, 15.5; RFC 6585, 4): the pattern, as what requests are turned away, and what to do first. */
 const REFUSED = [
   'tls-auth-failure',
   'not allowed',
   'find whose key, token or right ended at <time>, at <node> or at its callers',
 ] as const;
+/** By status (RFC 9110, 15.5; RFC 6585, 4): the pattern, as what requests are turned away, and what to do first. */
 const MEANINGS: Readonly<Record<number, readonly [string, string, string]>> = {
   401: REFUSED,
   403: REFUSED,
@@ -25,9 +25,9 @@ const STRENGTH = 0.6;
 const EXPLAINS = 0.45;
 
 /** A server that turns away most of its usual requests for a while, by its access log; its callers seldom say whom they called. */
-export function turnedAway({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
+export function rejectedRequests({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const found: Hypothesis[] = [];
-  for (const fact of factsOf(input, 'bad-requests')) {
+  for (const fact of factsOf(input, 'bad-requests').filter(({ trouble }) => trouble === 'rejected')) {
     const { node, status, count, among, startMs, endMs, sightings } = fact;
     const [pattern, as, move] = MEANINGS[status] ?? [];
     const lastsMs = endMs - startMs;
@@ -43,7 +43,7 @@ export function turnedAway({ input }: ClusterModel, known: readonly Hypothesis[]
       startMs,
       endMs: endOfTrouble(input, [{ timeMs: endMs }]),
       title: `${node.name} turns requests away as ${as} (${status})`,
-      summary: `${numbersOf(fact)} No rush of requests came with it.`,
+      summary: numbersOf(fact),
       firstMove: { lasting: move, over: move },
       proofs: sightings.map((seen) => ({ ...seen, node, weight: 4 })),
       support: count,
