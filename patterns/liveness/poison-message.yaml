@@ -143,6 +143,17 @@ advice:
     - 'find the message that failed at <node> from <time> on, and set it aside if it is still queued: it may also have been dropped'
     - set a delivery limit and a dead letter queue on every queue
     - mend the handler with the message as test case, then feed it in again
+reasons:
+  - signal: program-error
+    mostly: true
+    title: '<title>'
+    advice:
+      - read the first stack trace of <node>, and find what changed at <time> in what that code is given (a message, a row, an answer, a flag)
+      - undo that change, or mend the values; a restart does not help
+      - let the code refuse such a value by itself, with the one that failed as its test
+    verify:
+      - the requests or jobs that threw succeed, and that exception has stopped on all instances
+      - work that failed or was half done meanwhile; more such values that nobody has asked for yet
 verify:
   - the queue moves on, and redeliveries fall to zero
   - 'the dead letter queue: good messages that were set aside with the bad one'

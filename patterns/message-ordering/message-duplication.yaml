@@ -185,6 +185,16 @@ advice:
     - correct the doubled effects of what <node> handled from <time> on
     - find why the acknowledgement did not count (slow handler, timeout, consumer killed, rebalance)
     - make handlers idempotent with the message identifier as key
+reasons:
+  - signal: key-taken
+    mostly: true
+    title: 'rows are refused since their key is taken, as <node> tells'
+    advice:
+      - 'read the keys in the errors of <node>: if they are ids that the database hands out, one after the other, its counter is behind the table (after an import, a restore or a failover); set it above the greatest id'
+      - if they are keys of the work itself (an order, an event), it is sent twice and the constraint holds; find who repeats it from <time> on
+    verify:
+      - new rows are taken, and no key is refused under the same load
+      - work that was refused and never sent again; the counters of the other tables of that import
 verify:
   - each message id is processed once under the load that doubled it before
   - what the duplicates did (charges, mails, counters) is corrected; longer acknowledgement times delay real redelivery

@@ -116,7 +116,7 @@ contradicts:
   - nodes of the same version fail among themselves in the same way
 causes: [network-partition, state-divergence, crash-loop, replication-lag, cascading-failure]
 confusable:
-  - { pattern: crash-loop, tell: 'If the new version fails alone too, it is broken; skew needs two versions that meet.' }
+  - { pattern: faulty-release, tell: 'If the new version fails alone too, it is broken; skew needs two versions that meet.' }
   - { pattern: network-partition, tell: 'In a partition connections fail; here they succeed and the content is refused.' }
   - { pattern: certificate-rotation, tell: 'If the refusal names a certificate or an authority, the rotation is the cause.' }
   - { pattern: state-divergence, tell: 'If old and new nodes accept each other but compute different results, they diverge; the versions are then the cause.' }

@@ -874,3 +874,21 @@
       - 'systemd[1]: redis-server.service: Main process exited, code=killed, status=9/KILL'
     silent:
       - 'systemd[1]: redis-server.service: Main process exited, code=killed, status=11/SEGV'
+
+- signal: key-taken
+  summary: What came twice is the key of a row, and the database refused it.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - '{DuplicateKeyException|DuplicateKeyError|ER_DUP_ENTRY}'
+      - 'E11000 duplicate key'
+      - '{violates unique constraint|UNIQUE constraint failed}'
+      - 'Duplicate entry ... for key'
+  cases:
+    says:
+      - 'ERROR:  duplicate key value violates unique constraint "orders_pkey"'
+      - "ERROR 1062 (23000): Duplicate entry '4711' for key 'orders.PRIMARY'"
+    silent:
+      - '{"level":"warn","eventId":"o-12","msg":"duplicate event ignored, already processed"}'
+      - 'ERROR:  insert or update on table "orders" violates foreign key constraint "orders_user_fkey"'

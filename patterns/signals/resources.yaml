@@ -1841,6 +1841,8 @@
   phrases:
     any:
       - '{RateLimitError|StripeRateLimitError|rate_limit_error}'
+      - '{does not indicate success:|Request failed with status code} 429'
+      - '429 Client Error: Too Many Requests'
     openai:
       - 'Rate limit reached for'
     aws:

@@ -179,6 +179,8 @@
       - 'time data ... does not match format'
     java:
       - 'NumberFormatException: For input string'
+    dotnet:
+      - 'The JSON value could not be converted to'
     symfony:
       - 'MessageDecodingFailedException'
     kafka:
@@ -204,6 +206,8 @@
     java:
       - '{NullPointerException|ClassCastException|IndexOutOfBoundsException|ArrayIndexOutOfBoundsException|StringIndexOutOfBoundsException|ArithmeticException}'
       - '{NoSuchMethodError|NoSuchFieldError|AbstractMethodError|NoClassDefFoundError|UninitializedPropertyAccessException}'
+      - 'NoSuchElementException: No value present'
+      - 'NoSuchBeanDefinitionException'
     python:
       - '{KeyError|AttributeError|IndexError|NameError|UnboundLocalError|ZeroDivisionError}{:|(}'
       - 'object has no attribute'
@@ -211,6 +215,8 @@
       - 'unsupported operand type'
       - 'got an unexpected keyword argument'
       - 'required positional {argument|arguments}'
+      - 'is not JSON serializable'
+      - '{not enough|too many} values to unpack'
     node:
       - 'Cannot {read|set} properties of {undefined|null}'
       - 'Cannot {read|destructure} property'
@@ -232,9 +238,16 @@
       - 'violates not-null constraint'
     dotnet:
       - '{NullReferenceException|InvalidCastException|KeyNotFoundException|IndexOutOfRangeException|DivideByZeroException|MissingMethodException}'
+      - '{ArgumentNullException|ArgumentOutOfRangeException}'
+      - 'Sequence contains {no elements|no matching element|more than one}'
+      - 'Nullable object must have a value'
+      - '{Unable to resolve service|No service} for type'
     go:
       - 'runtime error: {invalid memory address or nil pointer dereference|index out of range|slice bounds out of range|integer divide by zero}'
       - 'assignment to entry in nil map'
+      - 'interface conversion: ... is'
+    elixir:
+      - '({FunctionClauseError|UndefinedFunctionError|MatchError|BadMapError|CaseClauseError})'
   cases:
     says:
       - 'java.lang.NullPointerException: Cannot invoke "String.length()" because "coupon" is null'
@@ -242,9 +255,13 @@
       - "TypeError: Cannot read properties of undefined (reading 'id')"
       - "NoMethodError (undefined method `total' for nil:NilClass):"
       - 'System.NullReferenceException: Object reference not set to an instance of an object.'
+      - 'System.InvalidOperationException: Sequence contains no matching element'
+      - '** (FunctionClauseError) no function clause matching in Shop.Cart.total/1'
     silent:
       - 'TypeError: fetch failed'
       - '    except KeyError as error:'
+      - 'System.InvalidOperationException: Timeout expired.'
+      - 'java.util.NoSuchElementException: Timeout waiting for idle object'
       - 'ValueError: the IBAN has a wrong check digit'
 
 - signal: redelivery

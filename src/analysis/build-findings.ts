@@ -101,7 +101,8 @@ function remediesOf(
 ): Pick<Finding, 'recommendations' | 'verify'> {
   if (pattern === undefined) return {};
   const recommendations = adviceOf(hypothesis, pattern);
-  if (role === 'root-cause') return { recommendations, verify: [...pattern.verify] };
+  if (role === 'root-cause')
+    return { recommendations, verify: [...(hypothesis.reason?.verify ?? pattern.verify)] };
   return SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf('high') ? { recommendations } : {};
 }
 

@@ -19,6 +19,7 @@ import { withoutStrays } from './links/without-strays.ts';
 import { type Life, livesOf } from './lives/lives.ts';
 import { rollingRestarts } from './lives/rolling-restart.ts';
 import { withoutSaidAtEachStart } from './lives/said-at-each-start.ts';
+import { withNewVersions } from './lives/with-new-versions.ts';
 import { withShortLives } from './lives/with-short-lives.ts';
 import { withSuccessors } from './lives/with-successors.ts';
 import { withoutSettings } from './lives/without-settings.ts';
@@ -102,10 +103,8 @@ const NAMING: readonly ((input: Case) => Case)[] = [
 /** The cluster over time: lives, absences, leadership, and what trouble between nodes these leave unexplained. */
 export function buildModel(given: Case): ClusterModel {
   const told = NAMING.reduce((input, name) => name(input), given);
-  const lives = withSuccessors(
-    told,
-    new Map(told.nodes.map((node) => [node, withShortLives(told, livesOf(told, node))])),
-  );
+  const each = new Map(told.nodes.map((node) => [node, withShortLives(told, livesOf(told, node))]));
+  const lives = withSuccessors(told, withNewVersions(told, each));
   for (const life of rollingRestarts(told, lives)) life.ending = 'orderly';
   const heard = withoutSettings(withoutSaidAtEachStart(told, lives), lives);
   const input = placeGhosts(heard, [...crashesOf(heard, lives), ...stopsOf(lives)]);

@@ -21,6 +21,7 @@ import { traitsOf } from './ranking/traits.ts';
 import { withCutNeighbours } from './ranking/with-cut-neighbours.ts';
 import { withoutWordsOfPlans } from './ranking/without-words-of-plans.ts';
 import { type Rival, rivalsOf } from './rivals/rivals.ts';
+import { withRoutes } from './services/with-routes.ts';
 
 /** What the logs of all nodes say together: root causes first, each consequence hung on its cause. */
 export interface Diagnosis {
@@ -109,6 +110,7 @@ function ranking(
   for (const root of roots) root.hypothesis = overshadowed(root, ranked);
   for (const root of roots)
     root.hypothesis = withCutNeighbours(model, withLead(model, sinceStart(model, root.hypothesis)));
+  for (const root of roots) root.hypothesis = withRoutes(input, root.hypothesis);
   const outside = all
     .filter((one) => !ranked.includes(one) && !one.causedBy && one.confidence >= LIKELY)
     .map(({ hypothesis }) => hypothesis)

@@ -51,7 +51,7 @@ export interface Hypothesis {
   /** What to do before the advice of its pattern, where more is known than the pattern: while it lasts, and afterwards. It may hold `<time>`, as that does. */
   firstMove?: { lasting?: string; over?: string } | undefined;
   /** The way in which it came about, where that has advice of its own. */
-  reason?: Reason;
+  reason?: Reason | undefined;
   proofs: Proof[];
   /** Lines that prove it two by two, each with a note of its part. */
   contrasts?: Contrast[];
@@ -79,6 +79,10 @@ export interface Hypothesis {
   unspecific?: boolean;
   /** Times and numbers speak for it, though not those of a culprit. */
   structural?: boolean;
+  /** Its summary says with which change it came. */
+  tellsChange?: boolean;
+  /** Its summary says which routes suffered. */
+  tellsRoutes?: boolean;
   /** It rests on records whose wording is not known: worth reading, and no alarm. */
   guessed?: boolean;
   /** Its own words leave open which of several it is: a cut or a standstill, a crash or a restart. */

@@ -1,5 +1,5 @@
 import type { Level } from '../logs/event.ts';
-import type { BadRequests } from './requests/bad-requests.ts';
+import type { BadRequests, BadRoute } from './requests/bad-requests.ts';
 import type { Contrast, Sighting } from './sighting.ts';
 
 interface FactBase {
@@ -257,6 +257,7 @@ export interface ClockOffsetFact extends FactBase {
 }
 
 export type BadRequestsFact = FactBase & BadRequests;
+export type BadRouteFact = FactBase & BadRoute;
 
 /** A kind of record of a speaker, and how many distinct ids were seen in it. */
 export interface KindReference {
@@ -288,4 +289,5 @@ export type Fact =
   | SharedIdFact
   | HandedBackFact
   | BadRequestsFact
+  | BadRouteFact
   | ClockOffsetFact;

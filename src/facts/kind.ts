@@ -2,8 +2,8 @@ import type { Level, LogEvent } from '../logs/event.ts';
 import { type ColumnSet, WARM_UP } from './column-set.ts';
 import { type Pending, pendingOf } from './pending-record.ts';
 import type { Sighting } from './sighting.ts';
-import { compareSightings, sightingOf } from './sighting.ts';
-import { thrownIn } from './thrown-in.ts';
+import { compareSightings } from './sighting.ts';
+import { sightingWithThrown, thrownIn } from './thrown-in.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';
 import type { VersionMembers } from './version-log.ts';
 
@@ -56,7 +56,7 @@ export class Kind {
       const inBin = this.rate.add(timeMs);
       if (inBin >= this.#nextPeak && this.peaks.length < MAX_PEAKS) {
         this.#nextPeak *= 2;
-        this.peaks.push(sightingOf(this.file, event));
+        this.peaks.push(sightingWithThrown(this.file, event));
       }
       if (timeMs - this.#lastMs > this.#pauseMs) this.#keepOpening(event);
       this.#lastMs = timeMs;
@@ -77,7 +77,7 @@ export class Kind {
   }
 
   #keepOpening(event: LogEvent): void {
-    this.openings.push(sightingOf(this.file, event));
+    this.openings.push(sightingWithThrown(this.file, event));
     if (this.openings.length < MAX_OPENINGS) return;
     this.openings = this.openings.filter((_, i) => i % 2 === 0);
     this.#pauseMs *= 2;

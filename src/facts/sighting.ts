@@ -8,6 +8,8 @@ export interface Sighting {
   text: string;
   /** Why it is quoted, where its words do not tell. */
   note?: string;
+  /** The line of its stack trace that names the error, where that was kept. */
+  errorLine?: Sighting;
 }
 
 /** A line with the speaker that wrote it. */
@@ -43,9 +45,14 @@ const LONG_TEXT = 2000;
 export type Spot = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
   Partial<Pick<LogEvent, 'format' | 'rest' | 'isTurned'>>;
 
+/** Whether the message of a record stands in its second line. */
+export function isMereHeader({ format, raw }: Pick<Spot, 'format' | 'raw'>): boolean {
+  return format === 'dotnet-console' && raw.endsWith(']');
+}
+
 /** Remembers a record by its first line, or by its second where the first is only a header. Of a long one the beginning is kept. */
 export function sightingOf(file: string, event: Spot): Sighting {
-  const message = event.format === 'dotnet-console' && event.raw.endsWith(']') ? event.rest?.[0] : undefined;
+  const message = isMereHeader(event) ? event.rest?.[0] : undefined;
   return message === undefined
     ? makeSighting(file, event.line, event.timeMs, event.raw)
     : makeSighting(file, lineIn(event, 1), event.timeMs, message);

@@ -20,6 +20,7 @@ const reason = z.strictObject({
   title: text.describe('Of the finding; <title> stands for its usual one, <node> for the nodes at fault'),
   advice: z.tuple([ofNode], text).describe('In place of the usual advice, while it lasts and afterwards'),
   over: ofNode.optional().describe('In place of the first step of that, once the fault is over'),
+  verify: z.tuple([text, text]).optional().describe('In place of the usual checks of the fix'),
 });
 
 /** One way in which a failure comes about, with what to do about it. */

@@ -11,6 +11,7 @@ import { TemplateMiner } from '../templates/template-miner.ts';
 import { Beginnings } from './beginnings.ts';
 import { Glimpses } from './glimpses/glimpses.ts';
 import { KindTable } from './kind-table.ts';
+import { kindText } from './kind-text.ts';
 import type { LineKind } from './line-kind.ts';
 import type { Companies } from './programs.ts';
 import { readNames } from './read-names.ts';
@@ -187,7 +188,7 @@ export class LogScan {
   }
 
   #learn(shape: number, file: string, speaker: SpeakerScan, event: LogEvent): LineKind {
-    const template = this.miner.add(event.message);
+    const template = this.miner.add(kindText(event));
     const { matcher } = this.vocabulary;
     const found: Rule[] = [];
     const matches = matcher.match(event, found);

@@ -1,5 +1,5 @@
-import { type Sighting, sightingOf } from '../facts/sighting.ts';
-import type { LogEvent } from '../logs/event.ts';
+import { isMereHeader, type Sighting, sightingOf } from '../facts/sighting.ts';
+import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine, unhandledIn } from '../logs/formats/crash.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { quotedOf } from './quoted-of.ts';
@@ -63,13 +63,15 @@ export function unwordedSighting(
   // Of a crash report its error is quoted, not the place of the throw.
   const unhandled = signal === CRASH_REPORT ? unhandledIn(event) : undefined;
   const timeMs = timeOfLine(event, unhandled ?? 0);
+  const own = event.own ?? event;
+  const message = isMereHeader(own) ? own.rest?.[0] : undefined;
   return {
     signal,
     speaker: speaker.key,
     file: speaker.file,
-    line: event.line,
+    line: message === undefined ? event.line : lineIn(event, 1),
     timeMs,
-    text: cut((event.own ?? event).raw),
+    text: cut(message ?? own.raw),
     quoted: unhandled || event.own ? quotedOf(event, unhandled ?? 0) : undefined,
     head: undefined,
     attrs: {},

@@ -1,4 +1,4 @@
-import { type Sighting, sightingOf } from '../facts/sighting.ts';
+import { isMereHeader, type Sighting, sightingOf } from '../facts/sighting.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine } from '../logs/formats/crash.ts';
 import type { SignalMatch } from '../signals/signal.ts';
@@ -30,7 +30,7 @@ export function wordedSighting(
     timeMs,
     text: cut(inside ?? own.raw),
     quoted: event.own && quotedOf(event, match.lineOffset),
-    head: inside === undefined ? undefined : cut(own.raw),
+    head: inside === undefined || (match.lineOffset === 1 && isMereHeader(own)) ? undefined : cut(own.raw),
     attrs: match.attrs,
     wordsEnd: match.end,
     level: event.level,

@@ -75,7 +75,7 @@ describe('answers with a client error', () => {
   });
 
   it('are laid at the application whose restart they begin with', () =>
-    expect(first(restartedAt(198, 422))).toMatchObject({ pattern: 'version-skew', culprits: ['shop'] }));
+    expect(first(restartedAt(198, 422))).toMatchObject({ pattern: 'faulty-release', culprits: ['shop'] }));
   it('are not where that was long before', () => expect(diagnoseLogs(restartedAt(100, 422))).toEqual([]));
 });
 

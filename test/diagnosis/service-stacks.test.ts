@@ -182,6 +182,15 @@ describe('a service on ASP.NET Core', () => {
       'fail: Microsoft.AspNetCore.Server.Kestrel[13] An unhandled exception was thrown by the application.';
     expect(diagnoseLogs({ 'app1.log': dotnet(`0 ${START}`, works, `50.5 ${thrown}`) })).toEqual([]);
   });
+  it('has not crashed between its banner and the word that it listens', () => {
+    const starts = (s: number, bootS: number): string =>
+      `${s} ${START}\n${s + bootS} info: Microsoft.Hosting.Lifetime[14] Now listening on: http://[::]:8080`;
+    const serves = (fromS: number, toS: number): string =>
+      every(1, fromS, toS, 'info: Tyres[0] Reserved # tyres');
+    const stops = '60 info: Microsoft.Hosting.Lifetime[0] Application is shutting down...';
+    const log = dotnet(starts(0, 0.2), serves(6, 60), stops, starts(62, 1.4), serves(68, 120));
+    expect(diagnoseLogs({ 'app1.log': log })).toEqual([]);
+  });
   it('is quoted by its messages, not by their headers', () => {
     const answers = every(
       0.5,

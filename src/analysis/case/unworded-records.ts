@@ -10,6 +10,7 @@ import { sightingOf } from '../../facts/sighting.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
+import { withoutThrown } from '../../scan/kind-text.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import type { SignalSighting } from '../../scan/sighting-log.ts';
 import { PROBLEM, START_LIKE, START_TOLD, TIME_TOLD } from '../../scan/unworded-sighting.ts';
@@ -48,7 +49,7 @@ export function unwordedRecords(
   { miner, vocabulary }: Pick<LogScan, 'miner' | 'vocabulary'>,
 ): NodeSightings[] {
   const meaningsOf = wordReader(hints, vocabulary.matcher);
-  const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
+  const texts = new Map(miner.templates().map(({ id, text }) => [id, withoutThrown(text)]));
   const telling = worded.filter(
     ({ tone, signal }) => (tone !== 'neutral' || HARMLESS.includes(signal)) && !VAGUE.includes(signal),
   );

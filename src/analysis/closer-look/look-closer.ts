@@ -4,6 +4,7 @@ import { FactCollector } from '../../facts/fact-collector.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { kindText } from '../../scan/kind-text.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { TemplateMiner } from '../../templates/template-miner.ts';
 import { type BuiltCase, stateFacts } from '../case/build-case.ts';
@@ -77,7 +78,7 @@ async function readInto(
       const { timeMs = Number.NaN } = event;
       const own = parts.find(({ whole }) => timeMs >= whole.fromMs && timeMs <= whole.toMs)?.own;
       const node = own && writerOf(directory, file, event);
-      const template = node && templateOf(event.message);
+      const template = node && templateOf(kindText(event));
       if (own && node && template !== undefined) collectorOf(own, node, file.name).add(event, template);
     };
     await readEvents(file, take, {

@@ -1,6 +1,7 @@
 import { type Observation, observationsOf } from '../../diagnosis/case.ts';
 import { type ClusterModel, proofOf } from '../../diagnosis/hypothesis.ts';
 import type { Life } from '../../diagnosis/lives/lives.ts';
+import { versionsTold } from '../../diagnosis/lives/rollouts.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 
 /** A change in what a node is or does, with the line that tells of it. */
@@ -48,7 +49,12 @@ const TROUBLES = ['quorum-lost', 'leader-lost', 'replication-broken', 'replicati
 export function turnsOf(model: ClusterModel): Turn[] {
   const lives = [...model.lives.values()].flatMap((own) =>
     own.flatMap((life, i) => [
-      ...turnAt(life.startBy, life.node, i === 0 ? 'starts' : 'starts again', life.startMs),
+      ...turnAt(
+        life.startBy,
+        life.node,
+        `${i === 0 ? 'starts' : 'starts again'}${versionsTold([life])}`,
+        life.startMs,
+      ),
       ...endOf(model, life),
     ]),
   );

@@ -1,17 +1,16 @@
-import type { BadRequestsFact } from '../../facts/fact.ts';
-import { type Case, factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
+import type { BadRouteFact } from '../../facts/fact.ts';
+import { byTime, type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
-import { numbersOf } from '../services/bad-calls.ts';
+import { type BadAnswers, numbersOf } from '../services/bad-calls.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock } from '../wording.ts';
-
-type Answers = NodeFact & BadRequestsFact;
+import { newErrors, proofsOfErrors } from './new-errors.ts';
 
 /** Pattern, and what befalls the requests. */
-const MEANINGS: Partial<Record<Answers['trouble'], readonly [string, string]>> = {
-  error: ['version-skew', 'fail'],
-  rejected: ['version-skew', 'are rejected'],
+const MEANINGS: Partial<Record<BadAnswers['trouble'], readonly [string, string]>> = {
+  error: ['faulty-release', 'fail'],
+  rejected: ['faulty-release', 'are rejected'],
   slow: ['latency-spike', 'are slow'],
 };
 const CHANGES = ['process-stopping', 'config-reloaded'];
@@ -26,15 +25,23 @@ const EXPLAINS = 0.5;
  * Requests that fail, are rejected or are slow from a rollout on, by an access log: applications were stopped in order or read
  * their settings anew just then, after a time without either. It needs no word of theirs on what is wrong.
  */
-export function answersSinceRollout({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
+export function answersSinceRollout(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
+  const { input } = model;
   const found: Hypothesis[] = [];
-  for (const answers of factsOf(input, 'bad-requests').sort((a, b) => b.count - a.count)) {
-    const one = hypothesisOf(input, answers, rolloutWith(input, answers));
+  const all = [...factsOf(input, 'bad-route').filter(isOfFew), ...factsOf(input, 'bad-requests')];
+  // A route's own trouble has sharper ends than that of all requests.
+  for (const answers of all.sort((a, b) => b.kind.localeCompare(a.kind) || b.count - a.count)) {
+    const one = hypothesisOf(input, answers, rolloutWith(model, answers));
     if (one === undefined || found.some((other) => overlap(other, one, 0))) continue;
     const same = known.filter((other) => other.strength >= EXPLAINS && overlap(other, one, 0));
     if (same.every((other) => isMereSign(other, one))) found.push({ ...one, absorbs: same });
   }
   return found;
+}
+
+/** Whether it is the trouble of a route, and not of all of them. */
+function isOfFew({ wellRoutes }: BadRouteFact): boolean {
+  return wellRoutes > 0;
 }
 
 /** What shows of a change at the nodes that had it: their restarts, their failing work, what a proxy says of them. */
@@ -49,8 +56,17 @@ function isMereSign(
 }
 
 /** The changes of applications from about the beginning of a trouble on; none where the first is not about then. */
-function rolloutWith(input: Case, { node, startMs, endMs }: Answers): Observation[] {
-  const changes = observationsOf(input, CHANGES, {
+function rolloutWith({ input, lives }: ClusterModel, { node, startMs, endMs }: BadAnswers): Observation[] {
+  // Only the lives know when a goodbye was said in a log without any time.
+  const stops = [...lives.values()]
+    .flat()
+    .flatMap(({ ending, endBy }) => (ending === 'orderly' && endBy) || []);
+  const isPlaced = ({ placedMs }: Observation): boolean => placedMs !== undefined;
+  const observations = [
+    ...observationsOf(input, CHANGES).filter(isPlaced),
+    ...stops.filter((seen) => !isPlaced(seen)),
+  ].sort(byTime);
+  const changes = observationsOf({ observations }, CHANGES, {
     fromMs: startMs - 2 * BEGINS.afterMs,
     toMs: endMs,
   }).filter(
@@ -69,7 +85,7 @@ function rolloutWith(input: Case, { node, startMs, endMs }: Answers): Observatio
 
 function hypothesisOf(
   input: Case,
-  answers: Answers,
+  answers: BadAnswers,
   changes: readonly Observation[],
 ): Hypothesis | undefined {
   const { node, trouble, endMs, usualShare, sightings } = answers;
@@ -79,6 +95,7 @@ function hypothesisOf(
   if (endMs - Math.max(first.timeMs, answers.startMs) < LASTS_MS) return undefined;
   const culprits = distinct(changes.map(({ observer }) => observer));
   const who = listNames(culprits);
+  const errors = newErrors(input).filter((one) => culprits.includes(one.node) && overlap(one, answers, 0));
   const change = first.signal === 'config-reloaded' ? 'a reload of settings' : 'a planned restart';
   return {
     pattern,
@@ -86,17 +103,20 @@ function hypothesisOf(
     nodes: distinct(culprits, [node]),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, [{ timeMs: endMs }]),
-    title: `requests ${befalls} since ${change} of ${who}`,
+    tellsRoutes: answers.kind === 'bad-route',
+    title: `requests ${answers.kind === 'bad-route' ? `for ${answers.route} ` : ''}${befalls} since ${change} of ${who}`,
     summary: `${numbersOf(answers)} That began about ${clock(first.timeMs)}, with ${change} of ${first.observer.name}. Only the time connects the two.`,
-    firstMove: goBackMove(who),
+    firstMove: goBackMove(who, first.timeMs),
     proofs: [
       proofOf(first, 4.5),
+      ...errors.flatMap(proofsOfErrors),
       ...sightings
         .filter(({ timeMs = 0 }) => timeMs >= first.timeMs)
         .map((seen) => ({ ...seen, node, weight: 4 })),
     ],
     support: answers.count,
     guessed: true,
+    tellsChange: true,
     strength: STRENGTH,
   };
 }

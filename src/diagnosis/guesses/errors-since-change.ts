@@ -1,29 +1,19 @@
-import type { BurstFact } from '../../facts/fact.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, factsOf } from '../case.ts';
+import type { Case, Observation } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import {
-  type ClusterModel,
-  distinct,
-  type Hypothesis,
-  listNames,
-  overlap,
-  type Proof,
-  proofOf,
-} from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
 import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { reloadBefore } from '../lives/reload-before.ts';
+import { plannedStarts, rolloutBefore, versionsTold } from '../lives/rollouts.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock } from '../wording.ts';
+import { type NewErrors, newErrors, proofsOfErrors } from './new-errors.ts';
 
-type Errors = BurstFact & { node: Node };
-
-/** Errors, and the record of the change of their node with which they began. */
-interface Changed {
-  errors: Errors;
-  change: Proof;
-  isRestart: boolean;
+/** The record of a planned start, with its life, or that of a reload of settings. */
+interface Change {
+  seen: Observation;
+  start?: Life;
 }
 
 /** Whatever starts has some trouble at first. */
@@ -32,68 +22,73 @@ const STRENGTH = 0.58;
 const EXPLAINS = 0.45;
 
 /**
- * A kind of error in unknown words that nobody wrote before, and that goes on from a planned
- * restart or a reload of each node that has it: what came with that change fails.
+ * A kind of error in unknown words that nobody wrote before, and that goes on from a planned restart or a reload of each node
+ * that has it: what came with that change fails. Where it goes on from a new version of another application, the two do not fit.
  */
 export function errorsSinceChange(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const found: Hypothesis[] = [];
-  const kinds = groupBy(newErrors(model.input), ({ templateId }) => templateId);
-  for (const all of kinds.values()) {
+  for (const all of groupBy(newErrors(model.input), ({ templateId }) => templateId).values()) {
+    if (!all.some(({ startMs, endMs }) => endMs - startMs >= LASTS_MS)) continue;
     const firsts = [...groupBy(all, ({ node }) => node).values()].flatMap((own) => own.slice(0, 1));
-    const changed = firsts.flatMap((errors) => changeBefore(model, errors) ?? []);
-    const one = changed.length === firsts.length ? hypothesisOf(model, changed, all) : undefined;
-    const isTold = (other: Hypothesis): boolean =>
-      one !== undefined && other.strength >= EXPLAINS && overlap(other, one, 0);
-    if (one && ![...known, ...found].some(isTold)) found.push(one);
+    const own = firsts.flatMap((errors) => ownChange(model, errors) ?? []);
+    const changes = own.length === firsts.length ? own : othersRelease(model, firsts);
+    const one = hypothesisOf(model.input, changes, firsts, all);
+    if (one && ![...known, ...found].some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)))
+      found.push(one);
   }
   return found;
 }
 
-/** In order of time. */
-function newErrors(input: Case): Errors[] {
-  return factsOf(input, 'burst')
-    .filter(({ level, usualPerMinute }) => (level === 'error' || level === 'fatal') && usualPerMinute === 0)
-    .sort((a, b) => a.startMs - b.startMs);
+function ownChange(model: ClusterModel, { node, startMs }: NewErrors): Change | undefined {
+  const start = plannedStarts(model.lives, node).find(
+    (life) => life.startBy && beginsJustBefore(life, startMs),
+  );
+  if (start?.startBy) return { seen: start.startBy, start };
+  const seen = reloadBefore(model, node, startMs);
+  return seen && { seen };
 }
 
-function changeBefore(model: ClusterModel, errors: Errors): Changed | undefined {
-  const { node, startMs } = errors;
-  const start = model.lives
-    .get(node)
-    ?.find((life, i, all) => all[i - 1]?.ending === 'orderly' && beginsJustBefore(life, startMs))?.startBy;
-  const change = start ?? reloadBefore(model, node, startMs);
-  return change && { errors, change: proofOf(change, 4.5), isRestart: start !== undefined };
+/** Callers have errors after any restart of their server: it must have brought another version. */
+function othersRelease({ lives }: ClusterModel, firsts: readonly NewErrors[]): Change[] {
+  const { starts = [] } = rolloutBefore(lives, firsts[0]?.startMs ?? 0) ?? {};
+  const isOfOthers = starts.every(
+    ({ node }) => node.kind === undefined && firsts.every((errors) => errors.node !== node),
+  );
+  return isOfOthers && starts.some(({ newVersion }) => newVersion)
+    ? starts.flatMap((start) => (start.startBy ? { seen: start.startBy, start } : []))
+    : [];
 }
 
+/** `firsts`: the first errors of each node. */
 function hypothesisOf(
-  { input }: ClusterModel,
-  changed: readonly Changed[],
-  all: readonly Errors[],
+  input: Case,
+  changes: readonly Change[],
+  firsts: readonly NewErrors[],
+  all: readonly NewErrors[],
 ): Hypothesis | undefined {
-  const [first] = changed;
-  if (first === undefined || !all.some(({ startMs, endMs }) => endMs - startMs >= LASTS_MS)) return undefined;
-  const culprits = distinct(changed.map(({ errors }) => errors.node));
-  const who = listNames(culprits);
-  const startMs = first.change.timeMs ?? first.errors.startMs;
+  const [first] = changes;
+  if (first === undefined) return undefined;
+  const culprits = distinct(changes.map(({ seen }) => seen.observer));
+  const writers = firsts.map(({ node }) => node);
+  const isOwn = writers.includes(first.seen.observer);
+  const startMs = first.start?.startMs ?? first.seen.timeMs;
   const count = all.reduce((sum, errors) => sum + errors.count, 0);
-  const change = first.isRestart ? 'a planned restart' : 'a reload of settings';
+  const change = `${first.start ? 'a planned restart' : 'a reload of settings'}${isOwn ? '' : ` of ${listNames(culprits)}`}`;
+  const versions = versionsTold(changes.flatMap(({ start }) => start ?? []));
+  const each = isOwn && writers.length > 1 ? ', each from its own change on' : '';
   return {
-    pattern: 'version-skew',
+    pattern: isOwn ? 'faulty-release' : 'version-skew',
     culprits,
-    nodes: culprits,
+    nodes: distinct(culprits, writers),
     startMs,
     endMs: endOfTrouble(input, [{ timeMs: Math.max(...all.map(({ endMs }) => endMs)) }]),
-    title: `errors of a new kind at ${who} since ${change}`,
-    summary: `Since ${change} at ${clock(startMs)}, ${who} logged ${count} errors of a new kind${culprits.length > 1 ? ', each from its own change on' : ''}. No line here is known to say why: read them.`,
-    firstMove: goBackMove(who),
-    proofs: [
-      first.change,
-      ...changed.flatMap(({ errors: { node, sightings } }) =>
-        sightings.slice(0, 2).map((seen, i) => ({ ...seen, node, weight: 4 - i })),
-      ),
-    ],
+    title: `errors of a new kind at ${listNames(writers)} since ${change}`,
+    summary: `Since ${change} at ${clock(startMs)}${versions}, ${listNames(writers)} logged ${count} errors of a new kind${each}. No line here is known to say why: read them.`,
+    firstMove: goBackMove(listNames(culprits), startMs),
+    proofs: [proofOf(first.seen, 4.5), ...firsts.flatMap(proofsOfErrors)],
     support: count,
     guessed: true,
+    tellsChange: true,
     strength: STRENGTH,
   };
 }

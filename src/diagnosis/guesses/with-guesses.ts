@@ -5,6 +5,7 @@ import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
 import { answersSinceRollout } from './answers-since-rollout.ts';
 import { errorsSinceChange } from './errors-since-change.ts';
+import { failingRoutes } from './failing-routes.ts';
 import { guessedEnds } from './guessed-ends.ts';
 import { guessedLosses } from './guessed-losses.ts';
 import { guessedTroubles } from './guessed-troubles.ts';
@@ -25,11 +26,12 @@ const LAST_RESORTS = [
   ownComplaints,
   lapsedNodes,
   longWaits,
-  errorsSinceChange,
   answersSinceRollout,
+  errorsSinceChange,
   rejectedRequests,
   worseRelease,
   serverErrors,
+  failingRoutes,
 ];
 
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */

@@ -34,13 +34,15 @@ export function worseRelease({ input, lives }: ClusterModel, known: readonly Hyp
     if (sign === undefined) return [];
     const culprits = release.pods.map(({ node }) => node);
     const isTakenBack = release.pods.every(({ ending }) => ending === 'orderly');
+    const startMs = release.pods[0]?.startMs ?? 0;
     const one: Hypothesis = {
       ...sign,
       culprits,
       nodes: culprits,
-      startMs: release.pods[0]?.startMs ?? 0,
+      startMs,
       endMs: isTakenBack ? Math.max(...release.pods.map(({ endMs }) => endMs)) : undefined,
-      firstMove: goBackMove(release.workload),
+      firstMove: goBackMove(release.workload, startMs),
+      tellsChange: true,
       strength: STRENGTH,
     };
     return known.some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)) ? [] : one;
@@ -70,7 +72,7 @@ function newErrors(input: Case, { workload, pods, older }: PodRelease): Sign | u
   );
   return (
     kind && {
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       title: `the new release of ${workload} writes errors of a new kind`,
       summary: `Each of its pods does from its start on, the first at ${clock(kind[0]?.timeMs ?? 0)}; none of the release before did. No line here is known to say why: read them.`,
       proofs: firstOfEach(kind).map((seen) => proofOf(seen, 4)),

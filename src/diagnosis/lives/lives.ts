@@ -53,6 +53,8 @@ export interface Life {
   endBy: Observation | undefined;
   /** The last line before the next start. */
   lastLine: Sighting | undefined;
+  /** What its banner names in place of the version of the life, or of the pods, before it. */
+  newVersion?: { from: string; to: string } | undefined;
   /** The first life of another node that took its place. */
   successor?: Life;
 }

@@ -19,7 +19,7 @@ export function beginsJustBefore(life: Life, timeMs: number): boolean {
 }
 
 /** Who is restarted more often does so by a timer, or for each job. */
-const FEW_LIVES = 8;
+export const FEW_LIVES = 8;
 
 /**
  * The life that began with a planned restart just before a time, where no other node had one then: most faults come with a

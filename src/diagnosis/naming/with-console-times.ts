@@ -24,7 +24,11 @@ export function withConsoleTimes(input: Case): Case {
       .filter(({ node, after }) => node === first.observer && after !== undefined)
       .filter(({ gapMs, surprise }) => gapMs >= LEAST_MS && surprise >= SURPRISING)
       .sort((a, b) => a.startMs - b.startMs);
-    if (silences.length !== restarts.length) continue;
+    // After its last restart it may have had nothing to do yet.
+    const isIdle = (input.activity.get(first.observer)?.lastMs ?? input.endMs) <= input.endMs - LEAST_MS;
+    const undated = isIdle && silences.length > 0 ? restarts.slice(silences.length) : [];
+    if (undated.length > 1 || silences.length + undated.length !== restarts.length) continue;
+    for (const seen of undated.flat()) moved.set(seen, []);
     for (const [i, { startMs, endMs, before }] of silences.entries())
       for (const [at, seen] of (restarts[i] ?? []).entries()) {
         // Each worker tells of the same end.

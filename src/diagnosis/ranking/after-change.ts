@@ -2,21 +2,29 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { observationsOf } from '../case.ts';
 import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
-import { BANNER_MS, beginsJustBefore, loneRestart } from '../lives/lone-restart.ts';
+import { BANNER_MS, beginsJustBefore } from '../lives/lone-restart.ts';
 import { reloadBefore } from '../lives/reload-before.ts';
+import { endsWithRollback, type Rollout, rolloutBefore, versionsTold } from '../lives/rollouts.ts';
 import { proofOfStart } from '../plain-proofs.ts';
+import { goBackMove } from '../services/go-back-move.ts';
 import { BACK } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 
 /** A call to an address that nobody has is given up after half a minute. */
 const GIVEN_UP_MS = 35_000;
 /** These tell of the start themselves, or come from outside whatever was started. */
-const NO_MATTER = new Set([...AWAY, 'node-crash', 'quorum-loss', 'version-skew']);
+const NO_MATTER = new Set([...AWAY, 'node-crash', 'quorum-loss']);
 /** No change on another node brings these about. */
 const OF_ITS_MACHINE = new Set(['disk-full', 'disk-failure', 'slow-disk', 'crash-loop']);
 
 /** These name no cause of their own: the change is the best that is known. */
-const OF_ITS_CODE = new Set(['latency-spike', 'throughput-collapse', 'cascading-failure', 'memory-leak']);
+const OF_ITS_CODE = new Set([
+  'latency-spike',
+  'throughput-collapse',
+  'cascading-failure',
+  'memory-leak',
+  'version-skew',
+]);
 
 /**
  * A root cause that begins with a change says so: what was changed is the first thing to ask. A planned restart or settings
@@ -24,7 +32,7 @@ const OF_ITS_CODE = new Set(['latency-spike', 'throughput-collapse', 'cascading-
  */
 export function afterChange(model: ClusterModel, fault: Hypothesis): Hypothesis {
   if (fault.pattern === 'network-partition') return unreachedSinceRestart(model, fault);
-  if (NO_MATTER.has(fault.pattern) || fault.background) return fault;
+  if (NO_MATTER.has(fault.pattern) || fault.background || fault.tellsChange) return fault;
   const own = afterOwnRestart(model, fault) ?? afterReload(model, fault, fault.culprits);
   if (own !== undefined || OF_ITS_MACHINE.has(fault.pattern)) return own ?? fault;
   return afterOthersRestart(model, fault) ?? afterReload(model, fault, model.input.nodes) ?? fault;
@@ -32,35 +40,60 @@ export function afterChange(model: ClusterModel, fault: Hypothesis): Hypothesis 
 
 const WHAT_CHANGES = '(a release, a setting, a secret)';
 
-function changeMove({ node, startMs }: Life): Hypothesis['firstMove'] {
-  const move = `find what was changed on ${node.name} with its restart at ${clock(startMs)} ${WHAT_CHANGES}: it began then`;
+function changeMove({ nodes, starts }: Rollout): Hypothesis['firstMove'] {
+  const move = `find what was changed on ${listNames(nodes)} with ${nodes.length > 1 ? 'their' : 'its'} restart at ${clock(starts[0]?.startMs ?? 0)} ${WHAT_CHANGES}: it began then`;
   return { lasting: move, over: move };
 }
 
 function afterOwnRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
-  const start = fault.culprits
-    .flatMap((node) => (lives.get(node) ?? []).filter((_, i, all) => stoppedBefore(all[i - 1], fault)))
-    .find((life) => beginsJustBefore(life, fault.startMs));
+  const startAfter = (isChange: (before: Life | undefined, life: Life) => boolean): Life | undefined =>
+    fault.culprits
+      .flatMap((node) => (lives.get(node) ?? []).filter((life, i, all) => isChange(all[i - 1], life)))
+      .find((life) => beginsJustBefore(life, fault.startMs));
+  const isOfCode = OF_ITS_CODE.has(fault.pattern);
+  const planned = startAfter((before) => stoppedBefore(before, fault));
+  const start =
+    planned ?? (isOfCode ? startAfter((before, life) => isBackAtOnce(before, life, fault)) : undefined);
   if (start?.startBy === undefined) return undefined;
   return {
     ...fault,
-    summary: `${fault.summary} It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}: ask what was changed with it ${WHAT_CHANGES}.`,
-    ...(OF_ITS_CODE.has(fault.pattern) && !fault.firstMove && { firstMove: changeMove(start) }),
+    summary: `${fault.summary} It came with a ${planned ? 'planned ' : ''}restart of ${start.node.name} at ${clock(start.startMs)}${versionsTold([start])}: ask what was changed with it ${WHAT_CHANGES}.`,
+    ...(isOfCode && !fault.firstMove && { firstMove: changeMove({ nodes: [start.node], starts: [start] }) }),
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
   };
 }
 
+/** Much software has no word for its end; one that is back in a moment, before a fault, was most likely told to. */
+function isBackAtOnce(before: Life | undefined, { startMs }: Life, fault: Hypothesis): boolean {
+  return before?.ending === 'unclean' && startMs - before.endMs <= BANNER_MS && before.endMs < fault.startMs;
+}
+
 /** The advice of its pattern is aimed at the one where it shows, which may be whole: the change is looked at first. */
 function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis | undefined {
-  const start = loneRestart(lives, fault.startMs);
-  if (start === undefined || fault.culprits.includes(start.node)) return undefined;
-  const { name } = start.node;
-  return {
+  const rollout = rolloutBefore(lives, fault.startMs);
+  const start = rollout?.starts[0];
+  if (!rollout || !start || rollout.nodes.some((node) => fault.culprits.includes(node))) return undefined;
+  const came = `It came with a planned restart of ${listNames(rollout.nodes)} at ${clock(start.startMs)}${versionsTold(rollout.starts)}, the only one about then`;
+  const found = {
     ...fault,
-    nodes: distinct(fault.nodes, [start.node]),
-    summary: `${fault.summary} It came with a planned restart of ${name} at ${clock(start.startMs)}, the only one about then: the fault may lie there, and only show here.`,
-    firstMove: changeMove(start),
+    nodes: distinct(fault.nodes, rollout.nodes),
+    summary: `${fault.summary} ${came}: the fault may lie there, and only show here.`,
+    firstMove: changeMove(rollout),
     proofs: [...fault.proofs, ...proofOfStart(start, 4.5)],
+  };
+  const lastMs = fault.endMs ?? Math.max(...fault.proofs.map(({ timeMs = 0 }) => timeMs));
+  const isTakenBack = endsWithRollback(rollout, lastMs);
+  // A database that is restarted is cold, and no other than before.
+  const isRelease =
+    start.node.kind === undefined && (isTakenBack || rollout.starts.some(({ newVersion }) => newVersion));
+  if (!isRelease || !OF_ITS_CODE.has(fault.pattern)) return found;
+  const who = listNames(rollout.nodes);
+  return {
+    ...found,
+    culprits: rollout.nodes,
+    title: `${fault.title} since a release of ${who}`,
+    summary: `${fault.summary} ${came}${isTakenBack ? ', and went with the next' : ''}. Only the time puts the fault there.`,
+    firstMove: goBackMove(who, start.startMs),
   };
 }
 

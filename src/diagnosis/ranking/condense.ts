@@ -146,7 +146,7 @@ function isRetelling(one: Ranked): boolean {
   const { hypothesis: cause, confidence } = rootOf(one);
   if (one.confidence >= UNSURE || confidence < SURE) return false;
   const { pattern, culprits, unspecific, nodes } = one.hypothesis;
-  if (pattern === 'version-skew' && unspecific) return true;
+  if (pattern === 'faulty-release' && unspecific) return true;
   if (!AWAY.has(cause.pattern)) return pattern === 'network-partition';
   const isSameNode = culprits.every((node) => cause.culprits.includes(node));
   // Who is cut off misses everybody: that proves no death.

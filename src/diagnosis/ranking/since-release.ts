@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsAbout, observationsBy } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
+import { plannedStarts } from '../lives/rollouts.ts';
 
 /** Trouble is put down to a planned restart for so long; what goes on beyond it was brought by it. */
 const EXCUSED_MS = 15_000;
@@ -14,10 +15,7 @@ const AT_LEAST = 3;
  */
 export function sinceRelease(model: ClusterModel, fault: Hypothesis): Hypothesis {
   for (const node of fault.culprits) {
-    const lives = model.lives.get(node) ?? [];
-    const release = lives.findLast(
-      (life, i) => lives[i - 1]?.ending === 'orderly' && life.startMs < fault.startMs,
-    );
+    const release = plannedStarts(model.lives, node).findLast(({ startMs }) => startMs < fault.startMs);
     if (release === undefined) continue;
     const readyMs = Math.max(release.readyMs ?? release.startMs, release.startMs);
     if (fault.startMs - readyMs > EXCUSED_MS) continue;

@@ -7,13 +7,16 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from
 import type { Life } from '../lives/lives.ts';
 import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { podReleases } from '../lives/pod-releases.ts';
+import { plannedStarts, versionsTold } from '../lives/rollouts.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { isNewTrouble } from '../services/is-new-trouble.ts';
 import { countOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
+/** A release that meets another version, or data of one, may be whole. */
+const MISMATCHES = ['schema-mismatch', 'version-mismatch'];
 /** What a server says of requests that it fails by itself. */
-const FAILS = ['request-failed', 'schema-mismatch', 'version-mismatch', 'program-error'];
+const FAILS = ['request-failed', 'program-error', ...MISMATCHES];
 const LEAST_FAILURES = 5;
 /** Whatever starts has some trouble at first. */
 const LASTS_MS = 10_000;
@@ -39,16 +42,11 @@ export function failingRelease(model: ClusterModel): Hypothesis[] {
   return [...restarted, ...failingTemplates(model)];
 }
 
-/** The lives of a node that followed an orderly stop. */
-function restartsOf({ lives }: ClusterModel, node: Node): Life[] {
-  return (lives.get(node) ?? []).filter((_, i, all) => all[i - 1]?.ending === 'orderly');
-}
-
 /** One of several that do the same work, while the others do not fail. */
 function failingAlone(model: ClusterModel, node: Node, members: readonly Node[]): Hypothesis[] {
   const fellows = members.filter((other) => other !== node);
   if (fellows.length === 0) return [];
-  return restartsOf(model, node).flatMap((life) => {
+  return plannedStarts(model.lives, node).flatMap((life) => {
     const failures = failuresSince(model, life, fellows);
     return failures.length === 0 ? [] : release(model, life, fellows, failures);
   });
@@ -57,7 +55,7 @@ function failingAlone(model: ClusterModel, node: Node, members: readonly Node[])
 /** A release that goes to several instances, or to the only one: each fails from its own start on, and none did before. */
 function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothesis | undefined {
   const failing = members
-    .flatMap((node) => restartsOf(model, node))
+    .flatMap((node) => plannedStarts(model.lives, node))
     .map((life) => ({ life, failures: failuresSince(model, life, []) }))
     .filter(
       ({ life, failures }) => failures.length > 0 && isNewTrouble(model.input, FAILS, failures, life.startMs),
@@ -79,8 +77,8 @@ function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothes
     culprits,
     nodes: culprits,
     title: `${who} ${culprits.length > 1 ? 'fail since they were' : 'fails since it was'} started anew`,
-    summary: `Since a planned restart at ${clock(startMs)}, ${countOf(failures)} records of ${who} tell of failures${culprits.length > 1 ? ', of each from its own start on' : ''}; there was no such trouble before. Ask what came with it (a release, a setting).`,
-    firstMove: goBackMove(who),
+    summary: `Since a planned restart at ${clock(startMs)}${versionsTold(failing.map(({ life }) => life))}, ${countOf(failures)} records of ${who} tell of failures${culprits.length > 1 ? ', of each from its own start on' : ''}; there was no such trouble before. Ask what came with it (a release, a setting).`,
+    firstMove: goBackMove(who, startMs),
   };
 }
 
@@ -99,9 +97,9 @@ function failingTemplates(model: ClusterModel): Hypothesis[] {
       culprits,
       nodes: culprits,
       unspecific: false,
-      firstMove: goBackMove(workload),
+      firstMove: goBackMove(workload, earliest.life.startMs),
       title: `the new release of ${workload} fails requests`,
-      summary: `Since ${clock(earliest.life.startMs)}, ${countOf(failures)} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
+      summary: `Since its rollout at ${clock(earliest.life.startMs)}${versionsTold(pods)}, ${countOf(failures)} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
       strength: STRENGTH + WORDED,
     };
   });
@@ -126,10 +124,11 @@ function failuresSince({ input }: ClusterModel, life: Life, fellows: readonly No
 
 function release(
   { input }: ClusterModel,
-  { node, startMs, startBy, ending }: Life,
+  life: Life,
   fellows: readonly Node[],
   failures: readonly Observation[],
 ): Hypothesis {
+  const { node, startMs, startBy, ending } = life;
   // A mismatch that its fellows tell too, at their own starts, did not come with this one.
   const usual = fellows.flatMap((observer) => observationsOf(input, FAILS, { observer }));
   const worded = failures.filter(
@@ -137,15 +136,16 @@ function release(
       signal !== 'request-failed' && !usual.some((seen) => seen.templateId === templateId),
   );
   const common = ofCommonKinds(failures);
+  const isMismatch = ofCommonKinds(worded).some(({ signal }) => MISMATCHES.includes(signal));
   return {
-    pattern: 'version-skew',
+    pattern: isMismatch ? 'version-skew' : 'faulty-release',
     culprits: [node],
     nodes: [node],
     startMs,
     endMs: ending === 'running' ? endOfTrouble(input, failures) : failures.at(-1)?.timeMs,
     title: `${node.name} fails since it was started anew`,
-    summary: `Since its start at ${clock(startMs)}, ${countOf(failures)} records of ${node.name} tell of requests that it failed; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such trouble. What came with that start (a release, a setting) does not fit the rest.`,
-    firstMove: goBackMove(node.name),
+    summary: `Since its start at ${clock(startMs)}${versionsTold([life])}, ${countOf(failures)} records of ${node.name} tell of requests that it failed; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such trouble. What came with that start (a release, a setting) does not fit the rest.`,
+    firstMove: goBackMove(node.name, startMs),
     proofs: [
       ...(startBy === undefined ? [] : [proofOf(startBy, 5)]),
       ...distinct(firstOfEach(ofCommonKinds(worded)), firstOfEach(common), common.slice(-1)).map((seen) =>
@@ -153,6 +153,7 @@ function release(
       ),
     ],
     support: countOf(failures),
+    tellsChange: true,
     ...(worded.length === 0 && { unspecific: true }),
     strength: STRENGTH + (worded.length > 0 ? WORDED : 0),
   };

@@ -1,9 +1,10 @@
-import type { DuplicateFact, SequenceHoleFact } from '../../facts/fact.ts';
+import type { DuplicateFact, MissingAnswerFact, SequenceHoleFact } from '../../facts/fact.ts';
 import { isIdName, isRequestName } from '../../facts/field-role.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
+import { withReason } from '../with-reason.ts';
 import { during, opening } from '../wording.ts';
 
 /** Messages processed twice, and messages that never arrived: ids and sequence numbers compared. */
@@ -63,7 +64,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
     )
       continue;
     const node = first.observer;
-    found.push({
+    const told: Hypothesis = {
       pattern: 'message-duplication',
       culprits: [node],
       nodes: distinct(episode.map((seen) => seen.observer)),
@@ -74,7 +75,8 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
       support: countOf(episode),
       strength: Math.min(0.85, 0.5 + 0.02 * countOf(episode)),
-    });
+    };
+    found.push(withReason(model.input, told, episode));
   }
   return found;
 }
@@ -112,7 +114,7 @@ function losses(model: ClusterModel): Hypothesis[] {
     });
   }
   for (const fact of factsOf(model.input, 'missing-answer')) {
-    if (fact.missing < 3) continue;
+    if (fact.missing < 3 || wereAnswered(model, fact)) continue;
     // What is missing of one burst alone may have taken another way, as between replicas that all relay, or its lines were dropped.
     const isMoment = fact.endMs - fact.startMs < MOMENT_MS;
     const strength =
@@ -138,6 +140,13 @@ function haveFailed({ input }: ClusterModel, hole: NodeFact & SequenceHoleFact):
     (burst) => burst.node === hole.node && burst.level === 'error' && overlap(burst, hole, 0),
   );
   return hole.sentBy === undefined && errors.reduce((sum, { count }) => sum + count, 0) >= hole.missing / 2;
+}
+
+/** Whether about as many requests got a server error meanwhile: they failed on their way, and their senders know. */
+function wereAnswered({ input }: ClusterModel, lost: MissingAnswerFact): boolean {
+  return [...factsOf(input, 'bad-requests'), ...factsOf(input, 'bad-route')].some(
+    (bad) => bad.trouble === 'error' && bad.count >= lost.missing / 2 && overlap(bad, lost, 0),
+  );
 }
 
 /** Whether numbers lack from the first moment of a log, and no sender tells of them: others draw on the same counter. */

@@ -8,6 +8,7 @@ import { proofOfStart } from '../plain-proofs.ts';
 import { NAMED_ERRORS } from '../services/endless-tries.ts';
 import { isNewTrouble } from '../services/is-new-trouble.ts';
 import { countOf, isNotice, troublesOf } from '../stated-fault.ts';
+import { withReason } from '../with-reason.ts';
 import { clock, during } from '../wording.ts';
 import { failingRelease } from './failing-release.ts';
 
@@ -46,8 +47,7 @@ export function programErrors(model: ClusterModel): Hypothesis[] {
 function failsAtInput({ input }: ClusterModel, errors: readonly Observation[], when: string): Hypothesis {
   const nodes = distinct(errors.map(({ observer }) => observer));
   const who = listNames(nodes);
-  const move = `read the first stack trace of ${who}, and find what changed at <time> in what that code is given (a message, a row, an answer, a flag)`;
-  return {
+  const found: Hypothesis = {
     pattern: 'poison-message',
     culprits: nodes,
     nodes,
@@ -55,12 +55,12 @@ function failsAtInput({ input }: ClusterModel, errors: readonly Observation[], w
     endMs: endOfTrouble(input, errors),
     title: `the code of ${who} throws at what it is given`,
     summary: `${countOf(errors)} records of ${who} ${when} tell of a value that the code did not expect; it worked before.`,
-    firstMove: { lasting: move, over: move },
     proofs: distinct(firstOfEach(errors), errors.slice(-1)).map((seen) => proofOf(seen, 4)),
     support: countOf(errors),
     unspecific: true,
     strength: STRENGTH.alone,
   };
+  return withReason(input, found, errors);
 }
 
 /** A database or a broker that is restarted sends nothing new. */
@@ -73,6 +73,7 @@ function afterRelease({ lives }: ClusterModel, found: Hypothesis): Hypothesis | 
   return {
     ...found,
     pattern: 'version-skew',
+    reason: undefined,
     culprits: [start.node],
     nodes: [start.node, ...found.nodes],
     title: `the code of ${listNames(found.nodes)} throws since ${name} was started anew`,
@@ -80,6 +81,7 @@ function afterRelease({ lives }: ClusterModel, found: Hypothesis): Hypothesis | 
     firstMove: { lasting: move, over: move },
     proofs: [...proofOfStart(start, 4.5), ...found.proofs],
     unspecific: false,
+    tellsChange: true,
     strength: STRENGTH.afterRelease,
   };
 }

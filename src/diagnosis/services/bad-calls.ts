@@ -1,8 +1,13 @@
-import type { BadRequestsFact } from '../../facts/fact.ts';
+import type { BadRequestsFact, BadRouteFact } from '../../facts/fact.ts';
+import { workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { serviceCalled } from '../../nodes/service-called.ts';
+import type { Case } from '../case.ts';
 import { distinct, listNames } from '../hypothesis.ts';
 import { duration, during } from '../wording.ts';
+
+/** Requests that went badly, all of a service or those of one route, with the node that tells of them. */
+export type BadAnswers = (BadRequestsFact | BadRouteFact) & { node: Node };
 
 /** Requests that went badly, with the proxy that tells of them and the nodes that they were sent to. */
 export interface BadCalls extends BadRequestsFact {
@@ -59,6 +64,21 @@ export const MEANINGS: Readonly<Record<BadRequestsFact['trouble'], Meaning>> = {
 
 const NAMED = 3;
 
+/** The servers where only some of a service had the trouble or their logs are at hand, else the service. */
+export function calleesOf({ directory, nodes }: Case, fact: BadAnswers): Node[] {
+  const servers = fact.servers.map(
+    (name) => directory.resolve(name, fact.node) ?? directory.byHostName(name),
+  );
+  const name = serviceCalled(fact.service);
+  if (name === undefined) return fact.service === undefined ? distinct(servers) : [fact.node];
+  if (fact.spared.length > 0 || servers.some(({ speakers }) => speakers.length > 0)) return distinct(servers);
+  const own = nodes.filter((node) => {
+    const workload = node.service ?? workloadOf(node.name);
+    return node !== fact.node && (name === workload || name.endsWith(`-${workload}`));
+  });
+  return own.length > 0 ? own : [directory.byHostName(name)];
+}
+
 /** What an access log shows, in numbers; who was well meanwhile, and who else was not. */
 export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
   const { node, callees, service, spared, trouble, count, retried } = root;
@@ -80,18 +100,27 @@ export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
     .join(' ');
 }
 
-/** A sentence on how many requests went badly, when, and how they usually go. */
-export function numbersOf(root: BadRequestsFact & { node: Node }, callees: readonly Node[] = []): string {
-  const { node, trouble, count, among, usualShare, usualMs } = root;
-  const [, , befell] = MEANINGS[trouble];
+/** How many requests went badly, when, and how they usually go. */
+export function numbersOf(root: BadAnswers, callees: readonly Node[] = []): string {
+  const { node, count, among } = root;
   const to = callees.length === 0 ? '' : ` to ${listNames(callees)}`;
-  const usually =
-    trouble === 'slow'
-      ? `: about ${duration(root.tookMs)}, against usually ${duration(usualMs ?? 0)}`
-      : usualShare === undefined
-        ? ''
-        : `, against ${percent(usualShare)} otherwise`;
-  return `${count === among ? 'All' : `${count} of`} ${among} requests of ${node.name}${to} ${during(root.startMs, root.endMs)} ${befell}${usually}.`;
+  const whose = root.kind === 'bad-route' ? `for ${root.route} at` : 'of';
+  const well = root.kind === 'bad-route' && root.wellRoutes > 0 ? ` ${wellRoutesTold(root.wellRoutes)}` : '';
+  return `${count === among ? 'All' : `${count} of`} ${among} requests ${whose} ${node.name}${to} ${during(root.startMs, root.endMs)} ${befallen(root)}.${well}`;
+}
+
+/** What befell bad requests, against how the others go. */
+export function befallen({ trouble, status, usualShare, usualMs, tookMs }: BadAnswers): string {
+  const [, , befell] = MEANINGS[trouble];
+  if (trouble === 'slow')
+    return `${befell}: about ${duration(tookMs)}, against usually ${duration(usualMs ?? 0)}`;
+  const mostly = trouble === 'rejected' ? ` (${status})` : '';
+  return `${befell}${mostly}${usualShare === undefined ? '' : `, against ${percent(usualShare)} otherwise`}`;
+}
+
+/** A sentence on how many other routes were well. */
+export function wellRoutesTold(count: number): string {
+  return count === 1 ? 'Another route was served as usual.' : `${count} other routes were served as usual.`;
 }
 
 function percent(share: number): string {

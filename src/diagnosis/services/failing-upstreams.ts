@@ -1,11 +1,9 @@
 import type { BadRequestsFact } from '../../facts/fact.ts';
-import { workloadOf } from '../../nodes/family-of.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import { serviceCalled } from '../../nodes/service-called.ts';
 import { type Case, factsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
-import { accountOf, type BadCalls, MEANINGS } from './bad-calls.ts';
+import { accountOf, type BadCalls, calleesOf, MEANINGS } from './bad-calls.ts';
 
 /** What is over sooner is a restart or a hiccup. */
 const LASTING_MS = 8_000;
@@ -56,21 +54,6 @@ function isLasting({ trouble, startMs, endMs, tookMs, service, servers }: BadReq
   if ((trouble === 'error' || trouble === 'slow') && serviceCalled(service) === undefined)
     if (service !== undefined || servers.length === 0) return false;
   return endMs - startMs >= (trouble === 'slow' && tookMs < SLOW.takesMs ? SLOW.lastsMs : LASTING_MS);
-}
-
-/** The servers where only some of a service had the trouble or their logs are at hand, else the service. */
-function calleesOf({ directory, nodes }: Case, fact: BadRequestsFact & { node: Node }): Node[] {
-  const servers = fact.servers.map(
-    (name) => directory.resolve(name, fact.node) ?? directory.byHostName(name),
-  );
-  const name = serviceCalled(fact.service);
-  if (name === undefined) return fact.service === undefined ? distinct(servers) : [fact.node];
-  if (fact.spared.length > 0 || servers.some(({ speakers }) => speakers.length > 0)) return distinct(servers);
-  const own = nodes.filter((node) => {
-    const workload = node.service ?? workloadOf(node.name);
-    return node !== fact.node && (name === workload || name.endsWith(`-${workload}`));
-  });
-  return own.length > 0 ? own : [directory.byHostName(name)];
 }
 
 /** Each trouble with what goes with it: other proxies that see the same, and callers that fail for their callee's sake. */

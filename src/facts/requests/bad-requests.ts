@@ -21,3 +21,12 @@ export interface BadRequests {
   usualMs: number | undefined;
   tookMs: number;
 }
+
+/** The same of the requests for one route. */
+export interface BadRoute extends Omit<BadRequests, 'kind'> {
+  kind: 'bad-route';
+  /** `GET /books/*`. */
+  route: string;
+  /** Other routes of its service that were in use then, and had no trouble. */
+  wellRoutes: number;
+}

@@ -1,18 +1,22 @@
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import type { BadRequestsFact } from '../fact.ts';
+import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import type { Spot } from '../sighting.ts';
 import { isPlausibleTime } from '../time-bins.ts';
 import { badRequestsOf, type ServiceTracks } from './bad-requests-of.ts';
+import { badRoutesOf } from './bad-routes-of.ts';
 import { RequestTrack, type UsualRequest } from './request-track.ts';
+import { RouteTracks } from './route-tracks.ts';
+
+type Tracks = ServiceTracks & { routes: RouteTracks };
 
 /** Services and servers of one speaker beyond so many are not followed one by one. */
 const MAX_TRACKS = 2_000;
 
-/** The requests that one speaker served or passed on, by service and by server, in bounded memory. */
+/** The requests that one speaker served or passed on, by service, by server and by route, in bounded memory. */
 export class RequestLog {
-  readonly #services = new Map<string | undefined, ServiceTracks>();
-  #merged: ServiceTracks[] = [];
+  readonly #services = new Map<string | undefined, Tracks>();
+  #merged: Tracks[] = [];
   #tracks = 0;
 
   add(request: ServedRequest, event: Spot, file: string): void {
@@ -22,10 +26,11 @@ export class RequestLog {
     let tracks = this.#services.get(service);
     if (tracks === undefined) {
       if (++this.#tracks > MAX_TRACKS) return;
-      tracks = { service, all: new RequestTrack(), servers: new Map() };
+      tracks = { service, all: new RequestTrack(), servers: new Map(), routes: new RouteTracks() };
       this.#services.set(service, tracks);
     }
     tracks.all.add(request, timeMs, event, file);
+    tracks.routes.trackOf(request)?.add(request, timeMs, event, file);
     if (upstream === undefined) return;
     if (!tracks.servers.has(upstream) && ++this.#tracks <= MAX_TRACKS)
       tracks.servers.set(upstream, new RequestTrack());
@@ -38,9 +43,16 @@ export class RequestLog {
   }
 
   /** The times in which requests went far worse than usual. */
-  facts(speaker: string): BadRequestsFact[] {
+  facts(speaker: string): (BadRequestsFact | BadRouteFact)[] {
     const services = groupBy(this.#all(), ({ service }) => service);
-    return [...services.values()].flatMap((parts) => badRequestsOf(speaker, parts));
+    return [...services].flatMap(([service, parts]) => [
+      ...badRequestsOf(speaker, parts),
+      ...badRoutesOf(
+        speaker,
+        service,
+        parts.map(({ routes }) => routes.tracks),
+      ),
+    ]);
   }
 
   /** The usual one of the requests that it served itself, by the piece of its log that holds most. */
@@ -49,7 +61,7 @@ export class RequestLog {
     return own.sort((a, b) => b.count - a.count)[0];
   }
 
-  #all(): ServiceTracks[] {
+  #all(): Tracks[] {
     return [...this.#services.values(), ...this.#merged];
   }
 }

@@ -2,7 +2,13 @@ import type { LogEvent } from '../event.ts';
 import { isObject } from '../formats/json.ts';
 import { memberOf } from '../glimpsed-event.ts';
 import { layoutOf } from './request-in-text.ts';
-import { failureOfFlags, failureOfStatus, firstServerOf, type ServedRequest } from './served-request.ts';
+import {
+  failureOfFlags,
+  failureOfStatus,
+  firstServerOf,
+  type ServedRequest,
+  targetIn,
+} from './served-request.ts';
 
 /** Reads what a record says of the request that it is of. */
 export type RequestReader = (event: LogEvent) => ServedRequest | undefined;
@@ -10,8 +16,13 @@ export type RequestReader = (event: LogEvent) => ServedRequest | undefined;
 /** What reads records of the kind of this one, if they are of requests that were served: lines of an access log, or members. */
 export function requestReaderOf(event: LogEvent): RequestReader | undefined {
   const layout = layoutOf((event.own ?? event).raw);
-  if (layout !== undefined) return (each) => layout((each.own ?? each).raw);
-  return event.fields === undefined ? undefined : readerOfMembers(event.fields);
+  if (layout === undefined) return event.fields && readerOfMembers(event.fields);
+  return (each) => {
+    const { raw } = each.own ?? each;
+    const request = layout(raw);
+    if (request !== undefined) request.target = targetIn(raw);
+    return request;
+  };
 }
 
 /** Where a value stands in a record: a key, and perhaps one below it. */
@@ -20,7 +31,19 @@ type Place = readonly [key: string, sub: string | undefined];
 /** Names of members as proxies and their operators write them, in lower case and without `_`, `-` and `.`; the best first. */
 const NAMES = {
   status: ['responsecode', 'downstreamstatus', 'status', 'statuscode', 'httpstatus', 'httpstatuscode'],
-  method: ['method', 'requestmethod', 'httpmethod', 'request', 'uri', 'requesturi', 'url', 'path'],
+  method: ['method', 'requestmethod', 'httpmethod'],
+  path: [
+    'path',
+    'requestpath',
+    'uri',
+    'requesturi',
+    'url',
+    'httpurl',
+    'httppath',
+    'httproute',
+    'route',
+    'request',
+  ],
   upstream: ['upstreamaddr', 'upstreamaddress', 'upstreamhost', 'serviceaddr', 'upstream'],
   service: ['upstreamcluster', 'proxyupstreamname', 'upstreamname', 'routername'],
   ofUpstream: ['upstreamstatus'],
@@ -35,7 +58,8 @@ function readerOfMembers(fields: Record<string, unknown>): RequestReader | undef
   const placeOf = (names: readonly string[]): Place | undefined =>
     names.map((name) => places.get(name)).find((place) => place !== undefined);
   const status = placeOf(NAMES.status);
-  if (status === undefined || placeOf(NAMES.method) === undefined) return undefined;
+  const [method, path] = [NAMES.method, NAMES.path].map(placeOf);
+  if (status === undefined || (method ?? path) === undefined) return undefined;
   const [upstream, service, ofUpstream, flags] = [
     NAMES.upstream,
     NAMES.service,
@@ -58,6 +82,7 @@ function readerOfMembers(fields: Record<string, unknown>): RequestReader | undef
     const first = tried.includes(',') ? Number.parseInt(textAt(event, ofUpstream) ?? '502', 10) : code;
     return {
       status: code,
+      target: path && targetIn(`${textAt(event, method) ?? ''} ${textAt(event, path)}`),
       service: group,
       upstream: server,
       failure: flags

@@ -5,7 +5,9 @@ export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | '
 export interface ServedRequest {
   /** The status that its client got; 0 where it got none. */
   status: number;
-  /** The group of servers that it was for: a backend, a cluster, a route. */
+  /** Its method and its path, without the query: `GET /books/32`. */
+  target?: string | undefined;
+  /** The group of servers that it was for: a backend, a cluster, a router. */
   service: string | undefined;
   /** The server that was tried first: `host:port`, or its name in the proxy's settings. */
   upstream: string | undefined;
@@ -24,6 +26,16 @@ export function failureOfStatus(status: number, triedNone = false): Failure | un
   if (status === 502) return triedNone ? 'none-healthy' : 'refused';
   if (status === 504) return 'timeout';
   return status === 503 && triedNone ? 'none-healthy' : undefined;
+}
+
+/** A method, perhaps a scheme and a host, and a path. Gin pads the one and quotes the other. */
+const TARGET =
+  /\b(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,7}"?(?:https?:\/\/[^\s/"]{1,260})?(\/[^\s?;"]{0,300})/;
+
+/** Method and path of the first request line in a text. */
+export function targetIn(text: string): string | undefined {
+  const found = TARGET.exec(text);
+  return found === null ? undefined : `${found[1]} ${found[2]}`;
 }
 
 /** A connection that is refused fails at once; one that nobody answers takes longer than this. */

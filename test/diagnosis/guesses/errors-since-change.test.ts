@@ -7,7 +7,7 @@ const END_S = 300;
 const unknown = (fromS: number, toS = END_S): string =>
   every(2, fromS, toS, 'error "no tax rule for the region"');
 const inTurn = (block: (s: number) => string): Logs => shopsWith([100, 140, 180].map(block), END_S);
-const changesOf = (logs: Logs) => diagnoseLogs(logs).filter(({ pattern }) => pattern === 'version-skew');
+const changesOf = (logs: Logs) => diagnoseLogs(logs).filter(({ pattern }) => pattern === 'faulty-release');
 
 describe('errors in unknown words', () => {
   it('are laid at a rollout where each instance has them from its own restart on', () => {

@@ -129,10 +129,10 @@ describe('the pods of a new release', () => {
   });
 
   it('are at fault where they fail requests and those before did not', () =>
-    expect(roots(release(''))).toMatchObject([{ pattern: 'version-skew', culprits: [`${NEW}-g5h6j`] }]));
+    expect(roots(release(''))).toMatchObject([{ pattern: 'faulty-release', culprits: [`${NEW}-g5h6j`] }]));
 
   it('are not where those before failed as well', () => {
     const before = every(1, 200, 310, 'error "request failed" "status":500,"error":"KeyError: price"');
-    expect(diagnoseLogs(release(before)).map(({ pattern }) => pattern)).not.toContain('version-skew');
+    expect(diagnoseLogs(release(before)).map(({ pattern }) => pattern)).not.toContain('faulty-release');
   });
 });

@@ -83,9 +83,9 @@ describe('consequences', () => {
   });
 
   it('are left out where they blame a release for failures whose cause is known, unless its words do', () => {
-    const skew = found('version-skew', a, 101, full);
-    expect(titles(full, changed(skew, { unspecific: true }))).toHaveLength(1);
-    expect(titles(full, skew)).toHaveLength(2);
+    const release = found('faulty-release', a, 101, full);
+    expect(titles(full, changed(release, { unspecific: true }))).toHaveLength(1);
+    expect(titles(full, release)).toHaveLength(2);
   });
 
   it('are left out where they call a node dead that only the one cut off misses', () => {

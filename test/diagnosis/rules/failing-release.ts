@@ -17,7 +17,7 @@ const rollout = (after: (s: number) => string, bootS?: number): Logs =>
   );
 
 export const failingRelease: RuleCases = {
-  patterns: ['version-skew'],
+  patterns: ['faulty-release', 'version-skew'],
   fires: [
     {
       name: 'the reason that unknown words give, in place of a release that only fails',
@@ -30,7 +30,7 @@ export const failingRelease: RuleCases = {
     },
     {
       name: 'one of three servers fails requests since it was started anew',
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       culprits: ['shop-2'],
       startS: 61,
       logs: shops(`${restart(60)}\n${fails(64, 100)}`),
@@ -44,28 +44,28 @@ export const failingRelease: RuleCases = {
     },
     {
       name: 'each of three throws from its own restart on',
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       culprits: ['shop-1', 'shop-2', 'shop-3'],
       startS: 101,
       logs: rollout((s) => every(3, s + 3, 300, THROWN)),
     },
     {
       name: 'the same where they take long to start',
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       culprits: ['shop-1', 'shop-2', 'shop-3'],
       startS: 101,
       logs: rollout((s) => every(3, s + 33, 300, THROWN), 30),
     },
     {
       name: 'each throws for few requests, and is long in showing it',
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       culprits: ['shop-1', 'shop-2', 'shop-3'],
       startS: 101,
       logs: rollout((s) => every(15, s + 28, 300, THROWN)),
     },
     {
       name: 'the only instance fails requests since its restart, and failed none before',
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       culprits: ['shop-1'],
       startS: 61,
       logs: shopsWith([`${restart(60)}\n${fails(64, 100)}`]),

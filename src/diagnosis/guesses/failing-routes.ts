@@ -1,0 +1,64 @@
+import type { BadRouteFact } from '../../facts/fact.ts';
+import { type Case, factsOf, type NodeFact } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, overlap } from '../hypothesis.ts';
+import { calleesOf, numbersOf } from '../services/bad-calls.ts';
+import { newErrors, proofsOfErrors } from './new-errors.ts';
+
+type Route = NodeFact & BadRouteFact;
+
+/** Pattern, and what the route does. That it is rejected is its clients' fault as often as not. */
+const MEANINGS: Partial<Record<Route['trouble'], readonly [string, string]>> = {
+  error: ['cascading-failure', 'fails'],
+  timeout: ['latency-spike', 'times out'],
+  slow: ['latency-spike', 'became slow'],
+};
+const LEAST = { records: 15, lastsMs: 30_000, share: 0.5 };
+const STRENGTH = 0.55;
+const EXPLAINS = 0.35;
+
+/** One route of which most requests fail or are slow for a while, beside others that are well, where nothing tells why. */
+export function failingRoutes({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
+  const found: Hypothesis[] = [];
+  const all = factsOf(input, 'bad-route').filter(
+    ({ count, among, startMs, endMs, wellRoutes }) =>
+      count >= Math.max(LEAST.records, among * LEAST.share) &&
+      endMs - startMs >= LEAST.lastsMs &&
+      wellRoutes > 0,
+  );
+  for (const worst of all.toSorted((a, b) => b.count - a.count)) {
+    const same = all.filter((other) => other.route === worst.route && overlap(other, worst, 0));
+    const one = hypothesisOf(input, worst, same);
+    if (one && ![...known, ...found].some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)))
+      found.push(one);
+  }
+  return found;
+}
+
+/** `same`: that route at all who log it. */
+function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypothesis | undefined {
+  const { route, node, trouble, sightings } = worst;
+  const [pattern, does] = MEANINGS[trouble] ?? [];
+  if (pattern === undefined) return undefined;
+  const servers = same.flatMap((fact) => (fact.service === undefined ? fact.node : calleesOf(input, fact)));
+  const culprits = distinct(servers).filter(({ kind }) => kind !== 'proxy');
+  const errors = newErrors(input).filter((one) => overlap(one, worst, 0));
+  const move = `find what ${route} needs and the other routes do not (a query, a call, a flag), and what changed in it at <time>`;
+  return {
+    pattern,
+    culprits,
+    nodes: distinct(culprits, [node]),
+    startMs: Math.min(...same.map(({ startMs }) => startMs)),
+    endMs: endOfTrouble(input, [{ timeMs: Math.max(...same.map(({ endMs }) => endMs)) }]),
+    title: `${route} ${does} at ${node.name}`,
+    summary: `${numbersOf(worst)} ${errors.length > 0 ? 'Errors of a new kind came with it: read them.' : 'Nothing in these logs is known to tell why.'}`,
+    firstMove: { lasting: move, over: move },
+    proofs: [...sightings.map((seen) => ({ ...seen, node, weight: 4 })), ...errors.flatMap(proofsOfErrors)],
+    support: worst.count,
+    guessed: true,
+    unspecific: true,
+    undecided: true,
+    tellsRoutes: true,
+    strength: STRENGTH,
+  };
+}

@@ -1,0 +1,18 @@
+import type { BurstFact } from '../../facts/fact.ts';
+import { type Case, factsOf, type NodeFact } from '../case.ts';
+import type { Proof } from '../hypothesis.ts';
+
+/** Errors of one kind at one node, where it had none of that kind. */
+export type NewErrors = NodeFact & BurstFact;
+
+/** All of them, in whatever words, in order of time. */
+export function newErrors(input: Case): NewErrors[] {
+  return factsOf(input, 'burst')
+    .filter(({ level, usualPerMinute }) => (level === 'error' || level === 'fatal') && usualPerMinute === 0)
+    .sort((a, b) => a.startMs - b.startMs);
+}
+
+/** Their first two records; of a stack trace the line that names the error. */
+export function proofsOfErrors({ node, sightings }: NewErrors): Proof[] {
+  return sightings.slice(0, 2).map((seen, i) => ({ ...(seen.errorLine ?? seen), node, weight: 4.2 - i }));
+}

@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import { RouteTracks } from '../../../src/facts/requests/route-tracks.ts';
+
+const SERVED = {
+  service: undefined,
+  upstream: undefined,
+  failure: undefined,
+  durationMs: 1,
+  isDatedAtEnd: true,
+};
+
+function routesOf(targets: readonly string[], status = 200): string[] {
+  const routes = new RouteTracks();
+  for (const target of targets) routes.trackOf({ ...SERVED, target, status });
+  return [...routes.tracks.keys()];
+}
+/** Names without digits, each other than the rest. */
+const names = (count: number): string[] =>
+  Array.from({ length: count }, (_, i) =>
+    String(i).replace(/\d/g, (digit) => 'abcdefghij'.charAt(Number(digit))),
+  );
+
+describe('the route of a request', () => {
+  it.each([
+    ['GET /', 'GET /'],
+    ['GET /books/32/', 'GET /books/*'],
+    ['POST /api/v2/carts/7f3a-11/items', 'POST /api/v2/carts/*/items'],
+    ['GET /users/:id', 'GET /users/:id'],
+    ['GET /reset/kQwXyZabcDEFghiJKLmnoPQRstu', 'GET /reset/*'],
+    ['GET /mail/ann@example.org', 'GET /mail/*'],
+  ])('of %s is %s', (target, route) => expect(routesOf([target])).toEqual([route]));
+
+  it('differs by method', () => expect(routesOf(['GET /carts', 'POST /carts'])).toHaveLength(2));
+  it('is one for the many names of things, beyond the first few', () => {
+    const routes = routesOf(names(500).map((name) => `GET /wiki/${name}/history`));
+    expect(routes).toHaveLength(25);
+    expect(routes).toContain('GET /wiki/*/history');
+  });
+  it('is none where it was only ever rejected', () => expect(routesOf(['GET /wp-admin'], 404)).toEqual([]));
+  it('is followed for a bounded number', () => {
+    const targets = names(20).flatMap((a) =>
+      names(20).flatMap((b) => names(20).map((c) => `GET /${a}/${b}/${c}`)),
+    );
+    expect(routesOf(targets).length).toBeLessThanOrEqual(256);
+  });
+});
