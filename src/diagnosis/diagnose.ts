@@ -5,13 +5,14 @@ import { dependenciesOf } from './dependencies.ts';
 import { endedByRestart } from './ends/ended-by-restart.ts';
 import { untilMended } from './ends/until-mended.ts';
 import { untilResumed } from './exchanges/until-resumed.ts';
-import { withGuesses } from './guesses/with-guesses.ts';
+import { withGuesses, withUnexplained } from './guesses/with-guesses.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { withLead } from './leaders/with-lead.ts';
 import { type Proposal, propose } from './proposal.ts';
 import { afterChange } from './ranking/after-change.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
+import { isFelt } from './ranking/is-felt.ts';
 import { overshadowed } from './ranking/overshadowed.ts';
 import { inOrder, type Ranked, rank, rootOf } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
@@ -53,12 +54,13 @@ export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis 
       hypotheses.some((one) => test(one, input) && touches(model, one, asked)),
     );
   const calm = systems.map(partEveryday).map((parted) => ({ parted, proposal: propose(parted.input) }));
+  const ruled = calm.flatMap(({ proposal }) => proposal.hypotheses);
   const fresh = holds(calm, ({ strength, unspecific }) => strength >= CONVINCING && !unspecific)
-    ? calm
+    ? calm.map(({ parted, proposal }) => ({ parted, proposal: withUnexplained(proposal, ruled) }))
     : calm.map(({ parted, proposal }) => ({ parted, proposal: withGuesses(withSteady(proposal)) }));
   const withOld = holds(fresh, isNew) ? withOldBeside : withOldInFull;
   const told = fresh.map(({ parted, proposal }) => withOld(proposal, parted));
-  const each = told.map((proposal) => ranking(proposal, asked));
+  const each = told.map((proposal) => ranking(proposal, asked, systems));
   return {
     models: told.map(({ model }) => model),
     ranked: inOrder(each.flatMap(({ ranked }) => ranked)),
@@ -88,9 +90,11 @@ function withSteady(calm: Proposal): Proposal {
 function ranking(
   { input, model, hypotheses }: Proposal,
   asked: AskedTime,
+  systems: readonly Case[],
 ): Pick<Diagnosis, 'ranked' | 'rivals' | 'outside'> {
   const hung = rank(hypotheses, input.catalogue, dependenciesOf(input));
   for (const one of hung) {
+    one.isFelt = systems.some((system) => isFelt(system, one.hypothesis));
     one.traits = traitsOf(one, hung, model);
     const fitted = confidenceOf(one.traits, input.catalogue.calibration);
     const confidence = one.hypothesis.undecided ? Math.min(fitted, MOST_IF_UNDECIDED) : fitted;

@@ -12,6 +12,14 @@ export function quotesServerError({ text }: Pick<Observation, 'text'>): boolean 
 const STATUS =
   /rpc error: code = \w+ desc = |Status \{ code: \w+, message: |<_\w*RpcError of RPC |StatusRuntimeException: [A-Z_]+: |\b\d\d? [A-Z_]{5,}: /;
 
+/** The name of status 500, as GraphQL's servers and others give it in place of the number. */
+const INTERNAL = /internal[ _]server[ _]error/i;
+
+/** Whether a record tells that a server failed at a request: it got that, then. */
+export function quotesInternalError({ text }: Pick<Observation, 'text'>): boolean {
+  return INTERNAL.test(text);
+}
+
 /** Whether the trouble that a record names is what a server answered, not the speaker's own. */
 export function quotesStatus({ text, head = '' }: Pick<Observation, 'text' | 'head'>): boolean {
   return STATUS.test(text) || STATUS.test(head);

@@ -165,7 +165,7 @@ export function isNotice({ level }: Observation): boolean {
 }
 
 /** A line that a runtime prints in between is not of the level of the record before it. */
-const isNews = (seen: Observation): boolean => isNotice(seen) && seen.head === undefined;
+export const isNews = (seen: Observation): boolean => isNotice(seen) && seen.head === undefined;
 
 /** What is written for developers alone names many a trouble that is handled, or only looked for. */
 function isDebugging({ level }: Observation): boolean {

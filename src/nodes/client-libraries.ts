@@ -13,7 +13,11 @@ const PROTOCOLS = [
   protocol('postgres', /postgres|cockroach/i, 'psycopg2?|npgsql|asyncpg'),
   protocol('mysql', /mysql|mariadb|tidb/i, 'pymysql'),
   protocol('mongodb', /mongod/i, 'pymongo|mongoose'),
-  protocol('redis', /redis|valkey/i, 'ioredis|jedis|io\\.lettuce|redis\\.exceptions|StackExchange\\.Redis'),
+  protocol(
+    'redis',
+    /redis|valkey/i,
+    'ioredis|jedis|io\\.lettuce|redis\\.exceptions|StackExchange\\.Redis|OOM command not allowed',
+  ),
 ];
 
 /** A line, and the first of its record where it is a later one. */

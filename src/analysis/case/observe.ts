@@ -1,4 +1,5 @@
 import { byTime, type Observation } from '../../diagnosis/case.ts';
+import { isRequest } from '../../logs/is-request.ts';
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { addressesIn } from '../../nodes/address.ts';
 import { serverMeant } from '../../nodes/choose-program.ts';
@@ -88,7 +89,10 @@ function namesIn(
   if (server !== undefined) return [server];
   // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
   const { head = '{}' } = sighting;
-  const isApart = (head.startsWith('{') && head.endsWith('}')) || layoutOf(head) !== undefined;
+  const isApart =
+    (head.startsWith('{') && head.endsWith('}')) ||
+    layoutOf(head) !== undefined ||
+    (isRequest({ text: head }) && clientIn(head) !== undefined);
   const whole = isApart ? sighting.text : `${head} ${sighting.text}`;
   const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
   const text = unescaped(withoutLabel(others, sighting.speaker, observer));

@@ -5,6 +5,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proof
 import { type BadAnswers, numbersOf } from '../services/bad-calls.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock } from '../wording.ts';
+import { explaining } from './explaining.ts';
 import { newErrors, proofsOfErrors } from './new-errors.ts';
 
 /** Pattern, and what befalls the requests. */
@@ -33,7 +34,7 @@ export function answersSinceRollout(model: ClusterModel, known: readonly Hypothe
   for (const answers of all.sort((a, b) => b.kind.localeCompare(a.kind) || b.count - a.count)) {
     const one = hypothesisOf(input, answers, rolloutWith(model, answers));
     if (one === undefined || found.some((other) => overlap(other, one, 0))) continue;
-    const same = known.filter((other) => other.strength >= EXPLAINS && overlap(other, one, 0));
+    const same = explaining(known, one, EXPLAINS);
     if (same.every((other) => isMereSign(other, one))) found.push({ ...one, absorbs: same });
   }
   return found;

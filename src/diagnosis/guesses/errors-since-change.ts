@@ -1,13 +1,14 @@
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Case, Observation } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { reloadBefore } from '../lives/reload-before.ts';
 import { plannedStarts, rolloutBefore, versionsTold } from '../lives/rollouts.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock } from '../wording.ts';
+import { explaining } from './explaining.ts';
 import { type NewErrors, newErrors, proofsOfErrors } from './new-errors.ts';
 
 /** The record of a planned start, with its life, or that of a reload of settings. */
@@ -33,8 +34,7 @@ export function errorsSinceChange(model: ClusterModel, known: readonly Hypothesi
     const own = firsts.flatMap((errors) => ownChange(model, errors) ?? []);
     const changes = own.length === firsts.length ? own : othersRelease(model, firsts);
     const one = hypothesisOf(model.input, changes, firsts, all);
-    if (one && ![...known, ...found].some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)))
-      found.push(one);
+    if (one && explaining([...known, ...found], one, EXPLAINS).length === 0) found.push(one);
   }
   return found;
 }

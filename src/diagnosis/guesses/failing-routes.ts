@@ -3,6 +3,7 @@ import { type Case, factsOf, type NodeFact } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap } from '../hypothesis.ts';
 import { calleesOf, numbersOf } from '../services/bad-calls.ts';
+import { explaining } from './explaining.ts';
 import { newErrors, proofsOfErrors } from './new-errors.ts';
 
 type Route = NodeFact & BadRouteFact;
@@ -29,8 +30,7 @@ export function failingRoutes({ input }: ClusterModel, known: readonly Hypothesi
   for (const worst of all.toSorted((a, b) => b.count - a.count)) {
     const same = all.filter((other) => other.route === worst.route && overlap(other, worst, 0));
     const one = hypothesisOf(input, worst, same);
-    if (one && ![...known, ...found].some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)))
-      found.push(one);
+    if (one && explaining([...known, ...found], one, EXPLAINS).length === 0) found.push(one);
   }
   return found;
 }

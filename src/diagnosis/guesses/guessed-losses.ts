@@ -4,7 +4,7 @@ import { PROBLEM } from '../../scan/unworded-sighting.ts';
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import type { ClusterModel } from '../hypothesis.ts';
-import { quotesStatus } from '../server-error.ts';
+import { quotesInternalError, quotesStatus } from '../server-error.ts';
 import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
 import { unplannedTest } from './unplanned-test.ts';
@@ -52,7 +52,10 @@ function complaintsOf(input: Case, unworded: readonly Observation[]): Observatio
   );
   return onePerRecord([...unknown.filter((seen) => !isHinted(seen)), ...vague, ...unknown.filter(isHinted)])
     .map(withoutUnheard)
-    .filter((seen) => seen.subjects.length === 1 && !seen.untimed && !quotesStatus(seen))
+    .filter(
+      (seen) =>
+        seen.subjects.length === 1 && !seen.untimed && !quotesStatus(seen) && !quotesInternalError(seen),
+    )
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 

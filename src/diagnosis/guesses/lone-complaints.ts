@@ -1,8 +1,10 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { byTime, type Case, type Observation, observationsOf, placesOf } from '../case.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { byTime, type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { UNREACHABLE } from '../signal-groups.ts';
 import { countOf } from '../stated-fault.ts';
 import { during } from '../wording.ts';
 import { isLasting, type Spell, spellsOf } from './spells.ts';
@@ -13,6 +15,8 @@ type Meaning = readonly [pattern: string, title: Told, move?: Told];
 
 const FAILS: Meaning = ['cascading-failure', (who, whom) => `${whom} fails the calls of ${who}`];
 const SILENT: Meaning = ['network-partition', (who, whom) => `calls of ${who} get no answer from ${whom}`];
+
+const LATE: Meaning = ['latency-spike', (who, whom) => `${whom} works on, but answers too late for ${who}`];
 
 /** The first that a record states counts. */
 const MEANINGS: Readonly<Record<string, Meaning>> = {
@@ -57,7 +61,8 @@ export function loneComplaints(
       const times = isAll ? [spell.toMs] : [spell.fromMs, spell.toMs];
       if (input.nodes.some((node) => times.some((timeMs) => isExcused(node, timeMs)))) continue;
       const records = withFellows(spell, spells);
-      const one = { ...complaintOf(records, meaning), endMs: endOfTrouble(input, records) };
+      const meant = meaning === SILENT && isServing(input, records) ? LATE : meaning;
+      const one = { ...complaintOf(records, meant), endMs: endOfTrouble(input, records) };
       const mayOutdo = spell.records.some(({ level }) => level !== 'warn');
       const isTold = (other: Hypothesis): boolean =>
         other.strength >= (mayOutdo && other.pattern === one.pattern ? AS_GOOD : EXPLAINS) &&
@@ -80,6 +85,17 @@ function withFellows({ first, fromMs, toMs }: Spell, all: readonly Spell[]): Obs
     .filter(isAlike)
     .flatMap(({ records }) => records)
     .sort(byTime);
+}
+
+/** Whether only answers were awaited in vain, never a connection, of nodes that write a record for each and miss nobody. */
+function isServing(input: Case, records: readonly Observation[]): boolean {
+  const span = { fromMs: records[0]?.timeMs ?? 0, toMs: records.at(-1)?.timeMs ?? 0 };
+  const awaited = placesOf(observationsOf(input, ['request-timeout'], span));
+  const named = distinct(records.flatMap(({ subjects }) => subjects));
+  const worksOn = (observer: Node): boolean =>
+    (input.activity.get(observer)?.count(span.fromMs, span.toMs) ?? 0) >= records.length &&
+    observationsOf(input, UNREACHABLE, { observer, ...span }).length === 0;
+  return named.length > 0 && named.every(worksOn) && records.every((seen) => awaited.has(placeOf(seen)));
 }
 
 /** Warnings do not count against a node whose own log could bear them out, nor of callers that hang up. */

@@ -1,7 +1,8 @@
 import { factsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
+import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { numbersOf } from '../services/bad-calls.ts';
+import { explaining } from './explaining.ts';
 
 const REFUSED = [
   'tls-auth-failure',
@@ -50,7 +51,7 @@ export function rejectedRequests({ input }: ClusterModel, known: readonly Hypoth
       guessed: true,
       strength: STRENGTH,
     };
-    const same = [...known, ...found].filter((other) => other.strength >= EXPLAINS && overlap(other, one, 0));
+    const same = explaining([...known, ...found], one, EXPLAINS);
     // What its callers were guessed to suffer from, of nobody, is this.
     if (among <= usual * RUSH && same.every(({ guessed, culprits }) => guessed && culprits.length === 0))
       found.push({ ...one, absorbs: same });

@@ -5,6 +5,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { withLoad } from '../services/with-load.ts';
 import { during } from '../wording.ts';
+import { explaining } from './explaining.ts';
 
 type Errors = NodeFact & BadRequestsFact;
 
@@ -32,7 +33,7 @@ export function serverErrors({ input, isExcused }: ClusterModel, known: readonly
   const times = groupBy(lasting, (fact) => lasting.find((other) => overlap(other, fact, 0)));
   return [...times.values()]
     .map((facts) => hypothesisOf(input, facts))
-    .filter((one) => !known.some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)));
+    .filter((one) => explaining(known, one, EXPLAINS).length === 0);
 }
 
 function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {

@@ -1,9 +1,10 @@
 import { partEveryday } from '../background/old-trouble.ts';
 import { caseWith, placeOf, placesOf } from '../case.ts';
 import { lapsedNodes } from '../exchanges/lapsed-nodes.ts';
-import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
+import { AWAY, type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
 import { answersSinceRollout } from './answers-since-rollout.ts';
+import { backOtherwise } from './back-otherwise.ts';
 import { errorsSinceChange } from './errors-since-change.ts';
 import { failingRoutes } from './failing-routes.ts';
 import { guessedEnds } from './guessed-ends.ts';
@@ -20,14 +21,15 @@ import { worseRelease } from './worse-release.ts';
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
 const GUESSED = 0.54;
 
-/** Each speaks only of what those before it leave unexplained. */
-const LAST_RESORTS = [
-  loneComplaints,
-  ownComplaints,
-  lapsedNodes,
-  longWaits,
+type LastResort = (model: ClusterModel, known: readonly Hypothesis[]) => Hypothesis[];
+
+/** Each speaks only of what those before it leave unexplained. These rest on single words. */
+const OF_WORDS: readonly LastResort[] = [loneComplaints, ownComplaints, lapsedNodes, longWaits];
+/** These rest on requests and errors that were counted, and on changes. */
+const OF_COUNTS: readonly LastResort[] = [
   answersSinceRollout,
   errorsSinceChange,
+  backOtherwise,
   rejectedRequests,
   worseRelease,
   serverErrors,
@@ -37,10 +39,27 @@ const LAST_RESORTS = [
 /** A proposal with what records in unknown words may mean, and then those that no rule made anything of. */
 export function withGuesses(known: Proposal): Proposal {
   const hinted = withHints(known);
-  const model = { ...known.model, input: known.input };
-  const hypotheses = [...hinted.hypotheses];
-  for (const guess of LAST_RESORTS) hypotheses.push(...guess(model, hypotheses));
-  return { ...hinted, hypotheses };
+  const guessed = lastResorts(known, [...OF_WORDS, ...OF_COUNTS], hinted.hypotheses);
+  return { ...hinted, hypotheses: [...hinted.hypotheses, ...guessed] };
+}
+
+/**
+ * A proposal with the failures that nothing explains, where something convinces: a fault at another time is no reason to leave
+ * them out. `all`: the hypotheses of all systems, since logs seldom tell all that a proxy depends on.
+ */
+export function withUnexplained(known: Proposal, all: readonly Hypothesis[]): Proposal {
+  return { ...known, hypotheses: [...known.hypotheses, ...lastResorts(known, OF_COUNTS, all)] };
+}
+
+function lastResorts(
+  { model, input }: Proposal,
+  guesses: readonly LastResort[],
+  known: readonly Hypothesis[],
+): Hypothesis[] {
+  const found: Hypothesis[] = [];
+  const calm = { ...model, input };
+  for (const guess of guesses) found.push(...guess(calm, [...known, ...found]));
+  return found;
 }
 
 function withHints(known: Proposal): Proposal {

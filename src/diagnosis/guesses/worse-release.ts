@@ -4,11 +4,12 @@ import { PROBLEM } from '../../scan/unworded-sighting.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
-import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { type PodRelease, podReleases } from '../lives/pod-releases.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock, duration } from '../wording.ts';
+import { explaining } from './explaining.ts';
 
 type Sign = Pick<
   Hypothesis,
@@ -45,7 +46,7 @@ export function worseRelease({ input, lives }: ClusterModel, known: readonly Hyp
       tellsChange: true,
       strength: STRENGTH,
     };
-    return known.some((other) => other.strength >= EXPLAINS && overlap(other, one, 0)) ? [] : one;
+    return explaining(known, one, EXPLAINS).length > 0 ? [] : one;
   });
 }
 

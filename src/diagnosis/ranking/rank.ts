@@ -15,6 +15,8 @@ export interface Ranked {
   causedBy: Ranked | undefined;
   /** 0..1; the strength of the hypothesis until it is weighed among the others. */
   confidence: number;
+  /** Many requests failed in its time. */
+  isFelt?: boolean;
   /** What the confidence is made of; absent before it is weighed. */
   traits?: Traits;
 }
@@ -240,6 +242,7 @@ function scoreOf(one: Ranked, all: readonly Ranked[]): number {
   return (
     root +
     background +
+    (one.isFelt ? FELT : 0) +
     asSureAsItsParts(one, all) -
     (mayBeResponse(one, all) ? MAY_BE_RESPONSE : 0) +
     Math.min(0.15, consequences * 0.03) +
@@ -256,6 +259,8 @@ function asSureAsItsParts({ hypothesis: whole, confidence }: Ranked, all: readon
 }
 
 const FIRST_BY = 0.05;
+/** What users felt comes before what is surer, and harmed nobody. */
+const FELT = 0.4;
 const MAY_BE_RESPONSE = 0.2;
 
 /** Whether a restart that may have been wanted comes amid an older trouble: people restart things then. */

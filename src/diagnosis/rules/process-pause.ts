@@ -14,6 +14,7 @@ import {
   type Proof,
   proofOf,
 } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
@@ -135,7 +136,8 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
         : unusualSinceMs(absence),
     ),
   );
-  const isHiccup = toMs - startMs < HICCUP_MS && missed.length === 0 && !broken && !replaced && !isRepeated;
+  const isSlight = toMs - startMs < HICCUP_MS || awaitsWork(model, absence);
+  const isHiccup = isSlight && missed.length === 0 && !broken && !replaced && !isRepeated;
   const silentMs = silentSinceMs(model, absence);
   const limits = startMs > absence.fromMs ? 'about ' : boundOf(absence, silentMs, pauseWords);
   const toldFromMs = toldSinceMs(absence);
@@ -166,6 +168,13 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
       Math.min(isHiccup ? MOST_IF_HICCUP : isUndecided ? MOST_IF_OPEN : 0.95, strength),
     ),
   };
+}
+
+/** Whether a silence begins with the word that it is ready: a proxy leaves an instance alone that has just refused it. */
+function awaitsWork({ lives }: ClusterModel, { node, fromMs, waking }: Absence): boolean {
+  const isJustReady = ({ readyMs }: Life): boolean =>
+    readyMs !== undefined && Math.abs(fromMs - readyMs) <= HICCUP_MS;
+  return waking.length === 0 && (lives.get(node) ?? []).some(isJustReady);
 }
 
 /** What lies before the first line of a log is a silence only if nothing was rotated away. */

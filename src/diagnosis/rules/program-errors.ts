@@ -7,7 +7,7 @@ import { loneRestart } from '../lives/lone-restart.ts';
 import { proofOfStart } from '../plain-proofs.ts';
 import { NAMED_ERRORS } from '../services/endless-tries.ts';
 import { isNewTrouble } from '../services/is-new-trouble.ts';
-import { countOf, isNotice, troublesOf } from '../stated-fault.ts';
+import { countOf, isNews, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { clock, during } from '../wording.ts';
 import { failingRelease } from './failing-release.ts';
@@ -27,7 +27,7 @@ export function programErrors(model: ClusterModel): Hypothesis[] {
   // A trace of a call that failed may hold what was thrown on the way.
   const explained = new Set(observationsOf(input, NAMED_ERRORS).map(recordOf));
   const thrown = onePerRecord(observationsOf(input, SIGNALS)).filter(
-    (seen) => !seen.untimed && !isNotice(seen) && !explained.has(recordOf(seen)),
+    (seen) => seen.placedMs !== undefined && !isNews(seen) && !explained.has(recordOf(seen)),
   );
   return [...groupBy(thrown, ({ observer }) => observer.family).values()]
     .flatMap((own) => troublesOf(own, CALM_MS))
