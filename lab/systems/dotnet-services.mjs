@@ -7,6 +7,7 @@ import { installFromConda } from '../conda.mjs';
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { once } from '../once.mjs';
 import { badDeploy, TIMES } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/dotnet-services.mjs';
 import { APPS, addSite, listening, startVisitors, steady, visit } from '../services/sites/site.mjs';
 
 const FOLDER = fileURLToPath(new URL('../services/tyres', import.meta.url));
@@ -34,9 +35,11 @@ export const system = {
     await addSite(lab, ['stock', ...APPS]);
     smallDisk(lab.host('stock'), '/srv/disk', '4m');
     for (const host of Object.keys(ROLES).map(lab.host))
-      await once('tyres', FOLDER, join(host.dir, 'srv/app'), (target) =>
-        build(join(lab.dir, 'build'), target),
-      );
+      await once('tyres', FOLDER, join(host.dir, 'srv/app'), (target) => {
+        const sources = join(lab.dir, 'build');
+        cpSync(FOLDER, sources, { recursive: true });
+        build(sources, target);
+      });
   },
   async startHost(lab, host) {
     if (!ROLES[host.name]) return;
@@ -81,12 +84,12 @@ export const system = {
       },
     ),
     'disk-full': fillDisk('stock', '/srv/disk', TIMES),
+    ...everydayScenarios(FOLDER, build),
   },
 };
 
 /** With what the SDK brings alone: its only source of packages is the project's own folder. */
 function build(folder, target) {
-  cpSync(FOLDER, folder, { recursive: true });
   const env = {
     ...process.env,
     DOTNET_CLI_HOME: folder,

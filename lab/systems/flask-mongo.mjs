@@ -2,6 +2,7 @@
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { pidsOn, run } from '../network.mjs';
 import { badDeploy, startService } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/flask-mongo.mjs';
 import {
   APPS,
   addSite,
@@ -116,6 +117,7 @@ export const system = {
         await lab.until('the end of mongod', () => pidsOn(host, 'mongod').length === 0, 80);
       },
     },
+    ...everydayScenarios(stop, primary),
   },
 };
 

@@ -20,8 +20,8 @@ const TIMES = { before: 40, seconds: 40, after: 25 };
 const VERSIONS =
   'nginx -v 2>&1; apache2 -v | head -1; haproxy -v | head -1 | cut -d" " -f1-3; echo Traefik; traefik version | head -1; echo Caddy; caddy version';
 const BAD_RELEASE = {
-  pattern: 'version-skew',
-  notes: 'The catalogue has no pattern for plain 500s, and an access log does not show their cause.',
+  pattern: 'faulty-release',
+  notes: 'An access log does not show the cause of its 500s.',
 };
 
 const scenarios = {

@@ -6,6 +6,7 @@ import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { run } from '../network.mjs';
 import { buildGo, once } from '../once.mjs';
 import { deploy, startRedis, startService, TIMES, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/go-services.mjs';
 import {
   APPS,
   addSite,
@@ -41,11 +42,7 @@ export const system = {
     await addSite(lab, ['db', 'redis', ...APPS]);
     preparePostgres(lab.host('db'), 'log_lock_waits = on\n');
     for (const host of ['www', ...APPS].map(lab.host))
-      await once('wallets', FOLDER, join(host.dir, 'srv/app'), (target) => {
-        process.env.GOFLAGS = '-trimpath';
-        buildGo(join(FOLDER, 'main.go'), join(target, 'wallets'));
-        execFileSync('chmod', ['755', target]);
-      });
+      await once('wallets', FOLDER, join(host.dir, 'srv/app'), (target) => build(FOLDER, target));
   },
   async startHost(lab, host) {
     if (host.name === 'db') await startPostgres(lab, host, 'wallets', TABLES);
@@ -109,5 +106,12 @@ export const system = {
         }
       },
     }),
+    ...everydayScenarios(FOLDER, build),
   },
 };
+
+function build(sources, target) {
+  process.env.GOFLAGS = '-trimpath';
+  buildGo(join(sources, 'main.go'), join(target, 'wallets'));
+  execFileSync('chmod', ['755', target]);
+}

@@ -7,6 +7,7 @@ import { crash, cutOff, cutPair, fillDisk, pause, planned, restartEach } from '.
 import { once } from '../once.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { badDeploy, startService, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/graphql-services.mjs';
 import {
   APPS,
   addSite,
@@ -72,7 +73,7 @@ export const system = {
   },
   ready: (lab) =>
     lab.until('the site', () => /"reviews":\[/.test(ask(lab, '{ album(id: 1) { reviews { id } } }'))),
-  load: (lab) => lab.start(lab.host('visitors'), [process.execPath, `${CODE}shoppers.mjs`], { log: null }),
+  load: (lab) => startShoppers(lab),
   scenarios: {
     'healthy-rolling-restart': { ...restartEach(APPS, { settleSeconds: 10 }), before: 15, after: 6 },
     'healthy-steady': planned(
@@ -130,8 +131,13 @@ export const system = {
       },
       heal: () => {},
     },
+    ...everydayScenarios(startShoppers),
   },
 };
+
+function startShoppers(lab, ...words) {
+  lab.start(lab.host('visitors'), [process.execPath, `${CODE}shoppers.mjs`, ...words], { log: null });
+}
 
 function ask(lab, query) {
   const request = ['-sm', '10', '--json', JSON.stringify({ query }), 'http://www/graphql'];

@@ -3,6 +3,7 @@ import { crash, cutOff, cutPair, fillDisk, pause, restartEach } from '../faults.
 import { run } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { badDeploy, startService, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/grpc-services.mjs';
 import {
   addSite,
   install,
@@ -87,6 +88,7 @@ export const system = {
       },
     ),
     'disk-full': fillDisk('db', '/srv/disk', TIMES),
+    ...everydayScenarios(PRICING),
   },
 };
 

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { crash, cutOff, cutPair, fillDisk, pause, restartEach } from '../faults.mjs';
 import { once } from '../once.mjs';
 import { badDeploy, startService, TIMES, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/java-services.mjs';
 import {
   APPS,
   addSite,
@@ -46,11 +47,7 @@ export const system = {
     await addSite(lab, ['db', 'pricing', ...APPS]);
     preparePostgres(lab.host('db'));
     for (const host of ['pricing', ...APPS].map(lab.host))
-      await once('rentals', FOLDER, join(host.dir, 'srv/app'), (target) => {
-        execFileSync('javac', ['-cp', JARS, '-d', target, join(FOLDER, 'Application.java')]);
-        cpSync(join(FOLDER, 'logback.xml'), join(target, 'logback.xml'));
-        execFileSync('chmod', ['755', target]);
-      });
+      await once('rentals', FOLDER, join(host.dir, 'srv/app'), (target) => build(FOLDER, target));
   },
   async startHost(lab, host) {
     if (host.name === 'db') await startPostgres(lab, host, 'rentals', TABLES);
@@ -96,5 +93,12 @@ export const system = {
     ),
     'wrong-password': wrongPassword('app2'),
     'disk-full': fillDisk('db', '/srv/disk', TIMES),
+    ...everydayScenarios(FOLDER, build),
   },
 };
+
+function build(sources, target) {
+  execFileSync('javac', ['-cp', JARS, '-d', target, join(sources, 'Application.java')]);
+  cpSync(join(sources, 'logback.xml'), join(target, 'logback.xml'));
+  execFileSync('chmod', ['755', target]);
+}

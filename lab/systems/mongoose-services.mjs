@@ -2,6 +2,7 @@
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { badDeploy, startService, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/mongoose-services.mjs';
 import {
   APPS,
   addSite,
@@ -101,6 +102,7 @@ export const system = {
       inject: (lab, [host]) => command(lab, host.name, { fsync: 1, lock: true }),
       heal: (lab, [host]) => command(lab, host.name, { fsyncUnlock: 1 }),
     },
+    ...everydayScenarios(primary),
   },
 };
 

@@ -1,12 +1,14 @@
 // NestJS: a campsite's reservations; an HTTP gateway and four microservices over TCP, each under pm2-runtime.
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { crash, cutOff, fillDisk, pause, planned, restartEach, smallDisk } from '../faults.mjs';
 import { pidsOn, signal, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
+import { everydayScenarios } from '../services/everyday/nestjs.mjs';
 
 const CODE = fileURLToPath(new URL('../services/campsite.mjs', import.meta.url));
+const INSTALLED = '/srv/app/main.mjs';
 const MODULES = join(PACKAGES_FOLDER, 'node_modules');
 const SERVICES = ['pitches', 'payments', 'mailer', 'reservations'];
 /** Releases that run on Node.js 20. */
@@ -33,13 +35,14 @@ export const system = {
     await lab.addHosts([...SERVICES, 'gateway', 'client'], { own: ['/srv'], reaps: true });
     lab.shareNames();
     for (const host of lab.hosts()) lab.node(host.name, host);
+    for (const host of lab.hosts()) writeFile(host, INSTALLED, readFileSync(CODE));
     smallDisk(lab.host('payments'), '/srv/journal', '2m');
   },
   startHost(lab, host) {
     if (host.name === 'client') return;
     const app = {
       name: host.name,
-      script: CODE,
+      script: INSTALLED,
       node_args: '--max-old-space-size=128',
       restart_delay: 2000,
       env: { ROLE: host.name, PACKAGES: PACKAGES_FOLDER, API_KEY: 'tentpeg', ...host.settings },
@@ -103,6 +106,7 @@ export const system = {
       },
       heal: () => {},
     },
+    ...everydayScenarios(stopPm2, startGuests),
   },
 };
 

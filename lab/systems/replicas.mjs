@@ -135,7 +135,7 @@ export const system = {
     }),
     'release-500': incident({
       fault: `a release of ${CATALOG} whose new pods answer 500 to every read of a bouquet; rolled back`,
-      pattern: 'version-skew',
+      pattern: 'faulty-release',
       notes:
         'The end is when the rollback begins; errors go on until the last bad pod is out, some 10 s later.',
       seconds: 16,

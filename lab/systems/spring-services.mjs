@@ -7,6 +7,7 @@ import { crash, cutOff, cutPair, fillDisk, pause, restartEach } from '../faults.
 import { writeFile } from '../network.mjs';
 import { once } from '../once.mjs';
 import { badDeploy, startService, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/spring-services.mjs';
 import { tableLocked } from '../services/locks.mjs';
 import {
   APPS,
@@ -69,11 +70,7 @@ export const system = {
     broker.env = { JDK_JAVA_OPTIONS: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1' };
     lab.node('broker1', broker);
     for (const host of SERVICES.map(lab.host))
-      await once('furniture', FOLDER, join(host.dir, 'srv/app'), (target) => {
-        execFileSync('javac', ['-cp', JARS, '-d', target, join(FOLDER, 'Application.java')]);
-        cpSync(join(FOLDER, '../rentals/logback.xml'), join(target, 'logback.xml'));
-        execFileSync('chmod', ['755', target]);
-      });
+      await once('furniture', FOLDER, join(host.dir, 'srv/app'), (target) => build(FOLDER, target));
   },
   async startHost(lab, host) {
     if (host.name === 'db') await startPostgres(lab, host, 'furniture', TABLES);
@@ -128,5 +125,12 @@ export const system = {
       },
     ),
     'table-locked': tableLocked('furniture', 'models', TIMES),
+    ...everydayScenarios(FOLDER, build),
   },
 };
+
+function build(sources, target) {
+  execFileSync('javac', ['-cp', JARS, '-d', target, join(sources, 'Application.java')]);
+  cpSync(join(FOLDER, '../rentals/logback.xml'), join(target, 'logback.xml'));
+  execFileSync('chmod', ['755', target]);
+}

@@ -2,6 +2,7 @@
 import { crash, cutOff, cutPair, pause, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { badDeploy, startRedis, startService, wrongPassword } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/symfony.mjs';
 import {
   APPS,
   addSite,
@@ -143,6 +144,7 @@ export const system = {
         ...TIMES,
       },
     ),
+    ...everydayScenarios(stop),
   },
 };
 

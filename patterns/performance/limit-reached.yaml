@@ -75,7 +75,7 @@ reasons:
   - signal: rate-limited
     title: 'calls of <node> are turned away by a rate limit'
     advice:
-      - read the limit in the errors of <node>, and find who shares that account and called more from <time> on (a loop, a batch, retries)
+      - read the limit in the lines of <node>, and find who shares that account and called more from <time> on (a loop, a batch, retries)
       - queue the calls below the limit, wait as Retry-After says, or have the limit raised
   - signal: addresses-exhausted
     title: '<node> has no more addresses to give'

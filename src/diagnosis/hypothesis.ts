@@ -81,8 +81,8 @@ export interface Hypothesis {
   structural?: boolean;
   /** Its summary says with which change it came. */
   tellsChange?: boolean;
-  /** Its summary says which routes suffered. */
-  tellsRoutes?: boolean;
+  /** The one route that it is about. */
+  route?: string | undefined;
   /** It rests on records whose wording is not known: worth reading, and no alarm. */
   guessed?: boolean;
   /** Its own words leave open which of several it is: a cut or a standstill, a crash or a restart. */

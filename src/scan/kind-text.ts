@@ -11,7 +11,8 @@ export function kindText(event: LogEvent): string {
   const { message, level } = event;
   if (level !== 'error' && level !== 'fatal') return message;
   const thrown = classThrownIn(event.own ?? event);
-  return thrown === undefined ? message : message + THROWN + thrown;
+  // A bare `Error:` is how many a program begins a further line.
+  return thrown === undefined || thrown === 'Error' ? message : message + THROWN + thrown;
 }
 
 /** The text of a template without that class: read as words, names of exceptions mislead. */

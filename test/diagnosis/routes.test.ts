@@ -54,8 +54,8 @@ describe('one route among busier ones', () => {
     expect(diagnoseLogs(shop({ status: 404 }))).toEqual([]));
   it('is none where it is slow by nature', () =>
     expect(diagnoseLogs(shop({}, every(5, 0, 700, request('GET /reports/#', 200, 4_000))))).toEqual([]));
-  it('is none where one client makes it fail for a moment', () =>
-    expect(diagnoseLogs(shop({}, every(0.5, 300, 310, request('GET /invoices/#', 500))))).toEqual([]));
+  it('is none where one client repeats a request that fails', () =>
+    expect(diagnoseLogs(shop({}, every(1.5, 300, 340, request('GET /invoices/#', 500))))).toEqual([]));
   it('is none where a scanner asks for what never was, after a restart', () =>
     expect(diagnoseLogs(shop({}, restart(297), every(2, 300, 500, request('GET /wp-admin', 404))))).toEqual(
       [],

@@ -1,5 +1,5 @@
 // Everyday incidents of the system `express`.
-import { edited, everyday, SWITCH } from './shared.mjs';
+import { causing, edited, everyday, SWITCH } from './shared.mjs';
 
 const ANSWER = 'res.json({ book, postage: data.cents });';
 const PLACED = 'res.status(201).json({ id });';
@@ -22,11 +22,12 @@ export function everydayScenarios(release) {
     'release-unhandled-rejection': badRelease(
       'does not await a call that fails after each order: the rejection is unhandled, and the workers go on',
       [[PLACED, `${PLACED}\n    Book.decrement('stock', { where: { id: req.params.id } });`]],
+      { also: ['version-skew'], notes: 'The call is for a column that the table lacks.' },
     ),
     'release-crashes-workers': badRelease(
       'throws in a timer after each order: the worker ends, and pm2 starts it again',
       [[PLACED, `${PLACED}\n    setTimeout(() => logger.info('Receipt sent', { to: req.user.email }), 50);`]],
-      { pattern: 'crash-loop', also: ['node-crash', 'version-skew'], notes: undefined },
+      causing('crash-loop', 'node-crash'),
     ),
     'release-answers-401': badRelease(
       'puts a check for a login before the public pages, which answer 401',

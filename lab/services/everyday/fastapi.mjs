@@ -33,8 +33,7 @@ export const EVERYDAY = {
     ],
     {
       pattern: 'latency-spike',
-      also: ['version-skew'],
-      notes: undefined,
+      also: ['faulty-release'],
       setUp: ratesWith('await asyncio.sleep(0.15)'),
     },
   ),

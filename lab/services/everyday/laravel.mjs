@@ -1,6 +1,6 @@
 // Everyday incidents of the system `laravel`.
 import { run } from '../../network.mjs';
-import { COPED, everyday } from './shared.mjs';
+import { COPED, causing, everyday } from './shared.mjs';
 
 const MIGRATION = 'alter table school.enrolments add reference varchar(8)';
 
@@ -33,7 +33,7 @@ export function everydayScenarios(release) {
     'setting-redis-host': badRelease(
       'names a Redis host that does not exist',
       [["'host' => 'redis'", "'host' => 'redis-staging'"]],
-      { file: 'config.php', pattern: 'dns-failure', also: ['version-skew'], notes: undefined },
+      { file: 'config.php', ...causing('dns-failure') },
     ),
   };
 }

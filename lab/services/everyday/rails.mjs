@@ -45,8 +45,7 @@ export function everydayScenarios(release) {
     'flag-switched-on': switched({
       fault:
         'a feature flag is switched on at {culprits}, without a restart: the code behind it throws; later off',
-      pattern: 'version-skew',
-      notes: 'The catalogue has no pattern for a bad change of a flag.',
+      pattern: 'faulty-release',
       pick: APPS,
       setUp: edited(APPS, FILE, [
         [

@@ -1,10 +1,12 @@
 // The everyday incidents of web teams: releases to all instances, changes around unchanged code, rushes.
 // A release is a list of edits, [old text, new text], to the installed program: the programs themselves know of none.
-import { readFileSync, rmSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { planned } from '../../faults.mjs';
-import { signal, writeFile } from '../../network.mjs';
-import { APPS, startVisitors } from '../sites/site.mjs';
+import { run, signal, writeFile } from '../../network.mjs';
+import { once } from '../../once.mjs';
+import { APPS, psql, signalMain, sql, startVisitors } from '../sites/site.mjs';
 
 /** Programs that were edited to look for this file behave otherwise while it is there. */
 export const SWITCH = '/srv/switched';
@@ -12,15 +14,19 @@ const TIMES = { before: 61, seconds: 61, after: 8 };
 // Longer than nginx leaves alone an instance that has refused it.
 const SECONDS_BETWEEN_HOSTS = 11;
 
+function withEdits(text, edits) {
+  const replace = (sofar, [from, to]) => {
+    if (!sofar.includes(from)) throw new Error(`the program does not hold ${from}`);
+    return sofar.replace(from, () => to);
+  };
+  return edits.reduce(replace, text);
+}
+
 /** Edits a file of `/srv/app`; returns what undoes it. */
 export function edit(host, file, edits) {
   const path = `/srv/app/${file}`;
   const old = readFileSync(join(host.dir, path), 'utf8');
-  const replace = (text, [from, to]) => {
-    if (!text.includes(from)) throw new Error(`${path} of ${host.name} does not hold ${from}`);
-    return text.replace(from, () => to);
-  };
-  writeFile(host, path, edits.reduce(replace, old));
+  writeFile(host, path, withEdits(old, edits));
   return () => writeFile(host, path, old);
 }
 
@@ -29,51 +35,107 @@ export const edited = (names, file, edits) => (lab) => {
   for (const name of names) edit(lab.host(name), file, edits);
 };
 
+/** Replaces a text in the configuration of nginx, as `sed` does, and has it loaded. */
+export function reloadNginx(lab, from, to) {
+  run(lab.host('www'), ['sed', '-i', `s/${from}/${to}/g`, '/srv/nginx.conf']);
+  signalMain(lab.host('www'), 'HUP', '/srv/nginx.pid');
+}
+
+/** For scenarios with MongoDB, whose members then keep their data in memory: on a shared disk their writes are slow in the calm, too. */
+export const inMemory = (scenarios) =>
+  Object.fromEntries(Object.entries(scenarios).map(([name, one]) => [name, { ...one, disk: '1300m' }]));
+
+/** Starts a job that gives PostgreSQL these statements, one after the other. */
+export function startJob(lab, database, statements) {
+  const argv = [...psql(database), ...statements.flatMap((statement) => ['-c', statement])];
+  lab.start(lab.host('db'), argv, { user: 'postgres', log: null });
+}
+
+const interpreted = (_lab, file, edits) => (host) => edit(host, file, edits);
+
+/** The `pack` of a program whose sources in `folder` are compiled by `build(sources, target)`. */
+export const compiled = (folder, build) => async (lab, file, edits) => {
+  const name = `release-${createHash('sha1')
+    .update(JSON.stringify([folder, edits]))
+    .digest('hex')}`;
+  const built = join(lab.dir, name);
+  await once(name, folder, built, (target) => {
+    const sources = `${built}-sources`;
+    cpSync(folder, sources, { recursive: true });
+    writeFileSync(join(sources, file), withEdits(readFileSync(join(folder, file), 'utf8'), edits));
+    build(sources, target);
+  });
+  return (host) => {
+    const [app, old] = ['srv/app', `srv/before-${name}`].map((path) => join(host.dir, path));
+    renameSync(app, old);
+    cpSync(built, app, { recursive: true });
+    return () => {
+      renameSync(app, `${old}-undone`);
+      renameSync(old, app);
+    };
+  };
+};
+
 /**
  * Makers of scenarios for a stack. Its program is `file` on `hosts`; `restart(lab, host, isNew)` loads it anew;
- * `oddities` are pages that meet old bugs or are the client's mistake: some are asked for throughout each scenario.
+ * `oddities` are pages that meet old bugs or are the client's mistake: some are asked for throughout each scenario
+ * (a stack without visitors gives a function that starts them). `pack(lab, file, edits)` makes a release before any
+ * host starts, and returns what puts it on a host; that returns what takes it back.
  */
-export function everyday({ file, restart, oddities, hosts: all = APPS }) {
+export function everyday({ file, restart, oddities, hosts: all = APPS, pack = interpreted }) {
   const scenario = (parts) => ({
     ...TIMES,
     ...parts,
     setUp: (lab) => {
       const { startLoad } = lab;
       lab.startLoad = () => {
-        startVisitors(lab, 0.15, oddities);
+        if (typeof oddities === 'function') oddities(lab);
+        else startVisitors(lab, 0.15, oddities);
         return startLoad();
       };
       return parts.setUp?.(lab);
     },
   });
-  const rollOut = async (lab, change, isNew) => {
-    for (const [i, host] of all.map(lab.host).entries()) {
-      if (i > 0 && APPS.includes(all[i - 1])) await lab.sleep(SECONDS_BETWEEN_HOSTS);
+  const rollOut = async (lab, names, change, isNew) => {
+    for (const [i, host] of names.map(lab.host).entries()) {
+      if (i > 0 && APPS.includes(names[i - 1])) await lab.sleep(SECONDS_BETWEEN_HOSTS);
       change(host);
       await restart(lab, host, isNew);
       lab.say(`${host.name} runs the ${isNew ? 'new' : 'old'} release`);
     }
   };
-  const release = (edits, name = file) => ({
-    seconds: TIMES.seconds - SECONDS_BETWEEN_HOSTS,
-    inject: (lab) => rollOut(lab, (host) => Object.assign(host, { undo: edit(host, name, edits) }), true),
-    heal: (lab) => rollOut(lab, (host) => host.undo(), false),
-  });
+  const release = (edits, { name = file, to = all, setUp } = {}) => {
+    let put;
+    return {
+      seconds: TIMES.seconds - (to.length > 1 ? SECONDS_BETWEEN_HOSTS : 0),
+      setUp: async (lab) => {
+        put = await pack(lab, name, edits);
+        await setUp?.(lab);
+      },
+      inject: (lab) => rollOut(lab, to, (host) => Object.assign(host, { undo: put(host) }), true),
+      heal: (lab) => rollOut(lab, to, (host) => host.undo(), false),
+    };
+  };
   return {
     scenario,
-    badRelease: (what, edits, { file: name, ...truth } = {}) =>
+    /** A `setUp`: these hosts have the edits from their first start. */
+    having: (names, edits) => async (lab) => {
+      const put = await pack(lab, file, edits);
+      for (const name of names) put(lab.host(name));
+    },
+    /** With `only`, that host alone gets the release. */
+    badRelease: (what, edits, { file: name, only, setUp, ...truth } = {}) =>
       scenario({
-        fault: `a release to ${all.join(', ')}, one after the other, ${what}; later taken back`,
-        pattern: 'version-skew',
-        notes: 'The catalogue has no pattern for a plain bad release.',
-        pick: APPS,
-        ...release(edits, name),
+        fault: `a release to ${only ? `${only} alone` : `${all.join(', ')}, one after the other,`} ${what}; later taken back`,
+        pattern: 'faulty-release',
+        pick: only ?? APPS,
+        ...release(edits, { name, to: only && [only], setUp }),
         ...truth,
       }),
     goodRelease: (edits) => {
-      const { inject, seconds } = release(edits);
+      const { inject, seconds, setUp } = release(edits);
       const what = `a good release to ${all.join(', ')}, amid everyday exceptions and client errors`;
-      return scenario(planned(what, inject, { seconds, after: 2 }));
+      return scenario(planned(what, inject, { seconds, setUp, after: 2 }));
     },
     /** While the fault lasts the picked hosts have the file `SWITCH`; nothing is restarted. */
     switched: (truth) =>
@@ -82,6 +144,28 @@ export function everyday({ file, restart, oddities, hosts: all = APPS }) {
         heal: (_lab, hosts) => hosts.map((host) => rmSync(join(host.dir, SWITCH))),
         ...truth,
       }),
+    /** Somebody gives PostgreSQL the statements `change`, and later `undo`. */
+    changedInDatabase: (database, change, undo, truth) =>
+      scenario({
+        pick: 'db',
+        inject: (lab) => sql(lab, database, change),
+        heal: (lab) => sql(lab, database, undo),
+        ...truth,
+      }),
+    /** For applications that listen at port 8000. */
+    scaledDownAndUp: (stop) => {
+      const scale = async (lab) => {
+        reloadNginx(lab, 'app2:8000;', 'app2:8000 down;');
+        await lab.sleep(3);
+        await stop(lab, lab.host('app2'));
+        await lab.sleep(35);
+        await lab.startHost(lab.host('app2'));
+        await lab.sleep(5);
+        reloadNginx(lab, ' down;', ';');
+      };
+      const what = 'app2 is drained and stopped, and later added again, amid everyday errors';
+      return scenario(planned(what, scale, { seconds: 20 }));
+    },
     rush: (perSecond, pages, truth) =>
       scenario({
         inject: (lab) => startVisitors(lab, perSecond, { ...pages, 'GET /apple-touch-icon.png': 1 }),
@@ -97,3 +181,6 @@ export const COPED = {
   pattern: 'none',
   pick: [],
 };
+
+/** The truth of a bad release whose effect has a pattern of its own. */
+export const causing = (pattern, ...also) => ({ pattern, also: [...also, 'faulty-release'] });

@@ -95,6 +95,7 @@ function hypothesisOf(
   if (!first || !pattern || usualShare === undefined) return undefined;
   if (endMs - Math.max(first.timeMs, answers.startMs) < LASTS_MS) return undefined;
   const culprits = distinct(changes.map(({ observer }) => observer));
+  const route = answers.kind === 'bad-route' ? answers.route : undefined;
   const who = listNames(culprits);
   const errors = newErrors(input).filter((one) => culprits.includes(one.node) && overlap(one, answers, 0));
   const change = first.signal === 'config-reloaded' ? 'a reload of settings' : 'a planned restart';
@@ -104,8 +105,8 @@ function hypothesisOf(
     nodes: distinct(culprits, [node]),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, [{ timeMs: endMs }]),
-    tellsRoutes: answers.kind === 'bad-route',
-    title: `requests ${answers.kind === 'bad-route' ? `for ${answers.route} ` : ''}${befalls} since ${change} of ${who}`,
+    route,
+    title: `requests ${route ? `for ${route} ` : ''}${befalls} since ${change} of ${who}`,
     summary: `${numbersOf(answers)} That began about ${clock(first.timeMs)}, with ${change} of ${first.observer.name}. Only the time connects the two.`,
     firstMove: goBackMove(who, first.timeMs),
     proofs: [

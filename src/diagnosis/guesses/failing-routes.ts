@@ -21,18 +21,24 @@ const EXPLAINS = 0.35;
 /** One route of which most requests fail or are slow for a while, beside others that are well, where nothing tells why. */
 export function failingRoutes({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const found: Hypothesis[] = [];
-  const all = factsOf(input, 'bad-route').filter(
-    ({ count, among, startMs, endMs, wellRoutes }) =>
-      count >= Math.max(LEAST.records, among * LEAST.share) &&
-      endMs - startMs >= LEAST.lastsMs &&
-      wellRoutes > 0,
-  );
+  const all = factsOf(input, 'bad-route').filter(isMuch);
   for (const worst of all.toSorted((a, b) => b.count - a.count)) {
     const same = all.filter((other) => other.route === worst.route && overlap(other, worst, 0));
     const one = hypothesisOf(input, worst, same);
     if (one && explaining([...known, ...found], one, EXPLAINS).length === 0) found.push(one);
   }
   return found;
+}
+
+/** Requests beyond the usual number may be those of one client that repeats what fails: they do not count. */
+function isMuch({ count, among, due, startMs, endMs, wellRoutes }: Route): boolean {
+  const usual = Math.min(among, due);
+  const ofUsual = count - (among - usual);
+  return (
+    ofUsual >= Math.max(LEAST.records, usual * LEAST.share) &&
+    endMs - startMs >= LEAST.lastsMs &&
+    wellRoutes > 0
+  );
 }
 
 /** `same`: that route at all who log it. */
@@ -58,7 +64,7 @@ function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypoth
     guessed: true,
     unspecific: true,
     undecided: true,
-    tellsRoutes: true,
+    route,
     strength: STRENGTH,
   };
 }

@@ -135,7 +135,7 @@ function together(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
 function faultOf({ causedBy, confidence, hypothesis }: Ranked): string | undefined {
   if (causedBy !== undefined || Math.min(confidence, hypothesis.strength) < LIKELY || hypothesis.background)
     return undefined;
-  return `${hypothesis.pattern} ${hypothesis.culprits.map(({ name }) => name).sort()}`;
+  return `${hypothesis.pattern} ${hypothesis.culprits.map(({ name }) => name).sort()} ${hypothesis.route}`;
 }
 
 /**

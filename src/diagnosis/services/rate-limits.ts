@@ -1,4 +1,4 @@
-import { observationsOf } from '../case.ts';
+import { factsOf, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
@@ -6,6 +6,8 @@ import { countOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during } from '../wording.ts';
 
+/** RFC 6585, 4. */
+const TOO_MANY = 429;
 const AT_LEAST = 8;
 const CALM_MS = 30_000;
 const STRENGTH = 0.72;
@@ -22,20 +24,29 @@ export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[
     const callers = distinct(episode.map(({ observer }) => observer));
     const [startMs, lastMs] = [episode[0]?.timeMs ?? 0, episode.at(-1)?.timeMs ?? 0];
     const count = countOf(episode);
+    const limiters = factsOf(input, 'bad-requests')
+      .filter(
+        (bad) =>
+          bad.status === TOO_MANY &&
+          !callers.includes(bad.node) &&
+          overlap(bad, { startMs, endMs: lastMs }, 0),
+      )
+      .map(({ node }) => node);
+    const by = limiters.length > 0 ? ` The access log of ${listNames(limiters)} shows these answers.` : '';
     const limit: Hypothesis = {
       pattern: 'limit-reached',
-      culprits: callers,
-      nodes: callers,
+      culprits: limiters.length > 0 ? distinct(limiters) : callers,
+      nodes: distinct(limiters, callers),
       startMs,
       endMs: endOfTrouble(input, episode),
       title: `calls of ${listNames(callers)} are turned away`,
-      summary: `${count} errors of ${listNames(callers)} ${during(startMs, lastMs)} say so. Who else calls under that account, these lines do not tell.`,
+      summary: `${count} errors of ${listNames(callers)} ${during(startMs, lastMs)} say so.${by} Who else calls under that account, these lines do not tell.`,
       proofs: distinct(firstOfEach(episode), episode.slice(-1)).map((seen) => proofOf(seen, 4)),
       support: count,
       strength: STRENGTH,
     };
     return count < AT_LEAST || storms.some((storm) => overlap(storm, limit, 0))
       ? []
-      : withReason(input, limit, episode);
+      : { ...withReason(input, { ...limit, culprits: callers }, episode), culprits: limit.culprits };
   });
 }

@@ -11,7 +11,7 @@ const WEIGHT = 3.5;
 
 /** A root cause with the routes that suffered meanwhile, where others did not: they tell which code, and which users, it hit. */
 export function withRoutes(input: Case, fault: Hypothesis): Hypothesis {
-  if (fault.background || fault.tellsRoutes) return fault;
+  if (fault.background || fault.route !== undefined) return fault;
   const all = factsOf(input, 'bad-route')
     .filter((fact) => isWithin(fact, fault))
     .sort((a, b) => b.count - a.count);

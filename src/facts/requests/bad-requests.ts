@@ -29,4 +29,6 @@ export interface BadRoute extends Omit<BadRequests, 'kind'> {
   route: string;
   /** Other routes of its service that were in use then, and had no trouble. */
   wellRoutes: number;
+  /** How many requests for it that time would have had at their mean pace. */
+  due: number;
 }

@@ -3,6 +3,8 @@ import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import { badRequestsOf } from './bad-requests-of.ts';
 import { type RequestTrack, TROUBLES } from './request-track.ts';
 
+type Interval = Pick<BadRequestsFact, 'startMs' | 'endMs'>;
+
 /** A route that is asked for less often in a time says nothing of it. */
 const IN_USE = 5;
 /** A route with more than this share of bad requests in a time was not well. */
@@ -34,20 +36,31 @@ export function badRoutesOf(
       ...fact,
       kind: 'bad-route' as const,
       route,
+      due: dueIn(tracks, fact),
       wellRoutes: routes.filter((other) => other.route !== route && isWell(other.tracks, fact)).length,
     })),
   );
 }
 
-/** Whether a route was in use in a time, at its mean pace, and had no trouble of any kind then. */
-function isWell(tracks: readonly RequestTrack[], { startMs, endMs }: BadRequestsFact): boolean {
-  const within = (count: number, fromMs: number, toMs: number): number =>
-    (count * Math.max(0, Math.min(endMs, toMs) - Math.max(startMs, fromMs) + 1)) / (toMs - fromMs + 1);
-  let [all, bad] = [0, 0];
-  for (const track of tracks) {
-    all += within(track.total, track.firstMs, track.lastMs);
-    for (const run of TROUBLES.flatMap((trouble) => track.runsOf(trouble)))
-      bad += within(run.bad, run.startMs, run.endMs);
-  }
-  return all >= IN_USE && bad <= all * UNWELL;
+/** Whether a route was in use in a time, and had no trouble of any kind then. */
+function isWell(tracks: readonly RequestTrack[], time: Interval): boolean {
+  const runs = tracks.flatMap((track) => TROUBLES.flatMap((trouble) => track.runsOf(trouble)));
+  const bad = runs.reduce((sum, run) => sum + run.bad * shareIn(time, run), 0);
+  const due = dueIn(tracks, time);
+  return due >= IN_USE && bad <= due * UNWELL;
+}
+
+/** The requests of a time, at the mean pace of their tracks. */
+function dueIn(tracks: readonly RequestTrack[], time: Interval): number {
+  return tracks.reduce(
+    (sum, { total, firstMs, lastMs }) => sum + total * shareIn(time, { startMs: firstMs, endMs: lastMs }),
+    0,
+  );
+}
+
+/** Which share of an interval lies in a time. */
+function shareIn(time: Interval, { startMs, endMs }: Interval): number {
+  return (
+    Math.max(0, Math.min(time.endMs, endMs) - Math.max(time.startMs, startMs) + 1) / (endMs - startMs + 1)
+  );
 }

@@ -1,3 +1,4 @@
+import { isDigit } from '../../logs/formats/text.ts';
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { RequestTrack } from './request-track.ts';
 
@@ -5,6 +6,7 @@ import { RequestTrack } from './request-track.ts';
 interface Branch {
   route: string;
   below: Map<string, Branch>;
+  track: RequestTrack | undefined;
 }
 
 const ANY = '*';
@@ -15,12 +17,11 @@ const MAX_BRANCHES = 256;
 const MAX_DEPTH = 7;
 /** A word, a version of an interface, or a framework's own placeholder. What else stands in a path may be an id or a secret. */
 const NAME = /^(?:[A-Za-z_.:{}<>-]{1,24} ?|v\d\d?)$/;
-const SLASH = '/';
 
 /** The requests for one service by their routes: method and path, with `*` for what varies (`GET /books/*`). */
 export class RouteTracks {
   readonly tracks = new Map<string, RequestTrack>();
-  readonly #root: Branch = { route: '', below: new Map() };
+  readonly #root: Branch = { route: '', below: new Map(), track: undefined };
   #branches = 0;
 
   /** The track of a request's route. A path that was only ever rejected is none: scanners ask for thousands. */
@@ -29,18 +30,21 @@ export class RouteTracks {
     const mayBeNew = status < 400 || status >= 500;
     let branch: Branch | undefined = this.#root;
     for (let from = 0, depth = 0; branch && from < target.length && depth < MAX_DEPTH; depth++) {
-      const slash = target.indexOf(SLASH, from);
+      const slash = target.indexOf('/', from);
       const to = slash < 0 ? target.length : slash;
-      if (to > from) branch = this.#below(branch, target.slice(from, to), mayBeNew);
+      if (to > from)
+        branch = this.#below(
+          branch,
+          isDigit(target.charCodeAt(from)) ? ANY : target.slice(from, to),
+          mayBeNew,
+        );
       from = to + 1;
     }
-    if (branch === undefined) return undefined;
-    let track = this.tracks.get(branch.route);
-    if (track === undefined && mayBeNew) {
-      track = new RequestTrack();
-      this.tracks.set(branch.route, track);
+    if (branch !== undefined && branch.track === undefined && mayBeNew) {
+      branch.track = new RequestTrack();
+      this.tracks.set(branch.route, branch.track);
     }
-    return track;
+    return branch?.track;
   }
 
   #below({ route, below }: Branch, part: string, mayBeNew: boolean): Branch | undefined {
@@ -49,9 +53,8 @@ export class RouteTracks {
     const name = below.size < MAX_NAMES && NAME.test(part) ? part : ANY;
     let branch = below.get(name);
     if (branch === undefined && mayBeNew && this.#branches++ < MAX_BRANCHES) {
-      const joined =
-        route === '' ? `${name}${SLASH}` : route.endsWith(SLASH) ? route + name : route + SLASH + name;
-      branch = { route: joined, below: new Map() };
+      const joined = route === '' ? `${name}/` : route.endsWith('/') ? route + name : `${route}/${name}`;
+      branch = { route: joined, below: new Map(), track: undefined };
       below.set(name, branch);
     }
     return branch;

@@ -32,8 +32,14 @@ export function failureOfStatus(status: number, triedNone = false): Failure | un
 const TARGET =
   /\b(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,7}"?(?:https?:\/\/[^\s/"]{1,260})?(\/[^\s?;"]{0,300})/;
 
+const PLAIN_TARGET = /[A-Z]{3,7} \/[^\s?;"]{0,300}/y;
+
 /** Method and path of the first request line in a text. */
 export function targetIn(text: string): string | undefined {
+  // Most stand in the first quotes, as they are wanted.
+  const from = text.indexOf('"') + 1;
+  PLAIN_TARGET.lastIndex = from;
+  if (PLAIN_TARGET.test(text)) return text.slice(from, PLAIN_TARGET.lastIndex);
   const found = TARGET.exec(text);
   return found === null ? undefined : `${found[1]} ${found[2]}`;
 }

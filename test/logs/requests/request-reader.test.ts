@@ -14,6 +14,18 @@ const HAPROXY = '198.51.100.7:4711 [20/Nov/2026:10:00:00.000] www';
 const CLUSTER = 'outbound|80||cart.shop.svc.cluster.local';
 const json = (members: object): string => JSON.stringify({ time: '2026-11-20T10:00:00Z', ...members });
 
+describe('the target of a request', () => {
+  it.each([
+    [`${COMMON.replace('/cart', '/cart/7?token=abc')} 200 612 "-" "curl/8"`, 'GET /cart/7'],
+    [`${COMMON.replace('/cart', 'http://shop.example:80/cart')} 200 612`, 'GET /cart'],
+    ['2026-11-20T10:00:00Z INFO POST /orders/3 201 21 - 3.1 ms', 'POST /orders/3'],
+    [json({ method: 'PUT', path: '/cart/7', status: 200 }), 'PUT /cart/7'],
+    [json({ request: 'GET /cart HTTP/1.1', status: 200 }), 'GET /cart'],
+    [json({ method: 'GetBalance', status: 200 }), undefined],
+    [`${COMMON.replace('GET /cart', 'x16x03 junk')} 400 0 "-" "-"`, undefined],
+  ])('in %s is %s', (line, target) => expect(requestIn(line)?.target).toBe(target));
+});
+
 describe('what an access log says of a request', () => {
   it.each([
     [
