@@ -12,7 +12,7 @@ import { type Proposal, propose } from './proposal.ts';
 import { afterChange } from './ranking/after-change.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
-import { isFelt } from './ranking/is-felt.ts';
+import { failedRequestsAbout } from './ranking/failed-requests-about.ts';
 import { overshadowed } from './ranking/overshadowed.ts';
 import { inOrder, type Ranked, rank, rootOf } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
@@ -46,7 +46,7 @@ const ALWAYS_THERE = 0.8;
 /**
  * Diagnoses systems that have nothing to do with each other, each for itself: builds the cluster over time, lets every rule
  * propose, and ranks what is proposed; the worst of all stands first. What a node states all the time counts only where
- * nothing else explains any of the logs: then the whole log may be the incident. Only what touches the time `asked` is told.
+ * nothing else explains any of the logs: then the whole log may be the incident. So do single words. Only what touches the time `asked` is told.
  */
 export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis {
   const holds = (all: readonly { proposal: Proposal }[], test: (one: Hypothesis, input: Case) => boolean) =>
@@ -94,7 +94,7 @@ function ranking(
 ): Pick<Diagnosis, 'ranked' | 'rivals' | 'outside'> {
   const hung = rank(hypotheses, input.catalogue, dependenciesOf(input));
   for (const one of hung) {
-    one.isFelt = systems.some((system) => isFelt(system, one.hypothesis));
+    one.failedRequests = failedRequestsAbout(systems, one.hypothesis);
     one.traits = traitsOf(one, hung, model);
     const fitted = confidenceOf(one.traits, input.catalogue.calibration);
     const confidence = one.hypothesis.undecided ? Math.min(fitted, MOST_IF_UNDECIDED) : fitted;

@@ -24,6 +24,10 @@ describe('one route among busier ones', () => {
     expect(found).toMatchObject({ title: 'GET /invoices/* fails at shop', severity: 'medium' });
     expect(found?.summary).toContain('3 other routes were served as usual');
   });
+  it('is told though other requests fail for a while amid its trouble', () => {
+    const others = every(0.5, 400, 430, request('GET /reviews', 500));
+    expect(diagnoseLogs(shop({ status: 500 }, others))[0]?.title).toBe('GET /invoices/* fails at shop');
+  });
   it('is told where it becomes slow', () =>
     expect(diagnoseLogs(shop({ ms: 4_000 }))[0]?.title).toBe('GET /invoices/* became slow at shop'));
   it('is laid at the restart since which it is not found', () =>

@@ -25,7 +25,12 @@ export function failingRoutes({ input }: ClusterModel, known: readonly Hypothesi
   for (const worst of all.toSorted((a, b) => b.count - a.count)) {
     const same = all.filter((other) => other.route === worst.route && overlap(other, worst, 0));
     const one = hypothesisOf(input, worst, same);
-    if (one && explaining([...known, ...found], one, EXPLAINS).length === 0) found.push(one);
+    if (one === undefined || explaining([...known, ...found], one, EXPLAINS).length > 0) continue;
+    // Amid its trouble a few more failures make those of all requests stand out for a moment.
+    const absorbs = known.filter(
+      (other) => other.guessed && other.pattern === one.pattern && overlap(other, one, 0),
+    );
+    found.push({ ...one, absorbs });
   }
   return found;
 }

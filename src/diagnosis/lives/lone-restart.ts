@@ -19,21 +19,32 @@ export function beginsJustBefore(life: Life, timeMs: number): boolean {
 }
 
 /** Who is restarted more often does so by a timer, or for each job. */
-export const FEW_LIVES = 8;
+const FEW_LIVES = 8;
 
-/**
- * The life that began with a planned restart just before a time, where no other node had one then: most faults come with a
- * change, and those who complain of it are seldom the one that was changed. Its stop lies before that time, so it is no answer
- * to what began then.
- */
-export function loneRestart(lives: ReadonlyMap<Node, readonly Life[]>, timeMs: number): Life | undefined {
-  const restarts = [...lives.values()].flatMap((own) =>
+type Lives = ReadonlyMap<Node, readonly Life[]>;
+
+/** The lives that began with a planned restart just before a time. Their stops lie before it, so they are no answer to what began then. */
+export function restartsBefore(lives: Lives, timeMs: number): Life[] {
+  return [...lives.values()].flatMap((own) =>
     own.filter((life, i) => {
       const before = own[i - 1];
       return before?.ending === 'orderly' && before.endMs <= timeMs && beginsJustBefore(life, timeMs);
     }),
   );
-  const [first] = restarts;
-  if (first?.startBy === undefined || restarts.some(({ node }) => node !== first.node)) return undefined;
-  return (lives.get(first.node)?.length ?? 0) <= FEW_LIVES ? first : undefined;
+}
+
+/** Whether a start may have brought a change: it is seen, and its node has few. */
+export function mayBeChange(lives: Lives, { node, startBy }: Life): boolean {
+  return startBy !== undefined && (lives.get(node)?.length ?? 0) <= FEW_LIVES;
+}
+
+/**
+ * The planned restart just before a time, where no other node had one then: most faults come with a change, and those who
+ * complain of it are seldom the one that was changed.
+ */
+export function loneRestart(lives: Lives, timeMs: number): Life | undefined {
+  const [first, ...others] = restartsBefore(lives, timeMs);
+  return first && others.every(({ node }) => node === first.node) && mayBeChange(lives, first)
+    ? first
+    : undefined;
 }

@@ -1,7 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import type { Life } from './lives.ts';
-import { beginsJustBefore, FEW_LIVES, SOON_MS } from './lone-restart.ts';
+import { beginsJustBefore, mayBeChange, restartsBefore, SOON_MS } from './lone-restart.ts';
 import { podReleases } from './pod-releases.ts';
 
 /** The planned starts with which something new may have come to the instances of one service. */
@@ -21,25 +21,18 @@ export function plannedStarts(lives: ClusterModel['lives'], node: Node): Life[] 
 
 /**
  * The rollout of which one start lies just before a time, where no other service had one then: those who complain of a release
- * are seldom the ones that got it. A stop after that time is an answer to what began then, and no cause.
+ * are seldom the ones that got it.
  */
 export function rolloutBefore(lives: ClusterModel['lives'], timeMs: number): Rollout | undefined {
   const pods = podReleases(lives).filter((release) =>
     release.pods.some((life) => life.startMs <= timeMs && beginsJustBefore(life, timeMs)),
   );
-  const restarts = [...lives.values()].flatMap((own) =>
-    own.filter((life, i) => {
-      const before = own[i - 1];
-      return before?.ending === 'orderly' && before.endMs <= timeMs && beginsJustBefore(life, timeMs);
-    }),
-  );
+  const restarts = restartsBefore(lives, timeMs);
   const [first] = restarts;
   if (first === undefined) return pods.length === 1 ? rolloutOf(pods[0]?.pods ?? []) : undefined;
   const { family } = first.node;
-  const isUnclear = restarts.some(
-    ({ node }) => node.family !== family || (lives.get(node)?.length ?? 0) > FEW_LIVES,
-  );
-  if (isUnclear || pods.length > 0 || first.startBy === undefined) return undefined;
+  const isClear = pods.length === 0 && restarts.every(({ node }) => node.family === family);
+  if (!isClear || !mayBeChange(lives, first)) return undefined;
   const apartMs = ({ startMs }: Life): number => Math.abs(startMs - first.startMs);
   const nearest = (node: Node): Life[] =>
     plannedStarts(lives, node)

@@ -86,7 +86,7 @@ function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothe
   // A database that is restarted is cold, and no other than before.
   const isRelease =
     start.node.kind === undefined && (isTakenBack || rollout.starts.some(({ newVersion }) => newVersion));
-  if (!isRelease || !OF_ITS_CODE.has(fault.pattern)) return found;
+  if (!isRelease || (fault.culprits.length > 0 && !OF_ITS_CODE.has(fault.pattern))) return found;
   const who = listNames(rollout.nodes);
   return {
     ...found,

@@ -15,8 +15,8 @@ export interface Ranked {
   causedBy: Ranked | undefined;
   /** 0..1; the strength of the hypothesis until it is weighed among the others. */
   confidence: number;
-  /** Many requests failed in its time. */
-  isFelt?: boolean;
+  /** How many failed about its time, by an access log. */
+  failedRequests?: number;
   /** What the confidence is made of; absent before it is weighed. */
   traits?: Traits;
 }
@@ -237,12 +237,13 @@ function scoreOf(one: Ranked, all: readonly Ranked[]): number {
   const consequences = all.filter(
     (other) => other !== one && (rootOf(other) === one || isPart(one.hypothesis, other.hypothesis)),
   ).length;
+  const failed = one.failedRequests ?? 0;
   const root = one.causedBy === undefined ? 10 : 0;
   const background = one.hypothesis.background ? -20 : 0;
   return (
     root +
     background +
-    (one.isFelt ? FELT : 0) +
+    (failed < FELT.requests ? 0 : FELT.first + Math.log10(failed) * FELT.tenfold) +
     asSureAsItsParts(one, all) -
     (mayBeResponse(one, all) ? MAY_BE_RESPONSE : 0) +
     Math.min(0.15, consequences * 0.03) +
@@ -260,7 +261,7 @@ function asSureAsItsParts({ hypothesis: whole, confidence }: Ranked, all: readon
 
 const FIRST_BY = 0.05;
 /** What users felt comes before what is surer, and harmed nobody. */
-const FELT = 0.4;
+const FELT = { requests: 20, first: 0.3, tenfold: 0.05 };
 const MAY_BE_RESPONSE = 0.2;
 
 /** Whether a restart that may have been wanted comes amid an older trouble: people restart things then. */
