@@ -45,8 +45,9 @@ const ALWAYS_THERE = 0.8;
 
 /**
  * Diagnoses systems that have nothing to do with each other, each for itself: builds the cluster over time, lets every rule
- * propose, and ranks what is proposed; the worst of all stands first. What a node states all the time counts only where
- * nothing else explains any of the logs: then the whole log may be the incident. So do single words. Only what touches the time `asked` is told.
+ * propose, and ranks what is proposed; the worst of all stands first. Single words, and what a node states all the time, count
+ * only where nothing else explains any of the logs: then the whole log may be the incident. Only what touches the time `asked`
+ * is told.
  */
 export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis {
   const holds = (all: readonly { proposal: Proposal }[], test: (one: Hypothesis, input: Case) => boolean) =>

@@ -28,7 +28,11 @@ const EXPLAINS = 0.6;
  * back as something else. Where they end with its next such absence, that was the rollback, and neither was a crash.
  */
 export function backOtherwise({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
-  const brief = known.filter(isBriefAbsence).sort((a, b) => logsOf(b) - logsOf(a) || a.startMs - b.startMs);
+  const isOfHere = (one: Hypothesis): boolean => one.nodes.some((node) => input.nodes.includes(node));
+  const brief = known
+    .filter(isBriefAbsence)
+    .filter(isOfHere)
+    .sort((a, b) => logsOf(b) - logsOf(a) || a.startMs - b.startMs);
   const found: Hypothesis[] = [];
   for (const away of brief) {
     const failures = failuresOf(input).filter(
@@ -93,8 +97,8 @@ function hypothesisOf(
     ),
     startMs,
     endMs: again?.endMs,
-    title: `things fail since ${who} came back`,
-    summary: `${who} was away for ${duration(away.endMs - startMs)} at ${clock(startMs)}, and errors go on long after it is back, ${during(away.endMs, lastMs)}. ${went} Only the time connects them.`,
+    title: `errors go on since ${who} came back`,
+    summary: `${who} was away for ${duration(away.endMs - startMs)} at ${clock(startMs)}, and errors last long after it is back, ${during(away.endMs, lastMs)}. ${went} Only the time connects them.`,
     firstMove: goBackMove(who, startMs),
     proofs: [...away.proofs.slice(0, 1), ...failures.flatMap(({ proofs }) => proofs)],
     support: Math.max(...failures.map(({ count }) => count)),

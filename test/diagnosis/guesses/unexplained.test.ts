@@ -50,9 +50,9 @@ describe('an application that is away for a moment', () => {
     expect(found.map(({ pattern }) => pattern)).not.toContain('node-crash');
   });
   it('may have come back as something else where they go on', () =>
-    expect(titlesOf(system(300))).toContain('things fail since catalog came back'));
+    expect(titlesOf(system(300))).toContain('errors go on since catalog came back'));
   it('has only been down where they end soon', () =>
-    expect(titlesOf(system(115))).not.toContain('things fail since catalog came back'));
+    expect(titlesOf(system(115))).not.toContain('errors go on since catalog came back'));
   it('has only been down where there are none', () =>
     expect(diagnoseLogs(system(0, 180)).map(({ pattern }) => pattern)).not.toContain('faulty-release'));
 });
