@@ -10,7 +10,7 @@ import { RouteTracks } from './route-tracks.ts';
 
 type Tracks = ServiceTracks & { routes: RouteTracks };
 
-/** Services and servers of one speaker beyond so many are not followed one by one. */
+/** Services and servers of one speaker beyond so many are not followed one by one; nor are its routes. */
 const MAX_TRACKS = 2_000;
 
 /** The requests that one speaker served or passed on, by service, by server and by route, in bounded memory. */
@@ -18,6 +18,7 @@ export class RequestLog {
   readonly #services = new Map<string | undefined, Tracks>();
   #merged: Tracks[] = [];
   #tracks = 0;
+  readonly #roomForRoutes = { branches: MAX_TRACKS };
 
   add(request: ServedRequest, event: Spot, file: string): void {
     const { timeMs } = event;
@@ -26,7 +27,12 @@ export class RequestLog {
     let tracks = this.#services.get(service);
     if (tracks === undefined) {
       if (++this.#tracks > MAX_TRACKS) return;
-      tracks = { service, all: new RequestTrack(), servers: new Map(), routes: new RouteTracks() };
+      tracks = {
+        service,
+        all: new RequestTrack(),
+        servers: new Map(),
+        routes: new RouteTracks(this.#roomForRoutes),
+      };
       this.#services.set(service, tracks);
     }
     tracks.all.add(request, timeMs, event, file);

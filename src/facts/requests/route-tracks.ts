@@ -23,6 +23,12 @@ export class RouteTracks {
   readonly tracks = new Map<string, RequestTrack>();
   readonly #root: Branch = { route: '', below: new Map(), track: undefined };
   #branches = 0;
+  readonly #room: { branches: number };
+
+  /** `room`: how many more beginnings of routes all services of a log may have together; it is counted down. */
+  constructor(room: { branches: number }) {
+    this.#room = room;
+  }
 
   /** The track of a request's route. A path that was only ever rejected is none: scanners ask for thousands. */
   trackOf({ target, status }: ServedRequest): RequestTrack | undefined {
@@ -52,7 +58,7 @@ export class RouteTracks {
     if (known !== undefined) return known;
     const name = below.size < MAX_NAMES && NAME.test(part) ? part : ANY;
     let branch = below.get(name);
-    if (branch === undefined && mayBeNew && this.#branches++ < MAX_BRANCHES) {
+    if (branch === undefined && mayBeNew && this.#branches++ < MAX_BRANCHES && this.#room.branches-- > 0) {
       const joined = route === '' ? `${name}/` : route.endsWith('/') ? route + name : `${route}/${name}`;
       branch = { route: joined, below: new Map(), track: undefined };
       below.set(name, branch);

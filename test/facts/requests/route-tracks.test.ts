@@ -9,8 +9,8 @@ const SERVED = {
   isDatedAtEnd: true,
 };
 
-function routesOf(targets: readonly string[], status = 200): string[] {
-  const routes = new RouteTracks();
+function routesOf(targets: readonly string[], status = 200, room = { branches: 2_000 }): string[] {
+  const routes = new RouteTracks(room);
   for (const target of targets) routes.trackOf({ ...SERVED, target, status });
   return [...routes.tracks.keys()];
 }
@@ -37,6 +37,11 @@ describe('the route of a request', () => {
     expect(routes).toContain('GET /wiki/*/history');
   });
   it('is none where it was only ever rejected', () => expect(routesOf(['GET /wp-admin'], 404)).toEqual([]));
+  it('is not followed where other services have taken all room', () => {
+    const room = { branches: 2 };
+    expect(routesOf(['GET /carts'], 200, room)).toEqual(['GET /carts']);
+    expect(routesOf(['GET /books'], 200, room)).toEqual([]);
+  });
   it('is followed for a bounded number', () => {
     const targets = names(20).flatMap((a) =>
       names(20).flatMap((b) => names(20).map((c) => `GET /${a}/${b}/${c}`)),
