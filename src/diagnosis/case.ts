@@ -106,6 +106,8 @@ export interface Case {
   facts: readonly NodeFact[];
   /** The usual request of each node that logs how long its requests take. */
   usualRequests?: ReadonlyMap<Node, UsualRequest | undefined>;
+  /** Whom each node calls directly, as far as logs of requests tell; in the order of its calls. */
+  calls?: ReadonlyMap<Node, readonly Node[]>;
   /** Who had which task when; speakers bear the names of their nodes. */
   tasks?: TaskLedger;
   activity: ReadonlyMap<Node, NodeActivity>;

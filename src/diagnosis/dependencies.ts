@@ -18,37 +18,37 @@ const AT_LEAST = 2;
 /** Who speaks so of the other this many times as often is its caller. */
 const ONE_WAY = 3;
 /** Longer chains of calls than this are followed no further. */
-const MOST_HOPS = 4;
+const MOST_HOPS = 8;
 
-/** Who calls whom, as the complaints of callers tell. */
+/** Who calls whom, as the logs of requests and the complaints of callers tell. */
 export interface Dependencies {
   /** Whether trouble at `callee` reaches `caller`: it calls it, or calls one that does. */
   dependsOn: (caller: Node, callee: Node) => boolean;
 }
 
 /**
- * Reads off the logs which service calls which: by whom callers complain of, in one direction alone, across different
+ * Reads off the logs which service calls which: by their requests, and by whom callers complain of, in one direction alone, across different
  * software. The members of one cluster complain of each other and depend on none in this sense.
  */
-export function dependenciesOf({ observations }: Pick<Case, 'observations'>): Dependencies {
-  const found = read.get(observations) ?? readDependencies({ observations });
-  read.set(observations, found);
+export function dependenciesOf(input: Pick<Case, 'observations' | 'calls'>): Dependencies {
+  const found = read.get(input.observations) ?? readDependencies(input);
+  read.set(input.observations, found);
   return found;
 }
 
 /** Of the logs looked at: rules and ranking ask for the same. */
 const read = new WeakMap<readonly Observation[], Dependencies>();
 
-function readDependencies(input: Pick<Case, 'observations'>): Dependencies {
+function readDependencies(input: Pick<Case, 'observations' | 'calls'>): Dependencies {
   const said = new Map<Node, Map<Node, number>>();
   for (const seen of observationsOf(input, CALLER_SIGNALS)) note(said, seen);
   const timesOf = (from: Node, to: Node): number => said.get(from)?.get(to) ?? 0;
-  const callees = new Map<Node, Node[]>();
+  const callees = new Map(input.calls);
   for (const [caller, subjects] of said) {
     const called = [...subjects].flatMap(([callee, times]) =>
       times >= AT_LEAST && times >= timesOf(callee, caller) * ONE_WAY ? [callee] : [],
     );
-    callees.set(caller, called);
+    callees.set(caller, [...(callees.get(caller) ?? []), ...called]);
   }
   const reached = new Map<Node, Set<Node>>();
   const reach = (caller: Node): Set<Node> => {
@@ -72,10 +72,17 @@ function reachOf(caller: Node, callees: ReadonlyMap<Node, readonly Node[]>): Set
   const reached = new Set<Node>();
   let edge: readonly Node[] = [caller];
   for (let hops = 0; hops < MOST_HOPS && edge.length > 0; hops++) {
-    edge = edge.flatMap((node) => callees.get(node) ?? []).filter((node) => !reached.has(node));
+    edge = [...new Set(edge.flatMap((node) => callees.get(node) ?? []))].filter((node) => !reached.has(node));
     for (const node of edge) reached.add(node);
   }
   return reached;
+}
+
+/** Whether the logs of requests show who calls each of two nodes or is called by it, and the one is no caller of the other. */
+export function isKnownNotToCall({ calls }: Case, caller: Node, callee: Node): boolean {
+  const called = calls?.get(caller);
+  if (calls === undefined || called === undefined || called.includes(callee)) return false;
+  return calls.has(callee) || [...calls.values()].some((all) => all.includes(callee));
 }
 
 /** Who is waited for, else who waits: where nobody is named, it is one of those that it calls. */

@@ -1,10 +1,10 @@
 import { memberOf } from '../logs/glimpsed-event.ts';
+import type { Quantity } from '../logs/quantity.ts';
 import { type Column, joinColumns, noteGaps, openColumn, settleColumn, type Value } from './column.ts';
 import { isOfPartition, isRecord, toValue, varies } from './field-value.ts';
 import { type ChainColumns, findChain, findCount } from './find-chain.ts';
 import { hashOfId, type IdSet } from './id-set.ts';
 import { type Pending, pendingOf, type Row, tellsInText } from './pending-record.ts';
-import type { Quantity } from './quantity.ts';
 import { RunningCount } from './running-count.ts';
 import type { Sequence } from './sequence.ts';
 import { type FieldSink, scanFields } from './text-fields.ts';

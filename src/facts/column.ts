@@ -1,7 +1,7 @@
+import type { Quantity } from '../logs/quantity.ts';
 import { isIdName, isSpreadName, isWorkName, roleOfField } from './field-role.ts';
 import { IdSet } from './id-set.ts';
 import { KeyShares } from './key-shares.ts';
-import type { Quantity } from './quantity.ts';
 import { Sequence } from './sequence.ts';
 import { Series } from './series.ts';
 

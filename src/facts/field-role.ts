@@ -221,7 +221,7 @@ export function isWorkName(name: string): boolean {
 }
 
 const REQUEST =
-  /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|session|conn/i;
+  /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|correlation|session|conn/i;
 
 /** Whether a name says that its ids are of what a caller waits for: it asks again when no answer comes. */
 export function isRequestName(name: string): boolean {

@@ -1,5 +1,5 @@
+import { parseQuantity, type Quantity } from '../logs/quantity.ts';
 import type { Column, Value } from './column.ts';
-import { parseQuantity, type Quantity } from './quantity.ts';
 
 /** Whether a column holds more than one value. */
 export function varies(rows: readonly (readonly Value[])[], index: number): boolean {

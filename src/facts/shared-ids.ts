@@ -1,7 +1,7 @@
 import { median } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { SharedIdFact } from './fact.ts';
-import { isIdName } from './field-role.ts';
+import { isIdName, isRequestName } from './field-role.ts';
 import { contrastsBetween, pairIds } from './id-pairs.ts';
 
 /** So many ids were handled by one alone before. */
@@ -22,6 +22,8 @@ export function sharedIds(links: readonly IdLink[]): SharedIdFact[] {
       const b = links[j];
       if (a === undefined || b === undefined || a.speaker === b.speaker) continue;
       if (a.templateId !== b.templateId || a.field !== b.field) continue;
+      // The id of a request is handed on to all that it passes, and to another instance with each retry.
+      if (isRequestName(a.field)) continue;
       const fact = compare(a, b);
       if (fact !== undefined) facts.push(fact);
     }

@@ -1,5 +1,5 @@
+import { parseQuantity, type Quantity, unitOf } from '../logs/quantity.ts';
 import { codeAt } from '../logs/times/code-at.ts';
-import { parseQuantity, type Quantity, unitOf } from './quantity.ts';
 
 /** Takes what a text says: a number with its unit, or a word that may be an id or a key. */
 export interface FieldSink {

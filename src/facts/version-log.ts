@@ -49,7 +49,7 @@ export class VersionLog {
     const { timeMs } = event;
     if (timeMs === undefined) return;
     const values = members.inText ? valuesOf(event) : undefined;
-    const read = (name: string): unknown => (values ? values.get(name) : memberOf(event, name, undefined));
+    const read = (name: string): unknown => (values ? values.get(name) : memberOf(event, name));
     const version = Number(read(members.version) ?? Number.NaN);
     if (!Number.isSafeInteger(version)) return;
     let seen: Sighting | undefined;

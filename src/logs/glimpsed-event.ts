@@ -6,7 +6,7 @@ import { JsonValues } from './formats/json-layouts.ts';
 export interface LineHead {
   messageOf(event: GlimpsedEvent): string;
   fieldsOf?(event: GlimpsedEvent): LogEvent['fields'];
-  memberOf?(event: GlimpsedEvent, key: string, sub: string | undefined): unknown;
+  memberOf?(event: GlimpsedEvent, key: string, sub?: string, last?: string): unknown;
 }
 
 /**
@@ -66,12 +66,15 @@ export class GlimpsedEvent implements LogEvent {
   }
 }
 
-/** A member of a structured record, or member `sub` of that; of a glimpsed one no other is decoded, and only texts and numbers. */
-export function memberOf(event: Pick<LogEvent, 'fields'>, key: string, sub: string | undefined): unknown {
-  if (event instanceof GlimpsedEvent) return event.head?.memberOf?.(event, key, sub);
-  const value = event.fields?.[key];
-  if (sub === undefined) return value;
-  return isObject(value) ? value[sub] : undefined;
+/** A member of a structured record, or member `sub` of that, or `last` of that; of a glimpsed one no other is decoded, and only texts and numbers. */
+export function memberOf(event: Pick<LogEvent, 'fields'>, key: string, sub?: string, last?: string): unknown {
+  if (event instanceof GlimpsedEvent) return event.head?.memberOf?.(event, key, sub, last);
+  return below(below(event.fields?.[key], sub), last);
+}
+
+function below(value: unknown, key: string | undefined): unknown {
+  if (key === undefined) return value;
+  return isObject(value) ? value[key] : undefined;
 }
 
 /** The line of the latest record of some kind, which is seldom asked for: that of a glimpsed one is decoded only then, or when its bytes give way to others. */

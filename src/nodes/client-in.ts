@@ -14,7 +14,10 @@ const OF_PYTHON = /during processing of request from (?:\(')?([\d.]{7,15})[:']/;
 /** `"req":{"method":"GET",...,"remoteAddress":"::ffff:10.0.0.9","remotePort":51234}`: pino-http and Fastify. */
 const OF_PINO = /"remoteAddress":"(?:::ffff:)?([\da-f.:]{3,45})","remotePort":\d{1,5}\}/;
 
-const CLIENTS = [ACCESS, CLIENT, OF_HAPROXY, OF_PYTHON, OF_PINO];
+/** `INFO:     10.0.0.9:51234 - "GET / HTTP/1.1" 200 OK`: Uvicorn. */
+const OF_UVICORN = /(?:^| )([\d.]{7,15}):\d{1,5} - "[A-Z]{3,7} \//;
+
+const CLIENTS = [ACCESS, CLIENT, OF_HAPROXY, OF_PYTHON, OF_PINO, OF_UVICORN];
 
 /** Who asked, where a record is of a request that its speaker served; an address or a host name. */
 export function clientIn(text: string): string | undefined {

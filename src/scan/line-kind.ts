@@ -1,4 +1,4 @@
-import type { RequestReader } from '../logs/requests/request-reader.ts';
+import type { RequestReader } from '../logs/requests/served-request.ts';
 import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import type { Template } from '../templates/template-miner.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseQuantity } from '../../src/facts/quantity.ts';
 import { scanFields } from '../../src/facts/text-fields.ts';
+import { parseQuantity } from '../../src/logs/quantity.ts';
 
 function fieldsOf(text: string): Record<string, string | number> {
   const fields: Record<string, string | number> = {};

@@ -20,6 +20,7 @@ import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
 import { besideOf } from './beside-of.ts';
+import { callGraph } from './call-graph.ts';
 import { exchangesOf } from './exchanges-of.ts';
 import { isOnlyTrouble } from './is-only-trouble.ts';
 import { keptFrom } from './kept-from.ts';
@@ -178,6 +179,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     },
     facts: stateFacts(written, startMs, endMs),
     usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
+    calls: callGraph(written),
     tasks: taskLedger([...collectors.values()]),
     activity,
     templateText: (id) =>

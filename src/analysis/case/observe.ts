@@ -1,5 +1,6 @@
 import { byTime, type Observation } from '../../diagnosis/case.ts';
 import { isRequest } from '../../logs/is-request.ts';
+import { isOwnAnswer } from '../../logs/requests/is-own-answer.ts';
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { addressesIn } from '../../nodes/address.ts';
 import { serverMeant } from '../../nodes/choose-program.ts';
@@ -38,6 +39,7 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
   const observations: Observation[] = [];
   for (const { observer, firstMs, sightings } of told) {
     for (const sighting of sightings) {
+      if (sighting.signal === 'upstream-failed' && isOwnAnswer(sighting.text)) continue;
       const client = clientIn(sighting.text);
       const named = namesIn(context, sighting, observer, client);
       if (sighting.isOfNeighbour && !named.some((node) => node !== observer && isCalledIn(sighting, node)))

@@ -1,7 +1,7 @@
 import { factsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
-import { numbersOf } from '../services/bad-calls.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { calleesOf, numbersOf } from '../services/bad-calls.ts';
 import { explaining } from './explaining.ts';
 
 const REFUSED = [
@@ -37,13 +37,14 @@ export function rejectedRequests({ input }: ClusterModel, known: readonly Hypoth
     const activity = input.activity.get(node);
     const beforeMs = Math.min(lastsMs, startMs - (activity?.firstMs ?? startMs));
     const usual = ((activity?.count(startMs - beforeMs, startMs) ?? 0) * lastsMs) / Math.max(1, beforeMs);
+    const servers = fact.service === undefined ? [node] : calleesOf(input, fact);
     const one: Hypothesis = {
       pattern,
-      culprits: [node],
-      nodes: [node],
+      culprits: servers,
+      nodes: distinct(servers, [node]),
       startMs,
       endMs: endOfTrouble(input, [{ timeMs: endMs }]),
-      title: `${node.name} turns requests away as ${as} (${status})`,
+      title: `${listNames(servers)} turn${servers.length > 1 ? '' : 's'} requests away as ${as} (${status})`,
       summary: numbersOf(fact),
       firstMove: { lasting: move, over: move },
       proofs: sightings.map((seen) => ({ ...seen, node, weight: 4 })),

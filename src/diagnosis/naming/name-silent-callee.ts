@@ -3,6 +3,7 @@ import { mayBeCalled } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { lostMessages } from '../absences/silent-nodes.ts';
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
+import { isKnownNotToCall } from '../dependencies.ts';
 import { WAITED } from '../signal-groups.ts';
 import { isNamedBeside } from './is-named-beside.ts';
 import { takenToMean } from './taken-to-mean.ts';
@@ -60,7 +61,8 @@ function isWaitedFor(input: Case, silence: Silence, during: readonly Observation
   const { node, after } = silence;
   const callers = [...new Set(during.map(({ observer }) => observer))];
   if (during.length < TIMES || callers.includes(node) || !mayBeCalled(node, during)) return false;
-  if (callers.every((caller) => isClientOf(node, caller))) return false;
+  if (callers.every((caller) => isClientOf(node, caller) || isKnownNotToCall(input, caller, node)))
+    return false;
   if (after === undefined && !isMissedAtOnce(input, silence, during)) return false;
   return (
     callers.length >= CALLERS ||

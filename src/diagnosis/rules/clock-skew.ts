@@ -3,7 +3,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf, type WrongClock } from '../case.ts';
 import { toldSteps } from '../clocks/told-steps.ts';
-import { type ClusterModel, distinct, type Hypothesis, type Proof, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, overlap, type Proof, proofOf } from '../hypothesis.ts';
 import { notedContrasts } from '../noted-contrasts.ts';
 import { duration } from '../wording.ts';
 
@@ -72,14 +72,20 @@ const WAITS = [
   'retry',
 ];
 const MANY_WAITS = 5;
+const ABOUT = 0.25;
 
-/** Whether those who seem to have another clock wait for each other up to a limit: that is as constant as a clock. */
+/** Whether those who seem to have another clock wait up to a limit, or take so much longer: that is as constant as a clock. */
 function isWaiting(model: ClusterModel, fact: NodeFact & { kind: 'clock-offset' }): boolean {
   const span = { fromMs: fact.startMs - 2_000, toMs: fact.endMs + 2_000 };
-  const waits = observationsOf(model.input, WAITS, span).filter(
-    ({ observer }) => observer === fact.node || observer.name === fact.other,
+  const isOfPair = (node: Node): boolean => node === fact.node || node.name === fact.other;
+  const waits = observationsOf(model.input, WAITS, span).filter(({ observer }) => isOfPair(observer));
+  const takesSoLong = factsOf(model.input, 'latency-shift').some(
+    (slow) =>
+      isOfPair(slow.node) &&
+      overlap(slow, fact, 0) &&
+      Math.abs((slow.shiftedMs - slow.usualMs) / Math.abs(fact.offsetMs) - 1) <= ABOUT,
   );
-  return waits.length >= MANY_WAITS;
+  return waits.length >= MANY_WAITS || takesSoLong;
 }
 
 const MANY_JUMPS = 3;

@@ -8,11 +8,14 @@ import { isLeftOut } from '../forming/meetings.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { endsAtFault, restartedEnd, restartedHolder, withoutRelayed } from '../naming/login-ends.ts';
+import { rejectionsOf } from '../services/rejections-of.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during, opening } from '../wording.ts';
 
 const AT_LEAST = 2;
+/** RFC 9110, 15.5.2 and 15.5.4. */
+const NOT_LET_IN = [401, 403];
 
 /** Logins refused between components: certificates, passwords, cookies. The culprit is the end that all refusals share. */
 export function refusedLogins(model: ClusterModel): Hypothesis[] {
@@ -60,18 +63,23 @@ function refusedAt(
   const where = isOne
     ? `between ${culprit.name} and ${othersThan(culprit, episode)}`
     : `at ${listNames(culprits)}`;
-  const unnamed = isOne
-    ? ''
-    : ' None says who is at the other end: look for a key or a secret that they share.';
+  const span = { startMs: first.timeMs, endMs: last.timeMs };
+  const answers = rejectionsOf(input, speakers, span, ({ status }) => NOT_LET_IN.includes(status));
+  const otherEnd =
+    answers?.told ?? 'None says who is at the other end: look for a key or a secret that they share.';
+  const unnamed = isOne && answers === undefined ? '' : ` ${otherEnd}`;
   return {
     pattern: 'tls-auth-failure',
     culprits,
-    nodes: distinct(culprits, speakers),
+    nodes: distinct(culprits, speakers, answers?.servers ?? []),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, episode),
     title: `${what} ${where} are refused`,
     summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.${unnamed}`,
-    proofs: samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
+    proofs: [
+      ...samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
+      ...(answers?.proofs ?? []),
+    ],
     support: countOf(episode),
     strength: Math.min(0.94, 0.64 + 0.04 * countOf(episode)),
   };

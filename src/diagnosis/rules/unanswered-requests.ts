@@ -5,6 +5,7 @@ import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { silentCallees } from '../services/silent-callees.ts';
 import { NO_ANSWER } from '../signal-groups.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
@@ -129,7 +130,12 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     support: count,
     strength: Math.max(isLasting ? WORTH_TELLING : 0, Math.min(0.66, strength)),
   };
-  if (!isNamed) return ofSharedServer(model, slow, episode, first) ?? besideFellows(model, slow, callee);
+  if (!isNamed)
+    return (
+      silentCallees(model, slow) ??
+      ofSharedServer(model, slow, episode, first) ??
+      besideFellows(model, slow, callee)
+    );
   const servesOthers =
     first.inferredSubject !== undefined && contentFellows(model, slow, first.observer).length > 0;
   if (servesOthers || !isStill(model, callee, first.timeMs, last.timeMs)) return slow;

@@ -2,6 +2,7 @@ import { mayBeCalled } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
+import { isKnownNotToCall } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { episodesOf } from '../stated-fault.ts';
@@ -59,6 +60,7 @@ export function unnamedLoss(model: ClusterModel): Hypothesis[] {
       return (
         activity !== undefined &&
         mayBeCalled(node, episode) &&
+        !witnesses.every((caller) => isKnownNotToCall(model.input, caller, node)) &&
         activity.firstMs < span.startMs &&
         activity.count(span.startMs, span.endMs - BACK_MS) === 0
       );

@@ -1,7 +1,6 @@
 import type { BadRequestsFact, BadRouteFact } from '../../facts/fact.ts';
-import { workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { serviceCalled } from '../../nodes/service-called.ts';
+import { instancesCalled, serviceCalled } from '../../nodes/service-called.ts';
 import type { Case } from '../case.ts';
 import { distinct, listNames } from '../hypothesis.ts';
 import { duration, during } from '../wording.ts';
@@ -72,10 +71,7 @@ export function calleesOf({ directory, nodes }: Case, fact: BadAnswers): Node[] 
   const name = serviceCalled(fact.service);
   if (name === undefined) return fact.service === undefined ? distinct(servers) : [fact.node];
   if (fact.spared.length > 0 || servers.some(({ speakers }) => speakers.length > 0)) return distinct(servers);
-  const own = nodes.filter((node) => {
-    const workload = node.service ?? workloadOf(node.name);
-    return node !== fact.node && (name === workload || name.endsWith(`-${workload}`));
-  });
+  const own = instancesCalled(fact.service, nodes).filter((node) => node !== fact.node);
   return own.length > 0 ? own : [directory.byHostName(name)];
 }
 

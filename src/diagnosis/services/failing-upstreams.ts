@@ -4,6 +4,7 @@ import { type Case, factsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { accountOf, type BadCalls, calleesOf, MEANINGS } from './bad-calls.ts';
+import { blameCalled } from './blame-called.ts';
 
 /** What is over sooner is a restart or a hiccup. */
 const LASTING_MS = 8_000;
@@ -30,7 +31,8 @@ export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis
         !callees.some((node) => isExcused(node, startMs) && isExcused(node, (startMs + endMs) / 2)),
     );
   return rootsOf(calls).flatMap(({ root, rest }) => {
-    const one = hypothesisOf(input, root, rest);
+    const plain = hypothesisOf(input, root, rest);
+    const one = plain.pattern === 'cascading-failure' ? blameCalled(input, plain, root.count) : plain;
     const same = known.filter((other) => !other.background && overlap(other, one, 0));
     // A proxy's own durations rise with those of its servers.
     const absorbs = same.filter(
@@ -63,8 +65,21 @@ function rootsOf(calls: readonly BadCalls[]): { root: BadCalls; rest: BadCalls[]
       (other) =>
         call.callees.includes(other.node) && !other.callees.includes(other.node) && overlap(call, other, 0),
     );
+  // What one calls by a name that no log bears may be another caller here, whose own calls are over sooner.
+  const mayBlameOn = (call: BadCalls): boolean =>
+    call.callees.every(({ speakers }) => speakers.length === 0) &&
+    calls.some(
+      (other) =>
+        other.trouble === call.trouble &&
+        other.node.family !== call.node.family &&
+        other.callees.some(({ speakers }) => speakers.length > 0) &&
+        (other.usualMs ?? 0) < (call.usualMs ?? 0) &&
+        overlap(call, other, 0),
+    );
   const rankOf = (call: BadCalls): number =>
-    (blamesOn(call) ? 4 : 0) + (call.callees.length === 0 ? 2 : 0) + (isPassedOn(call) ? 1 : 0);
+    (blamesOn(call) || mayBlameOn(call) ? 4 : 0) +
+    (call.callees.length === 0 ? 2 : 0) +
+    (isPassedOn(call) ? 1 : 0);
   const groups: { root: BadCalls; rest: BadCalls[] }[] = [];
   for (const call of calls.toSorted((a, b) => rankOf(a) - rankOf(b) || b.count - a.count)) {
     const group = groups.find(({ root, rest }) =>

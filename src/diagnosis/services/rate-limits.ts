@@ -1,10 +1,11 @@
-import { factsOf, observationsOf } from '../case.ts';
+import { observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during } from '../wording.ts';
+import { rejectionsOf } from './rejections-of.ts';
 
 /** RFC 6585, 4. */
 const TOO_MANY = 429;
@@ -24,24 +25,26 @@ export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[
     const callers = distinct(episode.map(({ observer }) => observer));
     const [startMs, lastMs] = [episode[0]?.timeMs ?? 0, episode.at(-1)?.timeMs ?? 0];
     const count = countOf(episode);
-    const limiters = factsOf(input, 'bad-requests')
-      .filter(
-        (bad) =>
-          bad.status === TOO_MANY &&
-          !callers.includes(bad.node) &&
-          overlap(bad, { startMs, endMs: lastMs }, 0),
-      )
-      .map(({ node }) => node);
-    const by = limiters.length > 0 ? ` The access log of ${listNames(limiters)} shows these answers.` : '';
+    const answers = rejectionsOf(
+      input,
+      callers,
+      { startMs, endMs: lastMs },
+      ({ status }) => status === TOO_MANY,
+    );
+    const limiters = answers?.servers ?? [];
+    const by = answers === undefined ? '' : ` ${answers.told}`;
     const limit: Hypothesis = {
       pattern: 'limit-reached',
-      culprits: limiters.length > 0 ? distinct(limiters) : callers,
+      culprits: limiters.length > 0 ? limiters : callers,
       nodes: distinct(limiters, callers),
       startMs,
       endMs: endOfTrouble(input, episode),
       title: `calls of ${listNames(callers)} are turned away`,
       summary: `${count} errors of ${listNames(callers)} ${during(startMs, lastMs)} say so.${by} Who else calls under that account, these lines do not tell.`,
-      proofs: distinct(firstOfEach(episode), episode.slice(-1)).map((seen) => proofOf(seen, 4)),
+      proofs: [
+        ...distinct(firstOfEach(episode), episode.slice(-1)).map((seen) => proofOf(seen, 4)),
+        ...(answers?.proofs ?? []),
+      ],
       support: count,
       strength: STRENGTH,
     };

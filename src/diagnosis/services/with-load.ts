@@ -1,5 +1,5 @@
 import type { BurstFact } from '../../facts/fact.ts';
-import { type Case, factsOf } from '../case.ts';
+import { type Case, factsOf, type NodeFact } from '../case.ts';
 import type { Hypothesis } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 
@@ -21,7 +21,7 @@ export function withLoad(
   const rush = factsOf(input, 'burst').find(
     (burst) =>
       culprits.includes(burst.node) &&
-      burst.usualPerMinute > 0 &&
+      isEveryday(input, burst) &&
       isOfWork(burst) &&
       Math.abs(burst.startMs - startMs) <= SAME_TIME_MS &&
       burst.endMs - burst.startMs >= Math.max(LASTS_MS, (endMs - startMs) * MOSTLY),
@@ -35,4 +35,14 @@ export function withLoad(
     summary: `${trouble.summary} Such records of ${rush.node.name} rose from about ${Math.round(rush.usualPerMinute)} to ${perMinute} a minute then.`,
     firstMove: { lasting: move, over: move },
   };
+}
+
+/** Of what a node usually writes. */
+const EVERYDAY = 0.05;
+
+/** The records of failed requests may be a kind of their own, which surges under the usual load. */
+function isEveryday({ activity }: Case, { node, startMs, usualPerMinute }: NodeFact & BurstFact): boolean {
+  const own = activity.get(node);
+  if (own === undefined || usualPerMinute === 0) return false;
+  return (usualPerMinute * (startMs - own.firstMs)) / 60_000 >= own.count(own.firstMs, startMs) * EVERYDAY;
 }

@@ -5,6 +5,7 @@ import type { Spot } from '../sighting.ts';
 import { isPlausibleTime } from '../time-bins.ts';
 import { badRequestsOf, type ServiceTracks } from './bad-requests-of.ts';
 import { badRoutesOf } from './bad-routes-of.ts';
+import { RequestSpans } from './request-spans.ts';
 import { RequestTrack, type UsualRequest } from './request-track.ts';
 import { RouteTracks } from './route-tracks.ts';
 
@@ -15,6 +16,8 @@ const MAX_TRACKS = 2_000;
 
 /** The requests that one speaker served or passed on, by service, by server and by route, in bounded memory. */
 export class RequestLog {
+  /** Some of those that it served itself. */
+  readonly spans = new RequestSpans();
   readonly #services = new Map<string | undefined, Tracks>();
   #merged: Tracks[] = [];
   #tracks = 0;
@@ -24,6 +27,7 @@ export class RequestLog {
     const { timeMs } = event;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
     const { service, upstream } = request;
+    if (service === undefined) this.spans.add(request, timeMs);
     let tracks = this.#services.get(service);
     if (tracks === undefined) {
       if (++this.#tracks > MAX_TRACKS) return;
@@ -46,6 +50,7 @@ export class RequestLog {
   /** Joins what another saw of the same speaker, in any order. */
   merge(other: RequestLog): void {
     this.#merged = [...this.#merged, ...other.#all()];
+    this.spans.merge(other.spans);
   }
 
   /** The times in which requests went far worse than usual. */
@@ -65,6 +70,11 @@ export class RequestLog {
   usual(): UsualRequest | undefined {
     const own = this.#all().flatMap(({ service, all }) => (service === undefined ? (all.usual ?? []) : []));
     return own.sort((a, b) => b.count - a.count)[0];
+  }
+
+  /** The services that it called or passed requests on to, as it names them. */
+  services(): string[] {
+    return [...new Set(this.#all().flatMap(({ service }) => service ?? []))];
   }
 
   #all(): Tracks[] {

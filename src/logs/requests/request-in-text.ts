@@ -1,16 +1,15 @@
+import { CLIENT_LAYOUTS } from './client-layouts.ts';
+import { FRAMEWORK_LAYOUTS } from './framework-layouts.ts';
 import {
   type Failure,
   failureOfFlags,
   failureOfStatus,
   firstServerOf,
-  type ServedRequest,
+  type Layout,
 } from './served-request.ts';
 
-/** Reads one layout of an access log; undefined for a line of another. */
-type Layout = (text: string) => ServedRequest | undefined;
-
 /** The end of a quoted request line, and the status behind it. */
-const STATUS = / HTTP\/\d(?:\.\d)?" (\d{3}|0) /;
+const STATUS = / HTTP\/\d(?:\.\d)?" (\d{3}|0)(?: |$)/;
 /** Behind the status: flags, what Istio adds, bytes in and out, durations, three headers, authority, server, Istio's cluster. */
 const ENVOY =
   /^([A-Z][A-Za-z,]{1,40}|-)(?: [^\s"]{1,300}){0,2}?(?: "[^"]{0,400}"){0,2} \d{1,12} \d{1,12} (\d{1,9}) [\d-]{1,9}(?: "[^"]{0,400}"){3} "([^"]{0,260})" "([^"]{0,260})"(?: ((?:in|out)bound\|\S{1,300}))?/;
@@ -114,24 +113,6 @@ const combined: Layout = (text) => {
   };
 };
 
-/** `GET /a 500 4 - 2.3 ms` (morgan, Next.js), `Completed 500 …` (Rails), `[GIN] … | 500 |`. */
-const FRAMEWORK =
-  /(?:(?:^| )(?:GET|POST|PUT|PATCH|DELETE) \/\S{0,500}|(?:^| )Completed|\[GIN\] [\d/ :-]{21} \|) ([1-5]\d\d) (?=[\d|-]|in |[A-Z][A-Za-z ]{1,30} in \d)/;
-
-/** An application's own word on a request: no server stands behind it. */
-const framework: Layout = (text) => {
-  const status = FRAMEWORK.exec(text)?.[1];
-  if (status === undefined) return undefined;
-  return {
-    status: Number(status),
-    service: undefined,
-    upstream: undefined,
-    failure: undefined,
-    durationMs: undefined,
-    isDatedAtEnd: true,
-  };
-};
-
 /** A line up to its first quote: behind that stands what a client wrote. */
 function beforeRequest(text: string): string {
   return text.slice(0, text.indexOf('"') + 1);
@@ -141,10 +122,18 @@ function beforeRequest(text: string): string {
 const LAYOUTS: readonly Layout[] = [envoy, haproxy, aws, combined];
 
 /**
- * What reads lines like this one, if it is of an access log: Envoy's and Istio's, HAProxy's, AWS's, Traefik's, the common
- * format with what nginx is told to add, or the short line of a web framework.
+ * What reads lines like this one, if it is of a request: the line of an HTTP client or of a web framework, or one of an access log
+ * (Envoy's and Istio's, HAProxy's, AWS's, Traefik's, the common format with what nginx is told to add).
  */
 export function layoutOf(text: string): Layout | undefined {
-  if (!text.includes('"')) return framework(text) && framework;
-  return LAYOUTS.find((layout) => layout(text) !== undefined);
+  const reads = (layout: Layout): boolean => layout(text) !== undefined;
+  const ofAccessLog = text.includes('"') ? LAYOUTS.find(reads) : undefined;
+  // What a visitor writes into a path or a header makes no other kind of line of it.
+  if (ofAccessLog !== undefined && !isOfClient(text)) return ofAccessLog;
+  return CLIENT_LAYOUTS.find(reads) ?? FRAMEWORK_LAYOUTS.find(reads);
+}
+
+/** urllib3 writes whom it called just before the request, where an access log has the time. */
+function isOfClient(text: string): boolean {
+  return /https?:\/\/[\w.-]{1,253}:\d{1,5} "$/.test(beforeRequest(text).slice(-280));
 }

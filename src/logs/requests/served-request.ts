@@ -1,13 +1,17 @@
+import type { LogEvent } from '../event.ts';
+
 /** Why a proxy got no answer that it could pass on. */
 export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
 
-/** What a record of an access log says of one request. */
+/** What a record says of one request that its writer served, passed on or made. */
 export interface ServedRequest {
   /** The status that its client got; 0 where it got none. */
   status: number;
   /** Its method and its path, without the query: `GET /books/32`. */
   target?: string | undefined;
-  /** The group of servers that it was for: a backend, a cluster, a router. */
+  /** The id of the request or of its trace, where its duration is told too. */
+  id?: string | undefined;
+  /** The group of servers that it was for: a backend, a cluster, a router, the host that a client called. */
   service: string | undefined;
   /** The server that was tried first: `host:port`, or its name in the proxy's settings. */
   upstream: string | undefined;
@@ -17,6 +21,12 @@ export interface ServedRequest {
   /** Whether the record bears the time at which the request ended, not that at which it came. */
   isDatedAtEnd: boolean;
 }
+
+/** Reads what a record says of the request that it is of. */
+export type RequestReader = (event: LogEvent) => ServedRequest | undefined;
+
+/** Reads one layout of a line; undefined for a line of another. */
+export type Layout = (text: string) => ServedRequest | undefined;
 
 /**
  * What a status says where a proxy tells no more (RFC 9110, 15.6.3 to 15.6.5). `triedNone`: its record has a place for the
@@ -28,9 +38,9 @@ export function failureOfStatus(status: number, triedNone = false): Failure | un
   return status === 503 && triedNone ? 'none-healthy' : undefined;
 }
 
-/** A method, perhaps a scheme and a host, and a path. Gin pads the one and quotes the other. */
+/** A method, perhaps a scheme and a host, and a path. Frameworks pad, quote, name or part the two. */
 const TARGET =
-  /\b(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) {1,7}"?(?:https?:\/\/[^\s/"]{1,260})?(\/[^\s?;"]{0,300})/;
+  /\b(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)"? {1,7}(?:[|-] |(?:uri|path)=)?"?(?:https?:\/\/[^\s/"]{1,260})?(\/[^\s?;"]{0,300})/;
 
 const PLAIN_TARGET = /[A-Z]{3,7} \/[^\s?;"]{0,300}/y;
 

@@ -113,11 +113,10 @@ export class JsonHead implements LineHead {
     return isObject(object) ? object : undefined;
   }
 
-  memberOf({ values }: GlimpsedEvent, key: string, sub: string | undefined): unknown {
+  memberOf({ values }: GlimpsedEvent, key: string, sub?: string, last?: string): unknown {
     for (let place = this.#paths.length - 1; place >= 0; place--) {
       const path = this.#paths[place];
-      if (path?.[0] !== key) continue;
-      if (sub === undefined ? path.length === 1 : path.length === 2 && path[1] === sub)
+      if (path?.[0] === key && path[1] === sub && path[2] === last && path.length <= 3)
         return values.at(place);
     }
     return undefined;

@@ -1,5 +1,6 @@
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
 import { speakerOf } from '../../logs/formats/gathered.ts';
+import { millisecondsOf } from '../../logs/quantity.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { TemplateMiner } from '../../templates/template-miner.ts';
@@ -168,9 +169,7 @@ function durationOf(fields: Record<string, unknown>): number | undefined {
     if (value !== undefined && value >= 0) return value * factor;
   }
   const text = fields.duration ?? fields.elapsed ?? fields.latency;
-  const match = typeof text === 'string' ? /^(\d{1,12}(?:\.\d{1,9})?)\s?(ms|s|us|µs|ns)$/.exec(text) : null;
-  if (match === null) return undefined;
-  return Number(match[1]) * ({ ms: 1, s: 1000, us: 1e-3, µs: 1e-3, ns: 1e-6 }[match[2] ?? 'ms'] ?? 1);
+  return typeof text === 'string' ? millisecondsOf(text) : undefined;
 }
 
 function operationOf(fields: Record<string, unknown>): string | undefined {

@@ -1,4 +1,5 @@
-import { codeAt } from '../logs/times/code-at.ts';
+import { isDigit } from './formats/text.ts';
+import { codeAt } from './times/code-at.ts';
 
 /** A number with its unit; durations in milliseconds, sizes in bytes. */
 export interface Quantity {
@@ -45,10 +46,6 @@ export function unitOf(word: string): { factor: number; unit: Quantity['unit'] }
 const DOT = 46;
 const MINUS = 45;
 
-function isDigit(code: number): boolean {
-  return code >= 48 && code <= 57;
-}
-
 /**
  * Reads `text[from, to)` as one number with an optional unit: `12`, `-3.5`, `80%`, `312.3ms`, `512MB`, `1m30.5s`.
  * Undefined where the text is anything else.
@@ -81,6 +78,12 @@ export function parseQuantity(text: string, from = 0, to = text.length): Quantit
     parts++;
   }
   return parts === 0 ? undefined : { value: sign * value, unit };
+}
+
+/** Milliseconds of a duration that bears its unit: `18ms`, `0.018 s`, `1m2.5s`. Undefined for any other text. */
+export function millisecondsOf(text: string): number | undefined {
+  const quantity = parseQuantity(text.includes(' ') ? text.replace(' ', '') : text);
+  return quantity?.unit === 'ms' ? quantity.value : undefined;
 }
 
 /** Decimal digits with at most one point. */

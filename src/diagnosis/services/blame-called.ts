@@ -1,0 +1,40 @@
+import { type Case, observationsOf } from '../case.ts';
+import { firstOfEach } from '../complaints.ts';
+import { dependenciesOf, lowestOf } from '../dependencies.ts';
+import { distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { countOf } from '../stated-fault.ts';
+
+const AT_LEAST = 5;
+/** Of their errors, so many must have a failed call beside them. */
+const SHARE = 0.3;
+
+/**
+ * The server errors of some nodes laid at the one whose errors they tell of meanwhile. The same where they name nobody, or do so
+ * far more seldom than they fail. `errors`: how many of their answers were errors.
+ */
+export function blameCalled(input: Case, failing: Hypothesis, errors: number): Hypothesis {
+  const { culprits, startMs, endMs = input.endMs } = failing;
+  const calls = observationsOf(input, ['upstream-failed'], { fromMs: startMs, toMs: endMs }).filter(
+    ({ observer, subjects: [callee] }) =>
+      culprits.includes(observer) &&
+      callee !== undefined &&
+      !failing.nodes.some(({ family }) => family === callee.family),
+  );
+  const callee = lowestOf(calls, dependenciesOf(input));
+  const told = calls.filter(({ subjects }) => subjects[0] === callee);
+  if (callee === undefined || countOf(told) < Math.max(AT_LEAST, errors * SHARE)) return failing;
+  const callers = listNames(distinct(told.map(({ observer }) => observer)));
+  return {
+    ...failing,
+    culprits: [callee],
+    nodes: distinct([callee], failing.nodes),
+    title: `${callee.name} fails the calls of ${callers}, and so the requests that need them`,
+    summary: `${failing.summary} Meanwhile ${countOf(told)} records of ${callers} tell of errors of ${callee.name}.`,
+    proofs: [
+      ...firstOfEach(told)
+        .slice(0, 2)
+        .map((seen) => proofOf(seen, 5)),
+      ...failing.proofs,
+    ],
+  };
+}

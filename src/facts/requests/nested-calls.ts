@@ -1,0 +1,56 @@
+import { median } from '../../statistics/quantile.ts';
+import type { Span } from './request-spans.ts';
+
+/** The sampled requests of all instances of a service, by the hashes of their ids. */
+type Spans = ReadonlyMap<number, readonly Span[]>;
+
+/** So many requests are known of both, and in this share of them the one's time lies within the other's. */
+const SHARED = 6;
+const MOSTLY = 0.8;
+/** Times are cut to milliseconds, and good clocks differ by about one. */
+const CLOCKS_MS = 1;
+
+/**
+ * Which service calls which, by requests that bear one id at both: a callee has each for a part of its caller's time (Sigelman
+ * et al. 2010, without the ids of parents). Gives the direct callees of each, in the order in which it calls them. A caller
+ * that leaves a service's log out is taken to call that one's callees; where clocks differ by more than requests take, nothing is found.
+ */
+export function nestedCalls<S>(services: ReadonlyMap<S, Spans>): Map<S, S[]> {
+  const below = new Map<S, Map<S, number>>();
+  for (const [caller, outer] of services) {
+    const callees = [...services].flatMap(([callee, inner]) => {
+      const afterMs = callee === caller ? undefined : beginsWithin(inner, outer);
+      return afterMs === undefined ? [] : [[callee, afterMs] as const];
+    });
+    below.set(caller, new Map(callees.sort((a, b) => a[1] - b[1])));
+  }
+  return new Map(
+    [...below].map(([caller, callees]) => {
+      const all = [...callees.keys()];
+      return [caller, all.filter((callee) => !all.some((between) => below.get(between)?.has(callee)))];
+    }),
+  );
+}
+
+/** How long after the outer requests the inner ones usually begin, if they lie within them. */
+function beginsWithin(inner: Spans, outer: Spans): number | undefined {
+  const afterMs: number[] = [];
+  let shared = 0;
+  for (const [id, own] of inner) {
+    const others = outer.get(id) ?? [];
+    if (others.length > 0) shared++;
+    const within = others.flatMap((around) =>
+      own.flatMap((one) => (isWithin(one, around) ? one.startMs - around.startMs : [])),
+    );
+    if (within.length > 0) afterMs.push(Math.min(...within));
+  }
+  return afterMs.length >= Math.max(SHARED, shared * MOSTLY) ? median(afterMs) : undefined;
+}
+
+function isWithin(one: Span, around: Span): boolean {
+  return (
+    one.endMs - one.startMs < around.endMs - around.startMs &&
+    one.startMs >= around.startMs - CLOCKS_MS &&
+    one.endMs <= around.endMs + CLOCKS_MS
+  );
+}
