@@ -5,6 +5,7 @@ import { crash, cutOff, cutPair, fillDisk, pause, planned, restartEach, smallDis
 import { writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { badDeploy, startService } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/agent-services.mjs';
 import { install, listening, preparePostgres, startPostgres } from '../services/sites/site.mjs';
 
 const MODULES = join(PACKAGES_FOLDER, 'node_modules');
@@ -35,6 +36,8 @@ const PROGRAMS = {
 const SUPERVISED = 'trap exit TERM; for i in $(seq 30); do node /srv/app/server.mjs "$0"; sleep 3; done';
 const TIMES = { before: 16, seconds: 28, after: 16 };
 const TRIP = 'curl -sfm 40 -X POST http://supervisor:8000/runs';
+const TRIPS = `for city in Ghent Porto Graz Lund; do ${TRIP}/$city & sleep 1.$(shuf -i 1-9 -n 1); done`;
+const TRAVELLERS = ['sh', '-c', `for i in $(seq 70); do ${TRIPS}; done`];
 
 export const system = {
   name: 'agent-services',
@@ -72,10 +75,7 @@ export const system = {
     await listening(lab, host, 8000);
   },
   ready: (lab) => lab.until('a trip', () => lab.ask(lab.host('travellers'), `${TRIP}/Ghent`.split(' '))),
-  load(lab) {
-    const trips = `for city in Ghent Porto Graz Lund; do ${TRIP}/$city & sleep 1.$(shuf -i 1-9 -n 1); done`;
-    lab.start(lab.host('travellers'), ['sh', '-c', `for i in $(seq 70); do ${trips}; done`], { log: null });
-  },
+  load: (lab) => lab.start(lab.host('travellers'), TRAVELLERS, { log: null }),
   scenarios: {
     'healthy-rolling-restart': { ...restartEach(['timetable', 'rooms', 'hotels']), before: 16, after: 8 },
     'healthy-steady': planned('the usual travellers', () => {}, { ...TIMES, seconds: 15 }),
@@ -119,5 +119,6 @@ export const system = {
         ...TIMES,
       },
     ),
+    ...everydayScenarios(TRAVELLERS),
   },
 };

@@ -1,23 +1,26 @@
 // Bikes for rent: five services in five languages, one of them twice, and a Redis server.
-import { rmSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { crash, crashLoop, cutOff, cutPair, pause, restartEach, stopGently } from '../faults.mjs';
 import { writeFile } from '../network.mjs';
 import { buildGo, once } from '../once.mjs';
+import { everydayScenarios } from '../services/everyday/bikes.mjs';
 
 const CODE = fileURLToPath(new URL('../services/bikes/', import.meta.url));
 const PASSWORD = { REDIS_PASSWORD: 'saddle' };
 const PROGRAMS = {
   redis: ['redis-server', '--dir', '/srv', '--save', '', '--requirepass', 'saddle', '--bind', '0.0.0.0'],
-  wallet: ['perl', `${CODE}wallet.pl`],
-  bikes: ['node', `${CODE}bikes.mjs`],
-  'rides-1': ['/srv/bin/rides'],
-  'rides-2': ['/srv/bin/rides'],
-  invoices: ['ruby', `${CODE}invoices.rb`],
-  app: ['/usr/bin/python3', `${CODE}app.py`],
+  wallet: ['perl', '/srv/app/wallet.pl'],
+  bikes: ['node', '/srv/app/bikes.mjs'],
+  'rides-1': ['/srv/app/rides'],
+  'rides-2': ['/srv/app/rides'],
+  invoices: ['ruby', '/srv/app/invoices.rb'],
+  app: ['/usr/bin/python3', '/srv/app/app.py'],
 };
 const RIDES = ['rides-1', 'rides-2'];
+
+const build = (sources, target) => buildGo(join(sources, 'rides.go'), join(target, 'rides'));
 
 export const system = {
   name: 'bikes',
@@ -33,10 +36,9 @@ export const system = {
     for (const host of lab.hosts()) {
       host.env = PASSWORD;
       if (host.name !== 'town') lab.node(host.name, host);
-      if (RIDES.includes(host.name))
-        await once('bikes', CODE, join(host.dir, '/srv/bin'), (folder) =>
-          buildGo(`${CODE}rides.go`, join(folder, 'rides')),
-        );
+      const app = join(host.dir, '/srv/app');
+      if (RIDES.includes(host.name)) await once('bikes', CODE, app, (target) => build(CODE, target));
+      else cpSync(CODE, app, { recursive: true });
     }
   },
   startHost(lab, host) {
@@ -114,6 +116,7 @@ export const system = {
       inject: (lab, hosts) => restartWith(lab, hosts, { REDIS_PASSWORD: 'pedal' }),
       heal: (lab, hosts) => restartWith(lab, hosts, PASSWORD),
     },
+    ...everydayScenarios(RIDES, CODE, build),
   },
 };
 

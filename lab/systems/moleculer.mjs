@@ -1,10 +1,10 @@
 // Moleculer (Node.js): a bakery's web shop of seven nodes, over Moleculer's own TCP transporter or a NATS server.
-import { fileURLToPath } from 'node:url';
 import { crash, crashLoop, cutOff, cutPair, fillDisk, pause, restartEach, smallDisk } from '../faults.mjs';
 import { run } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
+import { everydayScenarios } from '../services/everyday/moleculer.mjs';
+import { install } from '../services/sites/site.mjs';
 
-const CODE = fileURLToPath(new URL('../services/bakery.mjs', import.meta.url));
 const SHOP = ['stock1', 'stock2', 'payments', 'orders', 'couriers', 'mail', 'gateway'];
 const PACKAGES = ['moleculer', 'moleculer-web', 'nats'];
 const BUYER =
@@ -25,6 +25,7 @@ export const system = {
     lab.shareNames();
     for (const host of lab.hosts()) {
       lab.node(host.name, host);
+      install(host, '../bakery.mjs', 'bakery.mjs');
       run(host, ['ip', 'route', 'add', '224.0.0.0/4', 'dev', 'eth0']);
     }
     smallDisk(lab.host('payments'), '/srv/payments', '2m');
@@ -32,7 +33,7 @@ export const system = {
   startHost(lab, host) {
     if (host.name === 'bus') {
       const secured = lab.scenario.secured ? ['--user', 'baker', '--pass', 'flour'] : [];
-      lab.start(host, ['nats-server', '-a', '0.0.0.0', '-m', '8222', ...secured]);
+      lab.start(host, ['nats-server', '-a', '0.0.0.0', '-m', '8222', ...secured, ...(host.options ?? [])]);
       return;
     }
     const pass = host.name === lab.scenario.secured && lab.restarted ? 'sugar' : 'flour';
@@ -44,7 +45,7 @@ export const system = {
       ...(host.spoiled ? { TRANSPORTER: '' } : {}),
     };
     const heap = host.name.startsWith('stock') ? ['--max-old-space-size=64'] : [];
-    lab.start(host, ['node', ...heap, CODE, host.name.replace(/\d/, '')], { env });
+    lab.start(host, ['node', ...heap, '/srv/app/bakery.mjs', host.name.replace(/\d/, '')], { env });
   },
   async ready(lab) {
     const order = ['curl', '-sf', '-m', '5', 'http://gateway:3000/api/orders', '-d', 'cake=linzer'];
@@ -94,5 +95,6 @@ export const system = {
         return lab.startHost(hosts[0]);
       },
     }),
+    ...everydayScenarios(overNats),
   },
 };

@@ -1,6 +1,7 @@
 // pika: two shops publish refunds to a quorum queue on the nodes of `rabbitmq.mjs`; two workers book them in PostgreSQL.
 import { crash, cutOff, cutPair, fillDisk, pause, planned, restartEach } from '../faults.mjs';
 import { badDeploy, deploy, startService } from '../services/deploys.mjs';
+import { everydayScenarios } from '../services/everyday/pika-services.mjs';
 import {
   install,
   killMain,
@@ -99,5 +100,6 @@ export const system = {
           await deploy(lab, host, { RELEASE: '1.9.0' });
       },
     },
+    ...everydayScenarios(),
   },
 };

@@ -2,6 +2,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { mountFile, run } from '../network.mjs';
+import { everydayScenarios } from '../services/everyday/warehouse.mjs';
 import { AS_POSTGRES, configure, scenarios } from '../services/warehouse/scenarios.mjs';
 
 const HOSTS = ['db', 'queue', 'inventory', 'indexer1', 'indexer2', 'api1', 'api2', 'edge', 'scanners'];
@@ -44,5 +45,5 @@ export const system = {
   },
   ready: (lab) => lab.sleep(3),
   load: (lab) => lab.start(lab.host('scanners'), ['/usr/bin/python3', '/srv/app/scanners.py']),
-  scenarios,
+  scenarios: { ...scenarios, ...everydayScenarios() },
 };

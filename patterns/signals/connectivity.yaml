@@ -722,6 +722,8 @@
     pgbouncer:
       - 'closing because: connect {failed|timeout}'
   unless:
+    # That one has answered: it is still starting itself.
+    - 'tables_not_present'
     # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
     - 'expect string ''role:master'''
     # Said by PostgreSQL of a caller that did not wait for its answer.
@@ -1323,6 +1325,8 @@
       - '断开的管道'
       - '파이프가 깨어짐'
   unless:
+    # A list of members has dropped one, perhaps for want of heartbeats.
+    - 'node <any> disconnected unexpectedly'
     # Said by PostgreSQL of a caller that did not wait for its answer.
     - 'connection to client lost'
     # A browser has left, or a scanner: no server is gone.

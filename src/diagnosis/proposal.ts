@@ -10,6 +10,7 @@ import { ofUnheardTurn } from './ranking/of-unheard-turn.ts';
 import { sinceRelease } from './ranking/since-release.ts';
 import { RULES } from './rules/index.ts';
 import { failingUpstreams } from './services/failing-upstreams.ts';
+import { behindAddress } from './services/silent-callees.ts';
 
 /** What the rules make of one system, before it is ranked. */
 export interface Proposal {
@@ -21,7 +22,7 @@ export interface Proposal {
 }
 
 /** What puts a hypothesis into its circumstances, in this order. */
-const QUALIFIERS = [sinceRelease, ofPlannedStop, ofUnheardTurn, beforeItsLog];
+const QUALIFIERS = [sinceRelease, ofPlannedStop, ofUnheardTurn, beforeItsLog, behindAddress];
 
 /** Builds the cluster over time and lets every rule propose. */
 export function propose(input: Case): Proposal {

@@ -41,7 +41,7 @@ function isPassedOn(model: ClusterModel, seen: Observation): boolean {
   if (!PASSED_ON.has(seen.signal)) return false;
   const isClient = isMereClient(model, seen.observer);
   const { dependsOn } = dependenciesOf(model.input);
-  const beforeMs = LASTING.has(seen.signal) ? LASTING_MS : PASSED_ON_MS;
+  const beforeMs = LASTING.has(seen.signal) ? LASTING_MS : alarmStoodMs(model.input, seen) + PASSED_ON_MS;
   const near = { fromMs: seen.timeMs - beforeMs, toMs: seen.timeMs + PASSED_ON_MS };
   return observationsOf(model.input, [seen.signal], near).some(
     ({ observer }) =>
@@ -53,6 +53,14 @@ function isPassedOn(model: ClusterModel, seen: Observation): boolean {
         isServerOf(observer, seen.observer) ||
         (isClient && !isMereClient(model, observer))),
   );
+}
+
+/** A server tells once of its alarm on memory and once of the end of it, and its clients all the time between. */
+function alarmStoodMs(input: Case, { signal, timeMs }: Observation): number {
+  if (signal !== 'memory-pressure') return 0;
+  const told = observationsOf(input, [signal, 'memory-relieved'], { toMs: timeMs });
+  const last = told.findLast(({ observer }) => observer.kind !== undefined);
+  return last?.signal === signal ? timeMs - last.timeMs : 0;
 }
 
 /** Whether one is known to serve others (a database, a broker) and the other is not: it names its client, and is no echo of it. */

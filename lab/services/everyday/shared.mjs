@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { planned } from '../../faults.mjs';
+import { planned, stopGently } from '../../faults.mjs';
 import { run, signal, writeFile } from '../../network.mjs';
 import { once } from '../../once.mjs';
 import { APPS, psql, signalMain, sql, startVisitors } from '../sites/site.mjs';
@@ -50,6 +50,26 @@ export function startJob(lab, database, statements) {
   const argv = [...psql(database), ...statements.flatMap((statement) => ['-c', statement])];
   lab.start(lab.host('db'), argv, { user: 'postgres', log: null });
 }
+
+/** A `restart` for programs that end at SIGTERM. */
+export async function stopAndStart(lab, host) {
+  await stopGently(host);
+  await lab.startHost(host);
+}
+
+/** The `oddities` of a stack without visitors: every 6 to 18 s curl is called on a host with one of these arguments. */
+export const strayRequests = (name, requests) => (lab) => {
+  const loop = 'for i in $(seq 60); do sleep $(shuf -i 6-18 -n 1); curl -sm 9 $(shuf -n 1 -e -- "$@"); done';
+  lab.start(lab.host(name), ['sh', '-c', loop, 'sh', ...requests], { log: null });
+};
+
+/** Parts of a rush: `count` more of a command run on a host while it lasts. */
+export const crowd = (name, count, argv) => ({
+  inject: (lab) => {
+    for (let i = 0; i < count; i += 1) lab.start(lab.host(name), [...argv, 'of-the-crowd'], { log: null });
+  },
+  heal: (lab) => signal(lab.host(name), 'SIGTERM', 'of-the-crowd'),
+});
 
 const interpreted = (_lab, file, edits) => (host) => edit(host, file, edits);
 

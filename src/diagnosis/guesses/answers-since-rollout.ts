@@ -45,11 +45,12 @@ function isOfFew({ wellRoutes }: BadRouteFact): boolean {
   return wellRoutes > 0;
 }
 
-/** What shows of a change at the nodes that had it: their restarts, their failing work, what a proxy says of them. */
+/** What shows of a change at the nodes that had it: their restarts, their failing work, what a proxy or a caller says of them. */
 function isMereSign(
-  { pattern, unspecific, mayBeBenign, structural, culprits }: Hypothesis,
+  { pattern, unspecific, mayBeBenign, structural, guessed, culprits }: Hypothesis,
   change: Hypothesis,
 ): boolean {
+  if (guessed && pattern === 'cascading-failure' && culprits.length === 0) return true;
   const isOfProxy = structural === true && (pattern === 'cascading-failure' || pattern === 'latency-spike');
   return (
     (unspecific || mayBeBenign || isOfProxy) === true && culprits.every((node) => change.nodes.includes(node))

@@ -34,7 +34,10 @@ export function errorsSinceChange(model: ClusterModel, known: readonly Hypothesi
     const own = firsts.flatMap((errors) => ownChange(model, errors) ?? []);
     const changes = own.length === firsts.length ? own : othersRelease(model, firsts);
     const one = hypothesisOf(model.input, changes, firsts, all);
-    if (one && explaining([...known, ...found], one, EXPLAINS).length === 0) found.push(one);
+    const same = one ? explaining([...known, ...found], one, EXPLAINS) : [];
+    // That requests fail, at whomever, explains nothing.
+    if (one && same.every(({ structural, unspecific }) => structural && unspecific))
+      found.push({ ...one, absorbs: same });
   }
   return found;
 }

@@ -1,12 +1,12 @@
+import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf } from '../case.ts';
 import { dependenciesOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
-import type { BadAnswers } from '../services/bad-calls.ts';
-import { rejectionsOf } from '../services/rejections-of.ts';
-import { type Errors, sourceOfErrors } from '../services/source-of-errors.ts';
+import { type Errors, quotersOf, sourceOfErrors } from '../services/source-of-errors.ts';
 import { withLoad } from '../services/with-load.ts';
+import { withRejections } from '../services/with-rejections.ts';
 import { during } from '../wording.ts';
 import { explaining } from './explaining.ts';
 
@@ -23,38 +23,44 @@ function ownServerErrors(input: Case): Errors[] {
     .sort((a, b) => a.startMs - b.startMs);
 }
 
-/** Many requests that a service answers with a server error for a while, where nothing tells why: which instances do, and under what load. */
+/**
+ * Many requests that services answer with a server error for a while, where nothing tells why: at which service they begin, which
+ * instances have them, and under what load.
+ */
 export function serverErrors({ input, isExcused }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const lasting = ownServerErrors(input).filter(
     ({ count, among, startMs, endMs }) =>
-      count >= Math.max(LEAST.records, among * LEAST.share) &&
-      endMs - startMs >= LEAST.lastsMs &&
-      !input.nodes.some((node) => isExcused(node, startMs) && isExcused(node, endMs)),
+      count >= Math.max(LEAST.records, among * LEAST.share) && endMs - startMs >= LEAST.lastsMs,
   );
+  const isPlanned = ({ startMs, endMs }: Errors): boolean =>
+    input.nodes.some((node) => isExcused(node, startMs) && isExcused(node, endMs));
   const times = groupBy(lasting, (fact) => lasting.find((other) => overlap(other, fact, 0)));
   return [...times.values()].flatMap((facts) => {
-    const one = withRejections(input, ofSource(input, facts) ?? hypothesisOf(input, facts));
+    // Where few requests fail, everyday errors blur when that began.
+    const worst = facts.reduce((most, fact) =>
+      fact.count / fact.among > most.count / most.among ? fact : most,
+    );
+    if (isPlanned(worst)) return [];
+    const one = withRejections(input, withCallers(input, facts));
     const same = explaining(known, one, EXPLAINS);
     if (!same.every((other) => isOfCallers(other, one) || isRetrying(input, other, one))) return [];
-    return same.length === 0
-      ? one
-      : {
-          ...one,
-          absorbs: same,
-          nodes: distinct(one.nodes, ...same.map(({ nodes }) => nodes)),
-          proofs: [...one.proofs, ...same.flatMap(({ proofs }) => proofs.slice(0, 1))],
-        };
+    return {
+      ...one,
+      absorbs: same,
+      nodes: distinct(one.nodes, ...same.map(({ nodes }) => nodes)),
+      proofs: [...one.proofs, ...same.flatMap(({ proofs }) => proofs.slice(0, 1))],
+    };
   });
 }
 
-/** Whether a guess is of others, who tell that their calls fail and not whom they called. */
+/** Whether a guess is of callers, who tell that their calls fail and not whom they called. */
 function isOfCallers({ guessed, pattern, culprits, nodes }: Hypothesis, errors: Hypothesis): boolean {
   return (
     guessed === true &&
     pattern === errors.pattern &&
     culprits.length === 0 &&
     errors.culprits.length > 0 &&
-    !errors.culprits.some(({ family }) => nodes.some((node) => node.family === family))
+    nodes.every((node) => errors.nodes.includes(node) && !errors.culprits.includes(node))
   );
 }
 
@@ -62,57 +68,30 @@ function isOfCallers({ guessed, pattern, culprits, nodes }: Hypothesis, errors: 
 function isRetrying(input: Case, { pattern, nodes, strength }: Hypothesis, errors: Hypothesis): boolean {
   if (pattern === 'message-duplication') return strength < STRENGTH;
   const { dependsOn } = dependenciesOf(input);
-  return (
-    pattern === 'latency-spike' &&
-    nodes.every(
-      (node) => !errors.culprits.includes(node) && errors.culprits.some((one) => dependsOn(node, one)),
-    )
-  );
+  const isCaller = (node: Node): boolean =>
+    errors.nodes.includes(node) || errors.culprits.some((one) => dependsOn(node, one));
+  const isBehind = (node: Node): boolean =>
+    errors.culprits.some((one) => one === node || dependsOn(one, node));
+  return pattern === 'latency-spike' && nodes.some(isCaller) && !nodes.some(isBehind);
 }
 
-/** Troubles that begin and end within so long of each other are one. */
-const TOGETHER_MS = 15_000;
-
-/** Errors with the server that rejected requests from their beginning to their end: a caller that gets a 404 often answers 500. */
-function withRejections(input: Case, errors: Hypothesis): Hypothesis {
-  const { startMs, endMs = input.endMs, culprits, support } = errors;
-  const isTogether = (bad: BadAnswers): boolean =>
-    Math.abs(bad.startMs - startMs) <= TOGETHER_MS &&
-    Math.abs(bad.endMs - endMs) <= TOGETHER_MS &&
-    bad.count >= Math.min(support / 4, LEAST.records);
-  const answers =
-    culprits.length > 0 ? rejectionsOf(input, culprits, { startMs, endMs }, isTogether) : undefined;
-  if (answers === undefined) return errors;
-  const [servers, callers] = [listNames(answers.servers), listNames(culprits)];
-  const move = `compare the calls of ${callers} with the routes of ${servers}, and find which side changed at <time>`;
-  return {
-    ...errors,
-    culprits: distinct(answers.servers, culprits),
-    nodes: distinct(answers.servers, errors.nodes),
-    title: `requests at ${callers} fail, and those at ${servers} are rejected`,
-    summary: `${errors.summary} ${answers.told}`,
-    firstMove: { lasting: move, over: move },
-    proofs: [...answers.proofs, ...errors.proofs],
-  };
-}
-
-/** The errors of several services, laid at the one where they begin. */
-function ofSource(input: Case, facts: readonly Errors[]): Hypothesis | undefined {
+/** The errors of one time, laid at the service where they begin, with those who suffer from them. */
+function withCallers(input: Case, facts: readonly Errors[]): Hypothesis {
   const source = sourceOfErrors(input, facts);
-  if (source === undefined) return undefined;
-  const one = hypothesisOf(input, source.facts);
-  const callers = facts.filter((fact) => !source.facts.includes(fact));
+  const own = source?.facts ?? facts;
+  const one = hypothesisOf(input, own);
+  const others = facts.filter((fact) => !own.includes(fact));
+  const callers = others.map(({ node }) => node);
+  const nodes = distinct(one.nodes, callers, quotersOf(input, own));
+  if (source === undefined) return { ...one, nodes };
   return {
     ...one,
-    nodes: distinct(
-      one.nodes,
-      callers.map(({ node }) => node),
-    ),
+    nodes,
     title: `${one.title}, which their callers pass on`,
     summary: `${one.summary} ${source.why}`,
     proofs: [
       ...one.proofs,
-      ...callers.flatMap(({ node, sightings }) =>
+      ...others.flatMap(({ node, sightings }) =>
         sightings.slice(0, 1).map((seen) => ({ ...seen, node, weight: 3.2 })),
       ),
     ],

@@ -15,7 +15,10 @@ export function dropWeaker(hypotheses: readonly Hypothesis[]): Hypothesis[] {
     );
   // What is older than the logs gives way to the same thing that begins in them.
   const weightOf = ({ strength, isOld }: Hypothesis): number => strength - (isOld ? 1 : 0);
-  for (const hypothesis of hypotheses.toSorted((a, b) => weightOf(b) - weightOf(a))) {
+  const isNamed = ({ culprits }: Hypothesis): number => Math.min(1, culprits.length);
+  for (const hypothesis of hypotheses.toSorted(
+    (a, b) => weightOf(b) - weightOf(a) || isNamed(b) - isNamed(a),
+  )) {
     const same = kept.some(
       (other) =>
         other.pattern === hypothesis.pattern &&

@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { factsOf, type NodeFact, observationsAbout, observationsOf } from '../case.ts';
+import { factsOf, type NodeFact, observationsAbout, observationsBy, observationsOf } from '../case.ts';
+import { onePerRecord } from '../complaints.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { isSlow, shareOfUsualWork } from '../links/usual-rate.ts';
@@ -22,7 +23,9 @@ const CROWDED = [
 export function hotSpot(model: ClusterModel): Hypothesis[] {
   const groups: HotKey[][] = [];
   const failures = kindsOfFailure(model);
-  const facts = factsOf(model.input, 'hot-key').filter(({ templateId }) => !failures.has(templateId));
+  const facts = factsOf(model.input, 'hot-key').filter(
+    (fact) => !failures.has(fact.templateId) && !isTriedAgain(model, fact, failures),
+  );
   for (const fact of facts.sort((a, b) => a.startMs - b.startMs)) {
     const group = groups.find(([first]) => first !== undefined && isSameKey(first, fact));
     if (group === undefined) groups.push([fact]);
@@ -70,6 +73,17 @@ function kindsOfFailure({ input }: ClusterModel): Set<number> {
   );
   return new Set(failures.map(({ templateId }) => templateId));
 }
+
+/** Whether its node fails about as often as the key comes: it takes up the same work again and again. */
+function isTriedAgain({ input }: ClusterModel, key: HotKey, failures: ReadonlySet<number>): boolean {
+  const errors = onePerRecord(observationsBy(input, key.node)).filter(
+    ({ templateId, level, timeMs }) =>
+      failures.has(templateId) && level === 'error' && timeMs >= key.startMs && timeMs <= key.endMs,
+  );
+  return countOf(errors) >= key.count * key.share * MOSTLY;
+}
+
+const MOSTLY = 0.8;
 
 /** A value is quoted, and no longer than it takes to know it again. */
 const MAX_VALUE = 40;

@@ -22,6 +22,9 @@ const RESTART_MS = 3_000;
 const AT_ONCE_MS = 2_000;
 const STRENGTH = 0.46;
 const AWAITED = 0.56;
+const HOLDS_UP = 0.68;
+/** What waited for it is done so soon after it is back. */
+const WORKED_OFF_MS = 15_000;
 
 /**
  * A talkative node that alone says nothing for long and then goes on as before, though nobody names it: it most
@@ -33,6 +36,8 @@ export function loneSilence(model: ClusterModel): Hypothesis[] {
     if (!isStriking(model, one)) return [];
     const waits = silentMeanwhile(silences, one).map((other) => timeoutAtEnd(model, other, one));
     if (waits.includes(undefined)) return [];
+    const heldUp = heldUpBy(model, one);
+    if (heldUp.length > 0) return withHeldUp(stoodStill(one, HOLDS_UP, []), heldUp);
     const isFelt = waits.length > 0 || isAwaited(model, one) || isMadeUpFor(model, one);
     return stoodStill(
       one,
@@ -62,6 +67,28 @@ function isAwaited({ input }: ClusterModel, { node, startMs, endMs }: Silence): 
   return factsOf(input, 'late-transfer').some(
     (late) => late.node === node && late.startMs >= startMs && Math.abs(late.endMs - endMs) <= RESTART_MS,
   );
+}
+
+/** Other services whose requests took long from its silence until just after it, where it then works off what has piled up. */
+function heldUpBy(model: ClusterModel, silence: Silence): Node[] {
+  const { node, startMs, endMs } = silence;
+  const slow = factsOf(model.input, 'latency-shift').filter(
+    (fact) =>
+      fact.node.family !== node.family &&
+      fact.shiftedMs >= LONG_MS &&
+      fact.startMs - fact.openingMs >= startMs - RESTART_MS &&
+      fact.endMs >= endMs &&
+      fact.endMs <= endMs + WORKED_OFF_MS,
+  );
+  return isMadeUpFor(model, silence) ? distinct(slow.map((fact) => fact.node)) : [];
+}
+
+function withHeldUp(pause: Hypothesis, callers: readonly Node[]): Hypothesis {
+  return {
+    ...pause,
+    nodes: distinct(pause.nodes, callers),
+    summary: `${pause.summary} Requests at ${listNames(callers)} took long until just after that.`,
+  };
 }
 
 /** Whether it writes at once about as much as it would have written meanwhile. */

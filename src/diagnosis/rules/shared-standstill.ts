@@ -2,7 +2,7 @@ import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { settledWithFellows } from '../absences/settled-with-fellows.ts';
 import { sharedServerOf } from '../absences/shared-server.ts';
-import { factsOf, type Observation } from '../case.ts';
+import { factsOf, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
@@ -44,6 +44,7 @@ export function sharedStandstill(model: ClusterModel): Hypothesis[] {
     if (nodes.length < CLIENTS || sharedMs < LEAST_MS || !isShared) return [];
     if (isOwnDoing(model, nodes, span)) return [];
     const errors = errorsIn(model, span);
+    if (failsByItself(model, errors, span)) return [];
     const hadPiledUp = hasPiledUp(model, group);
     if (!isStillEverywhere(model, span, errors) || (errors.length === 0 && !hadPiledUp)) return [];
     const clients = nodes.filter(({ kind }) => kind === undefined);
@@ -86,6 +87,12 @@ function errorsIn({ input }: ClusterModel, span: Span): Observation[] {
     ({ level, observer, timeMs }) =>
       level === 'error' && observer.kind === undefined && timeMs >= fromMs && timeMs <= toMs,
   );
+}
+
+/** Whether most errors are of code that throws at what it got: that one has its answers, and brings the others no work. */
+function failsByItself({ input }: ClusterModel, errors: readonly Observation[], span: Span): boolean {
+  const thrown = placesOf(observationsOf(input, ['program-error', 'unreadable-data'], span));
+  return errors.filter((seen) => thrown.has(placeOf(seen))).length > errors.length / 2;
 }
 
 /** Whether nobody wrote anything meanwhile but these errors, and nobody was started anew at its end. */

@@ -5,7 +5,7 @@ import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
-import { silentCallees } from '../services/silent-callees.ts';
+import { ofSilentCallees } from '../services/silent-callees.ts';
 import { NO_ANSWER } from '../signal-groups.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
@@ -132,7 +132,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
   };
   if (!isNamed)
     return (
-      silentCallees(model, slow) ??
+      ofSilentCallees(model, slow) ??
       ofSharedServer(model, slow, episode, first) ??
       besideFellows(model, slow, callee)
     );

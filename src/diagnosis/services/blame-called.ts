@@ -1,3 +1,4 @@
+import { instancesCalled } from '../../nodes/service-called.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { dependenciesOf, lowestOf } from '../dependencies.ts';
@@ -23,11 +24,13 @@ export function blameCalled(input: Case, failing: Hypothesis, errors: number): H
   const callee = lowestOf(calls, dependenciesOf(input));
   const told = calls.filter(({ subjects }) => subjects[0] === callee);
   if (callee === undefined || countOf(told) < Math.max(AT_LEAST, errors * SHARE)) return failing;
+  const instances = callee.speakers.length === 0 ? instancesCalled(callee.name, input.nodes) : [];
+  const blamed = instances.length > 0 ? instances : [callee];
   const callers = listNames(distinct(told.map(({ observer }) => observer)));
   return {
     ...failing,
-    culprits: [callee],
-    nodes: distinct([callee], failing.nodes),
+    culprits: blamed,
+    nodes: distinct(blamed, failing.nodes),
     title: `${callee.name} fails the calls of ${callers}, and so the requests that need them`,
     summary: `${failing.summary} Meanwhile ${countOf(told)} records of ${callers} tell of errors of ${callee.name}.`,
     proofs: [

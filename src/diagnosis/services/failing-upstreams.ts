@@ -41,12 +41,32 @@ export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis
         one.culprits.length > 0 &&
         culprits.every((node) => one.nodes.includes(node) && !one.culprits.includes(node)),
     );
+    const isEcho = mayBeEcho(input, one);
     const isTold = same.some(
       (other) =>
-        other.strength >= KNOWN && !absorbs.includes(other) && other.startMs <= one.startMs + NEAR_MS,
+        other.strength >= (isEcho ? STRENGTH.hint : KNOWN) &&
+        !absorbs.includes(other) &&
+        other.startMs <= one.startMs + NEAR_MS,
     );
-    return isTold ? [] : { ...one, absorbs };
+    return isTold
+      ? []
+      : {
+          ...one,
+          absorbs,
+          ...(isEcho && { unspecific: true, strength: Math.min(one.strength, STRENGTH.nameless) }),
+        };
   });
+}
+
+/** Errors from an address or a short name that no log bears, beside logs of other applications: it may be their service, and they may tell more. */
+function mayBeEcho(input: Case, { pattern, culprits, nodes }: Hypothesis): boolean {
+  return (
+    pattern === 'cascading-failure' &&
+    culprits.every(({ speakers, name }) => speakers.length === 0 && !/\.[a-z]/i.test(name)) &&
+    input.nodes.some(
+      (other) => other.kind === undefined && !nodes.some(({ family }) => family === other.family),
+    )
+  );
 }
 
 function isLasting({ trouble, startMs, endMs, tookMs, service, servers }: BadRequestsFact): boolean {

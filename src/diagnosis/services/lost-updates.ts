@@ -2,12 +2,18 @@ import type { SameBeforeFact } from '../../facts/fact.ts';
 import { isIdName } from '../../facts/field-role.ts';
 import { factsOf, type NodeFact } from '../case.ts';
 import { factBase } from '../fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 
 /** Updates that start from a value which another has changed meanwhile. */
 export function lostUpdates(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'same-before')
-    .filter((fact) => fact.clashes >= 2 && !beganAnew(model, fact) && !isToldTwice(model, fact))
+    .filter(
+      (fact) =>
+        fact.clashes >= 2 &&
+        !beganAnew(model, fact) &&
+        !isToldTwice(model, fact) &&
+        !isRolledBack(model, fact),
+    )
     .map((fact) => {
       const base = factBase(fact, Math.min(0.94, 0.8 + 0.02 * fact.clashes));
       const proofs = base.proofs.map((proof, i) => ({
@@ -28,6 +34,17 @@ export function lostUpdates(model: ClusterModel): Hypothesis[] {
         standsAlone: true,
       };
     });
+}
+
+/** Whether about as many of its requests failed meanwhile: what these logged as done was undone, and the next began from the same value. */
+function isRolledBack({ input }: ClusterModel, fact: NodeFact & SameBeforeFact): boolean {
+  return factsOf(input, 'bad-requests').some(
+    (bad) =>
+      bad.node === fact.node &&
+      bad.trouble === 'error' &&
+      overlap(bad, fact, 0) &&
+      bad.count >= fact.clashes / 2,
+  );
 }
 
 /** Whether the same version comes again because its message does. */

@@ -1,48 +1,92 @@
-import { factsOf } from '../case.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import type { SilenceFact } from '../../facts/fact.ts';
+import { isAddress } from '../../nodes/address.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, factsOf, type NodeFact } from '../case.ts';
+import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { during } from '../wording.ts';
 
-/** The first caller gives up so soon after its callee's last record, and the last one after its next. */
+/** The first caller gives up so soon after its callee's last record, and the last one about its next. */
 const PATIENCE_MS = 30_000;
+/** An instance may finish what it had begun. */
+const LAST_WORDS_MS = 3_000;
 /** Fewer records than this are no talk that a silence interrupts. */
 const EXPECTED = 20;
 const STRENGTH = 0.68;
 
+/** The instances of a service that were silent, when all of them were, and their lines around that. */
+interface Silent {
+  nodes: Node[];
+  fromMs: number;
+  toMs: number;
+  proofs: Proof[];
+}
+
 /**
- * Timeouts that name nobody, laid at the instances of a service that their node is known to call, and that finished no request
- * just then. Of several such services it is the one that is called first: the others get no calls any more. Undefined where none was silent.
+ * The instances of a service that some nodes are known to call, and that wrote nothing just while a trouble of these lasted. Of
+ * several such services it is the one that is called first: the others get no calls any more.
  */
-export function silentCallees({ input }: ClusterModel, timeouts: Hypothesis): Hypothesis | undefined {
-  const { startMs, endMs = input.endMs, culprits } = timeouts;
-  const silences = factsOf(input, 'silence').filter(
-    (silence) =>
-      silence.expected >= EXPECTED &&
-      silence.startMs <= startMs + PATIENCE_MS / 10 &&
-      silence.startMs >= startMs - PATIENCE_MS &&
-      Math.abs(silence.endMs - endMs) <= PATIENCE_MS,
-  );
-  const first = culprits
+function silentCallees(input: Case, callers: readonly Node[], trouble: Hypothesis): Silent | undefined {
+  const { startMs, endMs = input.endMs } = trouble;
+  const isJustThen = (silence: NodeFact & SilenceFact): boolean =>
+    silence.expected >= EXPECTED &&
+    silence.startMs <= startMs + LAST_WORDS_MS &&
+    silence.startMs >= startMs - PATIENCE_MS &&
+    Math.abs(silence.endMs - endMs) <= PATIENCE_MS;
+  const silences = factsOf(input, 'silence').filter(isJustThen);
+  const first = callers
     .flatMap((caller) => input.calls?.get(caller) ?? [])
     .find((callee) => silences.some(({ node }) => node === callee));
   const own = silences.filter(({ node }) => node.family === first?.family);
   if (own.length === 0) return undefined;
-  const silent = distinct(own.map(({ node }) => node));
-  const [who, caller] = [listNames(silent), listNames(culprits)];
-  const fromMs = Math.max(...own.map((silence) => silence.startMs));
-  const toMs = Math.min(...own.map((silence) => silence.endMs));
+  return {
+    nodes: distinct(own.map(({ node }) => node)),
+    fromMs: Math.max(...own.map((silence) => silence.startMs)),
+    toMs: Math.min(...own.map((silence) => silence.endMs)),
+    proofs: own.flatMap((silence) => proofsOfSilence(silence, silence.node, 4.5)),
+  };
+}
+
+function toldOf({ nodes, fromMs, toMs }: Silent, callers: readonly Node[]): string {
+  return `${listNames(nodes)} wrote nothing ${during(fromMs, toMs)}, and logs of requests show that calls of ${listNames(callers)} go there.`;
+}
+
+/** Timeouts that name nobody, laid at the callees that were silent just then. Undefined where none was. */
+export function ofSilentCallees({ input }: ClusterModel, timeouts: Hypothesis): Hypothesis | undefined {
+  const callers = timeouts.nodes.filter(({ family }) => family === timeouts.culprits[0]?.family);
+  const silent = silentCallees(input, callers, timeouts);
+  if (silent === undefined) return undefined;
+  const who = listNames(silent.nodes);
   return {
     ...timeouts,
     pattern: 'process-pause',
-    culprits: silent,
-    nodes: distinct(silent, timeouts.nodes),
-    startMs: fromMs,
-    title: `${who} finished no request, and calls of ${caller} timed out`,
-    summary: `${who} wrote nothing ${during(fromMs, toMs)}, and the logs of requests show that ${caller} calls ${silent.length > 1 ? 'them' : 'it'}. A process that stands still, one that waits without end for another, and a cut link look alike here.`,
-    proofs: [...own.flatMap((silence) => proofsOfSilence(silence, silence.node, 4.5)), ...timeouts.proofs],
+    culprits: silent.nodes,
+    nodes: distinct(silent.nodes, timeouts.nodes),
+    startMs: silent.fromMs,
+    title: `${who} finished no request, and calls of ${listNames(callers)} timed out`,
+    summary: `${toldOf(silent, callers)} A process that stands still, one that waits without end for another, and a cut link look alike here.`,
+    proofs: [...silent.proofs, ...timeouts.proofs],
     undecided: true,
     firstMove: tellApartMove(who),
     strength: Math.max(timeouts.strength, STRENGTH),
+  };
+}
+
+/** The loss of an address that no log claims, laid at the callees that were silent just then: it is that of their service. */
+export function behindAddress({ input }: ClusterModel, loss: Hypothesis): Hypothesis {
+  const [address, ...others] = loss.culprits;
+  const isLoss = AWAY.has(loss.pattern) || loss.pattern === 'node-crash';
+  if (!isLoss || address === undefined || address.speakers.length > 0 || others.length > 0) return loss;
+  const callers = loss.nodes.filter((node) => node !== address);
+  const silent = isAddress(address.name) ? silentCallees(input, callers, loss) : undefined;
+  if (silent === undefined) return loss;
+  return {
+    ...loss,
+    culprits: silent.nodes,
+    nodes: distinct(silent.nodes, callers),
+    title: `${loss.title}, and with it ${listNames(silent.nodes)}`,
+    summary: `${loss.summary} ${toldOf(silent, callers)} It may be the address of their service.`,
+    proofs: [...loss.proofs.slice(0, 1), ...silent.proofs, ...loss.proofs.slice(1)],
   };
 }

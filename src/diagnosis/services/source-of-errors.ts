@@ -1,4 +1,5 @@
 import type { BadRequestsFact } from '../../facts/fact.ts';
+import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { dependenciesOf } from '../dependencies.ts';
@@ -34,9 +35,7 @@ export function sourceOfErrors(input: Case, facts: readonly Errors[]): SourceOfE
   const own = facts.filter(({ node }) => node.kind !== 'proxy');
   const services = [...groupBy(own, ({ node }) => node.family).values()];
   if (services.length < 2) return undefined;
-  const [source] = [calledByAll, aloneWithoutFailedCalls, quotedByCallers, soonestOver].flatMap(
-    (sign) => sign(input, services) ?? [],
-  );
+  const [source] = [calledByAll, quotedByCallers, soonestOver].flatMap((sign) => sign(input, services) ?? []);
   if (!source || services.some((other) => countOf(other) > countOf(source.facts) * AT_MOST)) return undefined;
   const callers = distinct(own.flatMap((fact) => (source.facts.includes(fact) ? [] : fact.node)));
   return { ...source, why: `Requests at ${listNames(callers)} failed meanwhile too; ${source.why}.` };
@@ -52,20 +51,22 @@ const calledByAll: Sign = (input, services) => {
   return only(last, 'these call it, directly or through each other');
 };
 
-const aloneWithoutFailedCalls: Sign = (input, services) =>
-  only(withoutFailedCalls(input, services), 'these tell of calls that failed');
-
+/** One that tells of no failed call may as well be a gateway before the others: it is not, if they quote its answers. */
 const quotedByCallers: Sign = (input, services) => {
-  const quoted = withoutFailedCalls(input, services).filter((service) => isQuoted(input, service));
+  const soonest = soonestOver(input, services)?.facts;
+  const quoted = services.filter(
+    (service) =>
+      (soonest ?? service) === service &&
+      !tellsOfFailedCalls(input, service) &&
+      quotersOf(input, service).length > 0,
+  );
   return only(quoted, `failed calls tell of its status (${quoted[0]?.[0]?.status})`);
 };
 
 /** A caller's time holds that of its callee. */
-const soonestOver: Sign = (input, services) => {
-  const silent = withoutFailedCalls(input, services);
-  const possible = silent.length > 0 ? silent : services;
-  if (possible.flat().some(({ usualMs }) => usualMs === undefined)) return undefined;
-  const [first, second] = possible.toSorted((a, b) => tookMsOf(a) - tookMsOf(b));
+const soonestOver: Sign = (_, services) => {
+  if (services.flat().some(({ usualMs }) => usualMs === undefined)) return undefined;
+  const [first, second] = services.toSorted((a, b) => tookMsOf(a) - tookMsOf(b));
   if (!first || !second || tookMsOf(first) > tookMsOf(second) * FASTER) return undefined;
   const why = `its own failed soonest (after ${duration(tookMsOf(first))}, the next after ${duration(tookMsOf(second))}), as those of the one that is called last do`;
   return { facts: first, why };
@@ -73,10 +74,6 @@ const soonestOver: Sign = (input, services) => {
 
 function only([facts, ...others]: readonly Errors[][], why: string): SourceOfErrors | undefined {
   return facts && others.length === 0 ? { facts, why } : undefined;
-}
-
-function withoutFailedCalls(input: Case, services: readonly Errors[][]): Errors[][] {
-  return services.filter((service) => !tellsOfFailedCalls(input, service));
 }
 
 function tellsOfFailedCalls(input: Case, service: readonly Errors[]): boolean {
@@ -93,14 +90,15 @@ function tellsOfFailedCalls(input: Case, service: readonly Errors[]): boolean {
   });
 }
 
-/** Whether others say then that their calls got the status of its answers. */
-function isQuoted(input: Case, service: readonly Errors[]): boolean {
-  return service.some(({ node, status, count, startMs, endMs }) => {
+/** The others that say meanwhile that their calls got the status of some answers; nobody where few records do. */
+export function quotersOf(input: Case, answers: readonly Errors[]): Node[] {
+  const quoters = answers.flatMap(({ node, status, count, startMs, endMs }) => {
     const words = observationsOf(input, FAILED_CALLS, { fromMs: startMs, toMs: endMs }).filter(
       ({ observer, text }) => observer.family !== node.family && statusQuotedIn(text) === status,
     );
-    return weightOf(words) >= count * TELLS;
+    return weightOf(words) >= count * TELLS ? words.map(({ observer }) => observer) : [];
   });
+  return distinct(quoters);
 }
 
 /** The last one: a record names its writer's own answer before the error behind it. */

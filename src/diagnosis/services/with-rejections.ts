@@ -1,0 +1,32 @@
+import type { Case } from '../case.ts';
+import { distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import type { BadAnswers } from './bad-calls.ts';
+import { rejectionsOf } from './rejections-of.ts';
+
+/** Troubles that begin and end within so long of each other are one. */
+const TOGETHER_MS = 15_000;
+/** Of the errors, which may be those of several instances. */
+const SHARE = 0.1;
+
+/** Errors with the server that rejected requests from their beginning to their end: a caller that gets a 404 often answers 500. */
+export function withRejections(input: Case, errors: Hypothesis): Hypothesis {
+  const { startMs, endMs = input.endMs, culprits, support } = errors;
+  const isTogether = (bad: BadAnswers): boolean =>
+    Math.abs(bad.startMs - startMs) <= TOGETHER_MS &&
+    Math.abs(bad.endMs - endMs) <= TOGETHER_MS &&
+    bad.count >= support * SHARE;
+  const answers =
+    culprits.length > 0 ? rejectionsOf(input, culprits, { startMs, endMs }, isTogether) : undefined;
+  if (answers === undefined) return errors;
+  const [servers, callers] = [listNames(answers.servers), listNames(culprits)];
+  const move = `compare the calls of ${callers} with the routes of ${servers}, and find which side changed at <time>`;
+  return {
+    ...errors,
+    culprits: distinct(answers.servers, culprits),
+    nodes: distinct(answers.servers, errors.nodes),
+    title: `requests at ${callers} fail, and those at ${servers} are rejected`,
+    summary: `${errors.summary} ${answers.told}`,
+    firstMove: { lasting: move, over: move },
+    proofs: [...answers.proofs, ...errors.proofs],
+  };
+}
