@@ -107,7 +107,7 @@ export interface Case {
   /** The usual request of each node that logs how long its requests take. */
   usualRequests?: ReadonlyMap<Node, UsualRequest | undefined>;
   /** Whom each node calls directly, as far as logs of requests tell; in the order of its calls. */
-  calls?: ReadonlyMap<Node, readonly Node[]>;
+  callGraph?: ReadonlyMap<Node, readonly Node[]>;
   /** Who had which task when; speakers bear the names of their nodes. */
   tasks?: TaskLedger;
   activity: ReadonlyMap<Node, NodeActivity>;

@@ -30,7 +30,7 @@ export interface Dependencies {
  * Reads off the logs which service calls which: by their requests, and by whom callers complain of, in one direction alone, across different
  * software. The members of one cluster complain of each other and depend on none in this sense.
  */
-export function dependenciesOf(input: Pick<Case, 'observations' | 'calls'>): Dependencies {
+export function dependenciesOf(input: Pick<Case, 'observations' | 'callGraph'>): Dependencies {
   const found = read.get(input.observations) ?? readDependencies(input);
   read.set(input.observations, found);
   return found;
@@ -39,11 +39,11 @@ export function dependenciesOf(input: Pick<Case, 'observations' | 'calls'>): Dep
 /** Of the logs looked at: rules and ranking ask for the same. */
 const read = new WeakMap<readonly Observation[], Dependencies>();
 
-function readDependencies(input: Pick<Case, 'observations' | 'calls'>): Dependencies {
+function readDependencies(input: Pick<Case, 'observations' | 'callGraph'>): Dependencies {
   const said = new Map<Node, Map<Node, number>>();
   for (const seen of observationsOf(input, CALLER_SIGNALS)) note(said, seen);
   const timesOf = (from: Node, to: Node): number => said.get(from)?.get(to) ?? 0;
-  const callees = new Map(input.calls);
+  const callees = new Map(input.callGraph);
   for (const [caller, subjects] of said) {
     const called = [...subjects].flatMap(([callee, times]) =>
       times >= AT_LEAST && times >= timesOf(callee, caller) * ONE_WAY ? [callee] : [],
@@ -79,10 +79,10 @@ function reachOf(caller: Node, callees: ReadonlyMap<Node, readonly Node[]>): Set
 }
 
 /** Whether the logs of requests show who calls each of two nodes or is called by it, and the one is no caller of the other. */
-export function isKnownNotToCall({ calls }: Case, caller: Node, callee: Node): boolean {
-  const called = calls?.get(caller);
-  if (calls === undefined || called === undefined || called.includes(callee)) return false;
-  return calls.has(callee) || [...calls.values()].some((all) => all.includes(callee));
+export function isKnownNotToCall({ callGraph }: Case, caller: Node, callee: Node): boolean {
+  const called = callGraph?.get(caller);
+  if (callGraph === undefined || called === undefined || called.includes(callee)) return false;
+  return callGraph.has(callee) || [...callGraph.values()].some((all) => all.includes(callee));
 }
 
 /** Who is waited for, else who waits: where nobody is named, it is one of those that it calls. */

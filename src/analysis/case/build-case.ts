@@ -179,7 +179,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     },
     facts: stateFacts(written, startMs, endMs),
     usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
-    calls: callGraph(written),
+    callGraph: callGraph(written),
     tasks: taskLedger([...collectors.values()]),
     activity,
     templateText: (id) =>

@@ -42,7 +42,7 @@ export function serverErrors({ input, isExcused }: ClusterModel, known: readonly
     );
     if (isPlanned(worst)) return [];
     const one = withRejections(input, withCallers(input, facts));
-    const same = explaining(known, one, EXPLAINS);
+    const same = explaining(known, one, EXPLAINS).filter((other) => !mayLackWork(other));
     if (!same.every((other) => isOfCallers(other, one) || isRetrying(input, other, one))) return [];
     return {
       ...one,
@@ -51,6 +51,11 @@ export function serverErrors({ input, isExcused }: ClusterModel, known: readonly
       proofs: [...one.proofs, ...same.flatMap(({ proofs }) => proofs.slice(0, 1))],
     };
   });
+}
+
+/** A silence that nobody tells of: where requests fail early, those who come later in them get no calls. */
+function mayLackWork({ pattern, nodes, strength }: Hypothesis): boolean {
+  return pattern === 'process-pause' && nodes.length === 1 && strength < STRENGTH;
 }
 
 /** Whether a guess is of callers, who tell that their calls fail and not whom they called. */

@@ -1,5 +1,7 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import { isAddress } from '../../nodes/address.ts';
+import { protocolCalledIn } from '../../nodes/client-libraries.ts';
+import { KNOWN_SERVERS } from '../../nodes/known-servers.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type NodeFact } from '../case.ts';
 import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
@@ -28,7 +30,8 @@ interface Silent {
  * several such services it is the one that is called first: the others get no calls any more.
  */
 function silentCallees(input: Case, callers: readonly Node[], trouble: Hypothesis): Silent | undefined {
-  const { startMs, endMs = input.endMs } = trouble;
+  const { startMs, endMs = input.endMs, proofs } = trouble;
+  if (proofs.some(isOfStore)) return undefined;
   const isJustThen = (silence: NodeFact & SilenceFact): boolean =>
     silence.expected >= EXPECTED &&
     silence.startMs <= startMs + LAST_WORDS_MS &&
@@ -36,7 +39,7 @@ function silentCallees(input: Case, callers: readonly Node[], trouble: Hypothesi
     Math.abs(silence.endMs - endMs) <= PATIENCE_MS;
   const silences = factsOf(input, 'silence').filter(isJustThen);
   const first = callers
-    .flatMap((caller) => input.calls?.get(caller) ?? [])
+    .flatMap((caller) => input.callGraph?.get(caller) ?? [])
     .find((callee) => silences.some(({ node }) => node === callee));
   const own = silences.filter(({ node }) => node.family === first?.family);
   if (own.length === 0) return undefined;
@@ -46,6 +49,17 @@ function silentCallees(input: Case, callers: readonly Node[], trouble: Hypothesi
     toMs: Math.min(...own.map((silence) => silence.endMs)),
     proofs: own.flatMap((silence) => proofsOfSilence(silence, silence.node, 4.5)),
   };
+}
+
+const PORT = /(?<=[\w\]]:|port[ =])\d{4,5}\b/g;
+
+/** Whether a line is of a call to a database or a broker: whoever is called after that gets no calls, and is silent too. */
+function isOfStore(proof: Proof): boolean {
+  const ports = proof.text.match(PORT)?.map(Number) ?? [];
+  return (
+    protocolCalledIn(proof) !== undefined ||
+    KNOWN_SERVERS.some((server) => server.ports.some((port) => ports.includes(port)))
+  );
 }
 
 function toldOf({ nodes, fromMs, toMs }: Silent, callers: readonly Node[]): string {
@@ -65,7 +79,7 @@ export function ofSilentCallees({ input }: ClusterModel, timeouts: Hypothesis): 
     nodes: distinct(silent.nodes, timeouts.nodes),
     startMs: silent.fromMs,
     title: `${who} finished no request, and calls of ${listNames(callers)} timed out`,
-    summary: `${toldOf(silent, callers)} A process that stands still, one that waits without end for another, and a cut link look alike here.`,
+    summary: `${toldOf(silent, callers)} A process that stands still, one that waits without end for another, and a cut link look alike here; so does one that gets no calls because a server without a log is called before it.`,
     proofs: [...silent.proofs, ...timeouts.proofs],
     undecided: true,
     firstMove: tellApartMove(who),
@@ -86,7 +100,7 @@ export function behindAddress({ input }: ClusterModel, loss: Hypothesis): Hypoth
     culprits: silent.nodes,
     nodes: distinct(silent.nodes, callers),
     title: `${loss.title}, and with it ${listNames(silent.nodes)}`,
-    summary: `${loss.summary} ${toldOf(silent, callers)} It may be the address of their service.`,
+    summary: `${loss.summary} ${toldOf(silent, callers)} It may be the address of their service, or of one that is called before them.`,
     proofs: [...loss.proofs.slice(0, 1), ...silent.proofs, ...loss.proofs.slice(1)],
   };
 }
