@@ -48,6 +48,7 @@
       - 'signature verification failed'
       - 'credentials have expired'
       - '401 Unauthorized'
+      - '401 Client Error'
       - 'does not indicate success: 401'
       - 'status code 401'
       - 'responded with status 401'

@@ -78,10 +78,9 @@ function reachOf(caller: Node, callees: ReadonlyMap<Node, readonly Node[]>): Set
   return reached;
 }
 
-/** Whether the logs of requests show who calls each of two nodes or is called by it, and the one is no caller of the other. */
+/** Whether the logs of requests show the place of two nodes among the services, and no call of the one comes to the other. */
 export function isKnownNotToCall({ callGraph }: Case, caller: Node, callee: Node): boolean {
-  const called = callGraph?.get(caller);
-  if (callGraph === undefined || called === undefined || called.includes(callee)) return false;
+  if (!callGraph?.has(caller) || reachOf(caller, callGraph).has(callee)) return false;
   return callGraph.has(callee) || [...callGraph.values()].some((all) => all.includes(callee));
 }
 

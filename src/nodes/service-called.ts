@@ -1,4 +1,4 @@
-import { workloadOf } from './family-of.ts';
+import { familyOf, workloadOf } from './family-of.ts';
 import type { Node } from './node-directory.ts';
 
 /**
@@ -19,6 +19,6 @@ export function instancesCalled(group: string | undefined, nodes: readonly Node[
   if (name === undefined) return [];
   return nodes.filter((node) => {
     const workload = node.service ?? workloadOf(node.name);
-    return name === workload || name === node.family || name.endsWith(`-${workload}`);
+    return name === workload || name === familyOf(node.name) || name.endsWith(`-${workload}`);
   });
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type CallTree, callTree } from './call-tree.ts';
 import { caseOf, diagnoseLogs, type Logs } from './diagnose-logs.ts';
-import { every, log4j } from './write-log.ts';
+import { postgresStart } from './everyday-logs.ts';
+import { atSecond, every, log4j, postgres } from './write-log.ts';
 
 // The cases are written for this test, in the words of pino-http, Axios, Uvicorn and HTTPX.
 
@@ -116,4 +117,66 @@ describe("errors of a proxy's servers", () => {
     expect(rootsWith(0.5)).toEqual(['cascading-failure rates']));
   it('stay theirs where they name one now and then', () =>
     expect(rootsWith(10)).toEqual(['cascading-failure shop']));
+});
+
+describe('failed calls that climb a chain', () => {
+  const fails = (callee: string, stepS: number, fromS: number, toS: number): string =>
+    every(
+      stepS,
+      fromS,
+      toS,
+      `ERROR 500 Server Error: Internal Server Error for url: http://${callee}:8000/a/#`,
+    );
+  const works = every(0.5, 0, 300, 'INFO order # taken');
+  /** `shop` calls `billing`, which calls `ledger`; and `policies` calls `documents`. */
+  const system = (times: [number, number, number][], more: Logs = {}): Logs => ({
+    'shop.log': log4j(works, ...times.map((time) => fails('billing', ...time))),
+    'billing.log': log4j(works, ...times.map((time) => fails('ledger', ...time))),
+    'ledger.log': log4j(works),
+    ...more,
+  });
+  const documents = (...time: [number, number, number]): Logs => ({
+    'policies.log': log4j(works, fails('documents', ...time)),
+    'documents.log': log4j(works),
+  });
+
+  it('are a fault from where they surge, amid everyday ones', () => {
+    const [first] = diagnoseLogs(
+      system([
+        [12, 5, 300],
+        [1, 200, 240],
+      ]),
+    );
+    expect(first).toMatchObject({ pattern: 'cascading-failure', culprits: ['ledger'] });
+    expect(Date.parse(first?.start ?? '')).toBeGreaterThanOrEqual(atSecond(190));
+  });
+  it('begin with their own first failure, not with one elsewhere', () =>
+    expect(diagnoseLogs(system([[1, 200, 240]], documents(14, 172, 190)))[0]?.start).toBe(
+      new Date(atSecond(200)).toISOString(),
+    ));
+  it('are a fault of the last one, though that quotes its own answers', () =>
+    expect(
+      rootsIn(
+        system([[1, 200, 240]], {
+          'ledger.log': log4j(works, every(1, 200, 240, 'ERROR 503 Service Unavailable')),
+        }),
+      ),
+    ).toEqual(['cascading-failure ledger']));
+  it('follow from a database that tells of slow statements just then', () => {
+    const statements = (ms: number, fromS: number, toS: number): string =>
+      every(0.5, fromS, toS, `LOG:  duration: ${ms}.# ms  statement: select * from entries where id = #`);
+    const db = postgres(40)(
+      postgresStart,
+      statements(4, 1, 201),
+      statements(2_000, 203, 240),
+      statements(4, 240, 300),
+    );
+    expect(rootsIn(system([[1, 200, 240]], { 'db.log': db }))).toEqual(['latency-spike db']);
+  });
+  it('are none where they go on all the time', () => expect(rootsIn(system([[12, 5, 300]]))).toEqual([]));
+  it('are none where three requests fail', () => expect(rootsIn(system([[5, 200, 215]]))).toEqual([]));
+  it('are not laid at a service whose caller fails nobody', () =>
+    expect(rootsIn(system([[10, 200, 225]], documents(4, 200, 230)))).not.toContain(
+      'cascading-failure documents',
+    ));
 });

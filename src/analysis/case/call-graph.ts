@@ -1,6 +1,7 @@
 import { nestedCalls } from '../../facts/requests/nested-calls.ts';
 import type { RequestLog } from '../../facts/requests/request-log.ts';
 import type { Span } from '../../facts/requests/request-spans.ts';
+import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { instancesCalled } from '../../nodes/service-called.ts';
 import { groupBy } from '../../statistics/group-by.ts';
@@ -11,7 +12,7 @@ import { groupBy } from '../../statistics/group-by.ts';
  */
 export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>): Map<Node, Node[]> {
   const nodes = [...written.keys()];
-  const services = [...groupBy(nodes, ({ family }) => family).values()];
+  const services = [...groupBy(nodes, ({ name }) => familyOf(name)).values()];
   const logsOf = (service: readonly Node[]): RequestLog[] =>
     service.flatMap((node) => written.get(node)?.requests ?? []);
   const sampled = services

@@ -11,6 +11,7 @@ import { during } from '../wording.ts';
 import { explaining } from './explaining.ts';
 
 const LEAST = { records: 20, lastsMs: 20_000, share: 0.08 };
+const ABOUT = 0.85;
 const STRENGTH = 0.55;
 const EXPLAINS = 0.35;
 
@@ -36,11 +37,7 @@ export function serverErrors({ input, isExcused }: ClusterModel, known: readonly
     input.nodes.some((node) => isExcused(node, startMs) && isExcused(node, endMs));
   const times = groupBy(lasting, (fact) => lasting.find((other) => overlap(other, fact, 0)));
   return [...times.values()].flatMap((facts) => {
-    // Where few requests fail, everyday errors blur when that began.
-    const worst = facts.reduce((most, fact) =>
-      fact.count / fact.among > most.count / most.among ? fact : most,
-    );
-    if (isPlanned(worst)) return [];
+    if (sharpest(facts).some(isPlanned)) return [];
     const one = withRejections(input, withCallers(input, facts));
     const same = explaining(known, one, EXPLAINS).filter((other) => !mayLackWork(other));
     if (!same.every((other) => isOfCallers(other, one) || isRetrying(input, other, one))) return [];
@@ -51,6 +48,12 @@ export function serverErrors({ input, isExcused }: ClusterModel, known: readonly
       proofs: [...one.proofs, ...same.flatMap(({ proofs }) => proofs.slice(0, 1))],
     };
   });
+}
+
+/** Those in which about the greatest share of requests failed: where fewer do, everyday errors blur when that began. */
+function sharpest(facts: readonly Errors[]): Errors[] {
+  const most = Math.max(...facts.map(({ count, among }) => count / among));
+  return facts.filter(({ count, among }) => count / among >= most * ABOUT);
 }
 
 /** A silence that nobody tells of: where requests fail early, those who come later in them get no calls. */
@@ -104,7 +107,7 @@ function withCallers(input: Case, facts: readonly Errors[]): Hypothesis {
 }
 
 function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {
-  const startMs = facts[0]?.startMs ?? 0;
+  const startMs = sharpest(facts)[0]?.startMs ?? 0;
   const lastMs = Math.max(...facts.map(({ endMs }) => endMs));
   const sum = (of: 'count' | 'among'): number => facts.reduce((all, fact) => all + fact[of], 0);
   const nodes = distinct(facts.map(({ node }) => node));

@@ -152,15 +152,15 @@ function fillsPool(cause: Hypothesis, effect: Hypothesis): boolean {
   );
 }
 
-/** Applications that slow down while a database is slow wait for it, though they do not name it. */
+/** Applications that slow down or fail while a database is slow wait for it, though they do not name it. */
 function slowsApplications(cause: Hypothesis, effect: Hypothesis): boolean {
   return (
     cause.pattern === 'latency-spike' &&
     !cause.isOld &&
-    cause.startMs < effect.startMs &&
+    cause.startMs < effect.startMs + (effect.pattern === CLIMBING ? 2 * CLEARLY_MS : 0) &&
     overlap(cause, effect, 0) &&
     cause.culprits.some(({ kind }) => kind === 'database') &&
-    SYMPTOMS.has(effect.pattern) &&
+    (SYMPTOMS.has(effect.pattern) || effect.pattern === CLIMBING) &&
     effect.culprits.every(({ kind }) => kind === undefined)
   );
 }

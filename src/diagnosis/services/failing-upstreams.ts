@@ -24,7 +24,7 @@ const KNOWN = 0.55;
 export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const { input, isExcused } = model;
   const calls = factsOf(input, 'bad-requests')
-    .filter(isLasting)
+    .filter((fact) => isLasting(fact) && !isAnswerOfApplication(input, fact))
     .map((fact) => ({ ...fact, callees: calleesOf(input, fact) }))
     .filter(
       ({ callees, startMs, endMs }) =>
@@ -76,6 +76,19 @@ function isLasting({ trouble, startMs, endMs, tookMs, service, servers }: BadReq
   if ((trouble === 'error' || trouble === 'slow') && serviceCalled(service) === undefined)
     if (service !== undefined || servers.length === 0) return false;
   return endMs - startMs >= (trouble === 'slow' && tookMs < SLOW.takesMs ? SLOW.lastsMs : LASTING_MS);
+}
+
+/** Whether a 502 or a 504 in a log that names no server is one that an application behind it has given itself. */
+function isAnswerOfApplication(input: Case, fact: BadRequestsFact): boolean {
+  const isOwn = ({ service, servers }: BadRequestsFact): boolean =>
+    service === undefined && servers.length === 0;
+  return (
+    isOwn(fact) &&
+    factsOf(input, 'bad-requests').some(
+      (other) =>
+        other.trouble === 'error' && isOwn(other) && other.status === fact.status && overlap(other, fact, 0),
+    )
+  );
 }
 
 /** Each trouble with what goes with it: other proxies that see the same, and callers that fail for their callee's sake. */

@@ -8,13 +8,14 @@ const TOGETHER_MS = 15_000;
 /** Of the errors, which may be those of several instances. */
 const SHARE = 0.1;
 
-/** Errors with the server that rejected requests from their beginning to their end: a caller that gets a 404 often answers 500. */
-export function withRejections(input: Case, errors: Hypothesis): Hypothesis {
-  const { startMs, endMs = input.endMs, culprits, support } = errors;
+/** Errors with the server that rejected requests from their beginning to their end: a caller that gets a 404 often answers 500. `count`: how many they are. */
+export function withRejections(input: Case, errors: Hypothesis, count = errors.support): Hypothesis {
+  const { startMs, endMs = input.endMs, culprits } = errors;
   const isTogether = (bad: BadAnswers): boolean =>
+    (bad.service !== undefined || !errors.nodes.includes(bad.node)) &&
     Math.abs(bad.startMs - startMs) <= TOGETHER_MS &&
     Math.abs(bad.endMs - endMs) <= TOGETHER_MS &&
-    bad.count >= support * SHARE;
+    bad.count >= count * SHARE;
   const answers =
     culprits.length > 0 ? rejectionsOf(input, culprits, { startMs, endMs }, isTogether) : undefined;
   if (answers === undefined) return errors;

@@ -7,6 +7,8 @@ type Spans = ReadonlyMap<number, readonly Span[]>;
 /** So many requests are known of both, and in this share of them the one's time lies within the other's. */
 const SHARED = 6;
 const MOSTLY = 0.8;
+/** Of two that are called side by side, the one that is usually faster is not always so. */
+const ALWAYS = 0.97;
 /** Times are cut to milliseconds, and good clocks differ by about one. */
 const CLOCKS_MS = 1;
 
@@ -14,6 +16,7 @@ const CLOCKS_MS = 1;
  * Which service calls which, by requests that bear one id at both: a callee has each for a part of its caller's time (Sigelman
  * et al. 2010, without the ids of parents). Gives the direct callees of each, in the order in which it calls them. A caller
  * that leaves a service's log out is taken to call that one's callees; where clocks differ by more than requests take, nothing is found.
+ * Of two that are called side by side, one that is always faster passes for the other's callee.
  */
 export function nestedCalls<S>(services: ReadonlyMap<S, Spans>): Map<S, S[]> {
   const below = new Map<S, Map<S, number>>();
@@ -35,21 +38,28 @@ export function nestedCalls<S>(services: ReadonlyMap<S, Spans>): Map<S, S[]> {
 /** How long after the outer requests the inner ones usually begin, if they lie within them. */
 function beginsWithin(inner: Spans, outer: Spans): number | undefined {
   const afterMs: number[] = [];
-  let shared = 0;
+  let [shared, shorter] = [0, 0];
   for (const [id, own] of inner) {
     const others = outer.get(id) ?? [];
     if (others.length > 0) shared++;
+    if (others.some((around) => own.some((one) => isShorter(one, around)))) shorter++;
     const within = others.flatMap((around) =>
       own.flatMap((one) => (isWithin(one, around) ? one.startMs - around.startMs : [])),
     );
     if (within.length > 0) afterMs.push(Math.min(...within));
   }
-  return afterMs.length >= Math.max(SHARED, shared * MOSTLY) ? median(afterMs) : undefined;
+  return shorter >= shared * ALWAYS && afterMs.length >= Math.max(SHARED, shared * MOSTLY)
+    ? median(afterMs)
+    : undefined;
+}
+
+function isShorter(one: Span, other: Span): boolean {
+  return one.endMs - one.startMs < other.endMs - other.startMs;
 }
 
 function isWithin(one: Span, around: Span): boolean {
   return (
-    one.endMs - one.startMs < around.endMs - around.startMs &&
+    isShorter(one, around) &&
     one.startMs >= around.startMs - CLOCKS_MS &&
     one.endMs <= around.endMs + CLOCKS_MS
   );

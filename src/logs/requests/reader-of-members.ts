@@ -30,6 +30,8 @@ const NAMES = {
   /** Durations that count where they bear their unit. `service` is Heroku's. */
   took: names('latencyhuman duration latency elapsed took responsetime service'),
 };
+/** Members that no proxy writes. */
+const OF_FRAMEWORKS = names('responsetime elapsed elapsedmilliseconds controller latencyhuman');
 /** Milliseconds to a unit of durations that are bare numbers. */
 const UNITS_MS = {
   requesttime: 1_000,
@@ -92,6 +94,8 @@ function readerOfHttp(places: Places, tookMs: Timer): RequestReader | undefined 
   const [upstream, service, ofUpstream, flags] = (
     ['upstream', 'service', 'ofUpstream', 'flags'] as const
   ).map(placeOf);
+  // An application answers 502 when one that it called has answered with an error.
+  const isOfApplication = !(upstream || service) && OF_FRAMEWORKS.some((name) => places.has(name));
   return (event) => {
     const code = Number(textAt(event, status) ?? Number.NaN);
     if (!(code < 600 && (code >= 100 || (code === 0 && flags)))) return undefined;
@@ -108,7 +112,9 @@ function readerOfHttp(places: Places, tookMs: Timer): RequestReader | undefined 
       upstream: server,
       failure: flags
         ? failureOfFlags(textAt(event, flags) ?? '-', durationMs ?? Number.NaN)
-        : failureOfStatus(first, group !== undefined && server === undefined),
+        : isOfApplication
+          ? undefined
+          : failureOfStatus(first, group !== undefined && server === undefined),
       durationMs,
       isDatedAtEnd: flags === undefined,
     };

@@ -83,7 +83,7 @@ const TRAEFIK = /^ \d{1,12} "([^"]{1,200})" "([^"]{1,200})" (\d{1,9})ms/;
 const SERVERS = /(?<![\w.:-])((?:[\w.-]{1,100}\w|\[[\da-f:.]{3,45}\]):\d{2,5})(?![\w:.])(, [\w.[-])?/;
 /** Where no server of a group is alive, the name of the group stands in their place. */
 const GROUP = / (?:ua|upstream|upstream_addr)[=:] ?"?([a-z][\w.-]{0,100})/i;
-const SECONDS = /(?<![\w.:])\d{1,5}\.\d{3}(?![\w.])/;
+const SECONDS = /(?<![\w.:])\d{1,5}\.\d{3}(?:\d{3})?(?![\w.])/;
 const INGRESS = /^ \d{1,9} [\d.]{1,12} \[([\w.-]{1,200})\]/;
 const FIRST_STATUS = /(?<![\w.])(5\d\d), \d{3}(?![\w.])/;
 

@@ -123,6 +123,15 @@ describe("an application's record of a request that it served", () => {
   );
 });
 
+describe('a 502', () => {
+  it('is an error of an application', () =>
+    expect(
+      requestIn(json({ req: ASKED, res: { statusCode: 502 }, responseTime: 18 }))?.failure,
+    ).toBeUndefined());
+  it('is a missing answer at a proxy', () =>
+    expect(requestIn(json({ ...ASKED, status: 502, request_time: 0.018 }))?.failure).toBe('refused'));
+});
+
 describe('the id of a request', () => {
   it.each([
     [`${TIME} INFO [${UUID}] Completed 200 OK in 18ms`, UUID],
