@@ -80,6 +80,19 @@ describe('a service that writes nothing while its caller gives up', () => {
     expect(rootsOf(refused(5432)).join()).not.toContain('rates'));
 });
 
+describe('requests that end before they come to a later service', () => {
+  const patternsOf = (logs: Logs): string[] => diagnoseLogs(logs).map(({ pattern }) => pattern);
+  const logs = callTree({});
+  const lacking = (logs['payments.log'] ?? '').replace(/^.*"url":"\/payments\/2[0-5][27]".*\n/gm, '');
+
+  it('are no lost messages in a tree of calls', () =>
+    expect(patternsOf({ ...logs, 'payments.log': lacking })).not.toContain('message-loss'));
+  it('are, between two of which no call is known', () =>
+    expect(patternsOf({ 'pricing.log': logs['pricing.log'] ?? '', 'payments.log': lacking })).toContain(
+      'message-loss',
+    ));
+});
+
 describe('calls that are not let in', () => {
   it('are told with the service whose log shows these answers', () =>
     expect(diagnoseLogs(callTree({ fault: { status: 401 }, complaint: axios }))[0]?.summary).toContain(
@@ -179,4 +192,19 @@ describe('failed calls that climb a chain', () => {
     expect(rootsIn(system([[10, 200, 225]], documents(4, 200, 230)))).not.toContain(
       'cascading-failure documents',
     ));
+});
+
+describe('twenty failed calls a second', () => {
+  const patternsWith = (stepS: number, fromS: number): string[] =>
+    diagnoseLogs({
+      'shop.log': log4j(
+        every(stepS, 0, 60, 'INFO page # shown'),
+        every(0.05, fromS, 55, `ERROR ${axios(500)}`),
+      ),
+    }).map(({ pattern }) => pattern);
+
+  it('are a storm of one that had two requests a second', () =>
+    expect(patternsWith(0.5, 35)).toContain('retry-storm'));
+  it('are none of a busy one, also where its log has only just begun', () =>
+    expect(patternsWith(0.02, 2)).not.toContain('retry-storm'));
 });

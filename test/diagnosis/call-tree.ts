@@ -11,7 +11,7 @@ const CALLEES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** What a request comes to: a status, after so many milliseconds; or none, and the error that its caller then logs. */
-export type Outcome = { status: number; tookMs?: number } | { error: string; tookMs: number };
+type Outcome = { status: number; tookMs?: number } | { error: string; tookMs: number };
 
 export interface CallTree {
   /** What `rates` does with every `nth` request from second 100 to 160. */

@@ -114,7 +114,7 @@ function losses(model: ClusterModel): Hypothesis[] {
     });
   }
   for (const fact of factsOf(model.input, 'missing-answer')) {
-    if (fact.missing < 3 || wereAnswered(model, fact)) continue;
+    if (fact.missing < 3 || wereAnswered(model, fact) || areOfCalls(model, fact)) continue;
     // What is missing of one burst alone may have taken another way, as between replicas that all relay, or its lines were dropped.
     const isMoment = fact.endMs - fact.startMs < MOMENT_MS;
     const strength =
@@ -146,6 +146,16 @@ function haveFailed({ input }: ClusterModel, hole: NodeFact & SequenceHoleFact):
 function wereAnswered({ input }: ClusterModel, lost: MissingAnswerFact): boolean {
   return [...factsOf(input, 'bad-requests'), ...factsOf(input, 'bad-route')].some(
     (bad) => bad.trouble === 'error' && bad.count >= lost.missing / 2 && overlap(bad, lost, 0),
+  );
+}
+
+/** Whether they are the ids of requests at two services of one tree of calls: a request that ends early comes to no later one. */
+function areOfCalls({ input }: ClusterModel, lost: NodeFact & MissingAnswerFact): boolean {
+  const inTree = [...(input.callGraph ?? [])].flat(2);
+  return (
+    isRequestName(lost.field) &&
+    lost.sent.speaker !== lost.node.name &&
+    [lost.sent.speaker, lost.node.name].every((name) => inTree.some((node) => node.name === name))
   );
 }
 

@@ -1,5 +1,6 @@
+import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
+import { type Case, factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { FAILED, firstOfEach, onePerRecord } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { countOf, episodesOf, isNotice } from '../stated-fault.ts';
@@ -27,8 +28,8 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
       if (!first || !last || last.timeMs - first.timeMs < STORM_MS) return [];
       const count = countOf(episode);
       const perSecond = (count * 1000) / (last.timeMs - first.timeMs);
-      const before = input.activity.get(caller)?.count(first.timeMs - USUAL_MS, first.timeMs - 1_000) ?? 0;
-      const isUsual = before < LEAST_USUAL || perSecond * USUAL_MS < before * 1000 * BEYOND_USUAL;
+      const usual = usualPerSecond(input, caller, first.timeMs);
+      const isUsual = usual === undefined || perSecond < usual * BEYOND_USUAL;
       if (perSecond < STORM_PER_SECOND || isUsual || told.some((storm) => storm.startMs <= last.timeMs))
         return [];
       const called = distinct(episode.flatMap((seen) => seen.subjects.slice(0, 1)));
@@ -40,7 +41,7 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
           startMs: first.timeMs,
           endMs: last.timeMs,
           title: `${caller.name} tries again and again without a pause`,
-          summary: `${Math.round(perSecond)} failures a second from ${clock(first.timeMs)} to ${clock(last.timeMs)}${called.length > 0 ? ` at ${listNames(called)}` : ''}, where ${caller.name} usually writes at most ${Math.max(1, Math.ceil((before * 1000) / USUAL_MS))} a second: the same requests come many times.`,
+          summary: `${Math.round(perSecond)} failures a second from ${clock(first.timeMs)} to ${clock(last.timeMs)}${called.length > 0 ? ` at ${listNames(called)}` : ''}, where ${caller.name} usually writes at most ${Math.max(1, Math.ceil(usual))} a second: the same requests come many times.`,
           proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
           support: count,
           strength: Math.min(0.85, 0.6 + 0.1 * Math.log10(perSecond)),
@@ -48,6 +49,14 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
       ];
     }),
   );
+}
+
+/** How many records a second a node wrote before a time, as far as its log goes back; undefined where they are few. */
+function usualPerSecond({ activity, startMs }: Case, node: Node, timeMs: number): number | undefined {
+  const fromMs = Math.max(timeMs - USUAL_MS, startMs);
+  const toMs = timeMs - 1_000;
+  const count = activity.get(node)?.count(fromMs, toMs) ?? 0;
+  return count < LEAST_USUAL || toMs <= fromMs ? undefined : (count * 1_000) / (toMs - fromMs);
 }
 
 /** Whether a record is the everyday one of a request that its speaker answered, with a server error. */
