@@ -50,6 +50,19 @@ describe('server errors at several services', () => {
     };
     expect(rootsIn(logs)).not.toContain('cascading-failure gateway');
   });
+  it('are said to come with failed calls where the last one with a log tells of such', () => {
+    const logs = callTree({ ...ERRORS, complaint: axios });
+    const summaries = diagnoseLogs({
+      // pino-http tells of errors at the level of its other lines.
+      'pricing.log': (logs['pricing.log'] ?? '').replaceAll('"level":"error"', '"level":"info"'),
+      'checkout.log': callTree(ERRORS)['checkout.log'] ?? '',
+    }).map(({ summary }) => summary);
+    expect(summaries.join()).toContain('Calls of pricing failed meanwhile');
+  });
+  it('are said to have no known reason where it tells of none', () =>
+    expect(diagnoseLogs(callTree(ERRORS))[0]?.summary).toContain(
+      'Nothing in these logs is known to tell why',
+    ));
   it('are no rush, though the line of a failed request is a kind of its own', () =>
     expect(diagnoseLogs(callTree(ERRORS))[0]?.title).not.toContain('load'));
   it('are a faulty release where they begin with a restart of the last one', () => {

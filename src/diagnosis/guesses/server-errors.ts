@@ -4,7 +4,7 @@ import { type Case, factsOf } from '../case.ts';
 import { dependenciesOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
-import { type Errors, quotersOf, sourceOfErrors } from '../services/source-of-errors.ts';
+import { type Errors, quotersOf, sourceOfErrors, tellsOfFailedCalls } from '../services/source-of-errors.ts';
 import { withLoad } from '../services/with-load.ts';
 import { withRejections } from '../services/with-rejections.ts';
 import { during } from '../wording.ts';
@@ -125,6 +125,9 @@ function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {
   const behind = nodes.some(({ datesByRequest }) => datesByRequest)
     ? ' A proxy logs those of the servers behind it as its own.'
     : '';
+  const why = tellsOfFailedCalls(input, facts)
+    ? `Calls of ${who} failed meanwhile: look at what is called there.`
+    : 'Nothing in these logs is known to tell why.';
   const found: Hypothesis = {
     pattern: 'cascading-failure',
     culprits: nodes.filter(({ kind }) => kind !== 'proxy'),
@@ -132,7 +135,7 @@ function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {
     startMs,
     endMs: endOfTrouble(input, [{ timeMs: lastMs }]),
     title: `requests at ${who} are answered with server errors`,
-    summary: `So were ${sum('count')} of ${sum('among')} ${during(startMs, lastMs)}${spared.length > 0 ? `; ${listNames(spared)} showed no such rise` : ''}. Nothing in these logs is known to tell why.${behind}`,
+    summary: `So were ${sum('count')} of ${sum('among')} ${during(startMs, lastMs)}${spared.length > 0 ? `; ${listNames(spared)} showed no such rise` : ''}. ${why}${behind}`,
     firstMove: { lasting: move, over: move },
     proofs: facts.flatMap(({ node, sightings }) =>
       sightings.map((seen, i) => ({ ...seen, node, weight: 4 - i / 2 })),

@@ -76,7 +76,8 @@ function only([facts, ...others]: readonly Errors[][], why: string): SourceOfErr
   return facts && others.length === 0 ? { facts, why } : undefined;
 }
 
-function tellsOfFailedCalls(input: Case, service: readonly Errors[]): boolean {
+/** Whether some that answer with errors tell of calls of their own that failed meanwhile, beyond the everyday ones. */
+export function tellsOfFailedCalls(input: Case, service: readonly Errors[]): boolean {
   const calls = factsOf(input, 'bad-requests').filter(
     (call) => call.service !== undefined && call.trouble !== 'slow' && call.trouble !== 'rejected',
   );
