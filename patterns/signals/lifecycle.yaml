@@ -917,7 +917,7 @@
       - 'worker terminated unexpectedly'
       - 'fatal exception occurred'
       - 'fatal error occurred'
-      - 'fatal error, exiting'
+      - '{error|exception}, exiting'
       - 'aborting because'
       - 'aborting due to'
       - 'halt due to'
@@ -1070,6 +1070,7 @@
     - 'terminated by signal 10'
   cases:
     says:
+      - '10:00:05 error worker: AMQP channel error, exiting'
       - '[13] [INFO] Parent changed, shutting down: <Worker 13>'
       - '[25] ! Detected parent died, dying'
       - 'panic: runtime error: invalid memory address or nil pointer dereference'

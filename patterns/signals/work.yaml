@@ -166,6 +166,8 @@
       - 'is not valid JSON'
       - 'does not match {the|its} schema'
       - 'schema validation failed'
+      - 'invalid <any> {payload|event}'
+      - '{message|event|payload} {validation failed|failed validation}'
       - 'invalid literal for int'
       - 'invalid input syntax for'
     elasticsearch:
@@ -193,6 +195,8 @@
       - '10:00:05 mapper_parsing_exception: failed to parse field [year] of type [integer] in document with id 70001'
       - 'SyntaxError: Unterminated string in JSON at position 24'
       - 'json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0)'
+      - '10:00:05 error worker: invalid order.placed payload: cents: expected number, received undefined'
+      - '10:00:05 error worker: message failed validation: cents is missing'
     silent:
       - '10:00:05 info worker: parsed 12 records'
       - 'SyntaxError: configuration file: Unterminated string in JSON at position 24'

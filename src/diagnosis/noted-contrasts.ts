@@ -8,6 +8,7 @@ const NOTES: Partial<Record<Fact['kind'], readonly [string, string]>> = {
   'same-before': ['one update', 'starts from the same value as'],
   'out-of-order': ['came first', 'belongs before'],
   'late-transfer': ['sent', 'arrival of'],
+  queue: ['sent', 'done only now, sent in'],
   'shared-id': ['one of two with this id', 'same id as'],
   'clock-offset': ['by one clock', 'by another clock, same id as'],
   'time-backwards': ['last before the step', 'its clock stepped back after'],

@@ -3,11 +3,13 @@ import type { Case } from './case.ts';
 import type { ClusterModel, Hypothesis } from './hypothesis.ts';
 import { cutFromNames } from './links/cut-from-names.ts';
 import { untilBack } from './links/until-back.ts';
+import { withQueues } from './queues/with-queues.ts';
 import { beforeItsLog } from './ranking/before-its-log.ts';
 import { loopsWithDamage } from './ranking/loops-with-damage.ts';
 import { ofPlannedStop } from './ranking/of-planned-stop.ts';
 import { ofUnheardTurn } from './ranking/of-unheard-turn.ts';
 import { sinceRelease } from './ranking/since-release.ts';
+import { withHeldPools } from './ranking/with-held-pools.ts';
 import { RULES } from './rules/index.ts';
 import { failingUpstreams } from './services/failing-upstreams.ts';
 import { behindAddress } from './services/silent-callees.ts';
@@ -28,10 +30,10 @@ const QUALIFIERS = [sinceRelease, ofPlannedStop, ofUnheardTurn, beforeItsLog, be
 export function propose(input: Case): Proposal {
   const model = buildModel(input);
   const ruled = RULES.flatMap((rule) => rule(model)).filter(({ proofs }) => proofs.length > 0);
-  const hypotheses = [
-    ...untilBack(model, cutFromNames(model, loopsWithDamage(ruled))),
+  const hypotheses = withQueues(model, [
+    ...untilBack(model, cutFromNames(model, loopsWithDamage(withHeldPools(ruled)))),
     ...failingUpstreams(model, ruled),
-  ];
+  ]);
   return {
     input,
     model,

@@ -32,3 +32,6 @@ export const LINKED = ['peer-reachable', 'connection-established', 'member-joine
 export const MET = ['peer-reachable', 'connection-established', 'replication-resumed'];
 /** What says that another is reached again, in whatever way. */
 export const BACK = [...MET, 'member-joined'];
+
+/** Work fails at what it is given, and would at the next try: to give it up is no timeout, and adds no load. */
+export const UNFIT_INPUT = ['program-error', 'unreadable-data'];

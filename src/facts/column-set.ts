@@ -8,7 +8,7 @@ import { type Pending, pendingOf, type Row, tellsInText } from './pending-record
 import { RunningCount } from './running-count.ts';
 import type { Sequence } from './sequence.ts';
 import { type FieldSink, scanFields } from './text-fields.ts';
-import { isBetweenBlocks, isSampled, textThinning } from './thinning.ts';
+import { isBetweenBlocks, isSampled } from './thinning.ts';
 import { addUpdate, ValueChain } from './value-chain.ts';
 
 /** So many records are kept to see what the fields are. */
@@ -61,7 +61,7 @@ export class ColumnSet implements FieldSink {
     const indexes = sampled ? this.#all : this.#always;
     if (indexes.length === 0) return;
     const inText = sampled ? this.#allInText : this.#alwaysInText;
-    if (inText && !sampled && this.#passesOver(count, textThinning(sparse))) return;
+    if (inText && !sampled && this.#passesOver(count, sparse)) return;
     for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
     this.#readFields(event, indexes);
     if (inText) {
@@ -77,7 +77,7 @@ export class ColumnSet implements FieldSink {
     if (this.#all.length === 0) return true;
     const count = this.#count + 1;
     if (isSampled(count, sparse)) return false;
-    return this.#always.length === 0 || (this.#alwaysInText && isBetweenBlocks(count, textThinning(sparse)));
+    return this.#always.length === 0 || (this.#alwaysInText && isBetweenBlocks(count, sparse));
   }
 
   /** Decides what the columns are from the records kept so far. To be called before anything is read. */
@@ -240,8 +240,8 @@ export class ColumnSet implements FieldSink {
   }
 
   /** Whether a record of a frequent kind lies between two blocks that are searched for ids. */
-  #passesOver(count: number, dense: number): boolean {
-    if (!isBetweenBlocks(count, dense)) return false;
+  #passesOver(count: number, sparse: boolean): boolean {
+    if (!isBetweenBlocks(count, sparse)) return false;
     if (!this.#thinned) for (const index of this.#always) noteGaps(this.columns[index]);
     this.#thinned = true;
     return true;

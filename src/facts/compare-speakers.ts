@@ -2,6 +2,7 @@ import { clockOffsets } from './clock-offsets.ts';
 import type { Fact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { failingWork } from './failing-work.ts';
+import { queues } from './flows/queues.ts';
 import { handedBack } from './handed-back.ts';
 import type { IdSet } from './id-set.ts';
 import { lateTransfers } from './late-transfers.ts';
@@ -27,6 +28,7 @@ const MIN_IDS = 10;
 export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] {
   const links: IdLink[] = [];
   const restless: IdLink[] = [];
+  const all: IdLink[] = [];
   for (const speaker of collectors) {
     for (const [templateId, kind] of speaker.kinds) {
       if (kind.columns === undefined) continue;
@@ -34,9 +36,11 @@ export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] 
       for (const column of kind.columns.columns) {
         const { ids: set, things, label: field } = column;
         if (things !== undefined) restless.push({ speaker, templateId, field, set: things });
-        // Where ids come again and again (attempts, steps), nothing is missing when one does not come.
-        if (set === undefined || set.sampled || column.sequence !== undefined) continue;
+        if (set === undefined) continue;
         const link = { speaker, templateId, field, set };
+        all.push(link);
+        if (set.sampled || column.sequence !== undefined) continue;
+        // Where ids come again and again (attempts, steps), nothing is missing when one does not come.
         if (set.ids.size * (set.mask + 1) < set.total / 3) restless.push(link);
         else if (set.ids.size >= MIN_IDS) links.push(link);
       }
@@ -49,6 +53,7 @@ export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] 
     ...sentInOrder(collectors),
     ...missingAnswers(kept, links),
     ...lateTransfers(kept),
+    ...queues(all, restless),
     ...sharedIds(kept),
     ...clockOffsets(kept),
     ...racingUpdates(collectors),

@@ -1,4 +1,5 @@
 import type { Level } from '../logs/event.ts';
+import type { Queue } from './flows/queue.ts';
 import type { BadRequests, BadRoute } from './requests/bad-requests.ts';
 import type { Contrast, Sighting } from './sighting.ts';
 
@@ -256,6 +257,7 @@ export interface ClockOffsetFact extends FactBase {
   pairs: number;
 }
 
+export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
 export type BadRouteFact = FactBase & BadRoute;
 
@@ -282,6 +284,7 @@ export type Fact =
   | StaleVersionFact
   | OutOfOrderFact
   | LateTransferFact
+  | QueueFact
   | HotKeyFact
   | TimeBackwardsFact
   | TimeForwardsFact

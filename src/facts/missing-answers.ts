@@ -2,12 +2,11 @@ import { median, quantile } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import { episodesOf } from './episodes.ts';
 import type { KindReference, MissingAnswerFact } from './fact.ts';
-import type { FactCollector } from './fact-collector.ts';
+import { failedIds, rareIdsOf } from './failed-ids.ts';
 import { isIdName } from './field-role.ts';
 import { pairIds } from './id-pairs.ts';
-import { hashOfId, sightingsOfIds } from './id-set.ts';
+import { sightingsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
-import { valuesOf } from './values-of.ts';
 
 const MIN_MISSING = 3;
 /** Outside the time of trouble nearly every id is answered. */
@@ -35,8 +34,9 @@ export function missingAnswers(
   all: readonly IdLink[] = links,
 ): MissingAnswerFact[] {
   const candidates: (Candidate & { ofSender: boolean })[] = [];
+  const failed = failedIds(all);
   for (const to of links) {
-    const compared = sendersOf(to, links).flatMap(({ from }) => compare(from, to, all) ?? []);
+    const compared = sendersOf(to, links).flatMap(({ from }) => compare(from, to, all, failed) ?? []);
     const [nearest] = compared;
     // Instances of one service each send their share.
     const senders = compared.filter(
@@ -91,7 +91,12 @@ function mayAnswer(from: IdLink, to: IdLink): boolean {
 }
 
 /** The ids of `from` that `to` lacks, where `to` follows `from` and usually has every id. */
-function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | undefined {
+function compare(
+  from: IdLink,
+  to: IdLink,
+  all: readonly IdLink[],
+  failed: ReadonlySet<number>,
+): Candidate | undefined {
   const pairs = pairIds(from, to);
   if (pairs === undefined) return undefined;
   const delays = pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs);
@@ -121,6 +126,7 @@ function compare(from: IdLink, to: IdLink, all: readonly IdLink[]): Candidate | 
         entry.firstMs > begin &&
         entry.firstMs < end &&
         !cameElsewhere(entry, outcomes, to) &&
+        !failed.has(entry.hash) &&
         !rareIdsOf(to.speaker).has(entry.hash),
     );
   const shared = { from, to, scale: (from.set.mask | to.set.mask) + 1 };
@@ -176,24 +182,6 @@ function cameElsewhere(
     const entry = outcome.set.ids.get(hash);
     return entry !== undefined && (entry.lastMs > firstMs || pairIds(outcome, usual) === undefined);
   });
-}
-
-const RARE_RECORDS = 10;
-const rareIds = new WeakMap<FactCollector, Set<number>>();
-
-/** What a speaker names in kinds of record too rare to have columns of ids: each way to fail has words of its own. */
-function rareIdsOf(speaker: FactCollector): Set<number> {
-  const known = rareIds.get(speaker);
-  if (known !== undefined) return known;
-  const records = [...speaker.kinds.values()].flatMap(({ count, kept }) =>
-    count <= RARE_RECORDS ? kept : [],
-  );
-  const words = records
-    .flatMap(({ event }) => [...valuesOf(event).values()])
-    .filter((value) => typeof value === 'string');
-  const ids = new Set(words.map(hashOfId));
-  rareIds.set(speaker, ids);
-  return ids;
 }
 
 function referenceTo(link: IdLink): KindReference {

@@ -13,7 +13,7 @@ export interface Sighting {
 }
 
 /** A line with the speaker that wrote it. */
-type Said = Sighting & { speaker: string };
+export type Said = Sighting & { speaker: string };
 
 /** Two records that show a fact only side by side, as an id and its repetition do: the earlier first. */
 export type Contrast = readonly [Said, Said];

@@ -29,10 +29,11 @@ export function groupSpeakers(
   );
   const groups: { lead: HintedSpeaker; members: HintedSpeaker[] }[] = [];
   const stems = new Set([...bySource.keys()].map(stemOf));
+  const paths = new Set([...bySource.keys()].flatMap(namesIn));
   for (const [source, all] of bySource) {
     const list = isOfOthers(all, stemOf(source), stems)
       ? all.map((speaker) => ({ ...speaker, rawNode: undefined }))
-      : all;
+      : withoutCalled(all, source, paths);
     const atLeast = fewestRecords(list);
     const named = list.filter((speaker) => speaker.rawNode !== undefined && speaker.records >= atLeast);
     const lead = named[0] ?? list[0];
@@ -75,6 +76,30 @@ function isOfOthers(list: readonly HintedSpeaker[], own: string, stems: Readonly
   return (
     names.length > 0 && names.length < list.length && names.every((name) => name !== own && stems.has(name))
   );
+}
+
+/** Beside a speaker that writes so much of a log, others are rare. */
+const NEARLY_ALL = 0.9;
+
+/**
+ * Takes the name from rare records that bear that of another log, where one speaker writes nearly all of theirs: it is whom
+ * that one calls (`"host":"rabbitmq"`).
+ */
+function withoutCalled(list: HintedSpeaker[], source: string, paths: ReadonlySet<string>): HintedSpeaker[] {
+  const total = list.reduce((sum, { records }) => sum + records, 0);
+  const main = list.find(({ records }) => records >= total * NEARLY_ALL);
+  const isOthers = (name = ''): boolean => paths.has(name) && !namesIn(source).includes(name);
+  if (main === undefined || isOthers(main.rawNode?.toLowerCase())) return list;
+  return list.map((speaker) =>
+    speaker !== main && isOthers(speaker.rawNode?.toLowerCase())
+      ? { ...speaker, rawNode: undefined }
+      : speaker,
+  );
+}
+
+/** `mq-1/broker.log` → `mq-1`, `broker`. */
+function namesIn(source: string): string[] {
+  return [...source.toLowerCase().split('/').slice(-2, -1), stemOf(source)];
 }
 
 /** `logs/press-2.log` → `press-2`. */

@@ -10,6 +10,18 @@ function speaker(source: string, lines: readonly string[], rawNode?: string, rec
 }
 
 describe('resolveNodes', () => {
+  it('takes a rare name in a log for whom its speaker calls where that has a log, and else for a speaker', () => {
+    const namesBeside = (other: string): string[] =>
+      resolveNodes([
+        speaker('checker-1/app.log', [], 'checker'),
+        speaker('checker-1/app.log', [], 'broker', 3),
+        speaker('checker-2/app.log', [], 'checker'),
+        speaker(`${other}/app.log`, []),
+      ]).nodes.map(({ name }) => name);
+    expect(namesBeside('broker').sort()).toEqual(['broker', 'checker-1', 'checker-2']);
+    expect(namesBeside('db')).toContain('broker');
+  });
+
   it('knows a member by its own id and by the address that its peers pair with that id', () => {
     const directory = resolveNodes([
       speaker('a.log', [

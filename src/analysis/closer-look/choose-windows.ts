@@ -1,4 +1,4 @@
-import { type Case, observationsOf } from '../../diagnosis/case.ts';
+import { type Case, factsOf, observationsOf } from '../../diagnosis/case.ts';
 import type { Activity } from '../../facts/activity.ts';
 import type { Excursion } from '../../facts/excursions.ts';
 import type { Fact } from '../../facts/fact.ts';
@@ -23,6 +23,7 @@ const OF_IDS: ReadonlySet<Fact['kind']> = new Set([
   'duplicate',
   'missing-answer',
   'late-transfer',
+  'queue',
   'shared-id',
 ]);
 /** What ends a growth. */
@@ -40,6 +41,7 @@ export function chooseWindows(input: Case, collectors: readonly FactCollector[])
     ...input.facts.flatMap(({ kind, startMs, endMs }) =>
       OF_IDS.has(kind) ? { startMs, endMs, weight: TOLD } : [],
     ),
+    ...(collectors.some(hasGapsInIds) ? lullsOf(input) : []),
     ...observationsOf(input, USED_UP)
       .slice(0, MAX_WINDOWS)
       .map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, weight: TOLD })),
@@ -66,6 +68,20 @@ function withWindow(windows: readonly Window[], added: Window): Window[] {
       toMs: Math.max(...joined.map(({ toMs }) => toMs)),
     },
   ];
+}
+
+function hasGapsInIds({ kinds }: FactCollector): boolean {
+  return [...kinds.values()].some(({ columns }) => columns?.columns.some(({ ids }) => ids?.sampled));
+}
+
+/** So many records are lacking in a lull in which a queue may have grown. */
+const LACKING = 200;
+
+/** Times in which a busy node did nothing or little: only all ids tell whether its work piled up. */
+function lullsOf(input: Case): Excursion[] {
+  return [...factsOf(input, 'silence'), ...factsOf(input, 'rate-drop')].flatMap(
+    ({ startMs, endMs, expected }) => (expected >= LACKING ? { startMs, endMs, weight: TOLD / 2 } : []),
+  );
 }
 
 /** Of durations, and of what can be used up. */

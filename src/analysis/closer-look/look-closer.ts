@@ -24,6 +24,7 @@ const BLURRED: ReadonlySet<Fact['kind']> = new Set([
   'duplicate',
   'missing-answer',
   'late-transfer',
+  'queue',
   'shared-id',
   'clock-offset',
 ]);

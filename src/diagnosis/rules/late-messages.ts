@@ -61,6 +61,9 @@ function delayed(model: ClusterModel): Hypothesis[] {
   return late.map((fact) => delayOf(model, fact));
 }
 
+/** A consumer that warms up or takes a burst falls behind so long and so far. */
+const BRIEF = { lastsMs: 12_000, lateMs: 4_000 };
+
 function delayOf(model: ClusterModel, fact: LateFact): Hypothesis {
   const dead = deadFellows(model, fact);
   const sender = senderOf(model, fact) ?? fact.node;
@@ -78,6 +81,7 @@ function delayOf(model: ClusterModel, fact: LateFact): Hypothesis {
     title: `messages from ${fact.from} reach ${fact.node.name} late`,
     summary: `Between a record of ${fact.from} and that of ${fact.node.name} with the same ${fact.field ? `"${fact.field}"` : 'id'} lie usually ${duration(Math.max(0, fact.usualMs))}, but ${duration(fact.lateMs)} from ${clock(fact.startMs)} to ${clock(fact.endMs)}, for ${fact.count} of them.`,
     support: fact.count,
+    ...(fact.endMs - fact.startMs < BRIEF.lastsMs && fact.lateMs < BRIEF.lateMs && { background: true }),
   };
 }
 

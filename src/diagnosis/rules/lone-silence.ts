@@ -1,4 +1,5 @@
 import type { SilenceFact } from '../../facts/fact.ts';
+import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { factsOf, type Observation, observationsOf } from '../case.ts';
@@ -12,6 +13,8 @@ type Silence = SilenceFact & { node: Node };
 const LONG_MS = 10_000;
 /** Healthy nodes reach 3 together, when their clients rest, and 4 in the seconds of a restart. */
 const SURPRISING = 3.4;
+/** No rest of their clients silences one of several alike; the gaps of a slow start make less of any later one. */
+const SURPRISING_BESIDE_FELLOWS = 2;
 /** Fewer records than this are no talk that a silence interrupts. */
 const EXPECTED = 40;
 /** So few will do where they are all made up for at its end. */
@@ -38,7 +41,8 @@ export function loneSilence(model: ClusterModel): Hypothesis[] {
     if (waits.includes(undefined)) return [];
     const heldUp = heldUpBy(model, one);
     if (heldUp.length > 0) return withHeldUp(stoodStill(one, HOLDS_UP, []), heldUp);
-    const isFelt = waits.length > 0 || isAwaited(model, one) || isMadeUpFor(model, one);
+    const isFelt =
+      waits.length > 0 || isAwaited(model, one) || isMadeUpFor(model, one) || isStoodInFor(model, one);
     return stoodStill(
       one,
       isFelt ? AWAITED : STRENGTH,
@@ -50,7 +54,8 @@ export function loneSilence(model: ClusterModel): Hypothesis[] {
 function isStriking(model: ClusterModel, silence: Silence): boolean {
   const { lives, pauses, isExcused } = model;
   const { node, startMs, endMs, gapMs, surprise, expected, after } = silence;
-  if (after === undefined || gapMs < LONG_MS || surprise < SURPRISING) return false;
+  if (after === undefined || gapMs < LONG_MS) return false;
+  if (surprise < (isStoodInFor(model, silence) ? SURPRISING_BESIDE_FELLOWS : SURPRISING)) return false;
   if (expected < (isMadeUpFor(model, silence) ? EXPECTED_LATE : EXPECTED)) return false;
   const isRestart = (lives.get(node) ?? []).some(
     ({ startBy, startMs: bornMs }) =>
@@ -67,6 +72,24 @@ function isAwaited({ input }: ClusterModel, { node, startMs, endMs }: Silence): 
   return factsOf(input, 'late-transfer').some(
     (late) => late.node === node && late.startMs >= startMs && Math.abs(late.endMs - endMs) <= RESTART_MS,
   );
+}
+
+const BUSIER = 1.15;
+
+/** Whether all other instances of its service wrote more meanwhile than just before: its work went to them. */
+function isStoodInFor({ input }: ClusterModel, { node, startMs, endMs }: Silence): boolean {
+  const fellows = input.nodes.filter(
+    (other) => other !== node && familyOf(other.name) === familyOf(node.name),
+  );
+  const isBusier = (fellow: Node): boolean => {
+    const activity = input.activity.get(fellow);
+    const before = (activity?.count(startMs - 2 * LONG_MS, startMs) ?? 0) / (2 * LONG_MS);
+    return (
+      before * (endMs - startMs) >= EXPECTED &&
+      (activity?.count(startMs, endMs) ?? 0) >= before * (endMs - startMs) * BUSIER
+    );
+  };
+  return fellows.length > 0 && fellows.every(isBusier);
 }
 
 /** Other services whose requests took long from its silence until just after it, where it then works off what has piled up. */

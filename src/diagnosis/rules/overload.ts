@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsOf } from '../case.ts';
+import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { dependenciesOf, lowestOf } from '../dependencies.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -7,6 +7,7 @@ import { cascades } from '../services/cascades.ts';
 import { rateLimits } from '../services/rate-limits.ts';
 import { silentRetries } from '../services/silent-retries.ts';
 import { slowNodes } from '../services/slow-nodes.ts';
+import { UNFIT_INPUT } from '../signal-groups.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
 import { during, opening } from '../wording.ts';
 
@@ -30,10 +31,11 @@ const RETRIED = 0.2;
 /** Retries and rejections that multiply the load: many a second, at two nodes or more. */
 function retryStorms(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
-  for (const episode of episodesOf(
-    observationsOf(model.input, ['retry', 'retries-exhausted', 'overload']),
-    10_000,
-  )) {
+  const unfit = new Set(observationsOf(model.input, UNFIT_INPUT).map(recordOf));
+  const told = observationsOf(model.input, ['retry', 'retries-exhausted', 'overload']).filter(
+    (seen) => seen.signal !== 'retries-exhausted' || !unfit.has(recordOf(seen)),
+  );
+  for (const episode of episodesOf(told, 10_000)) {
     const first = episodesOf(episode, STRAY_MS).find((run) => countOf(run) > 2)?.[0];
     const last = episode.at(-1);
     if (!first || !last) continue;

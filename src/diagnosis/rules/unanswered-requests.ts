@@ -6,7 +6,7 @@ import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { ofSilentCallees } from '../services/silent-callees.ts';
-import { NO_ANSWER } from '../signal-groups.ts';
+import { NO_ANSWER, UNFIT_INPUT } from '../signal-groups.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { clock, during } from '../wording.ts';
@@ -43,11 +43,11 @@ const WORTH_TELLING = 0.5;
  */
 export function unansweredRequests(model: ClusterModel): Hypothesis[] {
   const { input } = model;
-  const unconnected = new Set(observationsOf(input, UNCONNECTED).map(recordOf));
+  const noWaits = new Set(observationsOf(input, [...UNCONNECTED, ...UNFIT_INPUT]).map(recordOf));
   const waits = observationsOf(input, GIVEN_UP).filter(
     (seen) =>
       !seen.untimed &&
-      !unconnected.has(recordOf(seen)) &&
+      !noWaits.has(recordOf(seen)) &&
       !model.isExcused(seen.observer, seen.timeMs) &&
       !seen.subjects.some((node) => model.isExcused(node, seen.timeMs)),
   );

@@ -14,6 +14,11 @@ const prices = (...blocks: string[]): Logs => ({
   ),
 });
 
+const UNREADABLE = 'error "invalid order.placed payload: cents is missing; message dead-lettered"';
+const unread = shopsWith([every(0.1, 63, 100, UNREADABLE), '']);
+const lists = (name: string, atS: number): string =>
+  service(name)('0 info "starting server"', every(1, 1, 120, 'info "list sent"'), restart(atS));
+
 export const programErrors: RuleCases = {
   patterns: ['poison-message', 'version-skew'],
   fires: [
@@ -30,6 +35,13 @@ export const programErrors: RuleCases = {
       culprits: ['prices'],
       startS: 63,
       logs: { ...both, ...prices(restart(60)) },
+    },
+    {
+      name: 'messages cannot be read since a rollout to two instances, and are given up in great number',
+      pattern: 'version-skew',
+      culprits: ['prices-1', 'prices-2'],
+      startS: 63,
+      logs: { ...unread, 'prices-1.log': lists('prices-1', 58), 'prices-2.log': lists('prices-2', 60) },
     },
     {
       name: 'they do so since a database was restarted, which sends nothing new',
@@ -60,6 +72,10 @@ export const programErrors: RuleCases = {
       ]),
     },
     { name: 'code that has always thrown', logs: shopsWith([every(2, 2, 120, THROWN), '']) },
+    {
+      name: 'messages of which some could never be read',
+      logs: shopsWith([every(2, 2, 120, UNREADABLE), '']),
+    },
     { name: 'a few errors', logs: shopsWith([every(8, 63, 100, THROWN), '']) },
     { name: 'many errors of one moment', logs: shopsWith([every(0.2, 63, 67, THROWN), '']) },
     {

@@ -1,0 +1,154 @@
+import { isStalled } from '../../facts/flows/queue.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, factsOf } from '../case.ts';
+import { factBase } from '../fact-base.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import type { Life } from '../lives/lives.ts';
+import { beginsJustBefore } from '../lives/lone-restart.ts';
+import { endsWithRollback, plannedStarts, versionsTold } from '../lives/rollouts.ts';
+import { proofOfStart, proofsOfSilence } from '../plain-proofs.ts';
+import { goBackMove } from '../services/go-back-move.ts';
+import { clock, duration } from '../wording.ts';
+import { type Dam, isTroubled, slowdownAt } from './dams-of.ts';
+import { toldReason } from './told-reason.ts';
+
+/** What is other than in the plain telling of a dam; its summary and its proofs are added to those. */
+type Reading = Partial<Hypothesis>;
+
+const STRENGTH = 0.7;
+/** Logs are fetched one after the other, and so end apart. */
+const MAY_BE_FETCHED_EARLIER = 0.52;
+const FETCHING_MS = 30_000;
+/** What was in hand is still done, and a waking process writes before it is done with anything. */
+const EDGE_MS = 2_000;
+
+/** A dam that no known fault explains, as the fault itself: who held the messages up, and how. `told`: what was counted. */
+export function whyDammed(model: ClusterModel, dam: Dam, told: Hypothesis): Hypothesis {
+  const { summary, proofs = [], ...reading } = readingOf(model, dam);
+  return {
+    ...told,
+    strength: STRENGTH,
+    ...reading,
+    nodes: distinct(reading.culprits ?? [], told.nodes),
+    summary: summary === undefined ? told.summary : `${told.summary} ${summary}`,
+    proofs: [...proofs, ...told.proofs],
+  };
+}
+
+function readingOf(model: ClusterModel, dam: Dam): Reading {
+  const { input } = model;
+  const { queue, paces, receivers } = dam;
+  if (queue.isFlood) return flood(dam);
+  const reason = toldReason(input, dam);
+  if (reason !== undefined) return reason;
+  if (!paces.every(isStalled)) return slow(input, dam);
+  const release = misdirected(model, dam);
+  if (release !== undefined) return release;
+  if (queue.fate === 'lost') return dam.isShared ? { culprits: dam.senders } : {};
+  if (dam.isShared) return shared(dam);
+  const writes = (node: Node): boolean =>
+    (input.activity.get(node)?.count(queue.startMs + EDGE_MS, queue.endMs - EDGE_MS) ?? 0) > 0;
+  return receivers.some(writes) ? idle(input, dam) : still(input, dam);
+}
+
+function flood({ senders, receivers }: Dam): Reading {
+  const who = listNames(receivers);
+  const move = `find where the surge at ${listNames(senders)} from <time> on comes from, and slow that down or add instances of ${who}`;
+  return { title: `more messages came than ${who} could do`, firstMove: { lasting: move, over: move } };
+}
+
+function slow(input: Case, { queue, receivers }: Dam): Reading {
+  const shift = slowdownAt(input, queue);
+  const who = listNames(receivers);
+  if (shift === undefined)
+    return { pattern: 'throughput-collapse', title: `${who} did less, and messages piled up` };
+  const [proof] = factBase(shift, 0).proofs;
+  return {
+    pattern: 'latency-spike',
+    title: `${who} became slow, and messages piled up`,
+    summary: `At ${shift.node.name} each took ${duration(shift.shiftedMs)} in place of ${duration(shift.usualMs)}.`,
+    proofs: proof ? [{ ...proof, weight: 5, note: 'slow meanwhile' }] : [],
+  };
+}
+
+/** From a release of their sender on no message comes, and no receiver complains or was changed. */
+function misdirected(
+  { input, lives }: ClusterModel,
+  { queue, senders, receivers }: Dam,
+): Reading | undefined {
+  const releasesOf = (nodes: readonly Node[]): Life[] =>
+    nodes
+      .flatMap((node) => plannedStarts(lives, node))
+      .filter((life) => beginsJustBefore(life, queue.startMs));
+  const starts = releasesOf(senders);
+  const [start] = starts;
+  const cameNone = ['lost', 'growing'].includes(queue.fate) && queue.paces.every(isStalled);
+  if (!start || !cameNone || releasesOf(receivers).length > 0 || isTroubled(input, queue)) return undefined;
+  const who = listNames(senders);
+  const isTakenBack = endsWithRollback({ starts, nodes: senders }, queue.endMs);
+  return {
+    pattern: 'faulty-release',
+    culprits: senders,
+    startMs: Math.min(start.startMs, queue.startMs),
+    title: `since a release of ${who} messages do not reach ${listNames(receivers)}`,
+    summary: `It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}${versionsTold(starts)}${isTakenBack ? ', and went with the next' : ''}: compare the topic, the routing key and the form of what is sent before and after.`,
+    firstMove: goBackMove(who, start.startMs),
+    tellsChange: true,
+    proofs: proofOfStart(start, 4.5),
+  };
+}
+
+function shared({ senders, receivers }: Dam): Reading {
+  const move = `look at the topic or queue to which ${listNames(senders)} sent from <time> on, and at what ${listNames(receivers)} all call`;
+  return {
+    culprits: [],
+    title: `no service got the messages of ${listNames(senders)} done`,
+    summary:
+      'That several services stop at once points to what they share: the way of these messages, or a server.',
+    firstMove: { lasting: move, over: move },
+  };
+}
+
+function idle(input: Case, { queue, receivers }: Dam): Reading {
+  const who = listNames(receivers);
+  return {
+    pattern: 'throughput-collapse',
+    title: `${who} ran but got no message done`,
+    ...(!isTroubled(input, queue) && {
+      summary: `Other lines of ${who} go on, and tell of no trouble known here: a handler hangs, or the subscription is gone.`,
+      firstMove: consumerMove(who),
+    }),
+  };
+}
+
+function still(input: Case, { queue, receivers }: Dam): Reading {
+  const who = listNames(receivers);
+  const isOpen = queue.fate === 'growing';
+  const isUnsure = isOpen && (queue.behind.length === 0 || queue.endMs - queue.startMs < FETCHING_MS);
+  const silences = factsOf(input, 'silence').filter(
+    ({ node, startMs }) => receivers.includes(node) && Math.abs(startMs - queue.startMs) <= EDGE_MS,
+  );
+  const ways = [
+    ...(isOpen ? ['a death'] : []),
+    'a standstill',
+    'a call without a timeout',
+    queue.flowsElsewhere ? 'a lost link to the broker' : 'a broker that delivers to nobody',
+    ...(isUnsure ? ['a log that was fetched earlier than the others'] : []),
+  ];
+  return {
+    pattern: 'process-pause',
+    title: `${who} took no message for ${duration(queue.endMs - queue.startMs)} while more kept coming`,
+    summary: `No line of ${who} is of that time: ${ways.slice(0, -1).join(', ')} and ${ways.at(-1)} all look so.`,
+    firstMove: consumerMove(who),
+    undecided: true,
+    proofs: silences.slice(0, 2).flatMap((silence) => proofsOfSilence(silence, silence.node, 5)),
+    ...(isUnsure && { strength: MAY_BE_FETCHED_EARLIER }),
+  };
+}
+
+function consumerMove(who: string): Hypothesis['firstMove'] {
+  return {
+    lasting: `ask the broker about the subscription of ${who}: with unacknowledged messages a handler hangs (take its stacks before a restart); without one the process or its connection is gone`,
+    over: `find what held ${who} up from <time> on: the connection to the broker, a call without a timeout, the collector, the machine`,
+  };
+}

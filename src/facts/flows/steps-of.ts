@@ -1,0 +1,72 @@
+import { isProblem } from '../../logs/is-problem.ts';
+import { familyOf } from '../../nodes/family-of.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import type { IdLink } from '../compare-speakers.ts';
+import type { Sighting } from '../sighting.ts';
+
+/** The first record of a message in one step. */
+export interface Visit {
+  timeMs: number;
+  speaker: string;
+  /** Kept of some messages only. */
+  seen: Sighting | undefined;
+}
+
+/** What the instances of one service log of each message in records of one kind. */
+export interface Step {
+  service: string;
+  field: string;
+  /** Whether its records are warnings or errors. */
+  isProblem: boolean;
+  /** One for each instance. */
+  links: readonly IdLink[];
+  /** Of its ids only those are known whose hash has none of these bits. */
+  mask: number;
+  /** By the hash of the id, in order of time. */
+  visits: ReadonlyMap<number, Visit>;
+}
+
+/** Comparing grows with the square of this. */
+const MAX_STEPS = 160;
+
+/** Joins the links of the instances of each service. */
+export function stepsOf(links: readonly IdLink[]): Step[] {
+  const serviceOf = ({ speaker }: IdLink): string => familyOf(speaker.speaker);
+  const alike = groupBy(links, (link) => `${serviceOf(link)} ${link.templateId} ${link.field}`);
+  const totalOf = (own: readonly IdLink[]): number => own.reduce((sum, { set }) => sum + set.total, 0);
+  const largest = [...alike.values()].sort((a, b) => totalOf(b) - totalOf(a)).slice(0, MAX_STEPS);
+  return largest.flatMap((own) => {
+    const mask = own.reduce((bits, { set }) => bits | set.mask, 0);
+    const [first] = own;
+    if (first === undefined) return [];
+    return {
+      service: serviceOf(first),
+      field: first.field,
+      isProblem: isProblem(first.speaker.kinds.get(first.templateId)?.level),
+      links: own,
+      mask,
+      visits: visitsOf(own, mask),
+    };
+  });
+}
+
+/** When a step is first logged. */
+export function beginOf({ visits }: Step): number {
+  return visits.values().next().value?.timeMs ?? 0;
+}
+
+/** The instances that log a step, in order of name. */
+export function speakersOf({ links }: Step): string[] {
+  return links.map(({ speaker }) => speaker.speaker).sort();
+}
+
+function visitsOf(links: readonly IdLink[], mask: number): Map<number, Visit> {
+  const all: [number, Visit][] = [];
+  for (const { speaker, set } of links)
+    for (const [hash, { firstMs, seen }] of set.ids)
+      if ((hash & mask) === 0) all.push([hash, { timeMs: firstMs, speaker: speaker.speaker, seen }]);
+  const visits = new Map<number, Visit>();
+  for (const [hash, visit] of all.sort((a, b) => a[1].timeMs - b[1].timeMs))
+    if (!visits.has(hash)) visits.set(hash, visit);
+  return visits;
+}

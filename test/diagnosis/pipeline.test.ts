@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest';
+import type { Finding } from '../../src/analysis/finding.ts';
+import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
+import { postgresStart } from './everyday-logs.ts';
+import { FROM_S, type Pipeline, pipeline, TO_S } from './pipeline.ts';
+import { atSecond, every, log4j, postgres } from './write-log.ts';
+
+// The cases are written for this test. No line of them tells of a queue: it shows in the ids alone.
+
+const rootsIn = (logs: Logs): string[] =>
+  diagnoseLogs(logs)
+    .filter(({ role }) => role === 'root-cause')
+    .map(({ pattern, culprits }) => `${pattern} ${culprits.toSorted().join()}`);
+const rootsOf = (story: Pipeline): string[] => rootsIn(pipeline(story));
+const firstOf = (story: Pipeline): Finding | undefined => diagnoseLogs(pipeline(story))[0];
+const secondOf = (time: string | null | undefined): number =>
+  Math.round((Date.parse(time ?? '') - atSecond(0)) / 1_000);
+
+const HANGS: Pipeline = { fault: 'hangs', at: 'pricer' };
+const SLOW: Pipeline = { fault: 'slow', at: 'pricer' };
+const AMID = { endS: TO_S - 1 };
+
+describe('a service that takes no messages', () => {
+  it('is the one root cause, not those that get the rush afterwards', () =>
+    expect(rootsOf(HANGS)).toEqual(['process-pause pricer']));
+  it('is dated by the first message that waited and by its return', () => {
+    const { start, end } = firstOf(HANGS) ?? {};
+    expect([secondOf(start), secondOf(end)]).toEqual([FROM_S, TO_S]);
+  });
+  it('is shown by one message in the logs of sender and receiver', () => {
+    const ids = (firstOf(HANGS)?.evidence ?? []).map(
+      ({ node, text }) => `${node?.replace(/-\d/, '')} ${text.split('=')[1]}`,
+    );
+    const sent = ids.find((line) => line.startsWith('checker'));
+    expect(ids).toContain(sent?.replace('checker', 'pricer'));
+  });
+  it('is found while it lasts', () => {
+    expect(rootsOf({ ...HANGS, ...AMID })).toEqual(['process-pause pricer']);
+    expect(firstOf({ ...HANGS, ...AMID })?.summary).toContain('Further on, ledger and mailer lacked work');
+  });
+  it('may be a log that was fetched earlier where no other log ends with it', () => {
+    const last = firstOf({ ...HANGS, ...AMID, at: 'mailer' });
+    expect([last?.severity, last?.summary]).toEqual(['medium', expect.stringContaining('fetched earlier')]);
+    expect(firstOf({ ...HANGS, ...AMID })?.summary).not.toContain('fetched earlier');
+  });
+  it('may be the broker where messages flow nowhere', () => {
+    expect(firstOf({ ...HANGS, at: 'checker' })?.summary).toContain('a broker that delivers to nobody');
+    expect(firstOf(HANGS)?.summary).not.toContain('delivers to nobody');
+  });
+  it('is one instance where that has a queue of its own', () =>
+    expect(rootsOf({ ...HANGS, at: 'checker-2', partitioned: true })).toEqual(['process-pause checker-2']));
+  it('did not stand still where it wrote other lines', () =>
+    expect(rootsOf({ ...HANGS, says: { pricer: every(10, 5, 160, 'INFO heap in order') } })).toEqual([
+      'throughput-collapse pricer',
+    ]));
+  it('is a consequence where it had died', () => {
+    const told = diagnoseLogs(pipeline({ fault: 'dies', at: 'pricer' }));
+    expect(told.map(({ role, title }) => `${role} ${title}`)).toEqual([
+      expect.stringMatching(/^root-cause pricer crashed/),
+      'consequence messages piled up before pricer',
+    ]);
+  });
+});
+
+describe('a service that falls behind', () => {
+  it('did less where nothing tells how long it takes', () =>
+    expect(rootsOf(SLOW)).toEqual(['throughput-collapse pricer']));
+  it('became slow where it tells that', () =>
+    expect(rootsOf({ ...SLOW, timed: true })).toEqual(['latency-spike pricer']));
+  it('has lost nothing of what still waits', () =>
+    expect(rootsOf({ ...SLOW, ...AMID })).toEqual(['throughput-collapse pricer']));
+  it('is not blamed for being slow where more came', () =>
+    expect(firstOf({ rate: 24 })?.title).toBe('more messages came than mailer could do'));
+});
+
+describe('what a service says while its messages pile up', () => {
+  const tries = (id: string): Pipeline => ({
+    ...HANGS,
+    says: { pricer: every(2, FROM_S + 0.2, TO_S, `WARN could not work it out, once more eventId=${id}`) },
+  });
+  const calls = (stepS: number): Pipeline => ({
+    ...SLOW,
+    says: {
+      pricer: every(
+        stepS,
+        FROM_S,
+        TO_S,
+        'WARN 503 Server Error: Service Unavailable for url: http://rates/v1/#',
+      ),
+    },
+  });
+
+  it('is a poison message where it is always of the one that came then', () =>
+    expect(rootsOf(tries('ID'))).toEqual(['poison-message pricer']));
+  it('is none where it is of another each time', () =>
+    expect(rootsOf(tries('ev_77#a'))).toEqual(['throughput-collapse pricer']));
+  it('names the server whose errors it gets', () =>
+    expect(rootsOf(calls(0.5))).toEqual(['cascading-failure rates']));
+  it('does not name one of which it has a few', () =>
+    expect(rootsOf(calls(9))).toEqual(['throughput-collapse pricer']));
+});
+
+describe('messages that never come', () => {
+  const DROPS: Pipeline = { fault: 'drops', at: 'pricer' };
+
+  it.each([{}, AMID, { field: 'correlationId' }])('are laid at a release of their sender (%o)', (more) =>
+    expect(rootsOf({ ...DROPS, released: 'pricer', ...more })).toEqual(['faulty-release pricer']),
+  );
+  it('are laid at their sender where no receiver gets them', () =>
+    expect(rootsOf(DROPS)).toEqual(['message-loss pricer']));
+  it('are not lost where a service has refused them in words', () =>
+    expect(rootsOf({ fault: 'rejects', at: 'checker' })).toEqual([]));
+});
+
+describe('a pool that runs dry', () => {
+  const logsOf = (lockS: number): Logs => ({
+    'db.log': postgres(27)(
+      postgresStart,
+      every(
+        4,
+        lockS,
+        TO_S,
+        'LOG:  process 8# still waiting for RowExclusiveLock on relation 16390 of database 5 after 6000.1 ms',
+      ),
+    ),
+    'pricer.log': log4j(
+      every(0.5, 1, 160, 'INFO total worked out'),
+      every(
+        0.5,
+        FROM_S + 5,
+        TO_S,
+        'ERROR HikariPool-1 - Connection is not available, request timed out after 3000ms.',
+      ),
+    ),
+  });
+
+  it('comes of locks that were waited for before', () =>
+    expect(rootsIn(logsOf(FROM_S))).toEqual(['latency-spike db']));
+  it('does not come of later ones', () =>
+    expect(rootsIn(logsOf(FROM_S + 20))[0]).toBe('connection-exhaustion pricer'));
+});
+
+describe('a pipeline that is well', () => {
+  it.each<[string, Pipeline]>([
+    ['at its usual work', {}],
+    ['when hardly any work comes', { rate: 0.05 }],
+    ['when hardly any has come for a while', { rate: 0.05, ...AMID }],
+    ['in a burst that it works off', { rate: 13 }],
+    ["in a moment's rush", { rate: 14.2, endS: FROM_S + 16 }],
+    ['in a release', { released: 'pricer' }],
+  ])('gives no root cause %s', (_, story) => expect(rootsOf(story)).toEqual([]));
+});
