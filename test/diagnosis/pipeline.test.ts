@@ -140,6 +140,23 @@ describe('a pool that runs dry', () => {
     expect(rootsIn(logsOf(FROM_S + 20))[0]).toBe('connection-exhaustion pricer'));
 });
 
+describe('logs of a pipeline that are fetched one after the other', () => {
+  const fetched = (endsS: Record<string, number>): Logs =>
+    Object.fromEntries(
+      Object.keys(pipeline({})).map((file) => [
+        file,
+        pipeline({ endS: endsS[file.replace('.log', '')] ?? 160 })[file] ?? '',
+      ]),
+    );
+
+  it.each<[string, Record<string, number>]>([
+    ['one in the middle long before the others', { pricer: 110 }],
+    ['one instance long before its fellow', { 'checker-2': 110 }],
+    ['the last a little before the others', { mailer: 140 }],
+    ['each at another time', { mailer: 115, ledger: 125, pricer: 135, 'checker-1': 145 }],
+  ])('give no root cause: %s', (_, endsS) => expect(rootsIn(fetched(endsS))).toEqual([]));
+});
+
 describe('a pipeline that is well', () => {
   it.each<[string, Pipeline]>([
     ['at its usual work', {}],

@@ -16,9 +16,6 @@ import { toldReason } from './told-reason.ts';
 type Reading = Partial<Hypothesis>;
 
 const STRENGTH = 0.7;
-/** Logs are fetched one after the other, and so end apart. */
-const MAY_BE_FETCHED_EARLIER = 0.52;
-const FETCHING_MS = 30_000;
 /** What was in hand is still done, and a waking process writes before it is done with anything. */
 const EDGE_MS = 2_000;
 
@@ -123,17 +120,14 @@ function idle(input: Case, { queue, receivers }: Dam): Reading {
 
 function still(input: Case, { queue, receivers }: Dam): Reading {
   const who = listNames(receivers);
-  const isOpen = queue.fate === 'growing';
-  const isUnsure = isOpen && (queue.behind.length === 0 || queue.endMs - queue.startMs < FETCHING_MS);
   const silences = factsOf(input, 'silence').filter(
     ({ node, startMs }) => receivers.includes(node) && Math.abs(startMs - queue.startMs) <= EDGE_MS,
   );
   const ways = [
-    ...(isOpen ? ['a death'] : []),
+    ...(queue.fate === 'growing' ? ['a death'] : []),
     'a standstill',
     'a call without a timeout',
     queue.flowsElsewhere ? 'a lost link to the broker' : 'a broker that delivers to nobody',
-    ...(isUnsure ? ['a log that was fetched earlier than the others'] : []),
   ];
   return {
     pattern: 'process-pause',
@@ -142,7 +136,6 @@ function still(input: Case, { queue, receivers }: Dam): Reading {
     firstMove: consumerMove(who),
     undecided: true,
     proofs: silences.slice(0, 2).flatMap((silence) => proofsOfSilence(silence, silence.node, 5)),
-    ...(isUnsure && { strength: MAY_BE_FETCHED_EARLIER }),
   };
 }
 

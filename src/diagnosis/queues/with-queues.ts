@@ -2,6 +2,7 @@ import { isRequestName } from '../../facts/field-role.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap } from '../hypothesis.ts';
 import { SYMPTOMS } from '../ranking/brings-about.ts';
 import { type Dam, damsOf } from './dams-of.ts';
+import { howSure } from './how-sure.ts';
 import { tellDam } from './tell-dam.ts';
 import { whyDammed } from './why-dammed.ts';
 
@@ -13,6 +14,7 @@ const NOTICED_MS = 30_000;
 /** What a fault held back comes so soon after its end. */
 const RUSH_MS = 15_000;
 const LIKELY = 0.5;
+const UNSURE = 0.52;
 const SURE = 0.75;
 
 /**
@@ -22,10 +24,12 @@ const SURE = 0.75;
 export function withQueues(model: ClusterModel, ruled: readonly Hypothesis[]): Hypothesis[] {
   let all = [...ruled];
   for (const dam of damsOf(model.input)) {
+    const sureness = howSure(model.input, dam);
+    if (sureness === 'fetched-earlier') continue;
     const others = all.filter((other) => !isPartOf(dam, other));
     const told = placed(model, dam, others);
     if (told.some((one) => mayBeOfCalls(dam, one))) continue;
-    all = [...others, ...told];
+    all = [...others, ...(sureness === 'sure' ? told : told.map(withDoubt))];
   }
   return all;
 }
@@ -37,6 +41,15 @@ function placed(model: ClusterModel, dam: Dam, others: readonly Hypothesis[]): H
   );
   if (cause) return [{ ...told, nodes: distinct(told.nodes, cause.culprits), unspecific: true }];
   return isPlanned(model, dam) ? [] : [whyDammed(model, dam, told)];
+}
+
+function withDoubt(dam: Hypothesis): Hypothesis {
+  return {
+    ...dam,
+    summary: `${dam.summary} A log that was fetched earlier than the others looks the same: fetch it again.`,
+    strength: Math.min(dam.strength, UNSURE),
+    guessed: true,
+  };
 }
 
 /** A request that ends early comes to no later service, and is not lost for that. */

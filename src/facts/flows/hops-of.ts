@@ -22,8 +22,8 @@ const MIN_COMMON = 12;
 const SLACK_MS = 1_000;
 /** What takes longer when all is well is no flow. */
 const MOST_USUAL_MS = 30_000;
-/** Steps with so large a part of the messages of the fullest are as full. */
-const AS_FULL = 0.8;
+/** What has so large a part of the messages of the fullest is as full: a true sender has all, a last step lacks those that fail. */
+const AS_FULL = { sender: 0.95, step: 0.8 };
 
 /**
  * From which service each one gets its messages. Of those that have the same ids before it, it is the one that it follows most
@@ -34,10 +34,14 @@ export function hopsOf(all: readonly Step[]): Hop[] {
   const hops = steps.flatMap((to) => {
     const probes = probesOf(to);
     const candidates = steps.flatMap((from) => candidate(from, to, probes) ?? []);
-    return fullest(candidates, ({ share }) => share).sort((a, b) => distanceOf(a) - distanceOf(b))[0] ?? [];
+    return (
+      fullest(candidates, ({ share }) => share, AS_FULL.sender).sort(
+        (a, b) => distanceOf(a) - distanceOf(b),
+      )[0] ?? []
+    );
   });
   const lasts = [...groupBy(hops, ({ from, to }) => `${from.service} ${to.service}`).values()].flatMap(
-    (alike) => fullest(alike, passedOn).sort((a, b) => b.delayMs - a.delayMs)[0] ?? [],
+    (alike) => fullest(alike, passedOn, AS_FULL.step).sort((a, b) => b.delayMs - a.delayMs)[0] ?? [],
   );
   return lasts.reduce<Hop[]>(
     (kept, hop) => (isShortcut(hop, kept) ? kept.filter((other) => other !== hop) : kept),
@@ -79,7 +83,7 @@ function probesOf(step: Step): [number, Visit][] {
 function candidate(from: Step, to: Step, probes: readonly [number, Visit][]): Candidate | undefined {
   if (from.service === to.service) return undefined;
   const delays: number[] = [];
-  const known = probes.filter(([hash]) => (hash & from.mask) === 0);
+  const known = knownTo(from, probes);
   for (const [hash, { timeMs }] of known) {
     const sent = from.visits.get(hash);
     if (sent !== undefined) delays.push(timeMs - sent.timeMs);
@@ -90,15 +94,23 @@ function candidate(from: Step, to: Step, probes: readonly [number, Visit][]): Ca
   return { from, to, share: delays.length / known.length, delayMs, spreadMs: delayMs - leastMs };
 }
 
+/** The probes that a step would have: its sample holds their ids, and, where enough are left, no log of it has ended. */
+function knownTo({ mask, links }: Step, probes: readonly [number, Visit][]): [number, Visit][] {
+  const untilMs = Math.min(...links.map(({ speaker }) => speaker.activity.lastMs ?? 0));
+  const sampled = probes.filter(([hash]) => (hash & mask) === 0);
+  const meanwhile = sampled.filter(([, { timeMs }]) => timeMs <= untilMs);
+  return meanwhile.length >= 2 * MIN_COMMON ? meanwhile : sampled;
+}
+
 /** A hop with little jitter hardly shows in the spread; it does in the delay. */
 function distanceOf({ spreadMs, delayMs }: Candidate): number {
   return spreadMs + delayMs / 10;
 }
 
-function fullest(hops: readonly Candidate[], countOf: (hop: Candidate) => number): Candidate[] {
+function fullest(hops: readonly Candidate[], countOf: (hop: Candidate) => number, part: number): Candidate[] {
   const counts = hops.map(countOf);
   const most = Math.max(...counts);
-  return hops.filter((_, i) => (counts[i] ?? 0) >= most * AS_FULL);
+  return hops.filter((_, i) => (counts[i] ?? 0) >= most * part);
 }
 
 /** How many of the sender's first messages came to the receiver, once that logs any. */

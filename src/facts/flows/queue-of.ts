@@ -18,7 +18,7 @@ export function queueOf(
   { from, to }: Hop,
   waits: Waits,
   late: readonly Passage[],
-): Omit<QueueFact, 'behind' | 'flowsElsewhere' | 'stuckAt'> | undefined {
+): Omit<QueueFact, 'behind' | 'cameFurther' | 'flowsElsewhere' | 'stuckAt'> | undefined {
   const startMs = late[0]?.sent.timeMs ?? 0;
   const before = waits.all.filter(
     ({ sent }) => sent.timeMs < startMs && sent.timeMs >= startMs - USUAL_FOR_MS,

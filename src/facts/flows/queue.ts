@@ -37,6 +37,8 @@ export interface Queue {
   stuckAt: { tries: number; first: Said } | undefined;
   /** Who gets its messages by way of the receiver. */
   behind: string[];
+  /** Whether some that the receiver has not logged stand in the logs of these. */
+  cameFurther: boolean;
   /** Whether messages went from one service to another elsewhere meanwhile. */
   flowsElsewhere: boolean;
 }

@@ -5,11 +5,13 @@ import { type Hop, hopsOf, reachOf } from './hops-of.ts';
 import { queueOf } from './queue-of.ts';
 import { speakersOf, stepsOf } from './steps-of.ts';
 import { stuckAt } from './stuck-at.ts';
-import { waitsOf } from './waits-of.ts';
+import { type Passage, waitsOf } from './waits-of.ts';
 
 /** What befalls one service shows at the next so soon. */
 const NEAR_MS = 5_000;
 const FLOWING = 12;
+/** Fewer were in hand, and handed on before they were logged. */
+const FEW = 5;
 
 /**
  * Queues that grew between services, read off the ids that these hand on. A queue grows where less leaves it or more comes
@@ -29,14 +31,24 @@ export function queues(links: readonly IdLink[], repeated: readonly IdLink[]): Q
   );
   const found = hops.flatMap((hop) => {
     const waits = waitsOf(hop, steps, endMs);
-    return waits.episodes
-      .flatMap((late) => queueOf(hop, waits, late) ?? [])
-      .map((queue) => ({
-        ...queue,
-        stuckAt: stuckAt(hop, [...links, ...repeated], queue.startMs),
-        behind: [...new Set(hopsBehind(hop, hops).flatMap(({ to }) => speakersOf(to)))],
-        flowsElsewhere: hops.some((other) => other.to.service !== hop.to.service && isFlowing(other, queue)),
-      }));
+    const later = hopsBehind(hop, hops).map(({ to }) => to);
+    const cameFurther = ({ hash, done }: Passage): boolean =>
+      !done && later.some(({ visits }) => visits.has(hash));
+    return waits.episodes.flatMap((late): QueueFact[] => {
+      const queue = queueOf(hop, waits, late);
+      if (queue === undefined) return [];
+      return [
+        {
+          ...queue,
+          stuckAt: stuckAt(hop, [...links, ...repeated], queue.startMs),
+          behind: [...new Set(later.flatMap(speakersOf))],
+          cameFurther: late.filter(cameFurther).length >= FEW,
+          flowsElsewhere: hops.some(
+            (other) => other.to.service !== hop.to.service && isFlowing(other, queue),
+          ),
+        },
+      ];
+    });
   });
   found.sort((a, b) => b.depth - a.depth);
   return found.filter(

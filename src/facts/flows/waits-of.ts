@@ -4,6 +4,7 @@ import { beginOf, type Step, type Visit } from './steps-of.ts';
 
 /** One message on a hop. */
 export interface Passage {
+  hash: number;
   sent: Visit;
   /** Undefined where no record tells that the receiver got it done. */
   done: Visit | undefined;
@@ -33,7 +34,7 @@ export function waitsOf({ from, to }: Hop, steps: readonly Step[], endMs: number
   for (const [hash, sent] of from.visits) {
     if (sent.timeMs < beginOf(to) || (hash & to.mask) !== 0) continue;
     const done = outcomes.find(({ visits }) => visits.has(hash))?.visits.get(hash);
-    all.push({ sent, done, waitMs: (done?.timeMs ?? endMs) - sent.timeMs });
+    all.push({ hash, sent, done, waitMs: (done?.timeMs ?? endMs) - sent.timeMs });
   }
   const delays = all.flatMap(({ done, waitMs }) => (done ? waitMs : []));
   const limitMs = Math.max(MIN_LATE_MS, TIMES_USUAL * quantile(delays, 0.1));
