@@ -39,7 +39,8 @@
       - 'password expired'
       - 'token expired'
       - 'expired token'
-      - 'invalid api key'
+      - '{invalid|incorrect} api key'
+      - '{invalid x-api-key|invalid_api_key}'
       - '{wrong|invalid|expired|bad} jwt'
       - 'wrong token'
       - 'invalid {client id|client secret|secret id|access key|bearer token|session token}'
@@ -261,6 +262,8 @@
       - '2026/12/17 20:34:02.857 OSPF: interface eth0:10.0.0.4: ospf_check_md5 checksum mismatch, Router-ID: 10.0.0.3'
       - 'Retrying POST request to http://db2:5984/reports in 0.0 seconds due to error 401'
       - 'API key ''k1'' is not allowed. Forbidding access.'
+      - 'Error: 401 Incorrect API key provided: sk-****1234.'
+      - 'Error: 401 {"type":"error","error":{"type":"authentication_error","message":"invalid x-api-key"}}'
       - 'Authentication for user replicator failed'
       - 'Login on UPS [ups@power1] failed - got [ERR ACCESS-DENIED]'
     silent:

@@ -183,6 +183,8 @@
       - 'NumberFormatException: For input string'
     dotnet:
       - 'The JSON value could not be converted to'
+    zod:
+      - 'expected ... received {object|array|string|number|boolean|null|undefined}'
     symfony:
       - 'MessageDecodingFailedException'
     kafka:
@@ -197,6 +199,7 @@
       - 'json.decoder.JSONDecodeError: Expecting value: line 1 column 1 (char 0)'
       - '10:00:05 error worker: invalid order.placed payload: cents: expected number, received undefined'
       - '10:00:05 error worker: message failed validation: cents is missing'
+      - '10:00:05 error worker: job abandoned: risk: Expected string, received object'
     silent:
       - '10:00:05 info worker: parsed 12 records'
       - 'SyntaxError: configuration file: Unterminated string in JSON at position 24'

@@ -1,3 +1,4 @@
+import { isProblem } from '../logs/is-problem.ts';
 import { median } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { SharedIdFact } from './fact.ts';
@@ -24,6 +25,8 @@ export function sharedIds(links: readonly IdLink[]): SharedIdFact[] {
       if (a.templateId !== b.templateId || a.field !== b.field) continue;
       // The id of a request is handed on to all that it passes, and to another instance with each retry.
       if (isRequestName(a.field)) continue;
+      // What fails at one is tried at the other.
+      if (isProblem(a.speaker.kinds.get(a.templateId)?.level)) continue;
       const fact = compare(a, b);
       if (fact !== undefined) facts.push(fact);
     }

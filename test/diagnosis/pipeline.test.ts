@@ -96,6 +96,13 @@ describe('what a service says while its messages pile up', () => {
     expect(rootsOf(tries('ev_77#a'))).toEqual(['throughput-collapse pricer']));
   it('names the server whose errors it gets', () =>
     expect(rootsOf(calls(0.5))).toEqual(['cascading-failure rates']));
+  it('is a limit where it is turned away at one, though only in warnings', () =>
+    expect(
+      rootsOf({
+        ...SLOW,
+        says: { pricer: every(1, FROM_S, TO_S, 'WARN 429 Rate limit reached for model-1') },
+      }),
+    ).toEqual(['limit-reached pricer']));
   it('does not name one of which it has a few', () =>
     expect(rootsOf(calls(9))).toEqual(['throughput-collapse pricer']));
 });
@@ -164,6 +171,23 @@ describe('a pipeline that is well', () => {
     ['when hardly any has come for a while', { rate: 0.05, ...AMID }],
     ['in a burst that it works off', { rate: 13 }],
     ["in a moment's rush", { rate: 14.2, endS: FROM_S + 16 }],
+    [
+      'though calls fail now and then, and their messages come again',
+      {
+        says: {
+          pricer: every(
+            9,
+            62,
+            130,
+            'WARN job failed, message redelivered: Request failed with status code 502',
+          ),
+        },
+      },
+    ],
+    [
+      'though it is turned away at a limit and tries again',
+      { says: { pricer: every(1, FROM_S, TO_S, 'WARN 429 Rate limit reached for model-1') } },
+    ],
     ['in a release', { released: 'pricer' }],
   ])('gives no root cause %s', (_, story) => expect(rootsOf(story)).toEqual([]));
 });

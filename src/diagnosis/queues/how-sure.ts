@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Case } from '../case.ts';
+import { type Case, factsOf } from '../case.ts';
 import type { Dam } from './dams-of.ts';
 
 /** Logs that were fetched at one time end within so long. */
@@ -26,10 +26,23 @@ export function howSure(
   const sinceMs = Math.max(...ended.map(lastMsOf));
   const isWitness = (node: Node): boolean =>
     queue.behind.includes(node.name) && !receivers.includes(node) && lastMsOf(node) >= sinceMs - HANDED_ON_MS;
-  if (queue.endMs - sinceMs >= LONG_MS.witnessed && behind.some(isWitness)) return 'sure';
+  if (
+    queue.endMs - sinceMs >= LONG_MS.witnessed &&
+    (behind.some(isWitness) || isMissedElsewhere(input, queue))
+  )
+    return 'sure';
   const isCut = (node: Node): boolean =>
     endsEarly(node) &&
     (input.activity.get(node)?.count(lastMsOf(node) - TOGETHER_MS, lastMsOf(node)) ?? 0) >= BUSY;
   const areOthersCut = input.nodes.some((node) => !behind.includes(node) && isCut(node));
   return queue.endMs - sinceMs >= LONG_MS.alone && !areOthersCut ? 'unsure' : 'fetched-earlier';
+}
+
+/** Whether another service, whose log goes on, lacks messages from the same moment on: one that joins two ways. */
+function isMissedElsewhere(input: Case, { paces, startMs }: Dam['queue']): boolean {
+  return factsOf(input, 'missing-answer').some(
+    (lacking) =>
+      Math.abs(lacking.startMs - startMs) <= TOGETHER_MS &&
+      !paces.some(({ speaker }) => speaker === lacking.node.name),
+  );
 }

@@ -61,8 +61,8 @@ function mayBeOfCalls({ queue }: Dam, { pattern }: Hypothesis): boolean {
 function isPartOf({ queue, behind }: Dam, other: Hypothesis): boolean {
   const { pattern, proofs, culprits, nodes, startMs, endMs = queue.endMs } = other;
   if (startMs < queue.startMs - NEAR_MS || proofs.some(({ words }) => words !== undefined)) return false;
-  if (OF_MESSAGES.has(pattern))
-    return startMs <= queue.untilMs + NEAR_MS && nodes.some((node) => behind.includes(node));
+  const isBehind = startMs <= queue.untilMs + NEAR_MS && nodes.some((node) => behind.includes(node));
+  if (OF_MESSAGES.has(pattern)) return isBehind || startMs <= queue.startMs + NEAR_MS;
   const isFurtherOn = culprits.length > 0 && culprits.every(({ name }) => queue.behind.includes(name));
   return pattern === 'process-pause' && isFurtherOn && endMs <= queue.endMs + NEAR_MS;
 }

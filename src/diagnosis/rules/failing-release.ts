@@ -17,7 +17,8 @@ import { clock } from '../wording.ts';
 const MISMATCHES = ['schema-mismatch', 'version-mismatch'];
 /** What a server says of requests that it fails by itself. */
 const FAILS = ['request-failed', 'program-error', ...MISMATCHES];
-const LEAST_FAILURES = 5;
+/** Of requests that merely fail every service has a handful. */
+const LEAST_FAILURES = { worded: 5, plain: 8 };
 /** Whatever starts has some trouble at first. */
 const LASTS_MS = 10_000;
 const STEPS = 2;
@@ -115,7 +116,9 @@ function failuresSince({ input }: ClusterModel, life: Life, fellows: readonly No
   const lastMs = own.at(-1)?.timeMs ?? 0;
   // What fails for few requests may be long in showing.
   const dueMs = Math.max(startMs, firstMs - (STEPS * (lastMs - firstMs)) / own.length);
-  if (own.length < LEAST_FAILURES || lastMs - firstMs < LASTS_MS || !beginsJustBefore(life, dueMs)) return [];
+  const isPlain = own.every(({ signal }) => signal === 'request-failed');
+  const isFew = own.length < (isPlain ? LEAST_FAILURES.plain : LEAST_FAILURES.worded);
+  if (isFew || lastMs - firstMs < LASTS_MS || !beginsJustBefore(life, dueMs)) return [];
   const isUsual =
     failed(node, startMs - BEFORE_MS, startMs - 1).length > own.length * USUAL ||
     fellows.some((fellow) => failed(fellow, startMs, endMs).length > own.length * USUAL);

@@ -1,8 +1,10 @@
 import type { DuplicateFact, MissingAnswerFact, SequenceHoleFact } from '../../facts/fact.ts';
 import { isIdName, isRequestName } from '../../facts/field-role.ts';
-import { factsOf, type NodeFact, observationsOf } from '../case.ts';
+import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
+import { FAILED } from '../complaints.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
+import { UNFIT_INPUT } from '../signal-groups.ts';
 import { countOf, episodesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
 import { during, opening } from '../wording.ts';
@@ -17,12 +19,12 @@ const OVER_AND_OVER = 5;
 
 function duplicates(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
+  const said = saidAgain(model);
   for (const fact of factsOf(model.input, 'duplicate')) {
     if (fact.ids < 3) continue;
-    const redelivered = observationsOf(model.input, ['redelivery', 'duplicate'], {
-      fromMs: fact.startMs - 5_000,
-      toMs: fact.endMs + 5_000,
-    });
+    const redelivered = said.filter(
+      ({ timeMs }) => timeMs >= fact.startMs - 5_000 && timeMs <= fact.endMs + 5_000,
+    );
     const strength =
       Math.min(
         0.93,
@@ -53,7 +55,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       support: fact.extra + redelivered.length,
     });
   }
-  for (const episode of episodesOf(observationsOf(model.input, ['redelivery', 'duplicate']), 30_000)) {
+  for (const episode of episodesOf(said, 30_000)) {
     const first = episode[0];
     const last = episode.at(-1);
     if (
@@ -79,6 +81,20 @@ function duplicates(model: ClusterModel): Hypothesis[] {
     found.push(withReason(model.input, told, episode));
   }
   return found;
+}
+
+/** What says that messages came again; not that one which has just failed will: nothing was done twice for that. */
+function saidAgain({ input }: ClusterModel): Observation[] {
+  // Of frequent records each signal keeps its own sample.
+  const kindOf = ({ observer, templateId }: Observation): string => `${observer.name} ${templateId}`;
+  const failed = new Set(
+    [input.observations, input.steady()].flatMap((observations) =>
+      observationsOf({ observations }, [...FAILED, ...UNFIT_INPUT]).map(kindOf),
+    ),
+  );
+  return observationsOf(input, ['redelivery', 'duplicate']).filter(
+    (seen) => seen.signal === 'duplicate' || !failed.has(kindOf(seen)),
+  );
 }
 
 /** Whether callers gave up waiting for a node about as often as ids came again there: these are of their requests. */

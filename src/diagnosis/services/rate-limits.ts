@@ -1,4 +1,4 @@
-import { observationsOf } from '../case.ts';
+import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
@@ -15,11 +15,12 @@ const STRENGTH = 0.72;
 
 /**
  * Calls that fail at the rate limit of a provider, where no storm of retries is what reaches it. The limit is one of an account,
- * and so of all who call under it. A call that is tried again and goes through is told as a warning, and does not count.
+ * and so of all who call under it. A call that is tried again and goes through is told as a warning, and does not count
+ * unless work piles up for it.
  */
 export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[]): Hypothesis[] {
   const failed = observationsOf(input, ['rate-limited']).filter(
-    ({ level }) => level === 'error' || level === 'fatal',
+    (seen) => seen.level === 'error' || seen.level === 'fatal' || fallsBehind(input, seen),
   );
   return troublesOf(failed, CALM_MS).flatMap((episode) => {
     const callers = distinct(episode.map(({ observer }) => observer));
@@ -52,4 +53,11 @@ export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[
       ? []
       : { ...withReason(input, { ...limit, culprits: callers }, episode), culprits: limit.culprits };
   });
+}
+
+function fallsBehind(input: Case, { observer, timeMs }: Observation): boolean {
+  return factsOf(input, 'queue').some(
+    ({ paces, startMs, endMs }) =>
+      timeMs >= startMs && timeMs <= endMs && paces.some(({ speaker }) => speaker === observer.name),
+  );
 }
