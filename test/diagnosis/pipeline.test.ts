@@ -69,6 +69,12 @@ describe('a service that falls behind', () => {
     expect(rootsOf({ ...SLOW, timed: true })).toEqual(['latency-spike pricer']));
   it('has lost nothing of what still waits', () =>
     expect(rootsOf({ ...SLOW, ...AMID })).toEqual(['throughput-collapse pricer']));
+  it('is not told as idle where it is busy with the work of another sender', () => {
+    const imported = every(0.1, FROM_S, TO_S, 'INFO confirmation went out eventId=ev_99#b');
+    expect(firstOf({ ...HANGS, at: 'mailer', says: { mailer: imported } })?.title).toBe(
+      'more messages came than mailer could do',
+    );
+  });
   it('is not blamed for being slow where more came', () =>
     expect(firstOf({ rate: 24 })?.title).toBe('more messages came than mailer could do'));
 });
@@ -103,6 +109,10 @@ describe('what a service says while its messages pile up', () => {
         says: { pricer: every(1, FROM_S, TO_S, 'WARN 429 Rate limit reached for model-1') },
       }),
     ).toEqual(['limit-reached pricer']));
+  it('is no limit where it keeps up all the same', () =>
+    expect(
+      rootsOf({ says: { pricer: every(1, FROM_S, TO_S, 'WARN 429 Rate limit reached for model-1') } }),
+    ).not.toContain('limit-reached pricer'));
   it('does not name one of which it has a few', () =>
     expect(rootsOf(calls(9))).toEqual(['throughput-collapse pricer']));
 });
@@ -183,10 +193,6 @@ describe('a pipeline that is well', () => {
           ),
         },
       },
-    ],
-    [
-      'though it is turned away at a limit and tries again',
-      { says: { pricer: every(1, FROM_S, TO_S, 'WARN 429 Rate limit reached for model-1') } },
     ],
     ['in a release', { released: 'pricer' }],
   ])('gives no root cause %s', (_, story) => expect(rootsOf(story)).toEqual([]));

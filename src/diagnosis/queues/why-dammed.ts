@@ -48,9 +48,9 @@ function readingOf(model: ClusterModel, dam: Dam): Reading {
   return receivers.some(writes) ? idle(input, dam) : still(input, dam);
 }
 
-function flood({ senders, receivers }: Dam): Reading {
+function flood({ receivers }: Dam): Reading {
   const who = listNames(receivers);
-  const move = `find where the surge at ${listNames(senders)} from <time> on comes from, and slow that down or add instances of ${who}`;
+  const move = `find who sends more to ${who} from <time> on, and slow that down or add instances`;
   return { title: `more messages came than ${who} could do`, firstMove: { lasting: move, over: move } };
 }
 

@@ -28,7 +28,7 @@ export function withQueues(model: ClusterModel, ruled: readonly Hypothesis[]): H
     if (sureness === 'fetched-earlier') continue;
     const others = all.filter((other) => !isPartOf(dam, other));
     const told = placed(model, dam, others);
-    if (told.some((one) => mayBeOfCalls(dam, one))) continue;
+    if (told.some((one) => one.proofs.length === 0 || mayBeOfCalls(dam, one))) continue;
     all = [...others, ...(sureness === 'sure' ? told : told.map(withDoubt))];
   }
   return all;

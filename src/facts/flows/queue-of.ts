@@ -3,7 +3,7 @@ import type { QueueFact } from '../fact.ts';
 import { contrastsOf } from '../sighting.ts';
 import type { Hop } from './hops-of.ts';
 import { isStalled, type Pace } from './queue.ts';
-import { speakersOf } from './steps-of.ts';
+import { speakersOf, type Visit } from './steps-of.ts';
 import type { Passage, Waits } from './waits-of.ts';
 
 const MIN_WAIT_MS = 8_000;
@@ -26,10 +26,12 @@ export function queueOf(
   const [scale, beforeMs] = [(from.mask | to.mask) + 1, startMs - (before[0]?.sent.timeMs ?? 0)];
   if (before.length < MIN_USUAL || beforeMs < MIN_WAIT_MS) return undefined;
   const { fate, endMs, untilMs } = courseOf(waits, late);
-  const meanwhile = waits.all.filter(({ done }) =>
-    isWithin(done?.timeMs, startMs + EDGE_MS, endMs - EDGE_MS),
+  const work = [...waits.all.flatMap(({ done }) => done ?? []), ...waits.ofOthers];
+  const paces = pacesOf(
+    work.filter(({ timeMs }) => isWithin(timeMs, startMs - beforeMs, startMs)),
+    work.filter(({ timeMs }) => isWithin(timeMs, startMs + EDGE_MS, endMs - EDGE_MS)),
+    (endMs - startMs - 2 * EDGE_MS) / beforeMs,
   );
-  const paces = pacesOf(before, meanwhile, (endMs - startMs - 2 * EDGE_MS) / beforeMs);
   const came = late.filter(({ done }) => done);
   const isQueue = fate !== 'lost' && isLong(came) && (fate !== 'drained' || drains(came));
   if (!isQueue && !(paces.some(isStalled) && endMs - startMs >= MIN_WAIT_MS)) return undefined;
@@ -116,15 +118,15 @@ function drains(came: readonly Passage[]): boolean {
 }
 
 /** `ratio`: how much longer the time meanwhile is than the time before. */
-function pacesOf(before: readonly Passage[], meanwhile: readonly Passage[], ratio: number): Pace[] {
-  const speakers = new Set([...before, ...meanwhile].flatMap(({ done }) => done?.speaker ?? []));
+function pacesOf(before: readonly Visit[], meanwhile: readonly Visit[], ratio: number): Pace[] {
+  const speakers = new Set([...before, ...meanwhile].map(({ speaker }) => speaker));
   return [...speakers].sort().map((speaker) => {
-    const countOf = (some: readonly Passage[]): number =>
-      some.filter(({ done }) => done?.speaker === speaker).length;
+    const countOf = (some: readonly Visit[]): number =>
+      some.filter((visit) => visit.speaker === speaker).length;
     return { speaker, done: countOf(meanwhile), expected: countOf(before) * ratio };
   });
 }
 
-function isWithin(timeMs: number | undefined, fromMs: number, toMs: number): boolean {
-  return timeMs !== undefined && timeMs >= fromMs && timeMs <= toMs;
+function isWithin(timeMs: number, fromMs: number, toMs: number): boolean {
+  return timeMs >= fromMs && timeMs <= toMs;
 }

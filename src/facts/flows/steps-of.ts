@@ -28,6 +28,7 @@ export interface Step {
 
 /** Comparing grows with the square of this. */
 const MAX_STEPS = 160;
+const MAX_VISITS = 16_384;
 
 /** Joins the links of the instances of each service. */
 export function stepsOf(links: readonly IdLink[]): Step[] {
@@ -36,7 +37,7 @@ export function stepsOf(links: readonly IdLink[]): Step[] {
   const totalOf = (own: readonly IdLink[]): number => own.reduce((sum, { set }) => sum + set.total, 0);
   const largest = [...alike.values()].sort((a, b) => totalOf(b) - totalOf(a)).slice(0, MAX_STEPS);
   return largest.flatMap((own) => {
-    const mask = own.reduce((bits, { set }) => bits | set.mask, 0);
+    const mask = maskOf(own);
     const [first] = own;
     if (first === undefined) return [];
     return {
@@ -58,6 +59,14 @@ export function beginOf({ visits }: Step): number {
 /** The instances that log a step, in order of name. */
 export function speakersOf({ links }: Step): string[] {
   return links.map(({ speaker }) => speaker.speaker).sort();
+}
+
+/** The sample that all instances have kept, or a thinner one where they are many. */
+function maskOf(links: readonly IdLink[]): number {
+  const ids = links.reduce((sum, { set }) => sum + set.ids.size * (set.mask + 1), 0);
+  let mask = links.reduce((bits, { set }) => bits | set.mask, 0);
+  while (ids / (mask + 1) > MAX_VISITS) mask = mask * 2 + 1;
+  return mask;
 }
 
 function visitsOf(links: readonly IdLink[], mask: number): Map<number, Visit> {

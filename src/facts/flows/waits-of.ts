@@ -15,6 +15,8 @@ export interface Passage {
 /** The messages of a hop in the order in which they were sent, and among them those that were not done in time. */
 export interface Waits {
   all: Passage[];
+  /** What the receiver got done of other senders. */
+  ofOthers: Visit[];
   usualMs: number;
   /** What takes longer is late. */
   limitMs: number;
@@ -41,6 +43,9 @@ export function waitsOf({ from, to }: Hop, steps: readonly Step[], endMs: number
   const due = all.filter(({ done, waitMs }) => done !== undefined || waitMs > limitMs);
   return {
     all,
+    ofOthers: [...to.visits].flatMap(([hash, visit]) =>
+      hash & from.mask || from.visits.has(hash) ? [] : visit,
+    ),
     usualMs: Math.max(0, median(delays.filter((ms) => ms <= limitMs))),
     limitMs,
     episodes: delays.length < MIN_PASSAGES ? [] : denseRuns(due, ({ waitMs }) => waitMs > limitMs),
