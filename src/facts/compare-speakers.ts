@@ -3,6 +3,7 @@ import type { Fact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { failingWork } from './failing-work.ts';
 import { queues } from './flows/queues.ts';
+import type { ServiceOf } from './flows/steps-of.ts';
 import { handedBack } from './handed-back.ts';
 import type { IdSet } from './id-set.ts';
 import { lateTransfers } from './late-transfers.ts';
@@ -25,7 +26,10 @@ const MAX_LINKS = 64;
 const MIN_IDS = 10;
 
 /** Facts that only two speakers (or two kinds of record) together show, by the ids and sequences they share. */
-export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] {
+export function crossSpeakerFacts(
+  collectors: readonly FactCollector[],
+  serviceOf: ServiceOf = (speaker) => speaker,
+): Fact[] {
   const links: IdLink[] = [];
   const restless: IdLink[] = [];
   const all: IdLink[] = [];
@@ -53,7 +57,7 @@ export function crossSpeakerFacts(collectors: readonly FactCollector[]): Fact[] 
     ...sentInOrder(collectors),
     ...missingAnswers(kept, links),
     ...lateTransfers(kept),
-    ...queues(all, restless),
+    ...queues(all, restless, serviceOf),
     ...sharedIds(kept),
     ...clockOffsets(kept),
     ...racingUpdates(collectors),

@@ -7,6 +7,7 @@ import { FactCollector } from '../../facts/fact-collector.ts';
 import { isSharedCounter } from '../../facts/is-shared-counter.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
+import { familyOf } from '../../nodes/family-of.ts';
 import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
 import { joinFellows } from '../../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
@@ -260,7 +261,7 @@ export function stateFacts(
       .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
       .map((fact) => ({ ...fact, node })),
   );
-  const crossed = crossSpeakerFacts(all).flatMap((fact) => {
+  const crossed = crossSpeakerFacts(all, familyOf).flatMap((fact) => {
     const node = byName.get(fact.speaker);
     return node ? [{ ...fact, node }] : [];
   });

@@ -2,7 +2,7 @@ import type { SilenceFact } from '../../facts/fact.ts';
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
-import { factsOf, type Observation, observationsOf } from '../case.ts';
+import { factsOf, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
 import { WAITED } from '../signal-groups.ts';
@@ -89,7 +89,11 @@ function isStoodInFor({ input }: ClusterModel, { node, startMs, endMs }: Silence
       (activity?.count(startMs, endMs) ?? 0) >= before * (endMs - startMs) * BUSIER
     );
   };
-  return fellows.length > 0 && fellows.every(isBusier);
+  // Who misses it writes more for that.
+  const isMissed = observationsAbout(input, node).some(
+    ({ tone, timeMs }) => tone === 'bad' && timeMs > startMs && timeMs < endMs,
+  );
+  return fellows.length > 0 && !isMissed && fellows.every(isBusier);
 }
 
 /** Other services whose requests took long from its silence until just after it, where it then works off what has piled up. */

@@ -19,12 +19,12 @@ const OVER_AND_OVER = 5;
 
 function duplicates(model: ClusterModel): Hypothesis[] {
   const found: Hypothesis[] = [];
-  const said = saidAgain(model);
   for (const fact of factsOf(model.input, 'duplicate')) {
     if (fact.ids < 3) continue;
-    const redelivered = said.filter(
-      ({ timeMs }) => timeMs >= fact.startMs - 5_000 && timeMs <= fact.endMs + 5_000,
-    );
+    const redelivered = observationsOf(model.input, ['redelivery', 'duplicate'], {
+      fromMs: fact.startMs - 5_000,
+      toMs: fact.endMs + 5_000,
+    });
     const strength =
       Math.min(
         0.93,
@@ -55,7 +55,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       support: fact.extra + redelivered.length,
     });
   }
-  for (const episode of episodesOf(said, 30_000)) {
+  for (const episode of episodesOf(saidAgain(model), 30_000)) {
     const first = episode[0];
     const last = episode.at(-1);
     if (

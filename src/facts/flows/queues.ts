@@ -3,7 +3,7 @@ import type { QueueFact } from '../fact.ts';
 import { pairIds } from '../id-pairs.ts';
 import { type Hop, hopsOf, reachOf } from './hops-of.ts';
 import { queueOf } from './queue-of.ts';
-import { speakersOf, stepsOf } from './steps-of.ts';
+import { type ServiceOf, speakersOf, stepsOf } from './steps-of.ts';
 import { stuckAt } from './stuck-at.ts';
 import { type Passage, waitsOf } from './waits-of.ts';
 
@@ -18,8 +18,15 @@ const FEW = 5;
  * (Little 1961). One that grew only because the one before it was worked off is not told. `repeated`: fields in which few ids
  * come again and again.
  */
-export function queues(links: readonly IdLink[], repeated: readonly IdLink[]): QueueFact[] {
-  const steps = stepsOf(links.filter(({ set }) => !set.sampled));
+export function queues(
+  links: readonly IdLink[],
+  repeated: readonly IdLink[],
+  serviceOf: ServiceOf,
+): QueueFact[] {
+  const steps = stepsOf(
+    links.filter(({ set }) => !set.sampled),
+    serviceOf,
+  );
   // A service whose ids are not all known would be missing from the way, and the next one blamed in its place.
   const gapped = links.filter(({ set }) => set.sampled);
   const hops = hopsOf(steps).filter(

@@ -1,8 +1,10 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { familyOf } from '../../nodes/family-of.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { IdLink } from '../compare-speakers.ts';
 import type { Sighting } from '../sighting.ts';
+
+/** The service of which a speaker is an instance. */
+export type ServiceOf = (speaker: string) => string;
 
 /** The first record of a message in one step. */
 export interface Visit {
@@ -31,9 +33,11 @@ const MAX_STEPS = 160;
 const MAX_VISITS = 16_384;
 
 /** Joins the links of the instances of each service. */
-export function stepsOf(links: readonly IdLink[]): Step[] {
-  const serviceOf = ({ speaker }: IdLink): string => familyOf(speaker.speaker);
-  const alike = groupBy(links, (link) => `${serviceOf(link)} ${link.templateId} ${link.field}`);
+export function stepsOf(links: readonly IdLink[], serviceOf: ServiceOf): Step[] {
+  const alike = groupBy(
+    links,
+    (link) => `${serviceOf(link.speaker.speaker)} ${link.templateId} ${link.field}`,
+  );
   const totalOf = (own: readonly IdLink[]): number => own.reduce((sum, { set }) => sum + set.total, 0);
   const largest = [...alike.values()].sort((a, b) => totalOf(b) - totalOf(a)).slice(0, MAX_STEPS);
   return largest.flatMap((own) => {
@@ -41,7 +45,7 @@ export function stepsOf(links: readonly IdLink[]): Step[] {
     const [first] = own;
     if (first === undefined) return [];
     return {
-      service: serviceOf(first),
+      service: serviceOf(first.speaker.speaker),
       field: first.field,
       isProblem: isProblem(first.speaker.kinds.get(first.templateId)?.level),
       links: own,

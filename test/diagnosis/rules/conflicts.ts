@@ -285,14 +285,14 @@ export const conflicts: RuleCases = {
       },
     },
     {
-      name: 'jobs that cannot be read, each refused once',
+      name: 'jobs that cannot be read all the time, each refused once',
       logs: {
         'mill.log': app(
           'mill',
           every(
-            1,
-            50,
-            70,
+            3,
+            2,
+            100,
             (n) => `error "job ${7700 + 3 * n} failed: SyntaxError: Unexpected token < in JSON"`,
           ),
         ),
