@@ -25,7 +25,10 @@ export interface IdLink {
 const MAX_LINKS = 64;
 const MIN_IDS = 10;
 
-/** Facts that only two speakers (or two kinds of record) together show, by the ids and sequences they share. */
+/**
+ * Facts that only two speakers (or two kinds of record) together show, by the ids and sequences they share. Without
+ * `serviceOf` each is a service of its own.
+ */
 export function crossSpeakerFacts(
   collectors: readonly FactCollector[],
   serviceOf: ServiceOf = (speaker) => speaker,

@@ -98,6 +98,12 @@ describe('what a service says while its messages pile up', () => {
 
   it('is a poison message where it is always of the one that came then', () =>
     expect(rootsOf(tries('ID'))).toEqual(['poison-message pricer']));
+  it('is quoted then, beside the messages that waited', () =>
+    expect(
+      firstOf(tries('ID'))
+        ?.evidence.map(({ text }) => text)
+        .join(),
+    ).toContain('could not work it out'));
   it('is none where it is of another each time', () =>
     expect(rootsOf(tries('ev_77#a'))).toEqual(['throughput-collapse pricer']));
   it('names the server whose errors it gets', () =>

@@ -1,11 +1,11 @@
-import type { QueueFact } from '../../facts/fact.ts';
+import type { LatencyShiftFact, QueueFact } from '../../facts/fact.ts';
 import { isWaitName } from '../../facts/field-role.ts';
 import type { Pace } from '../../facts/flows/queue.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf } from '../case.ts';
 import { distinct, overlap } from '../hypothesis.ts';
 
-/** Where messages pile up, with the nodes that it is about. */
+/** A place in a pipeline where messages pile up: the queues that grew there at one time, with the nodes that they are about. */
 export interface Dam {
   /** Of the receiver that it is told by. */
   queue: QueueFact;
@@ -78,7 +78,7 @@ export function isTroubled(input: Case, { paces, startMs, endMs }: QueueFact): b
 }
 
 /** What tells that a receiver took longer for each message while its queue grew. */
-export function slowdownAt(input: Case, queue: QueueFact) {
+export function slowdownAt(input: Case, queue: QueueFact): (LatencyShiftFact & { node: Node }) | undefined {
   return factsOf(input, 'latency-shift').find(
     (fact) =>
       !isWaitName(fact.field) &&

@@ -29,6 +29,8 @@ export function whyDammed(model: ClusterModel, dam: Dam, told: Hypothesis): Hypo
     nodes: distinct(reading.culprits ?? [], told.nodes),
     summary: summary === undefined ? told.summary : `${told.summary} ${summary}`,
     proofs: [...proofs, ...told.proofs],
+    // Pairs of lines are quoted first, and would crowd out those that tell why.
+    contrasts: (told.contrasts ?? []).slice(0, proofs.length > 0 ? 1 : undefined),
   };
 }
 

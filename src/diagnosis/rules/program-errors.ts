@@ -28,8 +28,8 @@ const CALM_MS = 30_000;
 const STRENGTH = { alone: 0.56, afterRelease: 0.7 };
 
 /**
- * Code that worked begins to throw (a null, a missing key, a form that it cannot read), again and again, and was not itself started anew: what it is
- * given has changed. Where another application was released just then, that is where it comes from.
+ * Code that worked begins to throw (a null, a missing key, a form that it cannot read), again and again, and was not itself
+ * started anew: what it is given has changed. Where another application was released just then, that is where it comes from.
  */
 export function programErrors(model: ClusterModel): Hypothesis[] {
   const { input } = model;
