@@ -65,7 +65,7 @@ export function crossSpeakerFacts(
     ...clockOffsets(kept),
     ...racingUpdates(collectors),
     ...versionFacts(collectors),
-    ...handedBack(restless.slice(0, MAX_LINKS), kept),
+    ...handedBack(restless.slice(0, MAX_LINKS), kept, serviceOf),
     ...failingWork(restless, kept),
   ];
 }

@@ -238,7 +238,8 @@ export interface SharedIdFact extends FactBase {
 /** Pieces of work that two speakers hand to each other again and again. */
 export interface HandedBackFact extends FactBase {
   kind: 'handed-back';
-  other: string;
+  /** The instances of the one and of the other, each with some of its records. */
+  sides: { speaker: string; sightings: Sighting[] }[][];
   templateId: number;
   field: string;
   ids: number;

@@ -1,7 +1,9 @@
+import { groupBy } from '../statistics/group-by.ts';
 import type { IdLink } from './compare-speakers.ts';
 import type { HandedBackFact } from './fact.ts';
 import { isPartName } from './field-role.ts';
-import { sightingsOfIds } from './id-set.ts';
+import type { ServiceOf } from './flows/steps-of.ts';
+import { IdSet } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
 /** So often each of the two has the same thing in hand. */
@@ -15,31 +17,60 @@ const MIN_DURATION_MS = 3_000;
 const FEW = 3;
 const NEW_WORK = 5;
 
+/** One side of a handing back: an instance, or all instances of a service as if they were one. */
+interface Side extends IdLink {
+  instances: readonly IdLink[];
+}
+
 /**
- * Work that two speakers hand to each other again and again: ids that each of them records by turns in one kind of
- * record, while elsewhere each id comes once or twice. `restless`: fields whose ids come again and again; `calm`: those
+ * Work that two speakers, or two services, hand to each other again and again: ids that each of them records by turns in one
+ * kind of record, while elsewhere each id comes once or twice. `restless`: fields whose ids come again and again; `calm`: those
  * whose ids mostly do not.
  */
-export function handedBack(restless: readonly IdLink[], calm: readonly IdLink[]): HandedBackFact[] {
-  const facts: HandedBackFact[] = [];
-  const links = [
-    ...restless,
-    ...calm.filter(({ set }) => [...set.ids.values()].some(({ count }) => count >= TIMES)),
-  ];
-  const brief = new Set(links.filter(wasBrief));
-  for (let i = 0; i < links.length; i++) {
-    for (let j = i + 1; j < links.length; j++) {
-      const a = links[i];
-      const b = links[j];
-      if (a === undefined || b === undefined || a.speaker === b.speaker) continue;
-      if (a.field !== b.field || isPartName(a.field)) continue;
-      const areAlike = a.templateId === b.templateId && j < restless.length;
-      if (!areAlike && !brief.has(a) && !brief.has(b)) continue;
-      const fact = compare(a, b, calm, areAlike ? TIMES : ROUNDS);
-      if (fact !== undefined) facts.push(fact);
-    }
-  }
-  return facts;
+export function handedBack(
+  restless: readonly IdLink[],
+  calm: readonly IdLink[],
+  serviceOf: ServiceOf,
+): HandedBackFact[] {
+  const service = ({ speaker }: IdLink): string => serviceOf(speaker.speaker);
+  const links = [...restless, ...calm];
+  const steps = groupBy(links, (link) => `${service(link)} ${link.templateId} ${link.field}`);
+  const alone = links.map((link) => ({ ...link, instances: [link] })).filter(comesOften);
+  const pooled = [...steps.values()].flatMap(pool).filter(comesOften);
+  const brief = new Set([...alone, ...pooled].filter(wasBrief));
+  const isRestless = ({ instances }: Side): boolean => instances.every((link) => restless.includes(link));
+  return [
+    ...pairsOf(alone).filter(([a, b]) => service(a) === service(b)),
+    ...pairsOf(pooled).filter(([a, b]) => service(a) !== service(b)),
+  ].flatMap(([a, b]) => {
+    const areAlike = a.templateId === b.templateId && isRestless(a) && isRestless(b);
+    if (!areAlike && !brief.has(a) && !brief.has(b)) return [];
+    return compare(a, b, calm, areAlike ? TIMES : ROUNDS) ?? [];
+  });
+}
+
+/** Whichever instance is free gets the next round. */
+function pool(instances: readonly IdLink[]): Side[] {
+  const [first, ...others] = instances;
+  if (first === undefined) return [];
+  if (others.length === 0) return [{ ...first, instances }];
+  const set = new IdSet();
+  for (const link of instances) set.merge(link.set);
+  return [{ ...first, set, instances }];
+}
+
+function comesOften({ set }: IdLink): boolean {
+  for (const { count } of set.ids.values()) if (count >= TIMES) return true;
+  return false;
+}
+
+function pairsOf(sides: readonly Side[]): [Side, Side][] {
+  return sides.flatMap((a, i) =>
+    sides
+      .slice(i + 1)
+      .filter((b) => a.speaker !== b.speaker && a.field === b.field && !isPartName(a.field))
+      .map((b): [Side, Side] => [a, b]),
+  );
 }
 
 const FIRST_PIECES = 8;
@@ -54,32 +85,48 @@ function wasBrief({ set, speaker, templateId }: IdLink): boolean {
   return level === 'info' && first.length === FIRST_PIECES && first.every(({ count }) => count <= FEW);
 }
 
-function compare(a: IdLink, b: IdLink, calm: readonly IdLink[], least: number): HandedBackFact | undefined {
-  const given: IdEntry[] = [];
-  const returned: IdEntry[] = [];
+function compare(a: Side, b: Side, calm: readonly IdLink[], least: number): HandedBackFact | undefined {
+  const hashes: number[] = [];
+  const all: IdEntry[] = [];
   for (const [hash, entry] of a.set.ids) {
     const other = b.set.ids.get(hash);
     if (other === undefined || !isByTurns(entry, other, least)) continue;
     if (!calm.some((link) => isWorkOf(link, hash, Math.min(entry.firstMs, other.firstMs)))) continue;
-    given.push(entry);
-    returned.push(other);
+    hashes.push(hash);
+    all.push(entry, other);
   }
-  if (given.length === 0) return undefined;
-  const all = [...given, ...returned];
-  let times = 0;
-  for (const entry of all) times += entry.count;
+  // That work goes round shows in the records of one piece. They are kept of some ids only.
+  const keptBy = (hash: number): number => [a, b].filter(({ set }) => set.ids.get(hash)?.seen).length;
+  const [quoted = 0] = hashes.toSorted((one, other) => keptBy(other) - keptBy(one));
+  const [given, returned] = [partsIn(a, hashes, quoted), partsIn(b, hashes, quoted)];
+  const [first] = given;
+  if (first === undefined) return undefined;
   return {
     kind: 'handed-back',
-    speaker: a.speaker.speaker,
-    other: b.speaker.speaker,
+    speaker: first.speaker,
+    sides: [given, returned],
     templateId: a.templateId,
     field: a.field,
     startMs: Math.min(...all.map((entry) => entry.firstMs)),
     endMs: Math.max(...all.map((entry) => entry.lastMs)),
-    sightings: [...sightingsOfIds(given, 4), ...sightingsOfIds(returned, 4)],
-    ids: given.length,
-    times,
+    sightings: first.sightings,
+    ids: hashes.length,
+    times: all.reduce((sum, { count }) => sum + count, 0),
   };
+}
+
+/** The instances of a side that had some of these ids in hand, each with its first two records of the one that is `quoted`. */
+function partsIn(
+  { instances }: Side,
+  hashes: readonly number[],
+  quoted: number,
+): HandedBackFact['sides'][number] {
+  return instances
+    .filter(({ set }) => hashes.some((hash) => set.ids.get(hash) !== undefined))
+    .map(({ speaker: { speaker }, set }) => {
+      const seen = set.ids.get(quoted)?.seen;
+      return { speaker, sightings: [seen, seen?.again].flatMap((one) => one ?? []) };
+    });
 }
 
 /** Whether an id comes hardly ever in a kind of record, and new ones went on coming: shards are dealt out at once. */

@@ -1,8 +1,10 @@
+import { isProblem } from '../../logs/is-problem.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Observation, observationsOf } from '../case.ts';
-import type { ClusterModel } from '../hypothesis.ts';
+import { type Observation, observationsAbout, observationsOf } from '../case.ts';
+import { type ClusterModel, distinct } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { BACK, CLOSED, UNREACHABLE } from '../signal-groups.ts';
+import type { Span } from '../span.ts';
 import { isNotice } from '../stated-fault.ts';
 import type { Absence } from './absences.ts';
 
@@ -33,13 +35,33 @@ export function testimonies(model: ClusterModel, absence: Absence): Observation[
   const told =
     missed.length > 0 || span.toMs - span.fromMs < LONG_AWAY_MS
       ? missed
-      : saidOfIt(['request-failed', 'retry']).filter((seen) => !isNotice(seen));
+      : vagueWords(model, absence, saidOfIt(['request-failed', 'retry']), span);
   const moment = { fromMs: span.fromMs, toMs: absence.fromMs + SAME_MOMENT_MS };
   const wasBack = observationsOf(model.input, BACK, moment).some(({ subjects }) =>
     subjects.includes(absence.node),
   );
   const later = told.filter(({ timeMs }) => timeMs > moment.toMs);
   return wasBack && later.length > 0 ? later : told;
+}
+
+const SEVERAL = 2;
+
+/** Failed calls to a node; else, where it then starts anew, the warnings of several that name it, in whatever words. */
+function vagueWords(
+  model: ClusterModel,
+  absence: Absence,
+  failed: readonly Observation[],
+  span: Span,
+): Observation[] {
+  const calls = failed.filter((seen) => !isNotice(seen));
+  if (calls.length > 0 || nextLife(model, absence) === undefined) return calls;
+  const { node } = absence;
+  const all = observationsAbout({ observations: model.input.unworded?.() ?? [] }, node).filter(
+    ({ observer, level, untimed }) => observer !== node && isProblem(level) && !untimed,
+  );
+  const warnings = all.filter(({ timeMs }) => timeMs >= span.fromMs && timeMs <= span.toMs);
+  const isNew = warnings.length >= all.length * NEARLY_ALL;
+  return isNew && distinct(warnings.map(({ observer }) => observer)).length >= SEVERAL ? warnings : [];
 }
 
 const UNNAMED = [...UNREACHABLE, 'request-failed'];

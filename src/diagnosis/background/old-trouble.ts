@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, caseWith, type Observation, placeOf, placesOf } from '../case.ts';
+import { type Case, caseWith, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { loneComplaints } from '../guesses/lone-complaints.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
@@ -27,9 +27,16 @@ export const GOES_ON =
 export function partEveryday(whole: Case): Parted {
   const passers = passersBy(whole);
   const heard = withoutHangUps(whole, passers);
-  const old = oldComplaints(heard);
+  const old = withRedeliveries(heard, oldComplaints(heard));
   const observations = heard.observations.filter((seen) => !old.has(seen));
   return { input: { ...heard, observations }, old: [...old], passers };
+}
+
+/** That a message will come again, said in the record of an everyday failure, is as everyday as that. */
+function withRedeliveries(input: Case, old: ReadonlySet<Observation>): Set<Observation> {
+  const places = placesOf([...old]);
+  const again = observationsOf(input, ['redelivery']).filter((seen) => places.has(placeOf(seen)));
+  return new Set([...old, ...again]);
 }
 
 /** A proposal with the old trouble as its background, each told once: for where something new began. */

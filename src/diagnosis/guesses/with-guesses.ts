@@ -16,6 +16,7 @@ import { mayBeGuessed } from './may-be-guessed.ts';
 import { ownComplaints } from './own-complaints.ts';
 import { rejectedRequests } from './rejected-requests.ts';
 import { serverErrors } from './server-errors.ts';
+import { stalledInstances } from './stalled-instances.ts';
 import { worseRelease } from './worse-release.ts';
 
 /** A guess is never convincing: it is about so strong at most, the better ones a little more. */
@@ -24,7 +25,13 @@ const GUESSED = 0.54;
 type LastResort = (model: ClusterModel, known: readonly Hypothesis[]) => Hypothesis[];
 
 /** Each speaks only of what those before it leave unexplained. These rest on single words. */
-const OF_WORDS: readonly LastResort[] = [loneComplaints, ownComplaints, lapsedNodes, longWaits];
+const OF_WORDS: readonly LastResort[] = [
+  loneComplaints,
+  stalledInstances,
+  ownComplaints,
+  lapsedNodes,
+  longWaits,
+];
 /** These rest on requests and errors that were counted, and on changes. */
 const OF_COUNTS: readonly LastResort[] = [
   answersSinceRollout,

@@ -21,6 +21,10 @@ const TIMES = 3;
 const CALLERS = 2;
 /** So many timeouts of one caller, all within one silence, are no chance either. */
 const MANY_TIMES = 8;
+/** Beside those of the silence, such a share is of everyday timeouts. */
+const STRAY = 0.1;
+/** Who is called by one that wakes may log before it; not by so much. */
+const FOLLOWS_MS = 500;
 
 type Silence = SilenceFact & { node: Node };
 
@@ -40,9 +44,14 @@ export function nameSilentCallee(input: Case): Case {
     const during = unnamed.filter((seen) => isDuring(silence, seen));
     if (!isWaitedFor(input, silence, during)) continue;
     const callers = new Set(during.map(({ observer }) => observer));
-    const isOnly = unnamed.every((seen) => during.includes(seen) || !callers.has(seen.observer));
+    const strays = unnamed.filter((seen) => callers.has(seen.observer) && !isDuring(silence, seen));
+    const isOnly = strays.length <= during.length * STRAY;
     const rivals = silences.filter(
-      (other) => other.node !== silence.node && isAsLong(other, during) && mayBeCalled(other.node, during),
+      (other) =>
+        other.node !== silence.node &&
+        isAsLong(other, during) &&
+        mayBeCalled(other.node, during) &&
+        !follows(other, silence),
     );
     if (isOnly && !rivals.some((other) => !isLost(input, silence) || isLost(input, other)))
       for (const seen of during) callees.set(seen, silence.node);
@@ -116,6 +125,13 @@ function isLost(input: Case, { node, startMs, endMs }: Silence): boolean {
 
 function isDuring({ startMs, endMs }: Silence, { timeMs }: Observation): boolean {
   return timeMs >= startMs + WAITED_MS && timeMs <= endMs + AFTER_MS;
+}
+
+/** Whether a silence begins after another and ends well after it: its node lacked the work that hung on the other. */
+function follows(later: Silence, first: Silence): boolean {
+  return (
+    later.startMs > first.startMs && first.after !== undefined && later.endMs >= first.endMs + FOLLOWS_MS
+  );
 }
 
 /** Whether another is silent from before the first to the last of some timeouts. */

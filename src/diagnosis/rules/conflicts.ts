@@ -4,6 +4,7 @@ import { factsOf, type Observation, observationsOf, placeOf, placesOf } from '..
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { notedContrasts } from '../noted-contrasts.ts';
+import { circlingWork } from '../services/circling-work.ts';
 import { endlessTries } from '../services/endless-tries.ts';
 import { heldBackAtSource } from '../services/held-back-at-source.ts';
 import { lockCircles } from '../services/lock-circles.ts';
@@ -160,7 +161,7 @@ export function conflicts(model: ClusterModel): Hypothesis[] {
     lockWaits(model, [...circular, ...busy]),
     busy,
     endlessTries(model),
-    handedBack(model),
+    circlingWork(model),
     lostUpdates(model),
   );
 }
@@ -257,41 +258,4 @@ function livelocks(model: ClusterModel): Hypothesis[] {
       ),
     },
   ];
-}
-
-/** Pieces of work that two hand to each other: each pair is told once, by what it had in hand most often. */
-function handedBack({ input }: ClusterModel): Hypothesis[] {
-  const facts = factsOf(input, 'handed-back').sort((a, b) => b.times - a.times);
-  const told = new Map<string, Hypothesis>();
-  for (const fact of facts) {
-    const other = input.nodes.find(({ name }) => name === fact.other);
-    if (other === undefined || other === fact.node) continue;
-    // Work that failed and is tried again by whoever is free was not handed back.
-    const span = { fromMs: fact.startMs, toMs: fact.endMs };
-    const retried = observationsOf(input, ['retry', 'retries-exhausted', 'redelivery'], span);
-    if (retried.some(({ observer }) => observer === fact.node || observer === other)) continue;
-    const pair = [fact.node.name, other.name].sort().join(' ');
-    const known = told.get(pair);
-    if (known !== undefined) {
-      known.startMs = Math.min(known.startMs, fact.startMs);
-      known.support += fact.times;
-      continue;
-    }
-    told.set(pair, {
-      ...factBase(fact, Math.min(0.92, 0.7 + 0.002 * fact.times)),
-      pattern: 'livelock',
-      culprits: [fact.node, other],
-      nodes: [fact.node, other],
-      title: `${fact.node.name} and ${other.name} hand the same work to each other`,
-      summary: `From ${clock(fact.startMs)} to ${clock(fact.endMs)} both had the same ${fact.ids} of ${fact.field || 'their work'} in hand by turns, ${fact.times} times in all, while others come once.`,
-      proofs: fact.sightings.map((sighting, i) => ({
-        ...sighting,
-        node: i < fact.sightings.length / 2 ? fact.node : other,
-        weight: 4,
-      })),
-      support: fact.times,
-      unspecific: true,
-    });
-  }
-  return [...told.values()];
 }

@@ -68,7 +68,7 @@ describe('timeouts that name nobody', () => {
     expect(waitedFor([silent(store, 50, 66)], [54, 59, 64], [55, 60])).toEqual(['store']);
   });
   it('are nobody’s where two were silent all the time, or one as usual', () => {
-    expect(waitedFor([silent(store, 50, 66), silent(barn, 51, 67)], [54, 59, 64], [55, 60])).toEqual([]);
+    expect(waitedFor([silent(store, 50, 66), silent(barn, 51, 66)], [54, 59, 64], [55, 60])).toEqual([]);
     expect(waitedFor([silent(store, 50, 66, 1)], [54, 59, 64], [55, 60])).toEqual([]);
   });
   it('are nobody’s where the same callers time out at other times as well', () => {

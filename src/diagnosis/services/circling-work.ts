@@ -1,0 +1,64 @@
+import type { HandedBackFact } from '../../facts/fact.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, factsOf, observationsOf } from '../case.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
+import { countOf } from '../stated-fault.ts';
+import { clock } from '../wording.ts';
+
+/** Beside the rounds, such a share of tries is of everyday failures. */
+const STRAY = 0.1;
+
+/** Pieces of work that two hand to each other: each pair is told once, by what it had in hand most often. */
+export function circlingWork({ input }: ClusterModel): Hypothesis[] {
+  const told = new Map<string, Hypothesis>();
+  for (const fact of factsOf(input, 'handed-back').sort((a, b) => b.times - a.times)) {
+    const [one = [], other = []] = fact.sides.map((side) =>
+      input.nodes.filter(({ name }) => side.some(({ speaker }) => speaker === name)),
+    );
+    const both = distinct(one, other);
+    if (one.length === 0 || both.length === one.length || isTriedAgain(input, fact, both)) continue;
+    const pair = both
+      .map(({ name }) => name)
+      .sort()
+      .join(' ');
+    const known = told.get(pair);
+    if (known === undefined) told.set(pair, tell(fact, one, other));
+    else {
+      known.startMs = Math.min(known.startMs, fact.startMs);
+      known.support += fact.times;
+    }
+  }
+  return [...told.values()];
+}
+
+/** Work that failed and is tried again by whoever is free was not handed back. */
+function isTriedAgain(input: Case, { startMs, endMs, times }: HandedBackFact, by: readonly Node[]): boolean {
+  const span = { fromMs: startMs, toMs: endMs };
+  const tries = observationsOf(input, ['retry', 'retries-exhausted', 'redelivery'], span);
+  return countOf(tries.filter(({ observer }) => by.includes(observer))) > times * STRAY;
+}
+
+function tell(fact: HandedBackFact, one: readonly Node[], other: readonly Node[]): Hypothesis {
+  const { startMs, endMs, ids, field, times, sides } = fact;
+  const both = distinct(one, other);
+  const proofs = sides.flat().flatMap(({ speaker, sightings }): Proof[] => {
+    const node = both.find(({ name }) => name === speaker);
+    return node ? sightings.map((sighting) => ({ ...sighting, node, weight: 4 })) : [];
+  });
+  return {
+    pattern: 'livelock',
+    culprits: both,
+    nodes: both,
+    startMs,
+    endMs,
+    title:
+      both.length === 2
+        ? `${listNames(both)} hand the same work to each other`
+        : `the same work goes round between ${listNames(one)} on one side and ${listNames(other)} on the other`,
+    summary: `From ${clock(startMs)} to ${clock(endMs)} both had the same ${ids} of ${field || 'their work'} in hand by turns, ${times} times in all, while others come once.`,
+    proofs,
+    support: times,
+    strength: Math.min(0.92, 0.7 + 0.002 * times),
+    unspecific: true,
+  };
+}
