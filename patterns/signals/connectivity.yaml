@@ -401,6 +401,7 @@
       - 'error reading <word> response from'
       - '{full|up|established|2-way|connected|online} -> {down|deleted|init|dead|lost|failed|offline|disconnected}'
       - '{neighbor|neighbour|nbr|peer|adjacency|session} <peer> ... -> {down|deleted|dead|lost}'
+      - 'from {alive|up|healthy|online|reachable} to {dead|down|unreachable|offline|lost}'
       - '{putting|put|placing} ... {in|into} error state'
       - 'failed {outgoing|outbound} connection to <peer>'
       - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down:'
@@ -764,6 +765,7 @@
     - 'rpc error making call: {rpc error|No cluster leader}'
   cases:
     says:
+      - 'N3:1 transitioned from Alive to Dead (gossip-age=11)'
       - 'LOG S-0x55c5e101f3f0: resort/sales@10.0.0.1:5432 closing because: connect failed (age=15s)'
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 2 of tcp-check (expect string ''+PONG'')", check duration: 2001ms.'
       - '18:M 29 Dec 2026 09:26:28.675 - Connection with Node 83c6542c722add96f68fc5c053a09c48fe69fe20 at 10.0.0.9:17443 failed: (null)'
@@ -958,6 +960,7 @@
       - 'path is up'
       - 'has been seen again'
       - '{loading|down|init|connecting|offline|exchange|disconnected} -> {full|up|established|online|connected}'
+      - 'from {dead|down|unreachable|offline|lost|suspect} ... to {alive|up|healthy|online|reachable}'
       - '{marking|marked} ... as {up|alive|healthy|online|reachable}'
       - '{marking|marked} ... alive'
       - 'detected revived'
@@ -1039,6 +1042,7 @@
     - 'not be re-enabled'
   cases:
     says:
+      - 'N2:1 transitioned from Suspect(since 5.050670598s ago) to Alive (gossip-age=1)'
       - 'INFO [QuorumController id=1] The request from broker 2 to unfence has been granted because it has caught up with the offset of its register broker record 32.'
       - 'Cluster Node [akka://s@10.0.0.1:2551] - Marking node as REACHABLE [Member(akka://s@10.0.0.2:2551, Up)].'
       - '[INFO ][o.e.c.c.NodeJoinExecutor] [es1] node-join: [{es3}{bf1}{UN3}{10.0.0.3}{m}] with reason [joining]'

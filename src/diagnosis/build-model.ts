@@ -35,6 +35,7 @@ import { nameCauses } from './naming/name-causes.ts';
 import { nameCommonEnd } from './naming/name-common-end.ts';
 import { nameInstances } from './naming/name-instances.ts';
 import { nameLaggingReplica } from './naming/name-lagging-replica.ts';
+import { nameLostClient } from './naming/name-lost-client.ts';
 import { nameMirrored } from './naming/name-mirrored.ts';
 import { nameOnlyFellow } from './naming/name-only-fellow.ts';
 import { nameOpaqueIds } from './naming/name-opaque-ids.ts';
@@ -90,6 +91,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameSharedServer,
   nameSilentCallee,
   nameTimeouts,
+  nameLostClient,
   namePrimary,
   nameOtherEnd,
   nameCommonEnd,

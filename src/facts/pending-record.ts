@@ -1,4 +1,5 @@
-import type { LogEvent } from '../logs/event.ts';
+import { type LogEvent, lineIn } from '../logs/event.ts';
+import { isMereHeader, type Spot } from './sighting.ts';
 
 /** What is read of a record. */
 export type Row = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 'fields'>;
@@ -12,8 +13,11 @@ export interface Pending {
   file: string;
 }
 
-/** A copy of a record, to be kept. */
-export function pendingOf({ line, timeMs, raw, message, fields }: Row, file: string): Pending {
+/** A copy of a record, to be kept; of one whose first line is only a header, the second. */
+export function pendingOf(event: Row & Spot, file: string): Pending {
+  const { timeMs, message, fields } = event;
+  const second = isMereHeader(event) ? event.rest?.[0] : undefined;
+  const [line, raw] = second === undefined ? [event.line, event.raw] : [lineIn(event, 1), second];
   return { event: { line, timeMs, raw, message, fields }, file };
 }
 

@@ -64,7 +64,7 @@ export function unwordedSighting(
   const unhandled = signal === CRASH_REPORT ? unhandledIn(event) : undefined;
   const timeMs = timeOfLine(event, unhandled ?? 0);
   const own = event.own ?? event;
-  const message = isMereHeader(own) ? own.rest?.[0] : undefined;
+  const message = isMereHeader(event) ? own.rest?.[0] : undefined;
   return {
     signal,
     speaker: speaker.key,

@@ -1,6 +1,7 @@
 import { isMereHeader, type Sighting, sightingOf } from '../facts/sighting.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine } from '../logs/formats/crash.ts';
+import { prettyField, TRACING_PRETTY } from '../logs/formats/tracing-pretty.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import { STARTS } from '../signals/starts.ts';
 import type { LineKind } from './line-kind.ts';
@@ -30,8 +31,8 @@ export function wordedSighting(
     timeMs,
     text: cut(inside ?? own.raw),
     quoted: event.own && quotedOf(event, match.lineOffset),
-    head: inside === undefined || (match.lineOffset === 1 && isMereHeader(own)) ? undefined : cut(own.raw),
-    attrs: match.attrs,
+    head: inside === undefined || (match.lineOffset === 1 && isMereHeader(event)) ? undefined : cut(own.raw),
+    attrs: event.format === TRACING_PRETTY ? withFields(match, event) : match.attrs,
     wordsEnd: match.end,
     level: event.level,
     templateId: kind.template.id,
@@ -44,4 +45,14 @@ export function wordedSighting(
     previous: timeMs === event.timeMs ? previous : sightingOf(speaker.file, event),
     before: STARTS.includes(match.signal) ? wordsBefore(speaker, event.timeMs) : undefined,
   };
+}
+
+const PEER = /^(?:peer|remote)(?:_(?:id|node|node_id|addr))?$/;
+const GROUP = /^(?:partition|shard|range|tablet|group)(?:_id)?$/;
+
+/** What the wording tells, with the peer and the shard that stand in further lines. */
+function withFields({ attrs }: SignalMatch, event: LogEvent): SignalMatch['attrs'] {
+  const peer = attrs.peer ?? prettyField(event, PEER);
+  const word = attrs.word ?? prettyField(event, GROUP);
+  return { ...attrs, ...(peer !== undefined && { peer }), ...(word !== undefined && { word }) };
 }

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import type { Leadership, Reign } from './leadership.ts';
+import { lostFellows } from './lost-fellows.ts';
 
 /** A change of leader that nobody's loss came before: planned, or asked for. */
 export interface Handover {
@@ -28,6 +29,7 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
     });
     if (missed.some((seen) => seen.subjects.includes(before) && !isPartOf(handovers, seen))) return;
     if (waitedInVain(input, reign) || isPartedSince(input, before, reign)) return;
+    if (lostFellows(input, reign).length > 0) return;
     handovers.push({
       nodes: [before, reign.leader],
       fromMs: reign.startMs - 500,

@@ -1,8 +1,8 @@
 import { isStalled } from '../../facts/flows/queue.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, factsOf } from '../case.ts';
+import { type Case, factsOf, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { beginsJustBefore } from '../lives/lone-restart.ts';
 import { endsWithRollback, plannedStarts, versionsTold } from '../lives/rollouts.ts';
@@ -47,7 +47,7 @@ function readingOf(model: ClusterModel, dam: Dam): Reading {
   if (dam.isShared) return shared(dam);
   const writes = (node: Node): boolean =>
     (input.activity.get(node)?.count(queue.startMs + EDGE_MS, queue.endMs - EDGE_MS) ?? 0) > 0;
-  return receivers.some(writes) ? idle(input, dam) : still(input, dam);
+  return receivers.some(writes) ? idle(input, dam) : (dead(input, dam) ?? still(input, dam));
 }
 
 function flood({ receivers }: Dam): Reading {
@@ -120,7 +120,28 @@ function idle(input: Case, { queue, receivers }: Dam): Reading {
   };
 }
 
-function still(input: Case, { queue, receivers }: Dam): Reading {
+/** The machine of a process that ends closes its connections at once, and the broker says so; one that stands still keeps them. */
+function dead(input: Case, { queue, receivers }: Dam): Reading | undefined {
+  const [node, ...others] = receivers;
+  const lastMs = node && input.activity.get(node)?.lastMs;
+  if (!node || lastMs === undefined || others.length > 0 || queue.fate !== 'growing') return undefined;
+  const closed = observationsOf(input, ['connection-reset'], {
+    fromMs: lastMs,
+    toMs: queue.startMs + EDGE_MS,
+  }).find(
+    ({ observer, subjects }) =>
+      observer.kind === 'broker' && subjects.every((one) => one === node || one.speakers.length === 0),
+  );
+  if (closed === undefined) return undefined;
+  return {
+    pattern: 'node-crash',
+    title: `${node.name} seems to have died, and messages pile up`,
+    summary: `Its log ends without a goodbye at ${clock(lastMs)}, just when ${closed.observer.name} finds the connection of a client closed.`,
+    proofs: [proofOf(closed, 5), ...(still(input, { queue, receivers }).proofs ?? [])],
+  };
+}
+
+function still(input: Case, { queue, receivers }: Pick<Dam, 'queue' | 'receivers'>): Reading {
   const who = listNames(receivers);
   const silences = factsOf(input, 'silence').filter(
     ({ node, startMs }) => receivers.includes(node) && Math.abs(startMs - queue.startMs) <= EDGE_MS,

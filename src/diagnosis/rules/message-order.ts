@@ -89,7 +89,7 @@ function saidAgain({ input }: ClusterModel): Observation[] {
   const kindOf = ({ observer, templateId }: Observation): string => `${observer.name} ${templateId}`;
   const failed = new Set(
     [input.observations, input.steady()].flatMap((observations) =>
-      observationsOf({ observations }, [...FAILED, ...UNFIT_INPUT]).map(kindOf),
+      observationsOf({ observations }, [...FAILED, ...UNFIT_INPUT, 'schema-mismatch']).map(kindOf),
     ),
   );
   return observationsOf(input, ['redelivery', 'duplicate']).filter(

@@ -3,6 +3,7 @@ import { type Observation, observationsBy, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, proofOf } from '../hypothesis.ts';
 import { leadersAlone } from '../leaders/leader-alone.ts';
 import type { Reign } from '../leaders/leadership.ts';
+import { lostFellows } from '../leaders/lost-fellows.ts';
 import { rivalLeaders } from '../leaders/rival-leaders.ts';
 import { unseatedLeaders } from '../leaders/unseated-leader.ts';
 import { groupOf } from '../leaders/without-shards.ts';
@@ -34,7 +35,6 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     const resigned = resignationOf(model, before, reign);
     const untilMs = resigned?.timeMs ?? model.input.endMs;
     if (untilMs - reign.startMs < HANDOVER_MS) return;
-    const doubleMs = untilMs - reign.startMs;
     const harm = harmOf(model, deposed, reign.leader, reign.startMs, untilMs);
     const lost = model.outages
       .flatMap((outage) => outage.edges)
@@ -58,7 +58,9 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     if (isFenced(model, before, reign) || (harm.length === 0 && areOfTwoPrograms(model, before, reign)))
       return;
     const isUnfit =
-      tookNoWrites(model, deposed, reign.startMs) || (harm.length === 0 && wasOutvoted(model, reign));
+      tookNoWrites(model, deposed, reign.startMs) ||
+      (harm.length === 0 && (wasOutvoted(model, reign) || lostFellows(model.input, reign).length > 0));
+    const doubleMs = (lost.length === 0 && yielded ? yielded.timeMs : untilMs) - reign.startMs;
     found.push({
       pattern: 'split-brain',
       culprits: lost.length > 0 ? [deposed] : [reign.leader],

@@ -5,6 +5,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
 import { accountOf, type BadCalls, calleesOf, MEANINGS } from './bad-calls.ts';
 import { blameCalled } from './blame-called.ts';
+import { ofSilentServices } from './of-silent-services.ts';
 
 /** What is over sooner is a restart or a hiccup. */
 const LASTING_MS = 8_000;
@@ -32,7 +33,7 @@ export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis
     );
   return rootsOf(calls).flatMap(({ root, rest }) => {
     const plain = hypothesisOf(input, root, rest);
-    const one = plain.pattern === 'cascading-failure' ? blameCalled(input, plain, root.count) : plain;
+    const one = blamed(input, plain, root);
     const same = known.filter((other) => !other.background && overlap(other, one, 0));
     // A proxy's own durations rise with those of its servers.
     const absorbs = same.filter(
@@ -56,6 +57,12 @@ export function failingUpstreams(model: ClusterModel, known: readonly Hypothesis
           ...(isEcho && { unspecific: true, strength: Math.min(one.strength, STRENGTH.nameless) }),
         };
   });
+}
+
+function blamed(input: Case, plain: Hypothesis, root: BadCalls): Hypothesis {
+  if (plain.pattern === 'cascading-failure') return blameCalled(input, plain, root.count);
+  const isNameless = root.trouble === 'timeout' && plain.culprits.length === 0;
+  return (isNameless ? ofSilentServices(input, plain) : undefined) ?? plain;
 }
 
 /** Errors from an address or a short name that no log bears, beside logs of other applications: it may be their service, and they may tell more. */
@@ -139,10 +146,10 @@ function goesWith(call: BadCalls, other: BadCalls): boolean {
 function hypothesisOf(input: Case, root: BadCalls, rest: readonly BadCalls[]): Hypothesis {
   const all = [root, ...rest];
   const alike = all.filter(({ trouble, node }) => trouble === root.trouble && node === root.node);
-  const blamed = distinct(all.map(({ node }) => node));
+  const callers = distinct(all.map(({ node }) => node));
   const culprits = distinct(
     root.callees,
-    alike.flatMap(({ callees }) => callees.filter((node) => !blamed.includes(node))),
+    alike.flatMap(({ callees }) => callees.filter((node) => !callers.includes(node))),
   );
   const ofCulprits = all.filter(
     (call) => call === root || call.callees.some((node) => culprits.includes(node)),
@@ -151,7 +158,7 @@ function hypothesisOf(input: Case, root: BadCalls, rest: readonly BadCalls[]): H
   return {
     pattern,
     culprits,
-    nodes: distinct(culprits, blamed, ...all.map(({ callees }) => callees)),
+    nodes: distinct(culprits, callers, ...all.map(({ callees }) => callees)),
     startMs: Math.min(...ofCulprits.map(({ startMs }) => startMs)),
     endMs: endOfTrouble(input, [{ timeMs: Math.max(...ofCulprits.map(({ endMs }) => endMs)) }]),
     title: title(listNames(culprits) || 'a server', root.node.name),

@@ -8,6 +8,7 @@ import { continuesMysqlSlow, finishMysqlSlow } from './products.ts';
 import { isPython, linksTraces } from './python-trace.ts';
 import { julSecondLine } from './reports.ts';
 import { CLOSE_BRACE, isSpace, OPEN_BRACE } from './text.ts';
+import { finishTracingPretty } from './tracing-pretty.ts';
 import { finishLog4jXml } from './xml.ts';
 
 // What is asked of the record that is being read: which further lines it takes, and what it says once it has them.
@@ -92,4 +93,5 @@ export function finishRecord(event: LogEvent, context: FormatContext): void {
   else if (event.format === 'java-util-logging' && event.message === '')
     event.message = event.component ?? '';
   else if (event.message === '') event.message = (event.own ?? event).raw.trim();
+  else if (event.rest !== undefined) finishTracingPretty(event);
 }
