@@ -1383,7 +1383,6 @@
       - 'timeout connecting to server'
       - 'connect to ...: connection timed out'
       - 'connection attempt timed out'
-      - 'keepalive timeout'
       - 'connect timed out'
       - '{ConnectTimeoutException|ConnectTimeoutError|UND_ERR_CONNECT_TIMEOUT}'
     nginx:
@@ -2077,6 +2076,7 @@
       - 'timeout waiting for'
       - 'timeout after <ms>'
       - 'timeout of <ms> exceeded'
+      - 'no {answer|reply} within <ms>'
       - 'duration of <ms> exceeded'
       - 'timeout {while|exceeded|awaiting|when|error|failure|occurred|during}'
       - 'deadline {exceeded|reached|expired|passed}'

@@ -112,7 +112,7 @@ expects:
 contradicts:
   - the second claim came after the lease of the first had run out
   - the second claim was refused
-causes: [message-duplication, lost-update, concurrent-update-conflict]
+causes: [message-duplication, lost-update, concurrent-update-conflict, livelock]
 confusable:
   - { pattern: message-duplication, tell: 'If the queue delivered the task twice, each worker claimed its own delivery; here one record was claimed by two.' }
   - { pattern: concurrent-update-conflict, tell: 'A conflict that is refused and retried is locking that works; here both claims succeeded.' }

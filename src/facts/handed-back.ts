@@ -40,7 +40,8 @@ export function handedBack(
   const brief = new Set([...alone, ...pooled].filter(wasBrief));
   const isRestless = ({ instances }: Side): boolean => instances.every((link) => restless.includes(link));
   return [
-    ...pairsOf(alone).filter(([a, b]) => service(a) === service(b)),
+    ...pairsOf(alone).filter(([a, b]) => service(a) === service(b) && a.field === b.field),
+    // In plain text a field is called after the word before it.
     ...pairsOf(pooled).filter(([a, b]) => service(a) !== service(b)),
   ].flatMap(([a, b]) => {
     const areAlike = a.templateId === b.templateId && isRestless(a) && isRestless(b);
@@ -68,7 +69,7 @@ function pairsOf(sides: readonly Side[]): [Side, Side][] {
   return sides.flatMap((a, i) =>
     sides
       .slice(i + 1)
-      .filter((b) => a.speaker !== b.speaker && a.field === b.field && !isPartName(a.field))
+      .filter((b) => a.speaker !== b.speaker && !isPartName(a.field) && !isPartName(b.field))
       .map((b): [Side, Side] => [a, b]),
   );
 }

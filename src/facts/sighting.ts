@@ -1,5 +1,5 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
-import { TRACING_PRETTY } from '../logs/formats/tracing-pretty.ts';
+import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 
 /** One line that was seen. `text` is a verbatim part of it, at most 800 characters. */
 export interface Sighting {
@@ -45,11 +45,6 @@ const LONG_TEXT = 2000;
 /** Where a record stands and what its first line says. */
 export type Spot = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
   Partial<Pick<LogEvent, 'format' | 'rest' | 'isTurned' | 'own'>>;
-
-/** Whether the message of a record stands in its second line. */
-export function isMereHeader({ format, raw, own }: Spot): boolean {
-  return format === TRACING_PRETTY || (format === 'dotnet-console' && (own?.raw ?? raw).endsWith(']'));
-}
 
 /** Remembers a record by its first line, or by its second where the first is only a header. Of a long one the beginning is kept. */
 export function sightingOf(file: string, event: Spot): Sighting {

@@ -10,7 +10,11 @@ function protocol(name: string, servers: RegExp, libraries: string): Protocol {
 }
 
 const PROTOCOLS = [
-  protocol('postgres', /postgres|cockroach/i, 'psycopg2?|npgsql|asyncpg'),
+  protocol(
+    'postgres',
+    /postgres|cockroach/i,
+    'psycopg2?|npgsql|asyncpg|Connection terminated due to connection timeout|Query read timeout',
+  ),
   protocol('mysql', /mysql|mariadb|tidb/i, 'pymysql'),
   protocol('mongodb', /mongod/i, 'pymongo|mongoose'),
   protocol(
@@ -36,7 +40,8 @@ export function protocolServedBy(signs: readonly string[]): string | undefined {
   return PROTOCOLS.find(({ servers }) => signs.some((sign) => servers.test(sign)))?.name;
 }
 
-const HTTP_CLIENT = /(?<![a-z])(?:undici|axios|HttpClient|okhttp3?|urllib3|httpx|aiohttp\.client)(?![a-z])/;
+const HTTP_CLIENT =
+  /(?<![a-z])(?:undici|axios|AxiosError|HttpClient|okhttp3?|urllib3|httpx|aiohttp\.client)(?![a-z])/;
 
 /** Whether records may be of calls to a node: those that all name a library for HTTP went to no database and no cache. */
 export function mayBeCalled({ kind }: { kind?: string }, records: readonly Said[]): boolean {

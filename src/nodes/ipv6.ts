@@ -3,10 +3,10 @@ import { matchesIn } from './matches-in.ts';
 
 /**
  * What may be a global, unique local or link-local address (RFC 4291, RFC 4193), bare or in brackets with its port. No time,
- * fingerprint or name of C++ begins with such a group.
+ * fingerprint or name of C++ begins with such a group; the year in Erlang's `1-Jan-2027::18:45:46.7` does.
  */
 const IPV6 =
-  /(\[)?(?<![\w.]|[\da-f]:)((?:[23][\da-f]{3}|f[cd][\da-f]{2}|fe80)(?::[\da-f]{0,4}){1,6}:[\da-f]{1,4})(?![\w]|\.\d)(?:%\w{1,16})?(\])?(?:(?:[: ]|":"|['"], )(\d{2,5})(?!\d|\.\d))?/gi;
+  /(\[)?(?<![\w.]|[\da-f]:|\d-[a-z]{3}-)((?:[23][\da-f]{3}|f[cd][\da-f]{2}|fe80)(?::[\da-f]{0,4}){1,6}:[\da-f]{1,4})(?![\w]|\.\d)(?:%\w{1,16})?(\])?(?:(?:[: ]|":"|['"], )(\d{2,5})(?!\d|\.\d))?/gi;
 /** `fd00::7:6379`: some servers leave the brackets out. Few addresses end like that. */
 const BARE_PORT = /^(.+::[\da-f]{1,4}):([1-9]\d{3})$/i;
 /** Soon looked for, and in each address. */

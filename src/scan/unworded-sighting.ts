@@ -1,6 +1,7 @@
-import { isMereHeader, type Sighting, sightingOf } from '../facts/sighting.ts';
+import { type Sighting, sightingOf } from '../facts/sighting.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine, unhandledIn } from '../logs/formats/crash.ts';
+import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { quotedOf } from './quoted-of.ts';
 import { cut, type SignalSighting } from './sighting-log.ts';

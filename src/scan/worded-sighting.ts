@@ -1,6 +1,7 @@
-import { isMereHeader, type Sighting, sightingOf } from '../facts/sighting.ts';
+import { type Sighting, sightingOf } from '../facts/sighting.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine } from '../logs/formats/crash.ts';
+import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { prettyField, TRACING_PRETTY } from '../logs/formats/tracing-pretty.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import { STARTS } from '../signals/starts.ts';

@@ -67,7 +67,7 @@ describeRule('an instance that stalls', {
     },
     {
       name: 'it writes nothing but the lines of a timer',
-      pattern: 'throughput-collapse',
+      pattern: 'byzantine-silent-failure',
       culprits: ['scaler-1'],
       startS: 60,
       logs: scalers(''),

@@ -1,7 +1,8 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, factsOf, observationsBy } from '../case.ts';
+import { type Case, observationsBy } from '../case.ts';
 import type { Span } from '../span.ts';
+import { isBetweenTicks } from './is-between-ticks.ts';
 
 const SURE = 3;
 /** Records that the node would have written at its usual rate. */
@@ -43,15 +44,4 @@ export function leftItsWork(
     more += activity.count(fromMs, toMs) / (toMs - fromMs) - usual;
   }
   return more >= (silence.expected / silence.gapMs) * TAKEN_OVER;
-}
-
-const MOMENT_MS = 100;
-
-/** Whether only a moment parts a silence from another: a timer writes its line, so the process runs. */
-function isBetweenTicks(input: Case, node: Node, { startMs, endMs }: SilenceFact): boolean {
-  return factsOf(input, 'silence').some(
-    (other) =>
-      other.node === node &&
-      Math.min(Math.abs(other.startMs - endMs), Math.abs(other.endMs - startMs)) < MOMENT_MS,
-  );
 }

@@ -19,7 +19,7 @@ const STALLED = 0.3;
 const WORKS_ON = 0.9;
 /** What all others together write more. */
 const TAKEN_OVER = 0.5;
-/** What is known of that time with such a strength is told in place of this. */
+/** What is known of its beginning with such a strength is told in place of this. */
 const KNOWN = 0.5;
 const STRENGTH = 0.57;
 const WITHOUT_A_WORD = 0.52;
@@ -36,7 +36,10 @@ export function stalledInstances(model: ClusterModel, known: readonly Hypothesis
     const fellows = fellowsOf(model.input, drop.node);
     if (!stallsAlone(model, drop, fellows)) continue;
     const warnings = ownWarnings(model.input, drop, fellows);
-    const isTold = [...known, ...found].some((other) => other.strength >= KNOWN && overlap(other, drop, 0));
+    const isTold = [...known, ...found].some(
+      (other) =>
+        other.strength >= KNOWN && overlap(other, drop, 0) && other.startMs <= drop.startMs + LASTING_MS,
+    );
     if (isTold) continue;
     if (warnings.length > 0) found.push(cutOff(model.input, drop, fellows, warnings));
     else if (isStoodInFor(model, drop, fellows)) found.push(idle(model.input, drop, fellows));
@@ -94,7 +97,7 @@ function idle(input: Case, drop: Drop, fellows: readonly Node[]): Hypothesis {
   const base = factBase(drop, WITHOUT_A_WORD);
   return {
     ...base,
-    pattern: 'throughput-collapse',
+    pattern: 'byzantine-silent-failure',
     endMs: endMs < input.endMs - EDGE_MS ? endMs : undefined,
     title: `${node.name} ran but did no work for ${duration(endMs - startMs)}`,
     summary: `${tellDrop(drop)} and ${listNames(fellows)} did more: it hangs, no longer asks for work, or is given none.`,

@@ -13,7 +13,8 @@ const CALM_MS = 15_000;
 
 /**
  * Commands that time out in a client library, which does not say at which member of its cluster: at the one that was the primary
- * when they began to. A client stays with that one until its connection breaks, whoever is elected meanwhile.
+ * when they began to. A client stays with that one until its connection breaks, whoever is elected meanwhile. Where the
+ * logs know one server of that protocol, at that one.
  */
 export function namePrimary(input: Case): Case {
   const waits = observationsOf(input, ['request-timeout']).filter(
@@ -26,10 +27,16 @@ export function namePrimary(input: Case): Case {
   const meant = new Map<Observation, Node>();
   for (const [protocol, own] of byProtocol)
     for (const episode of episodesOf(own, CALM_MS).filter((each) => !isTurnedAway(input, each))) {
-      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0, protocol);
+      const primary =
+        primaryAt(input, leadership, episode[0]?.timeMs ?? 0, protocol) ?? onlyOf(input, protocol);
       if (primary !== undefined) for (const seen of episode) meant.set(seen, primary);
     }
   return { ...input, observations: input.observations.map((seen) => takenToMean(seen, meant.get(seen))) };
+}
+
+function onlyOf({ nodes }: Case, protocol: string | undefined): Node | undefined {
+  const [server, ...others] = nodes.filter((node) => node.protocol === protocol);
+  return others.length === 0 ? server : undefined;
 }
 
 /** Commands also time out in the library's own queue, while it is refused or not let in. */

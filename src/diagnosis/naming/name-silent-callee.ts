@@ -45,7 +45,7 @@ export function nameSilentCallee(input: Case): Case {
     if (!isWaitedFor(input, silence, during)) continue;
     const callers = new Set(during.map(({ observer }) => observer));
     const strays = unnamed.filter((seen) => callers.has(seen.observer) && !isDuring(silence, seen));
-    const isOnly = strays.length <= during.length * STRAY;
+    const isOnly = strays.length <= during.length * STRAY && !strays.some((seen) => isNear(silence, seen));
     const rivals = silences.filter(
       (other) =>
         other.node !== silence.node &&
@@ -127,10 +127,17 @@ function isDuring({ startMs, endMs }: Silence, { timeMs }: Observation): boolean
   return timeMs >= startMs + WAITED_MS && timeMs <= endMs + AFTER_MS;
 }
 
-/** Whether a silence begins after another and ends well after it: its node lacked the work that hung on the other. */
+/** Calls that time out just before a silence, or go on doing so after it, wait for another. */
+function isNear({ startMs, endMs }: Silence, { timeMs }: Observation): boolean {
+  return timeMs >= startMs - PATIENCE_MS && timeMs <= endMs + PATIENCE_MS;
+}
+
+/** Whether a silence lacks its first record after another began, and ends well after that: its node lacked the work that hung on the other. */
 function follows(later: Silence, first: Silence): boolean {
   return (
-    later.startMs > first.startMs && first.after !== undefined && later.endMs >= first.endMs + FOLLOWS_MS
+    later.startMs + later.typicalGapMs > first.startMs &&
+    first.after !== undefined &&
+    later.endMs >= first.endMs + FOLLOWS_MS
   );
 }
 

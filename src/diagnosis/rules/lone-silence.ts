@@ -1,6 +1,7 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { isBetweenTicks } from '../absences/is-between-ticks.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { factsOf, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -54,7 +55,7 @@ export function loneSilence(model: ClusterModel): Hypothesis[] {
 function isStriking(model: ClusterModel, silence: Silence): boolean {
   const { lives, pauses, isExcused } = model;
   const { node, startMs, endMs, gapMs, surprise, expected, after } = silence;
-  if (after === undefined || gapMs < LONG_MS) return false;
+  if (after === undefined || gapMs < LONG_MS || isBetweenTicks(model.input, node, silence)) return false;
   if (surprise < (isStoodInFor(model, silence) ? SURPRISING_BESIDE_FELLOWS : SURPRISING)) return false;
   if (expected < (isMadeUpFor(model, silence) ? EXPECTED_LATE : EXPECTED)) return false;
   const isRestart = (lives.get(node) ?? []).some(

@@ -5,7 +5,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames, type Proof } f
 import { countOf } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
-/** Beside the rounds, such a share of tries is of everyday failures. */
+/** Beside the rounds between two services, such a share of tries is of everyday failures. */
 const STRAY = 0.1;
 
 /** Pieces of work that two hand to each other: each pair is told once, by what it had in hand most often. */
@@ -35,7 +35,8 @@ export function circlingWork({ input }: ClusterModel): Hypothesis[] {
 function isTriedAgain(input: Case, { startMs, endMs, times }: HandedBackFact, by: readonly Node[]): boolean {
   const span = { fromMs: startMs, toMs: endMs };
   const tries = observationsOf(input, ['retry', 'retries-exhausted', 'redelivery'], span);
-  return countOf(tries.filter(({ observer }) => by.includes(observer))) > times * STRAY;
+  const areAlike = by.every(({ family }) => family === by[0]?.family);
+  return countOf(tries.filter(({ observer }) => by.includes(observer))) > (areAlike ? 0 : times * STRAY);
 }
 
 function tell(fact: HandedBackFact, one: readonly Node[], other: readonly Node[]): Hypothesis {

@@ -2,6 +2,7 @@ import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { finishCrash, readCrash } from './crash.ts';
 import type { FormatContext } from './format.ts';
+import { isMereHeader } from './is-mere-header.ts';
 import { finishJournaldExport } from './journald-export.ts';
 import { continuesMinio, finishMinio } from './minio.ts';
 import { continuesMysqlSlow, finishMysqlSlow } from './products.ts';
@@ -90,6 +91,8 @@ export function finishRecord(event: LogEvent, context: FormatContext): void {
   else if (event.format === 'mysql-slow') finishMysqlSlow(event);
   else if (event.format === 'minio') finishMinio(event);
   else if (event.format === 'log4j-xml') finishLog4jXml(event);
+  else if (event.format === 'erlang-report' && isMereHeader(event))
+    event.message = (event.own ?? event).rest?.[0]?.trim() || event.message;
   else if (event.format === 'java-util-logging' && event.message === '')
     event.message = event.component ?? '';
   else if (event.message === '') event.message = (event.own ?? event).raw.trim();
