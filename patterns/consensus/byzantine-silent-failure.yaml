@@ -185,7 +185,7 @@ expects:
 contradicts:
   - the member is refused or unreachable at the network level
   - the member's log stops
-causes: [consensus-timeout, latency-spike, quorum-loss]
+causes: [consensus-timeout, latency-spike, quorum-loss, message-delay]
 confusable:
   - { pattern: process-pause, tell: 'A paused process logs nothing at all.' }
   - { pattern: network-partition, tell: 'An isolated member complains of its peers.' }

@@ -80,3 +80,14 @@ describe('a record over several lines', () => {
     expect(odd?.map(({ text }) => text.trim())).toEqual(['ledger of store-2 looks odd']);
   });
 });
+
+it('reads a report of Erlang by its message, in words that no phrase knows', () => {
+  const report = (second: number, message: string): string =>
+    `=WARNING REPORT==== 20-Nov-2026::10:00:${second}.100000 ===\n${message}\n`;
+  const { unworded } = caseOf({
+    'store-1.log': report(10, 'table is large') + report(40, 'store-2 seems gone'),
+    'store-2.log': report(11, 'table is large'),
+  });
+  const about = unworded?.().filter(({ subjects }) => subjects.length > 0);
+  expect(about?.map(({ signal, line }) => [signal, line])).toEqual([['peer-unreachable', 4]]);
+});

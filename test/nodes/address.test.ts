@@ -24,6 +24,10 @@ it('takes no part of a word, no version and no network for one', () => {
   expect(hosts('driver v12.1.0.1 loaded, route to 10.4.0.0/16 added')).toEqual([]);
   expect(hosts('network 10.4.1.0/24, address 10.4.1.7/24')).toEqual(['10.4.1.7']);
 });
+it('takes no date of Erlang for one', () => {
+  expect(addressesIn('=CRASH REPORT==== 1-Jan-2027::18:45:46.697911 ===')).toEqual([]);
+});
+
 it('takes no reverse name for one', () => {
   expect(hosts('lookup 9.1.2.10.in-addr.arpa. failed')).toEqual([]);
 });

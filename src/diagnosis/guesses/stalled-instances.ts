@@ -22,7 +22,7 @@ const TAKEN_OVER = 0.5;
 /** What is known of its beginning with such a strength is told in place of this. */
 const KNOWN = 0.5;
 const STRENGTH = 0.57;
-const WITHOUT_A_WORD = 0.52;
+const WITHOUT_A_WORD = 0.55;
 /** A drop is dated by bins of time, and a lost connection may be noticed only when the link is back. */
 const EDGE_MS = 3_000;
 
@@ -98,6 +98,7 @@ function idle(input: Case, drop: Drop, fellows: readonly Node[]): Hypothesis {
   return {
     ...base,
     pattern: 'byzantine-silent-failure',
+    nodes: [node, ...fellows],
     endMs: endMs < input.endMs - EDGE_MS ? endMs : undefined,
     title: `${node.name} ran but did no work for ${duration(endMs - startMs)}`,
     summary: `${tellDrop(drop)} and ${listNames(fellows)} did more: it hangs, no longer asks for work, or is given none.`,
@@ -105,6 +106,7 @@ function idle(input: Case, drop: Drop, fellows: readonly Node[]): Hypothesis {
       .slice(0, 1)
       .map((proof) => ({ ...proof, note: 'its usual work, before that stalled' })),
     isSeenToEnd: true,
+    structural: true,
     guessed: true,
   };
 }

@@ -86,7 +86,7 @@ describe('timeouts that name nobody', () => {
     expect(new Set(named)).toEqual(new Set([store]));
   });
   it('are of the silent node that never got what one caller sent, though others are silent over it', () => {
-    const silences = [silent(store, 50, 66), silent(barn, 50, 67)];
+    const silences = [silent(store, 50, 66), silent(barn, 50, 66)];
     const shopS = [54, 59, 64];
     expect(waitedFor([...silences, lost(store, 51, 65, 12)], shopS, [])).toEqual(['store']);
     expect(waitedFor([...silences, lost(store, 51, 65, 1)], shopS, [])).toEqual([]);
