@@ -74,6 +74,13 @@ describe('a record over several lines', () => {
     expect(modelOf(inTurn(() => 7)).leadership.reigns).toHaveLength(6);
     expect(modelOf(inTurn((n) => n)).leadership.reigns).toEqual([]);
   });
+  it('keeps its first line where that announces the output of a command', () => {
+    const log = pretty([60, 'store-2 looks odd']).replace('store::cluster', 'pg_controldata:');
+    const { unworded } = caseOf({ ...members([], []), 'store-3.log': log });
+    expect(unworded?.().flatMap(({ observer, line }) => (observer.name === 'store-3' ? line : []))).toEqual([
+      1,
+    ]);
+  });
   it('is quoted by its message where no phrase knows it', () => {
     const { unworded } = caseOf(members([[60, 'ledger of store-2 looks odd']], [], []));
     const odd = unworded?.().filter(({ subjects }) => subjects.length > 0);

@@ -3,8 +3,8 @@ import type { LogEvent } from '../event.ts';
 /** The format of a record of Rust's `tracing` whose first line ends with its module; message and fields follow, indented. */
 export const TRACING_PRETTY = 'tracing-pretty';
 
-/** `raft::node::election`, `my_crate`. */
-const MODULE = /^[a-z][a-z\d]{0,60}(?:_|::)[\w:]{1,200}$/;
+/** `raft::node::election`, `my_crate`; not `pg_controldata:`, which announces what a command printed. */
+const MODULE = /^[a-z][a-z\d]{0,60}(?:_|::)[\w:]{0,200}\w$/;
 const INDENTED = /^ {2}\S/;
 const FIELD = /^ {4}([\w.]{1,40}): (.{1,200})/;
 const MOST_LINES = 20;
