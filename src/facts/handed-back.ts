@@ -39,9 +39,9 @@ export function handedBack(
   const pooled = [...steps.values()].flatMap(pool).filter(comesOften);
   const brief = new Set([...alone, ...pooled].filter(wasBrief));
   const isRestless = ({ instances }: Side): boolean => instances.every((link) => restless.includes(link));
+  // Two services need not call the id alike: in plain text a field is named after the word before it.
   return [
     ...pairsOf(alone).filter(([a, b]) => service(a) === service(b) && a.field === b.field),
-    // In plain text a field is called after the word before it.
     ...pairsOf(pooled).filter(([a, b]) => service(a) !== service(b)),
   ].flatMap(([a, b]) => {
     const areAlike = a.templateId === b.templateId && isRestless(a) && isRestless(b);

@@ -40,7 +40,7 @@ function isTriedAgain(input: Case, { startMs, endMs, times }: HandedBackFact, by
 }
 
 function tell(fact: HandedBackFact, one: readonly Node[], other: readonly Node[]): Hypothesis {
-  const { startMs, endMs, ids, field, times, sides } = fact;
+  const { startMs, endMs, ids, times, sides } = fact;
   const both = distinct(one, other);
   const proofs = sides.flat().flatMap(({ speaker, sightings }): Proof[] => {
     const node = both.find(({ name }) => name === speaker);
@@ -56,7 +56,7 @@ function tell(fact: HandedBackFact, one: readonly Node[], other: readonly Node[]
       both.length === 2
         ? `${listNames(both)} hand the same work to each other`
         : `the same work goes round between ${listNames(one)} on one side and ${listNames(other)} on the other`,
-    summary: `From ${clock(startMs)} to ${clock(endMs)} both had the same ${ids} of ${field || 'their work'} in hand by turns, ${times} times in all, while others come once.`,
+    summary: `From ${clock(startMs)} to ${clock(endMs)} both had the same ${ids === 1 ? 'piece' : `${ids} pieces`} of work in hand by turns, ${times} times in all, while others come once.`,
     proofs,
     support: times,
     strength: Math.min(0.92, 0.7 + 0.002 * times),
