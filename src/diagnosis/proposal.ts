@@ -11,8 +11,8 @@ import { ofUnheardTurn } from './ranking/of-unheard-turn.ts';
 import { sinceRelease } from './ranking/since-release.ts';
 import { withHeldPools } from './ranking/with-held-pools.ts';
 import { RULES } from './rules/index.ts';
+import { behindAddress } from './services/behind-address.ts';
 import { failingUpstreams } from './services/failing-upstreams.ts';
-import { behindAddress } from './services/silent-callees.ts';
 
 /** What the rules make of one system, before it is ranked. */
 export interface Proposal {

@@ -241,7 +241,6 @@ export interface HandedBackFact extends FactBase {
   /** The instances of the one and of the other, each with some of its records. */
   sides: { speaker: string; sightings: Sighting[] }[][];
   templateId: number;
-  field: string;
   ids: number;
   /** Records of either speaker about them. */
   times: number;

@@ -107,7 +107,6 @@ function compare(a: Side, b: Side, calm: readonly IdLink[], least: number): Hand
     speaker: first.speaker,
     sides: [given, returned],
     templateId: a.templateId,
-    field: a.field,
     startMs: Math.min(...all.map((entry) => entry.firstMs)),
     endMs: Math.max(...all.map((entry) => entry.lastMs)),
     sightings: first.sightings,

@@ -1,8 +1,9 @@
 import type { LogEvent } from '../logs/event.ts';
+import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
 import type { Sighting } from './sighting.ts';
-import { makeSighting } from './sighting.ts';
+import { makeSighting, sightingOf } from './sighting.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
 /** A stretch in which a file's speaker wrote nothing; `after` is undefined while it lasts. */
@@ -34,6 +35,8 @@ interface LastRecord {
   timeMs: number;
   line: number;
   readonly raw: HeldText;
+  /** Where its first line is only a header. */
+  message: Sighting | undefined;
   format: string;
 }
 
@@ -57,7 +60,7 @@ export class Strand {
   maxMs = Number.NEGATIVE_INFINITY;
   /** Time spent in gaps of 2^i to 2^(i+1) ms, for the usual gap. */
   readonly timeInGaps = new Float64Array(40);
-  readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new HeldText(), format: '' };
+  readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new HeldText(), message: undefined, format: '' };
   #leastGapMs = MIN_GAP_MS;
   #pending: PendingJump | undefined;
   #foreign = 0;
@@ -73,7 +76,7 @@ export class Strand {
     if (timeMs < this.minMs) this.minMs = timeMs;
     if (timeMs > this.maxMs) this.maxMs = timeMs;
     if (this.first === undefined) {
-      this.first = makeSighting(this.file, event.line, timeMs, event.raw);
+      this.first = sightingOf(this.file, event);
       this.#remember(timeMs, event);
       return;
     }
@@ -97,8 +100,7 @@ export class Strand {
 
   /** The last line that carries a time. */
   get last(): Sighting | undefined {
-    if (this.first === undefined) return undefined;
-    return makeSighting(this.file, this.#last.line, this.#last.timeMs, this.#last.raw.text);
+    return this.first === undefined ? undefined : this.#lastSighting();
   }
 
   /** All confirmed steps back, the one at the end of the file included. */
@@ -111,11 +113,17 @@ export class Strand {
     ];
   }
 
+  #lastSighting(): Sighting {
+    const { line, timeMs, raw, message } = this.#last;
+    return makeSighting(this.file, message?.line ?? line, timeMs, message?.text ?? raw.text);
+  }
+
   #remember(timeMs: number, event: LogEvent): void {
     const last = this.#last;
     last.timeMs = timeMs;
     last.line = event.line;
     last.raw.hold(event);
+    last.message = isMereHeader(event) ? sightingOf(this.file, event) : undefined;
     last.format = event.format;
     this.#foreign = 0;
   }
@@ -128,8 +136,8 @@ export class Strand {
       if (this.#foreign >= CONFIRMING_RECORDS) this.#remember(timeMs, event);
       return;
     }
-    const before = makeSighting(this.file, last.line, last.timeMs, last.raw.text);
-    const after = makeSighting(this.file, event.line, timeMs, event.raw);
+    const before = this.#lastSighting();
+    const after = sightingOf(this.file, event);
     if (this.#pending === undefined) {
       this.#pending = { fromMs: last.timeMs, toMs: timeMs, before, after, records: 1 };
       this.#remember(timeMs, event);
@@ -160,8 +168,8 @@ export class Strand {
     const gap: Gap = {
       fromMs: last.timeMs,
       toMs: timeMs,
-      before: makeSighting(this.file, last.line, last.timeMs, last.raw.text),
-      after: makeSighting(this.file, event.line, timeMs, event.raw),
+      before: this.#lastSighting(),
+      after: sightingOf(this.file, event),
     };
     if (this.gaps.length < MAX_GAPS) {
       this.gaps.push(gap);

@@ -1,7 +1,15 @@
 import { defineResource } from './define-resource.ts';
 import { headOf, readInPackage } from './package-files.ts';
 
-const NAMES = ['methodology', 'monitoring', 'memory', 'calibration', 'accuracy', 'imperfect-logs'];
+const NAMES = [
+  'methodology',
+  'monitoring',
+  'memory',
+  'calibration',
+  'accuracy',
+  'unseen-systems',
+  'imperfect-logs',
+];
 
 export const reference = defineResource({
   uri: 'dsdebug://reference/{name}',

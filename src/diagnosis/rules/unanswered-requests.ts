@@ -5,7 +5,7 @@ import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
-import { ofSilentCallees } from '../services/silent-callees.ts';
+import { ofSilentCallees } from '../services/of-silent-callees.ts';
 import { NO_ANSWER, UNFIT_INPUT } from '../signal-groups.ts';
 import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';

@@ -1,12 +1,10 @@
 import type { SilenceFact } from '../../facts/fact.ts';
-import { isAddress } from '../../nodes/address.ts';
 import { protocolCalledIn } from '../../nodes/client-libraries.ts';
 import { KNOWN_SERVERS } from '../../nodes/known-servers.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type NodeFact } from '../case.ts';
-import { AWAY, type ClusterModel, distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
+import { distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
-import { tellApartMove } from '../tell-apart-move.ts';
 import { during } from '../wording.ts';
 
 /** The first caller gives up so soon after its callee's last record, and the last one about its next. */
@@ -15,7 +13,6 @@ const PATIENCE_MS = 30_000;
 const LAST_WORDS_MS = 3_000;
 /** Fewer records than this are no talk that a silence interrupts. */
 const EXPECTED = 20;
-const STRENGTH = 0.68;
 
 /** The instances of a service that were silent, when all of them were, and their lines around that. */
 interface Silent {
@@ -29,7 +26,11 @@ interface Silent {
  * The instances of a service that some nodes are known to call, and that wrote nothing just while a trouble of these lasted. Of
  * several such services it is the one that is called first: the others get no calls any more.
  */
-function silentCallees(input: Case, callers: readonly Node[], trouble: Hypothesis): Silent | undefined {
+export function silentCallees(
+  input: Case,
+  callers: readonly Node[],
+  trouble: Hypothesis,
+): Silent | undefined {
   const { startMs, endMs = input.endMs, proofs } = trouble;
   if (proofs.some(isOfStore)) return undefined;
   const isJustThen = (silence: NodeFact & SilenceFact): boolean =>
@@ -62,45 +63,7 @@ function isOfStore(proof: Proof): boolean {
   );
 }
 
-function toldOf({ nodes, fromMs, toMs }: Silent, callers: readonly Node[]): string {
+/** The sentence that tells of such a silence. */
+export function toldOf({ nodes, fromMs, toMs }: Silent, callers: readonly Node[]): string {
   return `${listNames(nodes)} wrote nothing ${during(fromMs, toMs)}, and logs of requests show that calls of ${listNames(callers)} go there.`;
-}
-
-/** Timeouts that name nobody, laid at the callees that were silent just then. Undefined where none was. */
-export function ofSilentCallees({ input }: ClusterModel, timeouts: Hypothesis): Hypothesis | undefined {
-  const callers = timeouts.nodes.filter(({ family }) => family === timeouts.culprits[0]?.family);
-  const silent = silentCallees(input, callers, timeouts);
-  if (silent === undefined) return undefined;
-  const who = listNames(silent.nodes);
-  return {
-    ...timeouts,
-    pattern: 'process-pause',
-    culprits: silent.nodes,
-    nodes: distinct(silent.nodes, timeouts.nodes),
-    startMs: silent.fromMs,
-    title: `${who} finished no request, and calls of ${listNames(callers)} timed out`,
-    summary: `${toldOf(silent, callers)} A process that stands still, one that waits without end for another, and a cut link look alike here; so does one that gets no calls because a server without a log is called before it.`,
-    proofs: [...silent.proofs, ...timeouts.proofs],
-    undecided: true,
-    firstMove: tellApartMove(who),
-    strength: Math.max(timeouts.strength, STRENGTH),
-  };
-}
-
-/** The loss of an address that no log claims, laid at the callees that were silent just then: it is that of their service. */
-export function behindAddress({ input }: ClusterModel, loss: Hypothesis): Hypothesis {
-  const [address, ...others] = loss.culprits;
-  const isLoss = AWAY.has(loss.pattern) || loss.pattern === 'node-crash';
-  if (!isLoss || address === undefined || address.speakers.length > 0 || others.length > 0) return loss;
-  const callers = loss.nodes.filter((node) => node !== address);
-  const silent = isAddress(address.name) ? silentCallees(input, callers, loss) : undefined;
-  if (silent === undefined) return loss;
-  return {
-    ...loss,
-    culprits: silent.nodes,
-    nodes: distinct(silent.nodes, callers),
-    title: `${loss.title}, and with it ${listNames(silent.nodes)}`,
-    summary: `${loss.summary} ${toldOf(silent, callers)} It may be the address of their service, or of one that is called before them.`,
-    proofs: [...loss.proofs.slice(0, 1), ...silent.proofs, ...loss.proofs.slice(1)],
-  };
 }

@@ -1,7 +1,7 @@
 import { millisecondsOf } from '../quantity.ts';
+import { METHOD } from './method.ts';
 import type { Layout } from './served-request.ts';
 
-const METHOD = '(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)';
 const STATUS = String.raw`(?<status>[1-5]\d\d)`;
 /** A duration with its unit; Go writes a long one in parts (`1m2.5s`). */
 const TOOK = String.raw`(?<took>(?:\d{1,3}m)?\d{1,9}(?:\.\d{1,9})? ?(?:[mnuµμ]?s|msecs))\b`;

@@ -1,4 +1,5 @@
 import type { LogEvent } from '../event.ts';
+import { METHOD } from './method.ts';
 
 /** Why a proxy got no answer that it could pass on. */
 export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
@@ -39,8 +40,9 @@ export function failureOfStatus(status: number, triedNone = false): Failure | un
 }
 
 /** A method, perhaps a scheme and a host, and a path. Frameworks pad, quote, name or part the two. */
-const TARGET =
-  /\b(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)"? {1,7}(?:[|-] |(?:uri|path)=)?"?(?:https?:\/\/[^\s/"]{1,260})?(\/[^\s?;"]{0,300})/;
+const TARGET = new RegExp(
+  String.raw`\b(${METHOD})"? {1,7}(?:[|-] |(?:uri|path)=)?"?(?:https?://[^\s/"]{1,260})?(/[^\s?;"]{0,300})`,
+);
 
 const PLAIN_TARGET = /[A-Z]{3,7} \/[^\s?;"]{0,300}/y;
 

@@ -1,0 +1,27 @@
+import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import { tellApartMove } from '../tell-apart-move.ts';
+
+import { silentCallees, toldOf } from './silent-callees.ts';
+
+const STRENGTH = 0.68;
+
+/** Timeouts that name nobody, laid at the callees that were silent just then. Undefined where none was. */
+export function ofSilentCallees({ input }: ClusterModel, timeouts: Hypothesis): Hypothesis | undefined {
+  const callers = timeouts.nodes.filter(({ family }) => family === timeouts.culprits[0]?.family);
+  const silent = silentCallees(input, callers, timeouts);
+  if (silent === undefined) return undefined;
+  const who = listNames(silent.nodes);
+  return {
+    ...timeouts,
+    pattern: 'process-pause',
+    culprits: silent.nodes,
+    nodes: distinct(silent.nodes, timeouts.nodes),
+    startMs: silent.fromMs,
+    title: `${who} finished no request, and calls of ${listNames(callers)} timed out`,
+    summary: `${toldOf(silent, callers)} A process that stands still, one that waits without end for another, and a cut link look alike here; so does one that gets no calls because a server without a log is called before it.`,
+    proofs: [...silent.proofs, ...timeouts.proofs],
+    undecided: true,
+    firstMove: tellApartMove(who),
+    strength: Math.max(timeouts.strength, STRENGTH),
+  };
+}
