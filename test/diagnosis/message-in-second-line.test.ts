@@ -1,5 +1,6 @@
 // Records as Rust's `tracing` prints them over several lines: the module, then the message, then fields and spans.
 import { describe, expect, it } from 'vitest';
+import { factsOf } from '../../src/diagnosis/case.ts';
 import { describeRule } from './describe-rule.ts';
 import { caseOf, type Logs, modelOf } from './diagnose-logs.ts';
 import { atSecond } from './write-log.ts';
@@ -79,6 +80,14 @@ describe('a record over several lines', () => {
     const { unworded } = caseOf({ ...members([], []), 'store-3.log': log });
     expect(unworded?.().flatMap(({ observer, line }) => (observer.name === 'store-3' ? line : []))).toEqual([
       1,
+    ]);
+  });
+  it('is quoted by its message on both sides of a silence', () => {
+    const log = pretty(...ticks.filter(([second]) => second < 50 || second > 90));
+    const [silence] = factsOf(caseOf({ ...members([], []), 'store-3.log': log }), 'silence');
+    expect([silence?.before, silence?.after].map((seen) => [seen?.line, seen?.text.trim()])).toEqual([
+      [74, 'memory budget checked'],
+      [77, 'memory budget checked'],
     ]);
   });
   it('is quoted by its message where no phrase knows it', () => {

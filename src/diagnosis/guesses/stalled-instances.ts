@@ -1,7 +1,7 @@
 import type { RateDropFact } from '../../facts/fact.ts';
 import { isProblem } from '../../logs/is-problem.ts';
-import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
+import { otherInstances, standIns } from '../absences/stand-ins.ts';
 import { byTime, type Case, factsOf, type NodeFact, type Observation, observationsBy } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { factBase } from '../fact-base.ts';
@@ -17,8 +17,6 @@ const EXPECTED = 20;
 /** Shares of what each usually writes. */
 const STALLED = 0.3;
 const WORKS_ON = 0.9;
-/** What all others together write more. */
-const TAKEN_OVER = 0.5;
 /** What is known of its beginning with such a strength is told in place of this. */
 const KNOWN = 0.5;
 const STRENGTH = 0.57;
@@ -33,7 +31,7 @@ const EDGE_MS = 3_000;
 export function stalledInstances(model: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const drop of factsOf(model.input, 'rate-drop')) {
-    const fellows = fellowsOf(model.input, drop.node);
+    const fellows = otherInstances(model.input, drop.node);
     if (!stallsAlone(model, drop, fellows)) continue;
     const warnings = ownWarnings(model.input, drop, fellows);
     const isTold = [...known, ...found].some(
@@ -42,13 +40,10 @@ export function stalledInstances(model: ClusterModel, known: readonly Hypothesis
     );
     if (isTold) continue;
     if (warnings.length > 0) found.push(cutOff(model.input, drop, fellows, warnings));
-    else if (isStoodInFor(model, drop, fellows)) found.push(idle(model.input, drop, fellows));
+    else if (standIns(model.input, drop.node, { fromMs: drop.startMs, toMs: drop.endMs }).length > 0)
+      found.push(idle(model.input, drop, fellows));
   }
   return found;
-}
-
-function fellowsOf({ nodes }: Case, node: Node): Node[] {
-  return nodes.filter((other) => other !== node && familyOf(other.name) === familyOf(node.name));
 }
 
 function stallsAlone(model: ClusterModel, drop: Drop, fellows: readonly Node[]): boolean {
@@ -84,12 +79,6 @@ function ownWarnings(input: Case, { node, startMs, endMs }: Drop, fellows: reado
   return own
     .filter(({ templateId, subjects }) => !usual.has(templateId) && !shared.has(subjects[0]))
     .sort(byTime);
-}
-
-/** Whether the others write more meanwhile than before: the work came, and went to them. */
-function isStoodInFor(model: ClusterModel, { startMs, endMs }: Drop, fellows: readonly Node[]): boolean {
-  const more = fellows.map((fellow) => (shareOfUsual(model, fellow, startMs, endMs) ?? 1) - 1);
-  return more.reduce((sum, share) => sum + share, 0) >= TAKEN_OVER;
 }
 
 function idle(input: Case, drop: Drop, fellows: readonly Node[]): Hypothesis {

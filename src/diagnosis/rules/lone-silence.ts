@@ -1,7 +1,7 @@
 import type { SilenceFact } from '../../facts/fact.ts';
-import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { isBetweenTicks } from '../absences/is-between-ticks.ts';
+import { otherInstances, standIns } from '../absences/stand-ins.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
 import { factsOf, type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -75,26 +75,14 @@ function isAwaited({ input }: ClusterModel, { node, startMs, endMs }: Silence): 
   );
 }
 
-const BUSIER = 1.15;
-
-/** Whether all other instances of its service wrote more meanwhile than just before: its work went to them. */
+/** Whether its work went to all other instances of its service. */
 function isStoodInFor({ input }: ClusterModel, { node, startMs, endMs }: Silence): boolean {
-  const fellows = input.nodes.filter(
-    (other) => other !== node && familyOf(other.name) === familyOf(node.name),
-  );
-  const isBusier = (fellow: Node): boolean => {
-    const activity = input.activity.get(fellow);
-    const before = (activity?.count(startMs - 2 * LONG_MS, startMs) ?? 0) / (2 * LONG_MS);
-    return (
-      before * (endMs - startMs) >= EXPECTED &&
-      (activity?.count(startMs, endMs) ?? 0) >= before * (endMs - startMs) * BUSIER
-    );
-  };
+  const busier = standIns(input, node, { fromMs: startMs, toMs: endMs });
   // Who misses it writes more for that.
   const isMissed = observationsAbout(input, node).some(
     ({ tone, timeMs }) => tone === 'bad' && timeMs > startMs && timeMs < endMs,
   );
-  return fellows.length > 0 && !isMissed && fellows.every(isBusier);
+  return busier.length > 0 && !isMissed && busier.length === otherInstances(input, node).length;
 }
 
 /** Other services whose requests took long from its silence until just after it, where it then works off what has piled up. */

@@ -1,0 +1,30 @@
+import { familyOf } from '../../nodes/family-of.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import type { Case } from '../case.ts';
+import type { Span } from '../span.ts';
+
+const BEFORE_MS = 30_000;
+/** What the others write more than usual is so much of what the node usually writes. */
+const TAKEN_OVER = 0.3;
+
+/** The other instances of a node's service. */
+export function otherInstances({ nodes }: Case, node: Node): Node[] {
+  return nodes.filter((other) => other !== node && familyOf(other.name) === familyOf(node.name));
+}
+
+/**
+ * The other instances that did a node's work for a time: the work came, and went to them. None unless they together wrote a
+ * good part of its records more than just before.
+ */
+export function standIns(input: Case, node: Node, { fromMs, toMs }: Span): Node[] {
+  const rateOf = (one: Node, sinceMs: number, untilMs: number): number => {
+    const activity = input.activity.get(one);
+    const startMs = Math.max(activity?.firstMs ?? untilMs, sinceMs);
+    return activity && startMs < untilMs ? activity.count(startMs, untilMs) / (untilMs - startMs) : 0;
+  };
+  const usualOf = (one: Node): number => rateOf(one, fromMs - BEFORE_MS, fromMs);
+  const moreOf = (one: Node): number => rateOf(one, fromMs, toMs) - usualOf(one);
+  const others = otherInstances(input, node);
+  const more = others.reduce((sum, other) => sum + moreOf(other), 0);
+  return more >= usualOf(node) * TAKEN_OVER ? others.filter((other) => moreOf(other) > 0) : [];
+}
