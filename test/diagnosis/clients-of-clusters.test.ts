@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { caseOf, diagnoseLogs, type Logs } from './diagnose-logs.ts';
+import { caseOf, diagnoseLogs, type Logs, modelOf } from './diagnose-logs.ts';
 import { postgresStart } from './everyday-logs.ts';
 import { every, postgres, redis, service } from './write-log.ts';
 
@@ -141,4 +141,22 @@ describe('a database that takes a little longer for a while', () => {
   it('is no finding to act on where a dozen operations show it', () =>
     expect(severitiesOf(1.3)).toEqual(['low']));
   it('is one where many do', () => expect(severitiesOf(0.4)).toEqual(['medium']));
+});
+
+describe('applications whose library gets no connection, and does not say to whom', () => {
+  const timesOut = fails('Connection terminated due to connection timeout', 'pg-pool');
+  const meant = (...servers: string[]): string[] => {
+    const logs = Object.fromEntries(servers.map((name) => [`${name}.log`, postgres(27)(postgresStart)]));
+    const { observations } = modelOf({ 'app1.log': app('app1', timesOut), ...logs }).input;
+    const waits = observations.filter(({ signal }) => signal === 'connection-timeout');
+    expect(waits).not.toEqual([]);
+    return [...new Set(waits.flatMap(({ subjects }) => subjects.map(({ name }) => name)))];
+  };
+
+  it('mean the only server of its protocol', () => {
+    expect(meant('db')).toEqual(['db']);
+  });
+  it('mean none of two that are no cluster', () => {
+    expect(meant('orders', 'billing')).toEqual([]);
+  });
 });

@@ -4,7 +4,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { leadershipOf } from '../leaders/leadership.ts';
 import { primaryAt } from '../leaders/primary-at.ts';
-import { ANSWERED } from '../signal-groups.ts';
+import { ANSWERED, WAITED } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
 import { isNamedBeside } from './is-named-beside.ts';
 import { takenToMean } from './taken-to-mean.ts';
@@ -17,7 +17,7 @@ const CALM_MS = 15_000;
  * logs know one server of that protocol, at that one.
  */
 export function namePrimary(input: Case): Case {
-  const waits = observationsOf(input, ['request-timeout']).filter(
+  const waits = observationsOf(input, WAITED).filter(
     (seen) => seen.subjects.length === 0 && seen.observer.kind === undefined && !isNamedBeside(input, seen),
   );
   const byProtocol = groupBy(waits, protocolCalledIn);
