@@ -1638,6 +1638,10 @@
       - '연결 시간 초과'
     rdkafka:
       - 'Connection setup timed out in state'
+    ceph:
+      - 'connection to Monitors appears to be laggy; <s>s since last acked beacon'
+      - 'connection to Monitors appears laggy'
+      - 'evicting unresponsive client <peer> (<n>), after <s> seconds'
   unless:
     # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
     - 'expect string ''role:master'''
@@ -1667,6 +1671,7 @@
       - 'WARN | Transport Connection to: tcp://10.0.0.2:48076 failed: Channel was inactive for too (>6000) long: tcp://10.0.0.2:48076'
       - 'WARN org.apache.pulsar.common.protocol.PulsarHandler - [/10.0.0.3:4000] Forcing connection to close after keep-alive timeout'
       - 'Can''t connect to MySQL server on ''db1:3306'' (110), Error_code: MY-002003'
+      - '1 mds.beacon.a MDS connection to Monitors appears to be laggy; 17.032s since last acked beacon'
     silent:
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 4 of tcp-check (expect string ''role:master'')", check duration: 2001ms.'
       - '2026-12-18 10:00:53 8 [Warning] Timeout waiting for reply of binlog (file: binlog.000001, pos: 467), semi-sync up to file , position 0.'

@@ -104,6 +104,8 @@
     ceph:
       - 'calling monitor election'
       - 'calling new monitor election'
+      - 'accept timeout, calling fresh election'
+      - 'lease_timeout -- calling new election'
     tarantool:
       - 'RAFT: enter candidate state'
       - 'RAFT: enter state candidate'
@@ -123,6 +125,7 @@
       - '2026-11-22 10:00:01,123 - INFO  [QuorumPeer[myid=1]:FastLeaderElection@946] - New election. My id = 1, proposed zxid=0x100000012'
       - '10:00:05 node2: timer fired, initiate leader election'
       - '10:00:05 node2: change to CANDIDATE'
+      - '1 mon.a@0(leader).paxos(paxos updating c 1..82) accept timeout, calling fresh election'
     silent:
       - 'INFO  [shard 0:main] raft - [group_id:3, {kafka/orders/0}] consensus.cc:940 - starting pre-vote leader election, current term: 0, leadership transfer: false'
       - 'INFO [Controller id=1] Starting preferred replica leader election for partitions'

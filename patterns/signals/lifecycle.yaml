@@ -577,6 +577,8 @@
       - 'Node was shut down by a signal'
     ceph:
       - 'Got Signal Terminated'
+      - 'respawning with exe'
+      - 'from cluster; respawning'
     prometheus:
       - 'Received SIGTERM, exiting gracefully'
     orderly:
@@ -686,6 +688,7 @@
       - 'SIGTERM caught, terminating the workers'
       - 'systemd[1]: Stopping zookeeper.service - Coordination service...'
       - 'systemd[1]: zookeeper.service: Main process exited, code=exited, status=143/n/a'
+      - '1 mds.a respawning with exe /usr/bin/ceph-mds'
     silent:
       - 'INFO ContainerManagerImpl: Stopping container with container Id: container_17_0001_01_000002'
       - 'INFO [Broker id=2] Stopped fetchers as part of become-follower for 3 partitions (state.change.logger)'

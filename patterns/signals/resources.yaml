@@ -1795,18 +1795,28 @@
     any:
       - '{RemoteError|RemoteException|RemoteTraceback}'
       - 'The requested URL returned error:'
+      - 'remote operation failed'
+      - 'remote error: <word> error'
+      - 'rpc error making call'
+      - 'server responded with an error'
     elasticsearch:
       - '"error":{"root_cause"'
     rabbitmq:
       - 'ChannelClosedByBroker'
     nats:
       - '"err_code":'
+    couchdb:
+      - 'rexi_EXIT'
+    postfix:
+      - '(host <any> said:'
   cases:
     says:
       - 'ensemble 7 member 0 failed: <RemoteError[1]:MemoryError()>'
       - 'org.postgresql.util.PSQLException: ERROR: out of memory'
       - 'panic: pq: nextval: reached maximum value of sequence "objects_id_seq" (2147483647)'
       - 'Data source rejected establishment of connection,  message from server: "Too many connections"'
+      - 'W [client-rpc-fops_v2.c:669:client4_0_writev_cbk] 0-gv0-client-2: remote operation failed. [{errno=28}]'
+      - 'status=deferred (host hub[10.0.0.3] said: 452 4.3.1 Insufficient system storage)'
     silent:
       - 'org.postgresql.util.PSQLException: The connection attempt failed.'
       - 'ERROR:  out of memory'

@@ -80,6 +80,23 @@
       - 'client configured with retry.backoff.ms = 100, retries = 5'
       - 'request completed'
 
+- signal: reconnecting
+  summary: What is tried again is a connection that was lost, and not a piece of work.
+  tone: neutral
+  about: peer
+  phrases:
+    any:
+      - '{reconnecting|re-connecting}'
+      - 'reconnect attempt'
+      - '{attempting to|trying to|will try to|attempting|will} reconnect'
+  cases:
+    says:
+      - 'nats reconnecting: broker:4222'
+      - 'Attempting to reconnect to mq1:5672'
+    silent:
+      - 'Reconnected to mq1:5672'
+      - 'reconnect.backoff.ms = 50'
+
 - signal: retries-exhausted
   summary: Something was given up after several attempts.
   tone: bad
@@ -170,6 +187,7 @@
       - '{message|event|payload} {validation failed|failed validation}'
       - 'invalid literal for int'
       - 'invalid input syntax for'
+      - 'bad json'
     elasticsearch:
       - '{mapper_parsing_exception|document_parsing_exception|MapperParsingException}'
     go:
@@ -200,6 +218,7 @@
       - '10:00:05 error worker: invalid order.placed payload: cents: expected number, received undefined'
       - '10:00:05 error worker: message failed validation: cents is missing'
       - '10:00:05 error worker: job abandoned: risk: Expected string, received object'
+      - 'jobs.opened failed: Bad JSON'
     silent:
       - '10:00:05 info worker: parsed 12 records'
       - 'SyntaxError: configuration file: Unterminated string in JSON at position 24'

@@ -50,6 +50,7 @@ import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
 import { tellLateTimeouts } from './naming/tell-late-timeouts.ts';
 import { tellLostTime } from './naming/tell-lost-time.ts';
+import { tellReconnects } from './naming/tell-reconnects.ts';
 import { tellVanishedNames } from './naming/vanished-names.ts';
 import { withBannerTimes } from './naming/with-banner-times.ts';
 import { withConsoleTimes } from './naming/with-console-times.ts';
@@ -85,6 +86,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   tellListedChanges,
   tellLateTimeouts,
   tellLostTime,
+  tellReconnects,
   forgiveNewcomers,
   nameAttempts,
   nameCauses,

@@ -19,6 +19,10 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
     spokenOf: /(?<![a-z\d])(?:cache|redis(?:exception)?|memcached?|valkey)(?![a-z\d])/i,
     products: /redis|valkey|memcached/i,
   },
+  storage: {
+    spokenOf: /(?<![a-z\d])(?:ceph(?:fs)?|rados|gluster(?:fs)?|minio)(?![a-z\d])/i,
+    products: /^ceph|gluster|minio/i,
+  },
   proxy: {
     spokenOf: /(?<![a-z\d])(?:proxy|load ?balancer|ingress)(?![a-z\d])/i,
     products:

@@ -1,4 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
+import { isReplayed } from '../logs/formats/ceph.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { type CaptureName, parsePhrase } from '../patterns/parse-phrase.ts';
@@ -110,7 +111,8 @@ export class SignalMatcher {
       const line = rest[k] ?? '';
       if (!line.startsWith('\t')) isQuoted = quotedFrom(line) >= 0;
       else if (isQuoted) continue;
-      if (!SETTING_NAME.test(line) && !isSourceLine(line, rest[k - 1])) this.#matchLine(line, k + 1, rules);
+      if (SETTING_NAME.test(line) || isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
+      this.#matchLine(line, k + 1, rules);
     }
   }
 

@@ -121,6 +121,10 @@ describe('names beside an error', () => {
     const served = app('app1', '130 info "10.0.9.5 - POST /baskets HTTP/1.0 201"');
     expect(subjectsOf(`${served}[ioredis] Unhandled error event: Error: read ECONNRESET\n`)).toEqual([]);
   });
+  it('leave them out also where that record is too long to be kept whole', () => {
+    const served = app('app1', `130 info "served" "caller":"www","note":"${'long '.repeat(200)}"`);
+    expect(subjectsOf(`${served}[ioredis] Unhandled error event: Error: read ECONNRESET\n`)).toEqual([]);
+  });
   it('hold the host that was called', () => {
     expect(subjectsOf(app('app1', '50 error "request timed out" "call":{"host":"www"}'))).toEqual(['www']);
   });
@@ -158,5 +162,28 @@ describe('applications whose library gets no connection, and does not say to who
   });
   it('mean none of two that are no cluster', () => {
     expect(meant('orders', 'billing')).toEqual([]);
+  });
+});
+
+describe('an application before a database and one cache', () => {
+  const logsOf = (error: string): Logs => ({
+    'app1.log': app('app1', error),
+    'db.log': postgres(27)(postgresStart),
+    'store.log': redis(1)('0 M * Ready to accept connections'),
+  });
+  const missedIn = (error: string): string[] =>
+    caseOf(logsOf(fails(error, 'redis').replaceAll(' at (', '\\n    at (')))
+      .unworded?.()
+      .flatMap(({ subjects }) => subjects.map(({ name }) => name)) ?? [];
+
+  it('quotes the cache where that has no memory left', () => {
+    const full = fails("ReplyError: OOM command not allowed when used memory > 'maxmemory'.", 'ioredis');
+    expect(rootsOf(logsOf(full))).toEqual(['memory-exhaustion store']);
+  });
+  it('does not miss the cache for a failure that only has its library in the stack', () => {
+    expect(missedIn('unpacking failed')).toEqual([]);
+  });
+  it('does where that library tells of no reply', () => {
+    expect(missedIn('overdue')).toContain('store');
   });
 });

@@ -11,7 +11,7 @@ import type { KindSigns } from '../../nodes/node-kinds.ts';
 import { isOpaqueId, OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
 import { withoutBystanders } from '../../nodes/without-bystanders.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
-import type { SignalSighting } from '../../scan/sighting-log.ts';
+import { MAX_SIGNAL_TEXT, type SignalSighting } from '../../scan/sighting-log.ts';
 import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 
 /** Sightings with the node that made them, and when it first spoke. */
@@ -92,7 +92,7 @@ function namesIn(
   // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
   const { head = '{}' } = sighting;
   const isApart =
-    (head.startsWith('{') && head.endsWith('}')) ||
+    (head.startsWith('{') && (head.endsWith('}') || head.length >= MAX_SIGNAL_TEXT)) ||
     layoutOf(head) !== undefined ||
     (isRequest({ text: head }) && clientIn(head) !== undefined);
   const whole = isApart ? sighting.text : `${head} ${sighting.text}`;

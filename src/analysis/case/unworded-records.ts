@@ -72,13 +72,22 @@ export function unwordedRecords(
         const speaker = observer.speakers[0] ?? '';
         const said = { speaker, ...spot, placedMs: spot.timeMs, level: kind.level, templateId, ...BARE };
         const untold = known.has(placeOf(spot)) ? meanings.filter(isCause) : meanings;
-        return untold.map((meaning) => ({ ...said, ...meaning }));
+        return untold.map((meaning) => ({ ...said, ...meaning, text: toldIn(spot.text, meaning) }));
       }),
     ),
   }));
 }
 
 type Meaning = Pick<SignalSighting, 'signal' | 'attrs' | 'step'>;
+
+/** A frame of a stack trace that stands in a JSON string. */
+const FRAME = /\\n(?: {2,8}|\\t)(?:at |File )/;
+
+/** A mere word of failure is not said of the server whose library stands in the stack: that also decodes what was received. */
+function toldIn(text: string, { signal }: Meaning): string {
+  const end = signal === 'peer-unreachable' || signal === PROBLEM ? text.search(FRAME) : -1;
+  return end < 0 ? text : text.slice(0, end);
+}
 
 /** A function that says what the words of a record may mean, unless its whole line rules that out; most mean nothing. */
 function wordReader(

@@ -9,8 +9,6 @@ const SURE = 3;
 /** Records that the node would have written at its usual rate. */
 const MISSING = 10;
 const AFTER_MS = 3_000;
-/** Who hands its work over says so. */
-const HANDED_OVER = ['leader-stepped-down', 'role-replica', 'leader-elected', 'process-stopping'];
 
 /**
  * Whether a node of several that share their work fell silent against its habit, the others did its part, and it came back
@@ -25,11 +23,8 @@ export function leftItsWork(
 ): boolean {
   if (silence === undefined || silence.surprise < SURE || silence.expected < MISSING) return false;
   if (isBetweenTicks(input, node, silence)) return false;
-  const says = observationsBy(input, node).some(
-    ({ tone, signal, timeMs }) =>
-      (tone === 'bad' || HANDED_OVER.includes(signal)) &&
-      timeMs >= fromMs - AFTER_MS &&
-      timeMs <= toMs + AFTER_MS,
+  const complains = observationsBy(input, node).some(
+    ({ tone, timeMs }) => tone === 'bad' && timeMs >= fromMs - AFTER_MS && timeMs <= toMs + AFTER_MS,
   );
-  return !says && standIns(input, node, { fromMs, toMs }).length > 0;
+  return !complains && standIns(input, node, { fromMs, toMs }).length > 0;
 }

@@ -1,11 +1,14 @@
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import type { Case } from '../case.ts';
+import { type Case, observationsOf } from '../case.ts';
 import type { Span } from '../span.ts';
 
 const BEFORE_MS = 30_000;
 /** What the others write more than usual is so much of what the node usually writes. */
 const TAKEN_OVER = 0.3;
+/** Who hands its work over says so, about when it stops. */
+const HANDED_OVER = ['leader-stepped-down', 'role-replica', 'leader-elected', 'process-stopping'];
+const ABOUT_MS = 3_000;
 
 /** The other instances of a node's service. */
 export function otherInstances({ nodes }: Case, node: Node): Node[] {
@@ -14,9 +17,11 @@ export function otherInstances({ nodes }: Case, node: Node): Node[] {
 
 /**
  * The other instances that did a node's work for a time: the work came, and went to them. None unless they together wrote a
- * good part of its records more than just before.
+ * good part of its records more than just before, or where it handed its work over. One that has only just started is none.
  */
 export function standIns(input: Case, node: Node, { fromMs, toMs }: Span): Node[] {
+  const about = { observer: node, fromMs: fromMs - ABOUT_MS, toMs: toMs + ABOUT_MS };
+  if (observationsOf(input, HANDED_OVER, about).length > 0) return [];
   const rateOf = (one: Node, sinceMs: number, untilMs: number): number => {
     const activity = input.activity.get(one);
     const startMs = Math.max(activity?.firstMs ?? untilMs, sinceMs);
@@ -24,7 +29,7 @@ export function standIns(input: Case, node: Node, { fromMs, toMs }: Span): Node[
   };
   const usualOf = (one: Node): number => rateOf(one, fromMs - BEFORE_MS, fromMs);
   const moreOf = (one: Node): number => rateOf(one, fromMs, toMs) - usualOf(one);
-  const others = otherInstances(input, node);
+  const others = otherInstances(input, node).filter((other) => usualOf(other) > 0);
   const more = others.reduce((sum, other) => sum + moreOf(other), 0);
   return more >= usualOf(node) * TAKEN_OVER ? others.filter((other) => moreOf(other) > 0) : [];
 }

@@ -6,7 +6,8 @@ import type { Leadership } from './leadership.ts';
 
 /**
  * Who last took the lead before a time; where nobody says so, the node that more others replicate from than any other, and at
- * least two. Among the servers of one `protocol` where that is given: an application may have a cache and a database.
+ * least two. Among the servers of one `protocol` where that is given: an application may have a cache and a database. Of the
+ * only server of a protocol nobody needs to say it.
  */
 export function primaryAt(
   input: Case,
@@ -16,7 +17,8 @@ export function primaryAt(
 ): Node | undefined {
   const isCalled = (node: Node): boolean => protocol === undefined || node.protocol === protocol;
   const reign = reigns.findLast(({ startMs, leader }) => startMs <= timeMs && isCalled(leader));
-  return reign?.leader ?? followedByMost(input, timeMs, isCalled);
+  const [only, ...others] = protocol === undefined ? [] : input.nodes.filter(isCalled);
+  return reign?.leader ?? followedByMost(input, timeMs, isCalled) ?? (others.length === 0 ? only : undefined);
 }
 
 function followedByMost(input: Case, toMs: number, isCalled: (node: Node) => boolean): Node | undefined {

@@ -33,7 +33,7 @@ export function endingOf(
   // One of its processes or threads may die and the node live on.
   const isFatal =
     panic !== undefined && (restarted || (endMs - panic.timeMs < 2_000 && !isReadyAfter(own, panic)));
-  if (isFatal && (!stop || !isAfter(panic, stop))) return { ending: 'panic', endBy: panic };
+  if (isFatal && !(stop && followsGoodbye(own, panic, stop))) return { ending: 'panic', endBy: panic };
   const stillborn = failed ?? fatalFirstWord(own, startMs, endMs);
   if (stillborn && endMs - startMs < 15_000) return { ending: 'failed-start', endBy: stillborn };
   if (stop) return { ending: 'orderly', endBy: stop };
@@ -44,6 +44,14 @@ export function endingOf(
   if (next !== undefined && isFarewell(own, next, endMs) && !servedOn(complaints, endMs, next))
     return { ending: 'orderly', endBy: undefined };
   return { ending: restarted ? 'unclean' : 'running', endBy: panic };
+}
+
+/** A goodbye may stand in two logs at one time: the one in the log of the last words tells which came first. */
+function followsGoodbye(own: readonly Observation[], cry: Observation, first: Observation): boolean {
+  const since = { fromMs: first.timeMs, toMs: cry.timeMs };
+  return observationsOf({ observations: own }, ['process-stopping'], since).some((stop) =>
+    isAfter(cry, stop),
+  );
 }
 
 function isReadyAfter(own: readonly Observation[], cry: Observation): boolean {

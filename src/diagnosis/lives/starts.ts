@@ -175,12 +175,16 @@ function clustersOf(
 }
 
 /**
- * Whether a goodbye stands between the word that a process is ready and a banner, or between two of a log's first lines:
- * however soon the second comes, the two are of different lives.
+ * Whether a goodbye stands between the word that a process is ready and a banner, or behind one of a log's first
+ * lines: however soon the second comes, the two are of different lives.
  */
 function stoppedBetween(own: readonly Observation[], last: Observation, next: Observation): boolean {
-  const areFirstLines = last.signal === FIRST_LINES_AGAIN && next.signal === FIRST_LINES_AGAIN;
-  if (!areFirstLines && (last.signal !== 'process-ready' || next.signal !== 'process-started')) return false;
+  const isBanner = next.signal === 'process-started';
+  const mayPart =
+    last.signal === FIRST_LINES_AGAIN
+      ? isBanner || next.signal === FIRST_LINES_AGAIN
+      : isBanner && last.signal === 'process-ready';
+  if (!mayPart) return false;
   const between = { fromMs: last.timeMs, toMs: next.timeMs };
   return observationsOf({ observations: own }, ['process-stopping'], between).some(
     ({ file, position }) => file === next.file && position > last.position && position < next.position,

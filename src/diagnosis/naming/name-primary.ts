@@ -27,16 +27,10 @@ export function namePrimary(input: Case): Case {
   const meant = new Map<Observation, Node>();
   for (const [protocol, own] of byProtocol)
     for (const episode of episodesOf(own, CALM_MS).filter((each) => !isTurnedAway(input, each))) {
-      const primary =
-        primaryAt(input, leadership, episode[0]?.timeMs ?? 0, protocol) ?? onlyOf(input, protocol);
+      const primary = primaryAt(input, leadership, episode[0]?.timeMs ?? 0, protocol);
       if (primary !== undefined) for (const seen of episode) meant.set(seen, primary);
     }
   return { ...input, observations: input.observations.map((seen) => takenToMean(seen, meant.get(seen))) };
-}
-
-function onlyOf({ nodes }: Case, protocol: string | undefined): Node | undefined {
-  const [server, ...others] = nodes.filter((node) => node.protocol === protocol);
-  return others.length === 0 ? server : undefined;
 }
 
 /** Commands also time out in the library's own queue, while it is refused or not let in. */

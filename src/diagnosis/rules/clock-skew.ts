@@ -229,7 +229,10 @@ function fromWords(model: ClusterModel, known: readonly Hypothesis[]): Hypothesi
     const first = list[0];
     const last = list.at(-1);
     if (!first || !last || known.some((other) => other.culprits[0] === node)) return [];
-    if (list.every((seen) => waited(model, seen))) return [];
+    // To one whose own clock is wrong, all others seem to be.
+    const isOfWrongClock = ({ observer }: Observation): boolean =>
+      known.some(({ culprits }) => culprits.includes(observer));
+    if (list.every((seen) => waited(model, seen) || isOfWrongClock(seen))) return [];
     return [
       {
         pattern: 'clock-skew',

@@ -4,6 +4,7 @@ import { neededIn } from '../excerpt.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
+import { withoutSecondHand } from '../without-second-hand.ts';
 import { clock } from '../wording.ts';
 
 const STARTUP_MS = 10_000;
@@ -154,7 +155,8 @@ function fullDisks(model: ClusterModel): Hypothesis[] {
       proofs: [...pile.proofs.slice(0, 1), ...full.proofs],
     };
   };
-  return [...statedFaults(model, DISK_FULL).map(withPile), ...piles];
+  const disks = withoutSecondHand(model.input, statedFaults(model, DISK_FULL), DISK_FULL.signals);
+  return [...disks.map(withPile), ...piles];
 }
 
 /** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */

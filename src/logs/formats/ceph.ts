@@ -24,3 +24,25 @@ export function readCeph(text: string, pos: number, context: FormatContext): Rea
     node: cluster[1],
   });
 }
+
+/** What a daemon that dies writes once more of its past, from its own start on: none of it happens now. */
+export const CEPH_DUMP = 'ceph-dump';
+
+/** Reads the line with which such a dump begins. */
+export function readCephDump(text: string): ReadResult {
+  return text === '--- begin dump of recent events ---' ? createEvent(CEPH_DUMP, text, {}) : undefined;
+}
+
+const OWN_RECORD = /^\d{4}-\d\d-\d\d/;
+
+/** Whether a line goes on with a dump: the maps of the cluster in it have times too, but none at the beginning of a line. */
+export function continuesCephDump(text: string): boolean {
+  return !OWN_RECORD.test(text);
+}
+
+const REPLAYED = /^ {0,5}-\d{1,5}> \d{4}-[\d:.+TZ -]{15,32} [0-9a-f]{6,16} +\d/;
+
+/** Whether a line of a dump (`-812> TIME ...`) is of the past, and no error. */
+export function isReplayed(line: string): boolean {
+  return REPLAYED.test(line);
+}

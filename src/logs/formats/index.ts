@@ -1,5 +1,6 @@
 import { codeAt } from '../times/code-at.ts';
 import { readAccessLog, readAlb } from './access-log.ts';
+import { readCephDump } from './ceph.ts';
 import { readCrash } from './crash.ts';
 import { readCompose, readDmesg, readKubectlPrefix, readStern } from './envelopes.ts';
 import type { FormatContext, ReadResult } from './format.ts';
@@ -75,7 +76,7 @@ function readCommon(text: string, context: FormatContext): ReadResult {
   if (c === 40) return readBehindPid(text, context);
   if (c === 35) return readWeblogicOrSlow(text, context);
   if (c === EQUALS) return readErlangReport(text, context);
-  if (c === MINUS) return readLabelledEvent(text, context);
+  if (c === MINUS) return readCephDump(text) ?? readLabelledEvent(text, context);
   if (c === UNDERSCORE) return readJournaldExport(text);
   if (c === 47) return readCrash(text) ?? readGrep(text, context);
   if (c === 42 || c === 46) return readDeviceLine(text, context) ?? readGrep(text, context);

@@ -1,5 +1,6 @@
 import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
+import { CEPH_DUMP, continuesCephDump } from './ceph.ts';
 import { finishCrash, readCrash } from './crash.ts';
 import type { FormatContext } from './format.ts';
 import { isMereHeader } from './is-mere-header.ts';
@@ -31,7 +32,9 @@ export function isOfSpeaker(line: LogEvent, record: LogEvent): boolean {
 
 /** Whether records of a format take further lines by rules of their own. */
 export function goesOnByItself(format: string): boolean {
-  return /^(?:journald-export|mysql-slow|minio|log4j-xml|java-util-logging|crash|unknown)$/.test(format);
+  return /^(?:journald-export|mysql-slow|minio|ceph-dump|log4j-xml|java-util-logging|crash|unknown)$/.test(
+    format,
+  );
 }
 
 /**
@@ -56,6 +59,7 @@ export function takesLine(current: LogEvent, text: string): boolean {
   if (current.format === 'journald-export') return !text.startsWith('__CURSOR=');
   if (current.format === 'mysql-slow') return codeAt(text, 0) !== 50 && continuesMysqlSlow(current, text);
   if (current.format === 'minio') return continuesMinio(text);
+  if (current.format === CEPH_DUMP) return continuesCephDump(text);
   if (current.format === 'log4j-xml') return !text.startsWith('<log4j:event');
   if (current.format === 'java-util-logging' && current.rest === undefined) {
     const second = julSecondLine(text);

@@ -98,7 +98,10 @@ function readTimedLogcat(text: string, pos: number, context: FormatContext): Rea
 function readCephLine(text: string, pos: number, context: FormatContext): ReadResult {
   const c = codeAt(text, pos + 1);
   const daemon = codeAt(text, pos + 4) === 46 && isLower(c);
-  return daemon || (isDigit(c) && codeAt(text, pos + 2) === 102) ? readCeph(text, pos, context) : undefined;
+  // The thread is an address: `7f…` on x86, lower under newer kernels, `ffff…` on Arm.
+  return daemon || c === 55 || (c === 102 && codeAt(text, pos + 2) === 102)
+    ? readCeph(text, pos, context)
+    : undefined;
 }
 
 /** Formats that go on behind the time with a bare word. */

@@ -73,6 +73,14 @@ const SAMPLES: Sample[] = [
     node: 'mon.a',
     message: 'mon.a@0(leader) e1 handle_auth_request failed',
   },
+  ...['76b8c3a006c0', 'ffff8c7f6040'].map((thread) => ({
+    name: `ceph with the thread ${thread}`,
+    text: `2023-01-01T00:00:00.123+0000 ${thread} -1 mon.a@0(leader) e1 handle_auth_request failed`,
+    time: '2023-01-01T00:00:00.123Z',
+    level: 'error' as const,
+    node: 'mon.a',
+    message: 'mon.a@0(leader) e1 handle_auth_request failed',
+  })),
   {
     name: 'ceph log',
     text: '2023-01-01T00:00:00.123+0000 7f12345678  0 log_channel(cluster) log [WRN] : Health check failed: 1 osds down',

@@ -1,0 +1,72 @@
+import { type Case, type Observation, observationsOf, placeOf, placesOf } from './case.ts';
+import { distinct, type Hypothesis, listNames, overlap } from './hypothesis.ts';
+import { quotesStatus } from './server-error.ts';
+
+/** The disks of two machines do not fill so close together by chance. */
+const TOGETHER_MS = 5_000;
+/** An answer is passed on so soon. */
+const AT_ONCE_MS = 50;
+/** So many records do not all follow another node's by chance. */
+const SEVERAL = 3;
+
+/**
+ * Faults that several nodes seem to have from one moment on, without those that are known only at second hand beside one that
+ * its node tells in its own words: an error travels to whoever asked, and a server names those that it fails.
+ * `signals`: what states the fault.
+ */
+export function withoutSecondHand(
+  input: Case,
+  faults: readonly Hypothesis[],
+  signals: readonly string[],
+): Hypothesis[] {
+  if (faults.length < 2) return [...faults];
+  const quoted = placesOf(observationsOf(input, ['server-quoted']));
+  const own = faults.filter((fault) => isFirstHand(input, fault, signals, quoted));
+  const sourceOf = (fault: Hypothesis): Hypothesis =>
+    own.includes(fault)
+      ? fault
+      : (own.find(
+          (one) => Math.abs(one.startMs - fault.startMs) <= TOGETHER_MS && overlap(one, fault, TOGETHER_MS),
+        ) ?? fault);
+  return faults
+    .filter((fault) => sourceOf(fault) === fault)
+    .map((fault) =>
+      withHearers(
+        fault,
+        faults.filter((other) => other !== fault && sourceOf(other) === fault),
+      ),
+    );
+}
+
+function isFirstHand(
+  input: Case,
+  { culprits: [node], startMs, endMs = input.endMs }: Hypothesis,
+  signals: readonly string[],
+  quoted: ReadonlySet<string>,
+): boolean {
+  const all = observationsOf(input, signals, { fromMs: startMs - AT_ONCE_MS, toMs: endMs });
+  // Of a trace only a later line may tell that it is another's.
+  const moments = new Set(all.filter((seen) => quoted.has(placeOf(seen))).map(momentOf));
+  const plain = all.filter((seen) => !moments.has(momentOf(seen)) && !quotesStatus(seen));
+  const said = plain.filter(({ observer }) => observer === node);
+  const follows = ({ timeMs }: Observation): boolean =>
+    plain.some(
+      (other) => other.observer !== node && other.timeMs <= timeMs && timeMs - other.timeMs <= AT_ONCE_MS,
+    );
+  return said.length > 0 && (said.length < SEVERAL || !said.every(follows));
+}
+
+function momentOf({ file, timeMs }: Observation): string {
+  return `${file}:${timeMs}`;
+}
+
+function withHearers(fault: Hypothesis, others: readonly Hypothesis[]): Hypothesis {
+  const hearers = distinct(others.flatMap(({ culprits }) => culprits));
+  const nodes = distinct(fault.nodes, ...others.map((other) => other.nodes));
+  if (hearers.length === 0) return { ...fault, nodes };
+  return {
+    ...fault,
+    nodes,
+    summary: `${fault.summary} The same words stand with ${listNames(hearers)} from then on, but only at second hand: check there too.`,
+  };
+}
