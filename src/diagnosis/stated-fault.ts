@@ -9,6 +9,7 @@ import { takenToMean } from './naming/taken-to-mean.ts';
 import { splitAtCalm } from './split-at-calm.ts';
 import { isEcho, quotesUnnamedServer, whoseFault } from './whose-fault.ts';
 import { titleWith, withReason } from './with-reason.ts';
+import { withoutSecondHand } from './without-second-hand.ts';
 import { clock, duration, during } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
@@ -40,6 +41,8 @@ export interface StatedFault {
   standsAlone?: boolean;
   /** Its records may say in which of the ways of its pattern it came about. */
   hasReasons?: boolean;
+  /** It is of one machine, and its words reach whoever calls that: see `withoutSecondHand`. */
+  travels?: boolean;
   /** Calm that ends an episode. */
   calmMs?: number;
 }
@@ -66,7 +69,7 @@ export function statedFaults(model: ClusterModel, fault: StatedFault): Hypothesi
       found.push(isQuoted ? ofUnnamedServer(one, fault, node, episode) : one);
     }
   }
-  return found;
+  return fault.travels ? withoutSecondHand(model.input, found, fault.signals) : found;
 }
 
 /** The same fault, told as that of whichever server a client was calling. */

@@ -1,5 +1,5 @@
 import { type Case, type Observation, observationsOf, placeOf, placesOf } from './case.ts';
-import { distinct, type Hypothesis, listNames, overlap } from './hypothesis.ts';
+import { distinct, type Hypothesis, listNames } from './hypothesis.ts';
 import { quotesStatus } from './server-error.ts';
 
 /** The disks of two machines do not fill so close together by chance. */
@@ -23,11 +23,7 @@ export function withoutSecondHand(
   const quoted = placesOf(observationsOf(input, ['server-quoted']));
   const own = faults.filter((fault) => isFirstHand(input, fault, signals, quoted));
   const sourceOf = (fault: Hypothesis): Hypothesis =>
-    own.includes(fault)
-      ? fault
-      : (own.find(
-          (one) => Math.abs(one.startMs - fault.startMs) <= TOGETHER_MS && overlap(one, fault, TOGETHER_MS),
-        ) ?? fault);
+    own.includes(fault) ? fault : (own.find((one) => mayBeSourceOf(one, fault)) ?? fault);
   return faults
     .filter((fault) => sourceOf(fault) === fault)
     .map((fault) =>
@@ -36,6 +32,12 @@ export function withoutSecondHand(
         faults.filter((other) => other !== fault && sourceOf(other) === fault),
       ),
     );
+}
+
+/** A server that writes nothing of its trouble is still not the one to have it from its client. */
+function mayBeSourceOf(one: Hypothesis, other: Hypothesis): boolean {
+  const isServers = ({ culprits }: Hypothesis): boolean => culprits.some(({ kind }) => kind !== undefined);
+  return Math.abs(one.startMs - other.startMs) <= TOGETHER_MS && (isServers(one) || !isServers(other));
 }
 
 function isFirstHand(

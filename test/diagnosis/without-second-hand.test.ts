@@ -34,6 +34,13 @@ describe('a second node that tells of a full disk', () => {
   it('has one where it both quotes and says so itself', () => {
     expect(blamedWith(`${says(quotes, 60.4, 3)}\n${says(FULL, 62.5, 4)}`)).toEqual(['kv1', 'kv2']);
   });
+  it('has one where it is a database, and the first is none', () => {
+    const logs = {
+      'kv1.log': app('kv1', says(FULL, 60)),
+      'postgres.log': app('postgres', says(FULL, 60.002, 2)),
+    };
+    expect(diagnoseLogs(logs).flatMap(({ culprits }) => culprits)).toContain('postgres');
+  });
   it('has one where it began long before the first', () => {
     expect(blamedWith(says(FULL, 30.002, 2))).toEqual(['kv1', 'kv2']);
   });

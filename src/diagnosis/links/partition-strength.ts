@@ -35,9 +35,7 @@ export function partitionStrength(
   // A node that finds no route says so of itself, whomever it meant.
   const ownNoRoute = own.some((seen) => seen.signal === 'no-route');
   const noRoute = ownNoRoute || share(['no-route']) > 0;
-  // Nor need one that waits in vain again and again say for whom.
-  const isOwnLoss = ownNoRoute || own.filter(isUnnamedWait).length >= TIME_AND_AGAIN;
-  const outward = isOwnLoss || (edges.some((edge) => cut.includes(edge.observer)) && !isOneSlowCall(edges));
+  const outward = ownNoRoute || (edges.some((edge) => cut.includes(edge.observer)) && !isOneSlowCall(edges));
   const witnesses = distinct(edges.map((edge) => edge.observer)).length;
   // Of two that lost each other, both tell of it.
   const inward =
@@ -59,7 +57,7 @@ export function partitionStrength(
   else if (share(['connection-refused']) > 0.3) strength -= refuseEachOther(edges) ? 0 : 0.3;
   else if (share(['connection-reset']) > 0.7 && !isFelt && edges[0]?.seen.signal !== 'connection-timeout')
     strength -= 0.25;
-  if (edges.length < 3 && named.length === 0 && !removed && !isOwnLoss)
+  if (edges.length < 3 && named.length === 0 && !removed && !ownNoRoute)
     strength -= isFelt || edges.some(({ seen }) => isProblem(seen.level)) ? 0.1 : 0.2;
   // Who tells each return of a node watches it: those requests are its probes.
   if (!flapping && edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;
@@ -68,10 +66,6 @@ export function partitionStrength(
 
 const SAME_TIME_MS = 2_000;
 const TIME_AND_AGAIN = 3;
-
-function isUnnamedWait({ signal, subjects }: Observation): boolean {
-  return signal === 'connection-timeout' && subjects.length === 0;
-}
 
 /** Whether all there is, is a caller that gives up waiting and a server that then finds it gone: its hanging up came through. */
 function isOneSlowCall([first, ...later]: readonly Edge[]): boolean {

@@ -11,6 +11,7 @@ const DEVICE_FAILS: StatedFault = {
   strength: [0.6, 0.92],
   weakAsNews: true,
   always: true,
+  travels: true,
   title: (who) => `the disk of ${who} fails, or has turned read-only`,
   // Sockets fail with the same error, and so do the drives of a peer that is away, and some libraries on a full disk.
   unless: (seen, model) =>

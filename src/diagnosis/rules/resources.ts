@@ -4,7 +4,6 @@ import { neededIn } from '../excerpt.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
-import { withoutSecondHand } from '../without-second-hand.ts';
 import { clock } from '../wording.ts';
 
 const STARTUP_MS = 10_000;
@@ -15,6 +14,7 @@ const DISK_FULL: StatedFault = {
   pattern: 'disk-full',
   always: true,
   hasReasons: true,
+  travels: true,
   signals: ['no-space'],
   atLeast: 1,
   strength: [0.88, 0.96],
@@ -155,8 +155,7 @@ function fullDisks(model: ClusterModel): Hypothesis[] {
       proofs: [...pile.proofs.slice(0, 1), ...full.proofs],
     };
   };
-  const disks = withoutSecondHand(model.input, statedFaults(model, DISK_FULL), DISK_FULL.signals);
-  return [...disks.map(withPile), ...piles];
+  return [...statedFaults(model, DISK_FULL).map(withPile), ...piles];
 }
 
 /** A pool was empty when the first began to wait who then gave up; undefined where no pool is told of. */
