@@ -32,6 +32,7 @@
       - '{starting,|started,|starting with|started with|started on|started as} pid <n>'
       - '{starting|started} (pid'
       - '<n>.<n> is starting'
+      - '<word> {<n>.<n>|v<n>.<n>} starting'
     etcd:
       - 'starting an etcd server'
       - 'etcdmain: etcd Version'
@@ -200,6 +201,7 @@
       - '2026-11-02T10:00:00: relayd version 4.2.1 starting'
       - 'Mon Nov  2 10:00:00 2026: Starting Gatekeeper v3.1.0 (build 7)'
       - 'Apache CouchDB 3.3.1 is starting.'
+      - '2026/11/20 10:00:00 biller 1.14.2 starting'
     silent:
       - 'INFO  [shard 0:main] init - starting prometheus API server'
       - 'INFO  [shard 0] init - Scylla version 5.2.0-0.20230119.34ab98e1 shutdown complete.'

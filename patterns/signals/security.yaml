@@ -204,6 +204,7 @@
       - 'node secret ID does not match'
     aws:
       - 'The security token included in the request is {expired|invalid}'
+      - '{SignatureDoesNotMatch|InvalidAccessKeyId}'
     oauth:
       - 'cannot fetch token ... {invalid_grant|invalid_client}'
     openssl:
@@ -266,6 +267,7 @@
       - 'Error: 401 {"type":"error","error":{"type":"authentication_error","message":"invalid x-api-key"}}'
       - 'Authentication for user replicator failed'
       - 'Login on UPS [ups@power1] failed - got [ERR ACCESS-DENIED]'
+      - 'botocore.exceptions.ClientError: An error occurred (SignatureDoesNotMatch) when calling the GetObject operation'
     silent:
       - 'SASL configuration failed: No JAAS configuration section named ''Client'' was found. Will continue connection'
       - 'Token expired, refreshing'

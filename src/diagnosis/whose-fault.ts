@@ -1,4 +1,5 @@
 import { protocolCalledIn } from '../nodes/client-libraries.ts';
+import { KNOWN_SERVERS } from '../nodes/known-servers.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from './case.ts';
 import { dependenciesOf } from './dependencies.ts';
@@ -159,11 +160,15 @@ function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Obs
   const near = { fromMs: timeMs - PASSED_ON_MS, toMs: timeMs + PASSED_ON_MS };
   const tellers = distinct(observationsOf(input, [signal], near).map(({ observer }) => observer));
   const families = new Set(tellers.map(({ family }) => family));
-  if (families.size < 2 || tellers.some(({ kind }) => kind !== undefined)) return undefined;
+  if (families.size < 2 || tellers.some(isKnownServer)) return undefined;
   if (observationsOf(input, OWN, near).some(({ observer }) => tellers.includes(observer))) return undefined;
   return tellers.some((teller) => hasUntroubledFellows(input, teller, tellers, timeMs))
     ? undefined
     : onlyServer(input);
+}
+
+function isKnownServer({ kind, name }: Node): boolean {
+  return kind !== undefined || KNOWN_SERVERS.some(({ called }) => called.test(name));
 }
 
 /** Whether most others of its software work on without that complaint: they call the same server. */

@@ -20,7 +20,11 @@ export function withoutSecondHand(
   signals: readonly string[],
 ): Hypothesis[] {
   if (faults.length < 2) return [...faults];
-  const quoted = placesOf(observationsOf(input, ['server-quoted']));
+  const quoted = placesOf(
+    observationsOf(input, ['server-quoted', 'server-answer']).filter(
+      ({ signal, observer }) => signal === 'server-quoted' || observer.kind === undefined,
+    ),
+  );
   const own = faults.filter((fault) => isFirstHand(input, fault, signals, quoted));
   const sourceOf = (fault: Hypothesis): Hypothesis =>
     own.includes(fault) ? fault : (own.find((one) => mayBeSourceOf(one, fault)) ?? fault);

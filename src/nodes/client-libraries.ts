@@ -13,7 +13,7 @@ const PROTOCOLS = [
   protocol(
     'postgres',
     /postgres|cockroach/i,
-    'psycopg2?|npgsql|asyncpg|Connection terminated due to connection timeout|Query read timeout',
+    'psycopg2?|npgsql|asyncpg|pq(?=: )|Connection terminated due to connection timeout|Query read timeout',
   ),
   protocol('mysql', /mysql|mariadb|tidb/i, 'pymysql'),
   protocol('mongodb', /mongod/i, 'pymongo|mongoose'),

@@ -4,7 +4,9 @@ import type { Node } from './node-directory.ts';
 /** Kinds of services that others speak of by their kind ("the database") and not by name, with the products of each. */
 const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
   database: {
-    spokenOf: /(?<![a-z\d])(?:database|db|sql|prisma|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
+    // `mvcc: database space exceeded` is etcd's word for its own store.
+    spokenOf:
+      /(?<![a-z\d]|mvcc: )(?:database|db|sql|prisma|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
     products: /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle|mssql/i,
   },
   coordinator: {

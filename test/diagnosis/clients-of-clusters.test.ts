@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { caseOf, diagnoseLogs, type Logs, modelOf } from './diagnose-logs.ts';
-import { postgresStart } from './everyday-logs.ts';
+import { etcdMember, postgresStart } from './everyday-logs.ts';
 import { every, postgres, redis, service } from './write-log.ts';
 
 // Applications whose errors name a client library and no server, in the words of their recordings in the lab.
@@ -185,5 +185,22 @@ describe('an application before a database and one cache', () => {
   });
   it('does where that library tells of no reply', () => {
     expect(missedIn('overdue')).toContain('store');
+  });
+});
+
+describe('an application before etcd and a database', () => {
+  const blamedFor = (error: string, ofEtcd = ''): string[] =>
+    diagnoseLogs({
+      'app1.log': app('app1', every(1, 50, 80, `error "${error}"`)),
+      'etcd1.log': etcdMember(1, '0.4 info "listening on port 2379"', ofEtcd),
+      'db.log': postgres(27)(postgresStart),
+    })[0]?.culprits ?? [];
+
+  it('does not mean the database where the quota of etcd is reached', () => {
+    const alarm = every(1, 50.2, 80, 'warn "alarm NOSPACE raised"');
+    expect(blamedFor('etcdserver: mvcc: database space exceeded', alarm)).toEqual(['etcd1']);
+  });
+  it('does where its driver for PostgreSQL tells of timeouts', () => {
+    expect(blamedFor('pq: canceling statement due to statement timeout')).toEqual(['db']);
   });
 });

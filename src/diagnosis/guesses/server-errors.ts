@@ -33,8 +33,11 @@ export function serverErrors({ input, isExcused }: ClusterModel, known: readonly
     ({ count, among, startMs, endMs }) =>
       count >= Math.max(LEAST.records, among * LEAST.share) && endMs - startMs >= LEAST.lastsMs,
   );
+  // Between a release and its rollback nothing is excused.
   const isPlanned = ({ startMs, endMs }: Errors): boolean =>
-    input.nodes.some((node) => isExcused(node, startMs) && isExcused(node, endMs));
+    input.nodes.some((node) =>
+      [startMs, (startMs + endMs) / 2, endMs].every((timeMs) => isExcused(node, timeMs)),
+    );
   const times = groupBy(lasting, (fact) => lasting.find((other) => overlap(other, fact, 0)));
   return [...times.values()].flatMap((facts) => {
     if (sharpest(facts).some(isPlanned)) return [];

@@ -29,12 +29,23 @@ const FEW_WORDS = 3;
 function isLastWordGoodbye({ catalogue }: Case, { lastLine }: Life, next: Life | undefined): boolean {
   if (lastLine === undefined || next?.startBy?.before !== 'rare') return false;
   const goodbyes = catalogue.hints.filter(({ signal }) => signal === 'process-stopping');
-  const words =
-    lastLine.text
+  const words = lastWordsOf(lastLine);
+  return words.length <= FEW_WORDS && hintFinder(goodbyes)(words.join(' ')) !== undefined;
+}
+
+function lastWordsOf({ text }: { text: string }): string[] {
+  return (
+    text
       .split(/\d/)
       .at(-1)
-      ?.match(/[a-z]{2,}/gi) ?? [];
-  return words.length <= FEW_WORDS && hintFinder(goodbyes)(words.join(' ')) !== undefined;
+      ?.match(/[a-z]{2,}/gi) ?? []
+  );
+}
+
+/** Whether some records of stopping are those of a whole process: of several parts, or of none at all, as `shutting down` and then `stopped`. */
+function areOfWhole(stops: readonly Observation[]): boolean {
+  const bare = stops.filter((seen) => lastWordsOf(seen).length < FEW_WORDS);
+  return new Set(stops.map(kindOf)).size >= PARTS || new Set(bare.map(kindOf)).size > 1;
 }
 
 const PARTS = 3;
@@ -62,7 +73,7 @@ function woundDown(input: Case, { node, startMs, endMs }: Life): boolean {
   const before = { observer: node, fromMs: first.timeMs - 3 * CALM_MS, toMs: first.timeMs };
   if (wasTold && observationsOf(input, [...WAITED_OR_UNROUTED, 'quorum-lost'], before).length === 0)
     return true;
-  if (new Set(last.map(kindOf)).size < PARTS) return false;
+  if (!areOfWhole(last)) return false;
   // Some write all that they have to say as warnings, their goodbye too.
   return ![...own, ...observationsBy(input, node)].some(
     ({ level, timeMs }) =>
@@ -70,11 +81,10 @@ function woundDown(input: Case, { node, startMs, endMs }: Life): boolean {
   );
 }
 
-/** Whether a node stops several parts in a time, in unknown words. */
+/** Whether a node stops as a whole in a time, in unknown words. */
 export function windsDownIn(input: Case, observer: Node, span: Span): boolean {
   const unworded = { observations: input.unworded?.() ?? [] };
-  const stops = observationsOf(unworded, ['process-stopping'], { observer, ...span });
-  return new Set(stops.map(kindOf)).size >= PARTS;
+  return areOfWhole(observationsOf(unworded, ['process-stopping'], { observer, ...span }));
 }
 
 const kindOf = ({ templateId }: Observation): number => templateId;

@@ -13,7 +13,9 @@ const LIKELY = 0.5;
 /** A cause so sure is not doubted by a consequence so unsure. */
 const SURE = 0.8;
 const UNSURE = 0.25;
-const AWAY = new Set(['network-partition', 'node-crash', 'crash-loop', 'process-pause']);
+/** That all instances have one of these is not yet one fault. */
+const STOPPED = new Set(['network-partition', 'node-crash', 'process-pause']);
+const AWAY = new Set([...STOPPED, 'crash-loop']);
 
 /**
  * Says each thing once, in the order given: a fault that repeats is its first time with the times of all; what one cause did
@@ -35,7 +37,9 @@ export function condense(ranked: readonly Ranked[], nodes: readonly Node[]): Ran
   );
   const shared = fold(
     once,
-    groupsOf(once, (one) => (AWAY.has(one.hypothesis.pattern) ? undefined : instancesWith(one, once, nodes))),
+    groupsOf(once, (one) =>
+      STOPPED.has(one.hypothesis.pattern) ? undefined : instancesWith(one, once, nodes),
+    ),
     ofAllInstances,
   );
   const told = shared.filter((one) => !isRetelling(one) || shared.some(({ causedBy }) => causedBy === one));

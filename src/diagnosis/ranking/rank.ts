@@ -7,6 +7,7 @@ import { isDeathForWant } from './is-death-for-want.ts';
 import { covers, isNear } from './is-near.ts';
 import { isRushAfter } from './is-rush-after.ts';
 import { CLEARLY_MS, isSureEnough, WEAKER_BY } from './is-sure-enough.ts';
+import { isWaitFor } from './is-wait-for.ts';
 import type { Traits } from './traits.ts';
 
 /** A hypothesis in its place: a root cause, or the consequence of another. */
@@ -57,9 +58,10 @@ export function rank(
   breakCircles(ranked, links);
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);
   for (const effect of roots)
-    effect.causedBy = roots.find(
-      ({ hypothesis }) =>
-        isInWakeOf(hypothesis, effect.hypothesis, catalogue) || isRushAfter(hypothesis, effect.hypothesis),
+    effect.causedBy = roots.find(({ hypothesis }) =>
+      [isInWakeOf, isRushAfter, isWaitFor].some((follows) =>
+        follows(hypothesis, effect.hypothesis, catalogue),
+      ),
     );
   return inOrder(ranked);
 }

@@ -274,3 +274,24 @@ describe('a restart amid or beside a less sure cut of another node', () => {
   it('comes first where the process died', () => expect(first(70, false)).toBe('node-crash'));
   it('comes first where it was before the cut', () => expect(first(20, true)).toBe('node-crash'));
 });
+
+describe('an application that is slow just before others find a node not to answer', () => {
+  const said = { file: 'n3.log', line: 1, timeMs: atSecond(58), text: 'read timed out', node: c, weight: 4 };
+  const toldWith = (pauseS: number, words?: string): string[] =>
+    told(
+      ranked(
+        guess('latency-spike', [a], 50, 85, { strength: 0.7 }),
+        guess('process-pause', [b], pauseS, 80, { strength: 0.62, proofs: [{ ...said, words }] }),
+      ),
+    );
+
+  it('waits for that node', () => {
+    expect(toldWith(58, 'timed out')).toEqual(['process-pause', 'latency-spike<process-pause']);
+  });
+  it('does not where that node is only silent', () => {
+    expect(toldWith(58)).toEqual(['latency-spike', 'process-pause']);
+  });
+  it('does not where it was slow long before', () => {
+    expect(toldWith(70, 'timed out')).toEqual(['latency-spike', 'process-pause']);
+  });
+});
