@@ -631,6 +631,8 @@
       - 'exiting, bye-bye!'
   unless:
     - 'Parent changed, shutting down'
+    # What a client of sshd says as it leaves.
+    - 'Received disconnect from'
     # What the kernel keeps of a boot.
     - '] systemd[1]: Stopping'
     - 'lost connection to ... shutting down'
@@ -692,6 +694,7 @@
       - 'systemd[1]: zookeeper.service: Main process exited, code=exited, status=143/n/a'
       - '1 mds.a respawning with exe /usr/bin/ceph-mds'
     silent:
+      - 'sshd[41563]: Received disconnect from 10.12.247.10: 11: Bye Bye [preauth]'
       - 'INFO ContainerManagerImpl: Stopping container with container Id: container_17_0001_01_000002'
       - 'INFO [Broker id=2] Stopped fetchers as part of become-follower for 3 partitions (state.change.logger)'
       - '[10.0.0.1]:5701 [dev] [5.3.0] Shutdown request of Member [10.0.0.2]:5701 - d745 is handled'

@@ -48,7 +48,7 @@ export function badRequestsOf(speaker: string, parts: readonly ServiceTracks[]):
       );
       const otherwise = {
         bad: sum(tracks, (track) => track.badOf(trouble)) - count,
-        among: sum(tracks, ({ total }) => total) - among,
+        among: sum(tracks, (track) => track.judgedOf(trouble)) - among,
       };
       if (!standsOut(trouble, { bad: count, among }, otherwise, runs.length)) return [];
       const last = runs.map((run) => run.last).sort(compareSightings);

@@ -37,8 +37,9 @@ const CALM_MS = 60_000;
  * (Page 1954) whose stretch ends where the sum was highest (Kadane's maximal segment).
  */
 export class BadRuns {
-  /** All bad requests, in runs or not. */
+  /** All bad requests, in runs or not, and all that were found good or bad. */
   bad = 0;
+  judged = 0;
   readonly #share: number;
   #runs: BadRun[] = [];
   /** The open run up to its latest bad request, and as it was when its score was highest. */
@@ -58,6 +59,7 @@ export class BadRuns {
   }
 
   addGood(timeMs: number): void {
+    this.judged++;
     const open = this.#open;
     if (open === undefined) return;
     if (timeMs >= open.endMs) open.backMs ??= timeMs;
@@ -67,6 +69,7 @@ export class BadRuns {
 
   addBad(request: ServedRequest, timeMs: number, event: Spot, file: string): void {
     this.bad++;
+    this.judged++;
     if (this.#open !== undefined && timeMs - this.#open.endMs > CALM_MS) this.#close();
     const run = withRequest(this.#open, request, timeMs, sightingOf(file, event));
     run.among = ++this.#among;

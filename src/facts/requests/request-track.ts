@@ -88,6 +88,11 @@ export class RequestTrack {
     return this.#runsFor(trouble).bad;
   }
 
+  /** All that could have had it: one that ends in a server error is neither rejected nor accepted. */
+  judgedOf(trouble: Trouble): number {
+    return this.#runsFor(trouble).judged;
+  }
+
   /** When many had it. */
   runsOf(trouble: Trouble): BadRun[] {
     if (trouble !== 'error') return this.#runsFor(trouble).all();
