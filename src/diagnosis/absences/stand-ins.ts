@@ -16,8 +16,8 @@ export function otherInstances({ nodes }: Case, node: Node): Node[] {
 }
 
 /**
- * The other instances that did a node's work for a time: the work came, and went to them. None unless they together wrote a
- * good part of its records more than just before, or where it handed its work over. One that has only just started is none.
+ * The other instances that did a node's work for a time: the work came, and went to them. Together they wrote a good part of
+ * its records more than just before. None where it handed its work over; one that has only just started does not count.
  */
 export function standIns(input: Case, node: Node, { fromMs, toMs }: Span): Node[] {
   const about = { observer: node, fromMs: fromMs - ABOUT_MS, toMs: toMs + ABOUT_MS };

@@ -1,3 +1,4 @@
+import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
 import { levelInside } from './level-search.ts';
 
@@ -33,10 +34,12 @@ export function readCephDump(text: string): ReadResult {
   return text === '--- begin dump of recent events ---' ? createEvent(CEPH_DUMP, text, {}) : undefined;
 }
 
-const OWN_RECORD = /^\d{4}-\d\d-\d\d/;
+/** What ends a dump that was broken off. The maps of the cluster in it have times too, but none in this place. */
+const OWN_RECORD = /^(?:(?:debug |\[)?\d{4}-\d\d-\d\d|\{")/;
 
-/** Whether a line goes on with a dump: the maps of the cluster in it have times too, but none at the beginning of a line. */
-export function continuesCephDump(text: string): boolean {
+/** Whether a line goes on with an open dump; with its last one that becomes a record like any other. */
+export function continuesCephDump(dump: LogEvent, text: string): boolean {
+  if (text === '--- end dump of recent events ---') dump.format = 'ceph';
   return !OWN_RECORD.test(text);
 }
 

@@ -59,7 +59,7 @@ export function takesLine(current: LogEvent, text: string): boolean {
   if (current.format === 'journald-export') return !text.startsWith('__CURSOR=');
   if (current.format === 'mysql-slow') return codeAt(text, 0) !== 50 && continuesMysqlSlow(current, text);
   if (current.format === 'minio') return continuesMinio(text);
-  if (current.format === CEPH_DUMP) return continuesCephDump(text);
+  if (current.format === CEPH_DUMP) return continuesCephDump(current, text);
   if (current.format === 'log4j-xml') return !text.startsWith('<log4j:event');
   if (current.format === 'java-util-logging' && current.rest === undefined) {
     const second = julSecondLine(text);

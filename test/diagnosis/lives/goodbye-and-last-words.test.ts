@@ -1,7 +1,7 @@
 // Ceph's daemons, in the words of their recordings in the lab.
 import { describe, expect, it } from 'vitest';
 import { endingOf } from '../../../src/diagnosis/lives/ending-of.ts';
-import { type Logs, modelOf } from '../diagnose-logs.ts';
+import { caseOf, type Logs, modelOf } from '../diagnose-logs.ts';
 import { says, speaker } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
@@ -55,5 +55,25 @@ describe('a process that starts itself anew', () => {
       '--- end dump of recent events ---',
     ];
     expect(endingsOf({ 'meta1/ceph-mds.log': logOf(goodbye, ...dump) })).toEqual(['orderly', 'running']);
+  });
+});
+
+describe('what follows the dump of a daemon in a shared log', () => {
+  const signalsAfter = (...lines: string[]): string[] => {
+    const log = [
+      ...start(0),
+      '--- begin dump of recent events ---',
+      `    -1> ${line(0, MAP)}`,
+      ...lines,
+    ].join('\n');
+    return caseOf({ 'store1.log': log }).observations.flatMap(({ signal, head }) => (head ? [] : signal));
+  };
+
+  it('is read by itself behind its end', () => {
+    const full = 'Nov 20 10:01:00 store1 backup[7]: write failed: No space left on device';
+    expect(signalsAfter('--- end dump of recent events ---', full)).toContain('no-space');
+  });
+  it('is read by itself where the dump was broken off', () => {
+    expect(signalsAfter(`debug ${line(60, 'write failed: No space left on device')}`)).toContain('no-space');
   });
 });
