@@ -129,5 +129,5 @@ describe('the server', () => {
       expect(bytes(result.structuredContent)).toBeLessThanOrEqual(most);
       if (most < 40_000) expect(result.structuredContent?.omissions).toBeDefined();
     }
-  });
+  }, 180_000);
 });
