@@ -51,9 +51,10 @@ function isFirstHand(
   quoted: ReadonlySet<string>,
 ): boolean {
   const all = observationsOf(input, signals, { fromMs: startMs - AT_ONCE_MS, toMs: endMs });
-  // Of a trace only a later line may tell that it is another's.
-  const moments = new Set(all.filter((seen) => quoted.has(placeOf(seen))).map(momentOf));
-  const plain = all.filter((seen) => !moments.has(momentOf(seen)) && !quotesStatus(seen));
+  const isQuoted = (seen: Observation): boolean => quoted.has(placeOf(seen)) || quotesStatus(seen);
+  // The lines of one trace share its time; so do unrelated records where times are to the second.
+  const moments = new Set(all.filter((seen) => isQuoted(seen) && seen.timeMs % 1_000 !== 0).map(momentOf));
+  const plain = all.filter((seen) => !isQuoted(seen) && !moments.has(momentOf(seen)));
   const said = plain.filter(({ observer }) => observer === node);
   const follows = ({ timeMs }: Observation): boolean =>
     plain.some(

@@ -25,6 +25,15 @@ describe('a second node that tells of a full disk', () => {
   it('has none where each of its records follows one of the first at once', () => {
     expect(blamedWith(says(FULL, 60.002, 2))).toEqual(['kv1']);
   });
+  it('has none where the first writes its answers beside its own words, in the same seconds', () => {
+    const answer = '452 4.3.1 Insufficient system storage';
+    const logs = {
+      'kv1.log': app('kv1', says(FULL, 60), says(`reject from kv2: ${answer}`, 60)),
+      'kv2.log': app('kv2', says(`deferred (host kv1 said: ${answer})`, 60, 2)),
+    };
+    const found = diagnoseLogs(logs).filter(({ pattern }) => pattern === 'disk-full');
+    expect(found.map(({ culprits }) => culprits)).toEqual([['kv1']]);
+  });
   it('is named as one to check', () => {
     expect(fullWith(says(FULL, 60.002, 2))[0]?.summary).toContain('stand with kv2');
   });
