@@ -120,7 +120,7 @@ export class LogScan {
       speaker.hintsLeft--;
     }
     if (program !== undefined) speaker.programs.add(program, event, kind.signals);
-    if (program !== undefined && company?.bystanders.has(program)) {
+    if (program !== undefined && speaker.programs.standsByIn(company, program)) {
       speaker.bystanding ??= new FactCollector(speaker.key, file, this.#isLong);
       speaker.bystanding.turnTo(file);
       speaker.bystanding.add(withOwnFields(event), kind.template.id);

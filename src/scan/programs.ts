@@ -20,6 +20,8 @@ const [MUTE, LIVING, TELLING] = [0, 1, 2];
 /** Who else writes in the log of a service, by tag. */
 export interface Company {
   bystanders: ReadonlySet<string>;
+  /** Whether the machine's own programs stand by, also those that have not written yet. */
+  isMachineApart: boolean;
   /** Servers beside the first: each is a speaker of its own. */
   further: ReadonlyMap<string, KnownServer>;
 }
@@ -131,7 +133,23 @@ export class Programs {
     const [first] = servers.values();
     const further = new Map([...servers].filter(([, server]) => server !== first));
     const bystanders = this.bystanders();
-    return bystanders.size + further.size > 0 ? { bystanders, further } : undefined;
+    const isMachineApart = [...bystanders].some(isMachineProgram);
+    return bystanders.size + further.size > 0 ? { bystanders, isMachineApart, further } : undefined;
+  }
+
+  /** Whether the program of a tag is a bystander in a company. */
+  standsByIn(company: Company | undefined, tag: string): boolean {
+    if (company === undefined) return false;
+    return (
+      company.bystanders.has(tag) || (company.isMachineApart && this.#byTag.get(tag)?.isOfMachine === true)
+    );
+  }
+
+  /** Whether all that was written bears out a guess at the company, which knows of no further server. */
+  areIn(guess: Company | undefined): boolean {
+    const company = this.company();
+    const isRight = (tag: string): boolean => this.standsByIn(guess, tag) === this.standsByIn(company, tag);
+    return !company?.further.size && [...this.#byTag.keys()].every(isRight);
   }
 
   /** Whether its records tell their programs at all. */

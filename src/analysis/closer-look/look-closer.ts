@@ -10,7 +10,8 @@ import type { TemplateMiner } from '../../templates/template-miner.ts';
 import { type BuiltCase, stateFacts } from '../case/build-case.ts';
 import { writerOf } from '../case/writer-of.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
-import { isLate, type Pass } from '../reading/scan-files.ts';
+import { isLate } from '../reading/scan-file.ts';
+import type { Pass } from '../reading/scan-files.ts';
 import { chooseWindows } from './choose-windows.ts';
 import { overlap, type Window } from './time-index.ts';
 

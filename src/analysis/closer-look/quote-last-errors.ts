@@ -11,7 +11,8 @@ import { quotedOf } from '../../scan/quoted-of.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { writerOf } from '../case/writer-of.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
-import { isLate, type Pass } from '../reading/scan-files.ts';
+import { isLate } from '../reading/scan-file.ts';
+import type { Pass } from '../reading/scan-files.ts';
 
 /** Findings for which a file is read once more. */
 const MOST_READ = 3;

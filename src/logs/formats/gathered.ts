@@ -8,6 +8,8 @@ const FOUND =
   /^([\w.@+~/-]{0,200}?[\w@+~-]\.(?:log|out|err|txt|jsonl?)(?:\.(?:\d[\w-]{0,19}|old|gz|zst|xz|bz2|bak|log|txt)){0,2})([:-])(\d{1,9}\2)?/;
 /** `/var/log/syslog:text`: any other path, which may as well be of a source file or of what a line tells of. */
 const PERHAPS_FOUND = /^([\w.@+~-]{0,100}\/[\w.@+~/-]{1,200})(:)(\d{1,9}:)?/;
+/** `api.log.2017-05-16_13:53:08 text`: the minutes in a file's name are no number of a line. */
+const NAMED_BY_TIME = /^\S{1,230}\d[_T]\d\d:\d\d:\d\d \d{4}-/;
 const MOST = 256;
 const MOST_PATHS = 1_000;
 
@@ -19,7 +21,7 @@ export function readGrep(text: string, context: FormatContext): ReadResult {
   const head = text.slice(0, MOST);
   const named = FOUND.exec(head);
   const [prefix, path = '', , number = ''] = named ?? PERHAPS_FOUND.exec(head) ?? [];
-  if (prefix === undefined) return undefined;
+  if (prefix === undefined || NAMED_BY_TIME.test(head)) return undefined;
   const isSure = named !== null || context.labels?.has(path) === true;
   if (!isSure && (context.depth > 0 || text.startsWith(' ', prefix.length))) return undefined;
   const event = behindNumber(text.slice(prefix.length), number, context);

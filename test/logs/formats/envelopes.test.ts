@@ -40,6 +40,12 @@ const SAMPLES: Sample[] = [
     node: 'db-1',
   },
   {
+    name: 'a line behind the name of a piece that is called by a time of day',
+    text: 'api.log.1.2024-01-15_13:53:08 2024-01-15 10:30:45.123 812 ERROR boom',
+    time: '2024-01-15T10:30:45.123Z',
+    level: 'error',
+  },
+  {
     name: 'an exception of a module that is called like the ending of a log',
     text: 'pymysql.err.OperationalError: (1045, "Access denied")',
   },

@@ -1,0 +1,119 @@
+import type { FileReport, LogFile } from '../../logs/event.ts';
+import { readEvents } from '../../logs/read-events.ts';
+import type { LogScan } from '../../scan/log-scan.ts';
+import { TimeIndex } from '../closer-look/time-index.ts';
+import type { AnalyzeRequest, RunContext } from '../finding.ts';
+import { DoubledRecords } from './doubled-records.ts';
+import { JoinedLogs } from './joined-logs.ts';
+import { sourceOf } from './source-of.ts';
+import { TimeOrder } from './time-order.ts';
+import { withinTime } from './within-time.ts';
+
+export interface ScanContext extends RunContext {
+  onBytes: (bytes: number) => void;
+  /** Which times stand where, from an earlier pass. */
+  known: ReadonlyMap<LogFile, TimeIndex> | undefined;
+  /** Asked every few thousand records; true ends the reading. */
+  isEnough?: () => boolean;
+}
+
+/** How the records of a file stand, where that is not one after the other. */
+type Arrangement = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled'>;
+
+/** What the pass over one file gave. */
+export interface FilePass {
+  file: LogFile;
+  scan: LogScan;
+  report: FileReport;
+  index: TimeIndex;
+  warnings: string[];
+  /** What was found out about the file that it has to be read anew for. */
+  again: Arrangement | undefined;
+  /** Whether the reading ended before the file did. */
+  cut: boolean;
+}
+
+/** Reads one file into a scan. */
+export async function scanFile(
+  file: LogFile,
+  { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY, timezone }: AnalyzeRequest,
+  context: ScanContext,
+  scan: LogScan,
+): Promise<FilePass> {
+  const isKnown = file.joins !== undefined || file.newestFirst === true || file.isDoubled === true;
+  if (file.newestFirst === true) scan.turnedFiles.add(file.name);
+  const order = new TimeOrder();
+  const joined = new JoinedLogs();
+  const doubled = new DoubledRecords();
+  const index = new TimeIndex();
+  const isWanted = context.known?.get(file)?.linesOf([{ fromMs: sinceMs, toMs: untilMs }]);
+  let source = sourceOf(file, { line: 1 });
+  let origin: string | undefined;
+  let events = 0;
+  let cut = false;
+  const asked = withinTime(sinceMs, untilMs, (event) => {
+    if (file.joins !== undefined || event.origin !== origin) source = sourceOf(file, event);
+    origin = event.origin;
+    scan.add(file.name, source, event);
+  });
+  const report = await readEvents(
+    file,
+    (event) => {
+      events += 1;
+      if ((events & 4095) === 0 && (isLate(context) || context.isEnough?.() === true)) {
+        cut = true;
+        return false;
+      }
+      order.see(event);
+      joined.see(event);
+      doubled.see(event);
+      index.see(event);
+      asked.see(event);
+      return undefined;
+    },
+    {
+      ...(timezone !== undefined && { timezone }),
+      ...(!isKnown && { glimpser: scan.glimpserOf(file.name, source) }),
+      ...(context.signal && { signal: context.signal }),
+      ...(isWanted && { isWanted }),
+      onBytes: context.onBytes,
+    },
+  );
+  asked.end();
+  const again = isKnown ? undefined : arrangementOf(order, joined, doubled, report.bytes);
+  const inOrder = file.joins === undefined ? order.warnings(file.name) : [tellJoins(file.name, file.joins)];
+  const warnings = [...report.warnings, ...inOrder, ...tellRepeated(file)];
+  return { file, scan, report, index, warnings, again, cut };
+}
+
+function arrangementOf(
+  { isNewestFirst }: TimeOrder,
+  joined: JoinedLogs,
+  { isDoubled }: DoubledRecords,
+  bytes: number,
+): Arrangement | undefined {
+  if (isNewestFirst && bytes <= MOST_TURNED_BYTES) return { newestFirst: true, isDoubled };
+  const joins = joined.lines();
+  if (joins.length > 0) return { joins, isDoubled };
+  return isDoubled ? { isDoubled } : undefined;
+}
+
+/** A file that stands newest first is held in memory to be turned; larger ones are read as they are. */
+const MOST_TURNED_BYTES = 64 * 2 ** 20;
+const MOST_LINES = 8;
+
+function tellJoins(name: string, joins: readonly number[]): string {
+  const lines = `${joins.slice(0, MOST_LINES).join(', ')}${joins.length > MOST_LINES ? ', ...' : ''}`;
+  return `${name}: holds ${joins.length + 1} logs, one after the other (the next from line ${lines} on); each is taken for a node of its own. Separate files tell their names as well.`;
+}
+
+function tellRepeated({ name, repeatedLines = 0, isDoubled }: LogFile): string[] {
+  const overlap = `${name}: its first ${repeatedLines} lines end the piece before it too, and count once.`;
+  const doubles = `${name}: records stand twice, as of a logger with two handlers, and count once. If the program did each thing twice, that is a fault.`;
+  return [...(repeatedLines > 0 ? [overlap] : []), ...(isDoubled === true ? [doubles] : [])];
+}
+
+/** Whether the time budget has ended. */
+export function isLate(context: RunContext): boolean {
+  return context.deadlineMs !== undefined && performance.now() > context.deadlineMs;
+}
