@@ -2,8 +2,8 @@
 // A wrong change is `what` it is in words, and how to `make` and to `undo` it on a host whose member is stopped.
 // `stop` (else SIGTERM) and `start` are functions of the lab and a host; other options go into the scenario.
 import { supervise } from './damage.mjs';
-import { planned } from './faults.mjs';
-import { pidsOn, run, signal } from './network.mjs';
+import { planned, stopGently } from './faults.mjs';
+import { pidsOn, run, signal, writeFile } from './network.mjs';
 import { terminate } from './operations.mjs';
 
 const startHost = (lab, host) => lab.startHost(host);
@@ -184,3 +184,18 @@ export const clientRedeployed = (name, start = (lab) => lab.startLoad()) =>
       await lab.sleep(10);
     }
   });
+
+/**
+ * Makes what restarts hosts in turn with other `settings` than the `usual` ones in their environment, and with an `edit` of
+ * their program, which is `source(fileOf(host))` and lies in `/srv/app`.
+ */
+export const redeployer =
+  (usual, { source, fileOf } = {}) =>
+  async (lab, hosts, settings = {}, edit = (text) => text) => {
+    for (const host of hosts) {
+      await stopGently(host);
+      if (source) writeFile(host, `/srv/app/${fileOf(host)}`, edit(source(fileOf(host))));
+      host.env = { ...usual, ...settings };
+      await lab.startHost(host);
+    }
+  };

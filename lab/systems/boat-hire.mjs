@@ -1,8 +1,10 @@
 // Boat hire on a lake: five Go services (Gin, GORM, etcd's client) over three etcd members and PostgreSQL.
 // gateway > rentals > tariffs over HTTP; etcd holds instances, tariffs, reservations, positions and who bills
+
 import { chmodSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { redeployer } from '../changes.mjs';
 import {
   crash,
   cutOff,
@@ -13,11 +15,11 @@ import {
   planned,
   restartEach,
   smallDisk,
-  stopGently,
 } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { buildGo, once } from '../once.mjs';
 import { listening, PASSWORD, preparePostgres, psql, startPostgres } from '../services/sites/site.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
 const BILLERS = ['biller-1', 'biller-2'];
@@ -43,22 +45,8 @@ const control = (lab, words, input) =>
 const leader = (lab) => control(lab, ['endpoint', 'status']).match(/^(etcd-\d).*, true, false,/m)[1];
 const followers = (lab) => MEMBERS.toSpliced(MEMBERS.indexOf(leader(lab)), 1);
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario, fault = scenario.fault) => ({
-  ...scenario,
-  fault: `${fault}; it still lasts when the logs end`,
-  seconds: 35,
-  heal: () => {},
-  after: 0,
-});
-
-async function redeploy(lab, hosts, settings = {}) {
-  for (const host of hosts) {
-    await stopGently(host);
-    host.env = { ...SETTINGS, ...settings };
-    await lab.startHost(host);
-  }
-}
+const lasting = lastingToTheEnd(35);
+const redeploy = redeployer(SETTINGS);
 
 const scenarios = {
   'healthy-steady': planned('the usual visitors', () => {}, { seconds: 15 }),

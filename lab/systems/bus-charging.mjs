@@ -1,10 +1,13 @@
 // Electric buses charged overnight: six Node.js services on Mosquitto (MQTT.js, log4js, Express, axios), PostgreSQL.
 // arrivals > scheduler <> gridcheck > dispatcher > yardboard; arrivals and scheduler ask tariffs over HTTP
+
 import { readdirSync, readFileSync } from 'node:fs';
-import { crash, cutOff, pause, planned, restartEach, stopGently } from '../faults.mjs';
+import { redeployer } from '../changes.mjs';
+import { crash, cutOff, pause, planned, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { listening, PASSWORD, preparePostgres, psql, sql, startPostgres } from '../services/sites/site.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const SCHEDULERS = ['scheduler-1', 'scheduler-2'];
 const ARRIVALS = ['arrivals-1', 'arrivals-2'];
@@ -27,23 +30,8 @@ const source = (file) => readFileSync(new URL(file, FOLDER), 'utf8');
 const fileOf = (host) => `${host.name.replace(/-\d$/, '')}.cjs`;
 const setRate = (lab, rate) => writeFile(lab.host('buses'), '/srv/rate', String(rate));
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario) => ({
-  ...scenario,
-  fault: `${scenario.fault}; it still lasts when the logs end`,
-  seconds: 45,
-  heal: () => {},
-  after: 0,
-});
-
-async function redeploy(lab, hosts, settings = {}, edit = (text) => text) {
-  for (const host of hosts) {
-    await stopGently(host);
-    writeFile(host, `/srv/app/${fileOf(host)}`, edit(source(fileOf(host))));
-    host.env = { ...SETTINGS, ...settings };
-    await lab.startHost(host);
-  }
-}
+const lasting = lastingToTheEnd(45);
+const redeploy = redeployer(SETTINGS, { source, fileOf });
 
 const scenarios = {
   'healthy-steady': planned('the usual buses', () => {}, { seconds: 25 }),

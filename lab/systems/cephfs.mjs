@@ -1,10 +1,12 @@
 // CephFS: three metadata servers (one active, two that stand by), three machines with a monitor and an OSD each,
 // two editing suites of a newsroom that work in the same folder.
+
 import { randomUUID } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { edited, failsAgain, misconfigured, startedWith } from '../changes.mjs';
 import { crash, cutOff, cutPair, oneWay, pause, planned, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const STORES = ['store1', 'store2', 'store3'];
 const METAS = ['meta1', 'meta2', 'meta3'];
@@ -24,13 +26,7 @@ function setRate(lab, rate) {
   for (const name of SUITES) writeFile(lab.host(name), '/srv/rate', String(rate));
 }
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario, fault) => ({
-  ...scenario,
-  fault: `${fault}; it still lasts when the logs end`,
-  heal: () => {},
-  after: 0,
-});
+const lasting = lastingToTheEnd();
 
 /** The first metadata server starts before the others, and so is the active one. */
 const scenarios = {

@@ -1,20 +1,13 @@
 // Locksmiths on call: six Node.js services (Fastify, Knex, nats.js, ioredis, winston), PostgreSQL, JetStream, Redis.
 // front > callouts > quotes over HTTP; callouts > assigner > invoicer and texter over a stream
+
 import { readdirSync, readFileSync } from 'node:fs';
-import {
-  crash,
-  cutOff,
-  cutPair,
-  fillDisk,
-  oneWay,
-  pause,
-  planned,
-  restartEach,
-  stopGently,
-} from '../faults.mjs';
+import { redeployer } from '../changes.mjs';
+import { crash, cutOff, cutPair, fillDisk, oneWay, pause, planned, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { installPackages, PACKAGES_FOLDER } from '../packages.mjs';
 import { listening, PASSWORD, preparePostgres, sql, startPostgres } from '../services/sites/site.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const CALLOUTS = ['callouts-1', 'callouts-2'];
 const SERVICES = ['quotes', 'texter', 'invoicer', 'assigner-1', 'assigner-2', ...CALLOUTS, 'front'];
@@ -32,23 +25,8 @@ const fileOf = (host) => `${host.name.replace(/-\d$/, '')}.cjs`;
 const outside = (part) => [process.execPath, '/srv/app/outside.cjs', part];
 const setRate = (lab, rate) => writeFile(lab.host('customers'), '/srv/rate', String(rate));
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario, fault) => ({
-  ...scenario,
-  fault: `${fault}; it still lasts when the logs end`,
-  seconds: 42,
-  heal: () => {},
-  after: 0,
-});
-
-async function redeploy(lab, hosts, settings = {}, edit = (text) => text) {
-  for (const host of hosts) {
-    await stopGently(host);
-    writeFile(host, `/srv/app/${fileOf(host)}`, edit(source(fileOf(host))));
-    host.env = { ...SETTINGS, ...settings };
-    await lab.startHost(host);
-  }
-}
+const lasting = lastingToTheEnd(42);
+const redeploy = redeployer(SETTINGS, { source, fileOf });
 
 const scenarios = {
   'healthy-steady': planned('the usual call-outs', () => {}, { seconds: 20 }),

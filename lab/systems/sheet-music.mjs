@@ -1,6 +1,8 @@
 // A shop for sheet music: five Python services (Tornado, Falcon, peewee, boto3, Paho, APScheduler), MinIO, Mosquitto, MariaDB.
 // shop > uploads > rights over HTTP; uploads > engraver over MQTT; uploads, engraver and catalogue write to the store
+
 import { readdirSync, readFileSync } from 'node:fs';
+import { redeployer } from '../changes.mjs';
 import { installFromConda } from '../conda.mjs';
 import {
   crash,
@@ -12,10 +14,10 @@ import {
   planned,
   restartEach,
   smallDisk,
-  stopGently,
 } from '../faults.mjs';
 import { run, signal, writeFile } from '../network.mjs';
 import { listening, PASSWORD } from '../services/sites/site.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const UPLOADS = ['uploads-1', 'uploads-2'];
 const ENGRAVERS = ['engraver-1', 'engraver-2'];
@@ -45,23 +47,8 @@ const fileOf = (host) => `${host.name.replace(/-\d$/, '')}.py`;
 const setRate = (lab, rate) => writeFile(lab.host('musicians'), '/srv/rate', String(rate));
 const sql = (lab, input) => run(lab.host('db'), CLIENT, { input });
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario, fault = scenario.fault) => ({
-  ...scenario,
-  fault: `${fault}; it still lasts when the logs end`,
-  seconds: 35,
-  heal: () => {},
-  after: 0,
-});
-
-async function redeploy(lab, hosts, settings = {}, edit = (text) => text) {
-  for (const host of hosts) {
-    await stopGently(host);
-    writeFile(host, `/srv/app/${fileOf(host)}`, edit(source(fileOf(host))));
-    host.env = { ...SETTINGS, ...settings };
-    await lab.startHost(host);
-  }
-}
+const lasting = lastingToTheEnd(35);
+const redeploy = redeployer(SETTINGS, { source, fileOf });
 
 const scenarios = {
   'healthy-steady': planned('the usual musicians', () => {}, { seconds: 15 }),

@@ -1,9 +1,12 @@
 // A skip hire firm: six Python services on RabbitMQ (aio-pika, aiohttp, loguru), PostgreSQL and Redis.
 // bookings > permits > planner > invoicer > texter; bookings and planner ask zones over HTTP
+
 import { readdirSync, readFileSync } from 'node:fs';
-import { crash, cutOff, cutPair, pause, planned, restartEach, stopGently } from '../faults.mjs';
+import { redeployer } from '../changes.mjs';
+import { crash, cutOff, cutPair, pause, planned, restartEach } from '../faults.mjs';
 import { run, writeFile } from '../network.mjs';
 import { listening, PASSWORD, preparePostgres, sql, startPostgres } from '../services/sites/site.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const PLANNERS = ['planner-1', 'planner-2'];
 const SERVICES = ['zones', 'texter', 'invoicer', ...PLANNERS, 'permits', 'bookings-1', 'bookings-2'];
@@ -29,24 +32,8 @@ const set = (lab, name, what, value) => writeFile(lab.host(name), `/srv/${what}`
 const control = (lab, ...words) =>
   run(lab.host('rabbit'), ['rabbitmqctl', ...words], { user: 'daemon', env: RABBIT, seconds: 40 });
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario) => ({
-  ...scenario,
-  fault: `${scenario.fault}; it still lasts when the logs end`,
-  seconds: 50,
-  heal: () => {},
-  after: 0,
-});
-
-async function redeploy(lab, hosts, settings = {}, edit = (text) => text) {
-  for (const host of hosts) {
-    const file = `${host.name.replace(/-\d$/, '')}.py`;
-    await stopGently(host);
-    writeFile(host, `/srv/app/${file}`, edit(source(file)));
-    host.env = { ...SETTINGS, ...settings };
-    await lab.startHost(host);
-  }
-}
+const lasting = lastingToTheEnd(50);
+const redeploy = redeployer(SETTINGS, { source, fileOf: (host) => `${host.name.replace(/-\d$/, '')}.py` });
 
 const scenarios = {
   'healthy-steady': planned('the usual bookings', () => {}, { seconds: 25 }),

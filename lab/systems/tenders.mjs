@@ -1,5 +1,6 @@
 // A desk that reads public tenders: seven Node.js agents on NATS JetStream, a tool API, and a model provider outside.
 // collector > fetcher > classifier > summariser and screener > reviewer (joins both, may ask for a revision) > filer
+
 import { crash, cutOff, fillDisk, pause, planned, stopGently } from '../faults.mjs';
 import {
   deploy,
@@ -13,17 +14,12 @@ import {
   setRate,
   USUAL_RATE,
 } from '../services/tenders/desk.mjs';
+import { lastingToTheEnd } from '../timings.mjs';
 
 const TIMES = { before: 40, seconds: 40, after: 20 };
 const NEXT_BUILD = '1.32.0';
 
-/** The logs are fetched while the fault lasts. */
-const lasting = (scenario) => ({
-  ...scenario,
-  fault: `${scenario.fault}; it still lasts when the logs end`,
-  heal: () => {},
-  after: 0,
-});
+const lasting = lastingToTheEnd();
 
 const release = (agent, what, edits, truth) => ({
   fault: `a release to {culprits} ${what}`,

@@ -63,7 +63,7 @@ function flawsOf(findings, incident) {
   const { healthy, hit1, hit1Lenient, isTold, culprit } = outcomeOf(findings, incident);
   const told = findings.filter(isInVerdict);
   if (healthy) return told.map((finding) => `${isGrave(finding) ? 'ALARM' : 'NOISE'} ${tell(finding)}`);
-  const lesser = hit1Lenient ? lesserFlawsOf(findings[0], told, incident.faults[0]) : [];
+  const lesser = hit1Lenient ? lesserFlawsOf(findings[0], told, incident) : [];
   if (hit1Lenient && !isTold) lesser.push(`UNTOLD ${findings[0].role}, ${findings[0].severity}`);
   if (hit1 && culprit) return lesser;
   const flaw = hit1Lenient ? (culprit ? 'accepted' : 'CULPRIT') : 'WRONG';
@@ -71,11 +71,20 @@ function flawsOf(findings, incident) {
 }
 
 /** Of an answer that names the fault: its beginning is far off, it ends too soon, or it tells a root cause that nobody injected. */
-function lesserFlawsOf(first, told, { startMs, endMs, accepted }) {
+function lesserFlawsOf(first, told, incident) {
+  const [fault] = incident.faults;
+  const { startMs, endMs, accepted, culprits } = fault;
   const offS = Math.round((Date.parse(first.start) - startMs) / 1_000);
   const earlyS = Math.round((endMs - Date.parse(first.end)) / 1_000);
   const isEarly = first.isOver && Number.isFinite(earlyS) && earlyS > ONSET_S && !first.occurrences;
-  const others = told.filter(({ role, pattern }) => role === 'root-cause' && !accepted.includes(pattern));
+  const isElsewhere = (finding) =>
+    finding !== first &&
+    culprits.length > 0 &&
+    !hasCulprits(finding, { ...fault, culprits: fault.culpritsAccepted }, incident);
+  const others = told.filter(
+    (finding) =>
+      finding.role === 'root-cause' && (!accepted.includes(finding.pattern) || isElsewhere(finding)),
+  );
   return [
     ...(Math.abs(offS) <= ONSET_S ? [] : [`ONSET ${Number.isNaN(offS) ? 'unknown' : `${offS} s`}`]),
     ...(isEarly ? [`END ${earlyS} s early`] : []),
