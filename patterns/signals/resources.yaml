@@ -1798,6 +1798,7 @@
       - 'remote operation failed'
       - 'remote error: <word> error'
       - 'rpc error making call'
+      - 'rpc error: {unable|failed} to'
       - 'server responded with an error'
     elasticsearch:
       - '"error":{"root_cause"'

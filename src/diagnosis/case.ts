@@ -106,6 +106,8 @@ export interface Case {
   facts: readonly NodeFact[];
   /** The usual request of each node that logs how long its requests take. */
   usualRequests?: ReadonlyMap<Node, UsualRequest | undefined>;
+  /** The nodes that log requests which they serve. */
+  serving?: ReadonlySet<Node>;
   /** Whom each node calls directly, as far as logs of requests tell; in the order of its calls. */
   callGraph?: ReadonlyMap<Node, readonly Node[]>;
   /** Who had which task when; speakers bear the names of their nodes. */
@@ -148,6 +150,11 @@ export function isReported({ observer, speaker }: Observation): boolean {
 /** Where a record stands: one record may state several things. */
 export function placeOf({ file, line }: Pick<Observation, 'file' | 'line'>): string {
   return `${file}:${line}`;
+}
+
+/** A time in a file: records that were written at once share it. */
+export function momentOf({ file, timeMs }: { file: string; timeMs?: number | undefined }): string {
+  return `${file}:${timeMs}`;
 }
 
 /** A record by its first line, which all its lines share. */

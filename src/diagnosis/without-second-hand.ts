@@ -1,4 +1,4 @@
-import { type Case, type Observation, observationsOf, placeOf, placesOf } from './case.ts';
+import { type Case, momentOf, type Observation, observationsOf, placeOf, placesOf } from './case.ts';
 import { distinct, type Hypothesis, listNames } from './hypothesis.ts';
 import { quotesStatus } from './server-error.ts';
 
@@ -61,10 +61,6 @@ function isFirstHand(
       (other) => other.observer !== node && other.timeMs <= timeMs && timeMs - other.timeMs <= AT_ONCE_MS,
     );
   return said.length > 0 && (said.length < SEVERAL || !said.every(follows));
-}
-
-function momentOf({ file, timeMs }: Observation): string {
-  return `${file}:${timeMs}`;
 }
 
 function withHearers(fault: Hypothesis, others: readonly Hypothesis[]): Hypothesis {

@@ -21,6 +21,15 @@ describe('lookups that fail on one node', () => {
   it('are told with the name as it was sought', () =>
     expect(titleWith(fails('db1.internal'))).toBe('shop cannot resolve db1.internal'));
 
+  it('are not told with the name of the server that was asked', () => {
+    const asks = every(2, 50, 80, 'WARN lookup of member#.example.org on 10.0.0.3 answered with NXDOMAIN');
+    const logs = {
+      'shop.log': log4j(calm, asks),
+      'auth1.log': log4j('0 INFO listening on 10.0.0.3:53', calm),
+    };
+    expect(diagnoseLogs(logs)[0]?.title).toBe('shop cannot resolve names');
+  });
+
   it('are told without one where several fail', () =>
     expect(titleWith(fails('db1'), fails('db2', 51))).toBe('shop cannot resolve names'));
 });

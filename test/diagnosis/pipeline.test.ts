@@ -106,6 +106,20 @@ describe('what a service says while its messages pile up', () => {
     ).toContain('could not work it out'));
   it('is none where it is of another each time', () =>
     expect(rootsOf(tries('ev_77#a'))).toEqual(['throughput-collapse pricer']));
+  const fails = (stepS: number, toS = TO_S): Pipeline => ({
+    ...HANGS,
+    ...AMID,
+    says: { pricer: every(stepS, FROM_S + 0.2, Math.min(toS, AMID.endS), 'ERROR Error while consuming') },
+  });
+
+  it('is a poison message where one error comes all that time, more seldom than messages', () => {
+    expect(rootsOf(fails(2))).toEqual(['poison-message pricer']);
+    expect(firstOf(fails(2))?.evidence.map(({ note }) => note)).toContain('first of these errors');
+  });
+  it('is none where each message has its error', () =>
+    expect(firstOf(fails(0.125))?.title).toBe('pricer failed at each message'));
+  it('is none where the errors end long before the wait', () =>
+    expect(rootsOf(fails(1, FROM_S + 15))).not.toContain('poison-message pricer'));
   it('names the server whose errors it gets', () =>
     expect(rootsOf(calls(0.5))).toEqual(['cascading-failure rates']));
   it('is a limit where it is turned away at one, though only in warnings', () =>

@@ -22,6 +22,9 @@ describe('a second node that tells of a full disk', () => {
   it('has none where it quotes an answer', () => {
     expect(fullWith(says(quotes, 60.4, 3)).map(({ culprits }) => culprits)).toEqual([['kv1']]);
   });
+  it('has none where it quotes the error of a remote call once', () => {
+    expect(blamedWith(`60.4 error "rpc error: unable to store logs: ${FULL}"`)).toEqual(['kv1']);
+  });
   it('has none where each of its records follows one of the first at once', () => {
     expect(blamedWith(says(FULL, 60.002, 2))).toEqual(['kv1']);
   });

@@ -21,3 +21,9 @@ it('does not give the address of their client to the one server that has accepte
   const { nodes } = resolveNodes(speakers);
   expect(nodes.map(({ hosts }) => [...hosts].join())).toEqual(['10.0.0.1', '10.0.0.2', '']);
 });
+
+it('takes an address that it listens on with the port behind a number sign', () =>
+  expect(ownAddressesIn('will listen to 10.0.0.3#53')).toEqual([['listening', '10.0.0.3']]));
+
+it('takes none that it merely sends to', () =>
+  expect(ownAddressesIn('sending notify to 10.0.0.3#53')).toEqual([]));

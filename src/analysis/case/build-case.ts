@@ -180,6 +180,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     },
     facts: stateFacts(written, startMs, endMs),
     usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
+    serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
     callGraph: callGraph(written),
     tasks: taskLedger([...collectors.values()]),
     activity,

@@ -1,5 +1,5 @@
 import { longestDurationMs } from '../../diagnosis/absences/told-duration.ts';
-import { type Observation, placeOf, placesOf } from '../../diagnosis/case.ts';
+import { momentOf, type Observation, placeOf, placesOf } from '../../diagnosis/case.ts';
 import { VAGUE } from '../../diagnosis/guesses/spells.ts';
 import { UNREACHABLE } from '../../diagnosis/signal-groups.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
@@ -112,10 +112,6 @@ function wordReader(
       ...(start === undefined ? [] : [{ signal: start, attrs: {}, step: hint && hints.indexOf(hint) }]),
     ];
   };
-}
-
-function momentOf({ file, timeMs }: Sighting): string {
-  return `${file}:${timeMs}`;
 }
 
 const BARE = {

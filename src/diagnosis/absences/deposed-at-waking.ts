@@ -21,8 +21,6 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
   const activity = input.activity.get(node);
   const wakings = observationsOf(input, [...FOLLOWS, 'quorum-lost'], { observer: node });
   return wakings.flatMap(({ signal, timeMs: toMs, subjects }) => {
-    // A watcher tells of the roles of others.
-    if (subjects.length > 0) return [];
     const silentMs = activity?.silentSince(toMs - AT_ONCE_MS);
     if (silentMs === undefined || toMs - silentMs < LEAST_MS) return [];
     const isAlone = signal === 'quorum-lost';
@@ -35,6 +33,8 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
         tone === 'bad' && observer !== node && timeMs >= silentMs && timeMs < toMs,
     );
     if (successor === undefined || isTold) return [];
+    // A watcher tells of the roles of others; a leader may say to whom it has lost.
+    if (subjects.some((other) => other !== successor.observer && other !== node)) return [];
     return [{ fromMs: Math.max(silentMs, successor.timeMs - REPLACED_AFTER_MS), toMs }];
   });
 }

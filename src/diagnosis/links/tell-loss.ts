@@ -49,8 +49,15 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const heard = cut.filter((node) => !isTailedAfter(input, node, startMs));
   const ran = (node: Node): boolean =>
     wroteOn(input, node, startMs, Math.min(awayToMs, inTouchMs(input, node, span) - AT_ONCE_MS));
+  const [only, ...others] = distinct(edges.map(({ subject }) => subject));
+  // One link that fails does not show that a node has no other.
+  const isOfLink = !isMissed && others.length === 0 && edges.every(({ seen }) => seen.signal !== 'no-route');
+  const ofLink = isOfLink && only ? `${who} could not reach ${only.name}` : title;
   if (!isMissed || heard.some(ran))
-    return { title, summary: `${what}; ${isRepeated ? RAN_BETWEEN : 'the processes went on running'}.` };
+    return {
+      title: ofLink,
+      summary: `${what}; ${isRepeated ? RAN_BETWEEN : 'the processes went on running'}.`,
+    };
   const hasLog = heard.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
     ? `${who} wrote nothing for most of that time`

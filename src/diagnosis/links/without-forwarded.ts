@@ -1,6 +1,6 @@
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, observationsOf } from '../case.ts';
+import { type Case, observationsOf, placeOf, placesOf } from '../case.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
 import type { Edge, Outage } from './reachability.ts';
 
@@ -18,16 +18,18 @@ export function withoutForwarded({ input }: ClusterModel, outage: Outage): Outag
   const forwarders = distinct(outage.edges.map(({ subject }) => subject)).filter(
     (node) => node.kind === 'proxy' || isInTheMiddle(input, outage, node),
   );
-  const isForwarded = ({ observer, subject, timeMs, seen }: Edge): boolean =>
-    forwarders.includes(subject) &&
-    observationsOf(input, ['request-timeout'], { observer, fromMs: timeMs, toMs: timeMs }).some(
-      ({ file, line }) => file === seen.file && line === seen.line,
-    );
+  const span = { fromMs: outage.startMs, toMs: outage.endMs };
+  const waits = placesOf(observationsOf(input, ['request-timeout', 'read-unanswered'], span));
+  const isForwarded = ({ subject, seen }: Edge): boolean =>
+    forwarders.includes(subject) && waits.has(placeOf(seen));
   const edges = outage.edges.filter((edge) => !isForwarded(edge));
   return edges.length < outage.edges.length ? { ...outage, edges } : outage;
 }
 
-/** Whether a node misses one other service, which does not miss it, and is as busy as before: cut off, it would get no requests. */
+/**
+ * Whether a node misses one other service, which does not miss it, and is as busy as before (cut off, it would get no
+ * requests), or a further service misses that one too.
+ */
 function isInTheMiddle({ activity }: Case, { edges, startMs, endMs }: Outage, node: Node): boolean {
   const [callee, ...more] = distinct(
     edges.filter(({ observer }) => observer === node).map(({ subject }) => subject),
@@ -36,6 +38,11 @@ function isInTheMiddle({ activity }: Case, { edges, startMs, endMs }: Outage, no
   if (callee === undefined || more.length > 0 || callers.includes(callee)) return false;
   // By their names: services on one framework write alike.
   if ([callee, ...callers].some(({ name }) => familyOf(name) === familyOf(node.name))) return false;
+  const isOfFurther = ({ observer, subject }: Edge): boolean =>
+    subject === callee &&
+    ![node, callee, ...callers].some(({ name }) => familyOf(name) === familyOf(observer.name));
+  // Whom a database misses is its client.
+  if (node.kind === undefined && edges.some(isOfFurther)) return true;
   const halfMs = (endMs - startMs) / 2;
   const wroteFrom = (fromMs: number): number => activity.get(node)?.count(fromMs, fromMs + halfMs) ?? 0;
   const usual = wroteFrom(startMs - halfMs);

@@ -1,15 +1,20 @@
 import { groupBy } from '../../statistics/group-by.ts';
-import { type Case, observationsOf } from '../case.ts';
+import { type Case, factsOf, observationsOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
+import { proofsOfErrors } from '../guesses/new-errors.ts';
 import { type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { countOf } from '../stated-fault.ts';
-import type { Dam } from './dams-of.ts';
+import { type Dam, isTroubled } from './dams-of.ts';
 
 /** Fewer are everyday failures. */
 const FAILED_CALLS = 20;
 /** They are the reason only where there is one for so many of the messages that piled up. */
 const OF_DEPTH = 0.1;
 const STRENGTH = 0.75;
+/** A receiver that tries again does so at least so often. */
+const NEAR_MS = 5_000;
+/** Who fails at each message has an error for about each. */
+const OF_EACH = 0.7;
 
 /** What the receivers at a dam say themselves of why they get little done. */
 export function toldReason(input: Case, dam: Dam): Partial<Hypothesis> | undefined {
@@ -26,6 +31,41 @@ function blockedByOne({ queue: { stuckAt }, receivers }: Dam): Partial<Hypothesi
     summary: `${node.name} complained ${stuckAt.tries} times of the message that it had when this began.`,
     proofs: [{ ...stuckAt.first, node, weight: 5, note: 'first of its tries' }],
     strength: STRENGTH,
+  };
+}
+
+/** A receiver that gets nothing done, and writes one error all that time which names neither a message nor a known trouble. */
+export function failsAllAlong(input: Case, { queue, receivers }: Dam): Partial<Hypothesis> | undefined {
+  const bursts = factsOf(input, 'burst').filter(
+    ({ node, level, startMs, endMs }) =>
+      (level === 'error' || level === 'fatal') &&
+      receivers.includes(node) &&
+      Math.abs(startMs - queue.startMs) <= NEAR_MS &&
+      endMs >= queue.endMs - NEAR_MS,
+  );
+  const [first] = bursts;
+  if (first === undefined || isTroubled(input, queue)) return undefined;
+  const count = bursts.reduce((sum, burst) => sum + burst.count, 0);
+  const who = listNames(receivers);
+  const told = `All that time ${who} wrote errors, ${count} in all`;
+  const proofs = proofsOfErrors(first)
+    .slice(0, 1)
+    .map((proof) => ({ ...proof, weight: 5, note: 'first of these errors' }));
+  if (count >= queue.depth * OF_EACH) {
+    const move = `read the error of ${first.node.name} at <time>, and find what changed in the messages or in their handler`;
+    const summary = `${told}: about one for each message.`;
+    return {
+      title: `${who} failed at each message`,
+      summary,
+      proofs,
+      firstMove: { lasting: move, over: move },
+    };
+  }
+  return {
+    pattern: 'poison-message',
+    title: `${who} failed again and again, and the messages waited`,
+    summary: `${told}: fewer than messages came, as when the first is tried anew. The errors do not say which it is.`,
+    proofs,
   };
 }
 

@@ -10,7 +10,7 @@ import { proofOfStart, proofsOfSilence } from '../plain-proofs.ts';
 import { goBackMove } from '../services/go-back-move.ts';
 import { clock, duration } from '../wording.ts';
 import { type Dam, isTroubled, slowdownAt } from './dams-of.ts';
-import { toldReason } from './told-reason.ts';
+import { failsAllAlong, toldReason } from './told-reason.ts';
 
 /** What is other than in the plain telling of a dam; its summary and its proofs are added to those. */
 type Reading = Partial<Hypothesis>;
@@ -47,7 +47,8 @@ function readingOf(model: ClusterModel, dam: Dam): Reading {
   if (dam.isShared) return shared(dam);
   const writes = (node: Node): boolean =>
     (input.activity.get(node)?.count(queue.startMs + EDGE_MS, queue.endMs - EDGE_MS) ?? 0) > 0;
-  return receivers.some(writes) ? idle(input, dam) : (dead(input, dam) ?? still(input, dam));
+  if (receivers.some(writes)) return failsAllAlong(input, dam) ?? idle(input, dam);
+  return dead(input, dam) ?? still(input, dam);
 }
 
 function flood({ receivers }: Dam): Reading {

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
-import type { Ranked } from './rank.ts';
+import { type Ranked, rootOf } from './rank.ts';
 import { statedFor } from './stated-meanwhile.ts';
 
 /** What every finding has, whatever its pattern, and what its confidence is made of. All are about 0 to 1. */
@@ -80,7 +80,7 @@ function namedOften(model: ClusterModel): Node[] {
 function strongestRival(one: Ranked, all: readonly Ranked[]): number {
   let strongest = 0;
   for (const other of all) {
-    if (other === one || other.causedBy === one || one.causedBy === other) continue;
+    if (other === one || other.causedBy === one || rootOf(other) === one || one.causedBy === other) continue;
     const { hypothesis } = other;
     if (hypothesis.pattern === one.hypothesis.pattern || hypothesis.background) continue;
     const apart =

@@ -229,7 +229,9 @@ function missingName(
 ): Hypothesis {
   const { startMs, endMs } = spanOf(model, group);
   const clients = clientsOf(group);
-  const sought = distinct(unknown.flatMap(({ subjects }) => subjects)).filter(
+  // Whom a record calls by an address alone was asked, not sought.
+  const naming = unknown.filter((seen) => namesSought(seen).length > 0);
+  const sought = distinct(naming.flatMap(({ subjects }) => subjects)).filter(
     (node) => !clients.includes(node) && !isAddress(node.name),
   );
   const all = together(model, group);

@@ -1,15 +1,16 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsOf, placesOf, recordOf } from '../case.ts';
+import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { ofSilentCallees } from '../services/of-silent-callees.ts';
+import { unconnectedCallers } from '../services/unconnected-callers.ts';
 import { NO_ANSWER, UNFIT_INPUT } from '../signal-groups.ts';
-import { countOf, episodesOf, troublesOf } from '../stated-fault.ts';
+import { countOf, troublesOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
-import { clock, during } from '../wording.ts';
+import { during } from '../wording.ts';
 
 const GIVEN_UP = ['request-timeout', 'retries-exhausted'];
 /** What says that there was no connection: then the callee is away, not slow. */
@@ -53,42 +54,8 @@ export function unansweredRequests(model: ClusterModel): Hypothesis[] {
   );
   return [
     ...troublesOf(waits, CALM_MS).flatMap((episode) => slowIn(model, episode) ?? []),
-    ...unreached(model),
+    ...unconnectedCallers(model),
   ];
-}
-
-/** A caller that gets no connection and never says to whom, while no other trouble between nodes is known. */
-function unreached({ input, outages, crashes, pauses, isExcused }: ClusterModel): Hypothesis[] {
-  const known = [
-    ...[...crashes, ...pauses].map(({ fromMs, toMs }) => ({ startMs: fromMs, endMs: toMs })),
-    ...outages,
-  ];
-  return input.nodes.flatMap((observer) => {
-    const failed = observationsOf(input, ['connect-unanswered', 'request-timeout'], { observer }).filter(
-      ({ subjects, untimed, timeMs }) => subjects.length === 0 && !untimed && !isExcused(observer, timeMs),
-    );
-    return episodesOf(failed, CALM_MS).flatMap((all) => {
-      const episode = all.filter(({ signal }) => signal === 'connect-unanswered');
-      const count = countOf(episode);
-      // A pool that makes no connection lets its users wait, and they tell of that alone.
-      const told =
-        count >= AT_LEAST ? episode : all.filter(({ timeMs }) => timeMs >= (episode[0]?.timeMs ?? 0));
-      const span = { startMs: episode[0]?.timeMs ?? 0, endMs: endOfTrouble(input, told) };
-      const isMuch = count >= AT_LEAST || (count >= SEVERAL && placesOf(told).size >= AT_LEAST);
-      if (!isMuch || known.some((other) => overlap(other, span, 0))) return [];
-      return {
-        ...span,
-        pattern: 'network-partition',
-        culprits: [observer],
-        nodes: [observer],
-        title: `${observer.name} gets no connection to one that it calls`,
-        summary: `From ${clock(span.startMs)} on ${count} attempts of ${observer.name} to connect were neither answered nor refused, as when packets are dropped. Its records do not say to whom.`,
-        proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
-        support: count,
-        strength: 0.58,
-      };
-    });
-  });
 }
 
 function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesis | undefined {

@@ -34,7 +34,7 @@ export function ofSilentServices(input: Case, timeouts: Hypothesis): Hypothesis 
   if (first === undefined) return undefined;
   const own = silences.filter(({ node }) => node.family === first.node.family);
   const isAwaited =
-    input.usualRequests?.has(first.node) === true &&
+    input.serving?.has(first.node) === true &&
     silences.every((other) => own.includes(other) || other.endMs >= first.endMs + FOLLOWS_MS);
   const culprits = isAwaited ? nodesOf(own) : stillBroker(input, silences);
   if (culprits.length === 0) return undefined;

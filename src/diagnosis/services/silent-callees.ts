@@ -1,5 +1,6 @@
 import type { SilenceFact } from '../../facts/fact.ts';
 import { protocolCalledIn } from '../../nodes/client-libraries.ts';
+import { familyOf } from '../../nodes/family-of.ts';
 import { KNOWN_SERVERS } from '../../nodes/known-servers.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type NodeFact } from '../case.ts';
@@ -13,6 +14,8 @@ const PATIENCE_MS = 30_000;
 const LAST_WORDS_MS = 3_000;
 /** Fewer records than this are no talk that a silence interrupts. */
 const EXPECTED = 20;
+
+type Silence = NodeFact & SilenceFact;
 
 /** The instances of a service that were silent, when all of them were, and their lines around that. */
 interface Silent {
@@ -31,18 +34,35 @@ export function silentCallees(
   callers: readonly Node[],
   trouble: Hypothesis,
 ): Silent | undefined {
-  const { startMs, endMs = input.endMs, proofs } = trouble;
-  if (proofs.some(isOfStore)) return undefined;
-  const isJustThen = (silence: NodeFact & SilenceFact): boolean =>
-    silence.expected >= EXPECTED &&
-    silence.startMs <= startMs + LAST_WORDS_MS &&
-    silence.startMs >= startMs - PATIENCE_MS &&
-    Math.abs(silence.endMs - endMs) <= PATIENCE_MS;
-  const silences = factsOf(input, 'silence').filter(isJustThen);
+  const silences = silencesDuring(input, trouble);
   const first = callers
     .flatMap((caller) => input.callGraph?.get(caller) ?? [])
     .find((callee) => silences.some(({ node }) => node === callee));
-  const own = silences.filter(({ node }) => node.family === first?.family);
+  return silentOf(silences.filter(({ node }) => node.family === first?.family));
+}
+
+/** The same where nobody knows whom they call: the only service that serves requests and was silent just then. */
+export function silentServer(input: Case, callers: readonly Node[], trouble: Hypothesis): Silent | undefined {
+  const silences = silencesDuring(input, trouble).filter(
+    ({ node }) => input.serving?.has(node) === true && !callers.includes(node),
+  );
+  return distinct(silences.map(({ node }) => familyOf(node.name))).length === 1
+    ? silentOf(silences)
+    : undefined;
+}
+
+function silencesDuring(input: Case, { startMs, endMs = input.endMs, proofs }: Hypothesis): Silence[] {
+  if (proofs.some(isOfStore)) return [];
+  return factsOf(input, 'silence').filter(
+    (silence) =>
+      silence.expected >= EXPECTED &&
+      silence.startMs <= startMs + LAST_WORDS_MS &&
+      silence.startMs >= startMs - PATIENCE_MS &&
+      Math.abs(silence.endMs - endMs) <= PATIENCE_MS,
+  );
+}
+
+function silentOf(own: readonly Silence[]): Silent | undefined {
   if (own.length === 0) return undefined;
   return {
     nodes: distinct(own.map(({ node }) => node)),

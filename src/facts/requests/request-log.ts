@@ -72,6 +72,11 @@ export class RequestLog {
     return own.sort((a, b) => b.count - a.count)[0];
   }
 
+  /** Whether it served any itself. */
+  get serves(): boolean {
+    return this.#all().some(({ service }) => service === undefined);
+  }
+
   /** The services that it called or passed requests on to, as it names them. */
   services(): string[] {
     return [...new Set(this.#all().flatMap(({ service }) => service ?? []))];

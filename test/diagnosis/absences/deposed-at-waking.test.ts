@@ -33,3 +33,13 @@ describe('a quiet member that misses its quorum', () => {
   it('did not where nobody was elected in its silence', () =>
     expect(paused(ALONE, '80.1 info "became leader at term 3"')).toEqual([]));
 });
+
+describe('a leader that ends its silence with the loss of the lead', () => {
+  const lostTo = (name: string): string =>
+    `1 info "became leader at term 1"\n80 warn "lost leadership, the lease is held by ${name}"`;
+
+  it('stood still where it names the one that was elected meanwhile', () =>
+    expect(paused(lostTo('bus2'), ELECTED)).toEqual(['bus1']));
+
+  it('is not taken to where it speaks of a third', () => expect(paused(lostTo('bus3'), ELECTED)).toEqual([]));
+});

@@ -103,3 +103,11 @@ describe('a caller whose servers write on', () => {
     expect(titleOf('request timed out')).toBe('n1 got no answer from n2 and n3'));
   it('was cut off where it found no route', () => expect(titleOf('no route to host')).toBe('n1 was cut off'));
 });
+
+it('is told as one link where a node misses a single other, and nobody misses it', () => {
+  expect(told('n1>n2').title).toBe('n1 could not reach n2');
+});
+
+it('is told as a cut where it misses several', () => {
+  expect(told('n1>n2 n1>n3').title).toBe('n1 was cut off');
+});

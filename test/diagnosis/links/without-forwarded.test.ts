@@ -11,8 +11,9 @@ const waits = (callee: string, stepS: number) =>
     `error "call failed" "err":"${callee}/call timed out after 2000 ms","code":"ETIMEDOUT"`,
   );
 
-function culpritsWhere(middle: string): string[] | undefined {
+function culpritsWhere(middle: string, ofOther = ''): string[] | undefined {
   return diagnoseLogs({
+    'reports.log': service('reports')(work(0, 120), ofOther),
     'front.log': service('front')(work(0, 120), waits('booking', 0.5)),
     'booking.log': service('booking')(work(0, 40), middle, waits('seats', 4), work(80, 120)),
     'seats.log': service('seats')(work(0, 40), work(80, 120)),
@@ -24,6 +25,9 @@ describe('a service that is waited for while it waits for another', () => {
 
   it('is not at fault where it is as busy as before', () => {
     expect(culpritsWhere(`${work(40, 80)}\n${NO_ROUTE}`)).toEqual(['seats']);
+  });
+  it('is not where a further service misses that other too', () => {
+    expect(culpritsWhere(NO_ROUTE, waits('seats', 10))).toEqual(['seats']);
   });
   it('is the one cut off where no work reaches it', () => {
     expect(culpritsWhere(NO_ROUTE)).toEqual(['booking']);

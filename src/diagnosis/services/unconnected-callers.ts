@@ -1,0 +1,97 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, observationsOf, placesOf } from '../case.ts';
+import { endOfTrouble } from '../end-of-trouble.ts';
+import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
+import { countOf, episodesOf } from '../stated-fault.ts';
+import { clock } from '../wording.ts';
+import { silentCallees, silentServer } from './silent-callees.ts';
+
+const SEVERAL = 3;
+const CALM_MS = 15_000;
+const AT_LEAST = 8;
+const STRENGTH = 0.58;
+const WITH_SILENCE = 0.68;
+
+/**
+ * Callers that get no connection and never say to whom, while no other trouble between nodes is known. Where several do so
+ * at once, it is of what they call.
+ */
+export function unconnectedCallers(model: ClusterModel): Hypothesis[] {
+  const together: Hypothesis[][] = [];
+  for (const one of model.input.nodes.flatMap((node) => lossesOf(model, node))) {
+    const group = together.find(([first]) => first && Math.abs(first.startMs - one.startMs) <= CALM_MS);
+    if (group) group.push(one);
+    else together.push([one]);
+  }
+  return together.flatMap(([first, ...more]) =>
+    first && more.length > 0 ? ofCallee(model.input, first, [first, ...more]) : (first ?? []),
+  );
+}
+
+function lossesOf(
+  { input, outages, crashes, pauses, isExcused }: ClusterModel,
+  observer: Node,
+): Hypothesis[] {
+  const known = [
+    ...[...crashes, ...pauses].map(({ fromMs, toMs }) => ({ startMs: fromMs, endMs: toMs })),
+    ...outages,
+  ];
+  const failed = observationsOf(input, ['connect-unanswered', 'request-timeout'], { observer }).filter(
+    ({ subjects, untimed, timeMs }) => subjects.length === 0 && !untimed && !isExcused(observer, timeMs),
+  );
+  return episodesOf(failed, CALM_MS).flatMap((all) => {
+    const episode = all.filter(({ signal }) => signal === 'connect-unanswered');
+    const count = countOf(episode);
+    // A pool that makes no connection lets its users wait, and they tell of that alone.
+    const told =
+      count >= AT_LEAST ? episode : all.filter(({ timeMs }) => timeMs >= (episode[0]?.timeMs ?? 0));
+    const span = { startMs: episode[0]?.timeMs ?? 0, endMs: endOfTrouble(input, told) };
+    const isMuch = count >= AT_LEAST || (count >= SEVERAL && placesOf(told).size >= AT_LEAST);
+    if (!isMuch || known.some((other) => overlap(other, span, 0))) return [];
+    return {
+      ...span,
+      pattern: 'network-partition',
+      culprits: [observer],
+      nodes: [observer],
+      title: `${observer.name} gets no connection to one that it calls`,
+      summary: `From ${clock(span.startMs)} on ${count} attempts of ${observer.name} to connect were neither answered nor refused, as when packets are dropped. Its records do not say to whom.`,
+      proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
+      support: count,
+      strength: STRENGTH,
+    };
+  });
+}
+
+function ofCallee(input: Case, first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
+  const callers = distinct(all.flatMap(({ culprits }) => culprits));
+  const who = listNames(callers);
+  const ends = all.flatMap(({ endMs }) => endMs ?? []);
+  const support = all.reduce((sum, one) => sum + one.support, 0);
+  const startMs = Math.min(...all.map((one) => one.startMs));
+  const move = `find what ${who} all call (their settings tell), and try to connect to it from there`;
+  const shared: Hypothesis = {
+    ...first,
+    culprits: [],
+    nodes: callers,
+    startMs,
+    endMs: ends.length === all.length ? Math.max(...ends) : undefined,
+    title: `${who} get no connection to one that they call`,
+    summary: `From ${clock(startMs)} on ${support} attempts of ${who} to connect were neither answered nor refused, as when packets are dropped. Their records do not say to whom.`,
+    proofs: all.flatMap(({ proofs }) => proofs.slice(0, 2)),
+    support,
+    firstMove: { lasting: move, over: move },
+  };
+  const silent = silentCallees(input, callers, shared) ?? silentServer(input, callers, shared);
+  if (silent === undefined) return shared;
+  const callee = listNames(silent.nodes);
+  return {
+    ...shared,
+    culprits: silent.nodes,
+    nodes: distinct(silent.nodes, callers),
+    startMs: Math.min(startMs, silent.fromMs),
+    title: `${callee} got no request, and ${who} no connection`,
+    summary: `${shared.summary} ${callee} had served requests until ${clock(silent.fromMs)}, and wrote nothing meanwhile.`,
+    proofs: [...silent.proofs, ...shared.proofs],
+    strength: WITH_SILENCE,
+  };
+}
