@@ -8,7 +8,7 @@ const SOCKET = /(?:tcp[46]?|udp[46]?) \[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?
  * address=10.0.0.1:9093`, `listening on 10.0.0.1#53`: where the speaker itself serves.
  */
 const LISTENING =
-  /(?:listen(?:ing|s|er)?|bound|binding|(?:serving|start(?:ing|ed)?|running)(?![\w -]{0,60} to[ :]))(?: [\w-]{1,20}){0,5}[ ,:]{0,3}(?:on|at|to)(?::?[ \t]{1,16}(?:ipv4 )?(?:address )?|",? ?"?(?:listen_?)?addr(?:ess)?"?[=:] ?"?)["']?(?:[a-z]{2,5}:\/\/)?"?\[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?(?:[:#]\d|",? port \d)/gi;
+  /(?:listen(?:ing|s|er)?|bound|binding|(?:command|server) socket|(?:serving|start(?:ing|ed)?|running)(?![\w -]{0,60} to[ :]))(?: [\w-]{1,20}){0,5}[ ,:]{0,3}(?:on|at|to)(?::?[ \t]{1,16}(?:ipv4 )?(?:address )?|",? ?"?(?:listen_?)?addr(?:ess)?"?[=:] ?"?)["'<]?(?:[a-z]{2,5}:\/\/)?"?\[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?(?:[:#]\d|",? port \d)/gi;
 /** `IP address for this node updated to 10.0.0.1`, `my election bind port: /10.0.0.1:3888`: an address that a speaker calls its own. */
 const OWN_ADDRESS =
   /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?:advertise addrs?: (?:[a-z]{2,8}: )?|publish_address \{(?:[\w.-]{1,80}\/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
@@ -38,7 +38,7 @@ const BESIDE_LOOPBACK =
   /(?<![\d.])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}[/, ]{1,4}(?:https?:\/\/)?127\.0\.0\.1:\d/g;
 /** `accepting AMQP connection <0.1.0> (10.0.0.9:40116 -> 10.0.0.1:5672)`: of a connection that it accepts, the right side. */
 const ACCEPTED =
-  /accept(?:ing|ed) (?:\w{1,12} )?connection [^()]{0,40}\(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}:\d{1,5} -> (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/gi;
+  /accept(?:ing|ed) (?:\w{1,12} )?connection (?:[^()]{0,40}\()?\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}:\d{1,5} -> (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/gi;
 
 /** The way of a server that tells its address with each connection that it accepts. */
 export const ACCEPTING = 'accepted';

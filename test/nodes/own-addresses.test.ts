@@ -27,3 +27,13 @@ it('takes an address that it listens on with the port behind a number sign', () 
 
 it('takes none that it merely sends to', () =>
   expect(ownAddressesIn('sending notify to 10.0.0.3#53')).toEqual([]));
+
+it('takes the called end where no brackets stand around the two, as from RabbitMQ 4 on', () =>
+  expect(ownAddressesIn('accepting AMQP connection 10.0.0.9:40116 -> 10.0.0.1:5672')).toEqual([
+    ['accepted', '10.0.0.1'],
+  ]));
+
+it('takes the address of its own socket for commands, and not of one that it sends to', () => {
+  expect(ownAddressesIn('command socket at <10.0.0.3:9618?noUDP>')).toEqual([['listening', '10.0.0.3']]);
+  expect(ownAddressesIn('sending a command to <10.0.0.3:9618?noUDP>')).toEqual([]);
+});
