@@ -1,5 +1,5 @@
 // Measures an analysis: CPU seconds (all threads), wall seconds and peak resident memory, each file in a process of its own.
-// Run after a build: node test/bench/analyze.mjs [FILE...] [--mib 200] [--rounds 3]. Without files it generates a text log and a JSON log of that size.
+// Run after a build: node test/bench/analyze.mjs [FILE...] [--mib 200] [--rounds 3]. Without files it generates a text log, a JSON log and a machine's syslog of that size.
 // On a busy machine the least of several rounds is the figure to compare.
 import { spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
@@ -47,7 +47,7 @@ function run(files) {
 function runOnGenerated(mib) {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-bench-'));
   try {
-    const files = { 'server.log': textLine, 'app.jsonl': jsonLine };
+    const files = { 'server.log': textLine, 'app.jsonl': jsonLine, syslog: syslogLine };
     for (const [name, lineOf] of Object.entries(files)) generate(join(folder, name), mib, lineOf);
     run(Object.keys(files).map((name) => join(folder, name)));
   } finally {
@@ -103,6 +103,12 @@ function jsonLine(time, cutOff) {
     msg: messageOf(cutOff),
     trace_id: hex(32),
   });
+}
+
+/** Beside the server writes cron, whose lines are set apart. */
+function syslogLine(time, cutOff) {
+  const text = random(500) === 0 ? 'CRON[77]: (root) CMD (run-parts)' : `replica[412]: ${messageOf(cutOff)}`;
+  return `${time} node-${1 + random(2)} ${text}`;
 }
 
 function hex(digits) {

@@ -9,6 +9,8 @@ const SURE = 3;
 /** Records that the node would have written at its usual rate. */
 const MISSING = 10;
 const AFTER_MS = 3_000;
+/** A queue gives one of its workers nothing for some seconds by chance, and each task is several records. */
+const LEAST_MS = 8_000;
 
 /**
  * Whether a node of several that share their work fell silent against its habit, the others did its part, and it came back
@@ -22,7 +24,7 @@ export function leftItsWork(
   silence: SilenceFact | undefined,
 ): boolean {
   if (silence === undefined || silence.surprise < SURE || silence.expected < MISSING) return false;
-  if (isBetweenTicks(input, node, silence)) return false;
+  if (toMs - fromMs < LEAST_MS || isBetweenTicks(input, node, silence)) return false;
   const complains = observationsBy(input, node).some(
     ({ tone, timeMs }) => tone === 'bad' && timeMs >= fromMs - AFTER_MS && timeMs <= toMs + AFTER_MS,
   );

@@ -15,7 +15,21 @@ const SERVERS = 2;
  */
 export function nameMirrored(input: Case): Case {
   const missed = observationsOf(input, UNREACHABLE).filter(({ subjects }) => subjects.length > 0);
-  return withOwners(input, new Map(episodesOf(missed, CALM_MS).flatMap(mirroredIn)));
+  return withOwners(
+    input,
+    new Map(
+      episodesOf(missed, CALM_MS)
+        .flatMap(mirroredIn)
+        .filter(([address]) => !isDialled(input, address)),
+    ),
+  );
+}
+
+/** A server does not connect to its client: whom a service fails to connect to stands behind it. */
+function isDialled(input: Case, address: Node): boolean {
+  return observationsOf(input, ['connect-unanswered', 'connection-refused']).some(({ subjects }) =>
+    subjects.includes(address),
+  );
 }
 
 function mirroredIn(spell: readonly Observation[]): [Node, Node][] {

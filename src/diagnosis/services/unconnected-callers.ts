@@ -18,7 +18,7 @@ const WITH_SILENCE = 0.68;
  */
 export function unconnectedCallers(model: ClusterModel): Hypothesis[] {
   const together: Hypothesis[][] = [];
-  for (const one of model.input.nodes.flatMap((node) => lossesOf(model, node))) {
+  for (const one of model.input.nodes.flatMap((node) => attemptsInVain(model, node))) {
     const group = together.find(([first]) => first && Math.abs(first.startMs - one.startMs) <= CALM_MS);
     if (group) group.push(one);
     else together.push([one]);
@@ -28,7 +28,7 @@ export function unconnectedCallers(model: ClusterModel): Hypothesis[] {
   );
 }
 
-function lossesOf(
+function attemptsInVain(
   { input, outages, crashes, pauses, isExcused }: ClusterModel,
   observer: Node,
 ): Hypothesis[] {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Hypothesis } from '../../../src/diagnosis/hypothesis.ts';
+import { type Hypothesis, proofOf } from '../../../src/diagnosis/hypothesis.ts';
 import { overshadowed } from '../../../src/diagnosis/ranking/overshadowed.ts';
-import { speaker } from '../observe.ts';
+import { says, speaker } from '../observe.ts';
 import { guess } from './guess.ts';
 
 const [server, caller] = [speaker('db'), speaker('shop')];
@@ -37,4 +37,23 @@ describe('an unsure finding beside a sure one', () => {
   ])('stays a cause of its own where %s', (_, told) => {
     expect(told.overshadowed).toBeUndefined();
   });
+});
+
+describe('an undecided loss of others that comes as a sure fault ends', () => {
+  const toldAt = (...seconds: number[]): Hypothesis => {
+    const node = speaker('mail');
+    const proofs = seconds.map((second) => proofOf(says(second, node, 'peer-unreachable'), 4));
+    return beside('disk-full', guess('network-partition', [node], 61, 70, { undecided: true, proofs }), 0.75);
+  };
+
+  it('is no second cause where it is told in one moment', () =>
+    expect(toldAt(61, 61.001, 61.002).overshadowed).toBe(true));
+  it('is one where it is told for a while', () => expect(toldAt(61, 65, 70).overshadowed).toBeUndefined());
+});
+
+describe('a pause that seems to begin long before a wrong clock', () => {
+  it('is the gap of that clock on its node', () =>
+    expect(beside('clock-skew', guess('process-pause', [server], 0, 40)).overshadowed).toBe(true));
+  it('is a cause of its own on another', () =>
+    expect(beside('clock-skew', guess('process-pause', [caller], 0, 40)).overshadowed).toBeUndefined());
 });
