@@ -107,3 +107,22 @@ describe('a glimpse', () => {
     expect([time.sawYearless, time.sawDateless]).toEqual([true, false]);
   });
 });
+
+describe('lines of hosts that differ in a number alone', () => {
+  const readWith = (hostOf: (i: number) => string) =>
+    read(
+      Array.from({ length: COUNT }, (_, i) => `Mar  1 ${clock(i)} ${hostOf(i)} shop: order ${i} is packed`),
+      true,
+    ).events;
+
+  it('are glimpsed at where the hosts take turns', () => {
+    const late = readWith((i) => `web-${i % 3}`).slice(-300);
+    expect(late.filter(({ glimpsed }) => glimpsed).length).toBeGreaterThan(250);
+    expect(late.filter(({ node, raw }) => !raw.includes(` ${node} `))).toEqual([]);
+  });
+
+  it('are not taken for those of a host whose name begins theirs', () => {
+    const late = readWith((i) => (i < COUNT / 2 ? 'web-1' : 'web-12')).slice(-300);
+    expect(new Set(late.map(({ node }) => node))).toEqual(new Set(['web-12']));
+  });
+});

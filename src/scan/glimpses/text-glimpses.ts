@@ -13,11 +13,16 @@ const SURE = 4;
 /** A shape whose head told otherwise so often is always read wholly. */
 const MAX_FAILURES = 4;
 const MAX_SHAPES = 100_000;
+/** The heads of a shape are tried in turn. */
+const MAX_SPEAKERS = 16;
 /** Times less far apart are one; a fraction may be added up in another order. */
 const SAME_MS = 0.01;
 
-/** What is known of the lines of one shape. */
+/** What is known of the lines of one shape by one speaker: `web-1` and `web-2` write the same shapes. */
 interface Known<K> {
+  node: string | undefined;
+  /** The same of the next speaker. */
+  next: Known<K> | undefined;
   kind: K;
   level: LogEvent['level'];
   format: string;
@@ -37,6 +42,7 @@ export class TextGlimpses<K> implements LineGlimpser {
   readonly #kept: KeptTokens;
   readonly #isEnough: (kind: K, node: string | undefined) => boolean;
   readonly #byShape = new KindTable<Known<K>>();
+  #count = 0;
   readonly #heads: KnownHeads = { heads: new Map(), clocks: new Map() };
   /** Shapes of the latest two lines, by the lowest bit of the line's number: a record is handed on once the next begins. */
   readonly #shapes = new Float64Array(2);
@@ -68,15 +74,17 @@ export class TextGlimpses<K> implements LineGlimpser {
     this.#shapes[line & 1] = shape;
     this.#lines[line & 1] = line;
     this.#context = context;
-    const known = this.#byShape.get(shape);
-    if (known?.head === undefined || known.right < SURE) return false;
+    let known = this.#byShape.get(shape);
+    while (known && !(known.right >= SURE && known.head?.read(bytes, start, context, this.#seen)))
+      known = known.next;
+    if (known === undefined) return false;
     this.#found = known;
     const at = this.#at;
     at.bytes = bytes;
     at.start = start;
     at.end = end;
     at.line = line;
-    return known.head.read(bytes, start, context, this.#seen);
+    return true;
   }
 
   read(): GlimpsedEvent | undefined {
@@ -118,7 +126,7 @@ export class TextGlimpses<K> implements LineGlimpser {
     const shape = this.shapeOfLine(event.line);
     const context = this.#context;
     if (shape === undefined || context === undefined) return;
-    const known = this.#byShape.get(shape) ?? this.#meet(shape, event, kind);
+    const known = this.#knownOf(shape, event, kind);
     if (known === undefined || known.wrong >= MAX_FAILURES) return;
     if (known.kind !== kind || event.line === this.#learned || !canBeGlimpsed(event)) {
       known.wrong = MAX_FAILURES;
@@ -127,10 +135,29 @@ export class TextGlimpses<K> implements LineGlimpser {
     this.#learned = event.line;
   }
 
-  #meet(shape: number, { level, format, program }: LogEvent, kind: K): Known<K> | undefined {
-    if (this.#byShape.size >= MAX_SHAPES) return undefined;
-    const known = { kind, level, format, program, head: undefined, right: 0, wrong: 0 };
-    this.#byShape.add(shape, known);
+  /** Finds or makes what is known of a shape by the speaker of a record. */
+  #knownOf(shape: number, { node, level, format, program }: LogEvent, kind: K): Known<K> | undefined {
+    let last: Known<K> | undefined;
+    let speakers = 0;
+    for (let known = this.#byShape.get(shape); known; known = known.next, speakers++) {
+      if (known.node === node) return known;
+      last = known;
+    }
+    if (speakers >= MAX_SPEAKERS || this.#count >= MAX_SHAPES) return undefined;
+    this.#count++;
+    const known = {
+      node,
+      next: undefined,
+      kind,
+      level,
+      format,
+      program,
+      head: undefined,
+      right: 0,
+      wrong: 0,
+    };
+    if (last) last.next = known;
+    else this.#byShape.add(shape, known);
     return known;
   }
 

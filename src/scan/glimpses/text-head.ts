@@ -57,8 +57,8 @@ export class TextHead implements LineHead {
     const timeEnd = time.end;
     const pidStart = pid === undefined ? timeEnd : startOfNumber(raw, pid, timeEnd);
     const pidEnd = pid === undefined ? timeEnd : digitsEnd(raw, pidStart);
-    const nodeEnd = node === undefined ? pidEnd : raw.indexOf(node) + node.length;
-    // What follows the time tells that it ends there.
+    const nodeEnd = node === undefined ? pidEnd : raw.indexOf(node) + node.length + 1;
+    // What follows the time and the node tells that they end there: `web-1` begins as `web-12` does.
     const end = Math.max(pidEnd, nodeEnd, timeEnd + 1);
     if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEAD) return undefined;
     const written = raw.slice(start, timeEnd).replace(/\d/g, '0');
