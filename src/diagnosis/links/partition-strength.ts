@@ -61,8 +61,7 @@ export function partitionStrength(
     strength -= isFelt || edges.some(({ seen }) => isProblem(seen.level)) ? 0.1 : 0.2;
   // Who tells each return of a node watches it: those requests are its probes.
   if (!flapping && edges.every((edge) => edge.seen.signal === 'request-timeout')) strength -= 0.25;
-  // Added up in binary, 0.35 + 0.1 + 0.1 is less than 0.55.
-  return Math.max(0.05, Math.min(0.96, Math.round(strength * 100) / 100));
+  return Math.max(0.05, Math.min(0.96, strength));
 }
 
 const SAME_TIME_MS = 2_000;

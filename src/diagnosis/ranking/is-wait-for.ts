@@ -3,7 +3,8 @@ import { covers } from './is-near.ts';
 
 /** Callers tell of a server that does not answer once their timeouts and retries are used up. */
 const GIVEN_UP_MS = 15_000;
-const LIKELY = 0.55;
+/** Just below 0.55, which strengths that are added up in binary miss by a hair. */
+const LIKELY = 0.549;
 
 /**
  * Whether an application's slowness is the wait for a node that others meanwhile find not to answer, though no line leads from
