@@ -34,7 +34,7 @@ function blockedByOne({ queue: { stuckAt }, receivers }: Dam): Partial<Hypothesi
   };
 }
 
-/** A receiver that gets nothing done, and writes one error all that time which names neither a message nor a known trouble. */
+/** A receiver that gets nothing done, and writes errors all that time which tell of no known trouble. */
 export function failsAllAlong(input: Case, { queue, receivers }: Dam): Partial<Hypothesis> | undefined {
   const bursts = factsOf(input, 'burst').filter(
     ({ node, level, startMs, endMs }) =>

@@ -92,6 +92,10 @@ function ofCallee(input: Case, first: Hypothesis, all: readonly Hypothesis[]): H
     title: `${callee} got no request, and ${who} no connection`,
     summary: `${shared.summary} ${callee} had served requests until ${clock(silent.fromMs)}, and wrote nothing meanwhile.`,
     proofs: [...silent.proofs, ...shared.proofs],
+    firstMove: {
+      lasting: `try to connect to ${callee} from ${who}; if that works, they call another: their settings tell which`,
+      over: `see whether ${callee} or its link was down at <time>; if not, ${who} call another: their settings tell which`,
+    },
     strength: WITH_SILENCE,
   };
 }

@@ -22,6 +22,15 @@ describe('callers that get no connection and do not say to whom', () => {
       'network-partition rights',
     ]));
 
+  it('are advised to try that server first', () => {
+    const logs = {
+      'uploads-1.log': caller(FROM_S),
+      'uploads-2.log': caller(FROM_S),
+      'rights.log': serves(FROM_S),
+    };
+    expect(JSON.stringify(diagnoseLogs(logs)[0])).toContain('try to connect to rights from uploads-1');
+  });
+
   it('miss none that is known where two such are silent', () =>
     expect(rootsWith({ 'rights.log': serves(FROM_S), 'prices.log': serves(FROM_S) })).toEqual([
       'network-partition ',
