@@ -722,6 +722,8 @@
       - 'Communications with UPS <any> lost'
     pgbouncer:
       - 'closing because: connect {failed|timeout}'
+    ruby:
+      - 'Could not establish TCP connection to <peer>'
   unless:
     # That one has answered: it is still starting itself.
     - 'tables_not_present'
@@ -763,6 +765,8 @@
     - 'lookup failed for ... falling back'
     # A server that passes on what it was told, or knows no leader, has answered.
     - 'rpc error making call: {rpc error|No cluster leader}'
+    # Of a worker process, on the same machine.
+    - 'Worker <n> has no heartbeat (<n> seconds)'
   cases:
     says:
       - 'N3:1 transitioned from Alive to Dead (gossip-age=11)'
@@ -808,7 +812,9 @@
       - 'fastd[20]: connection with <ridge> disestablished.'
       - 'Communication with db2 lost'
       - 'Communications with UPS ups@power2 lost'
+      - 'Could not establish TCP connection to mq:5672: Bunny::ClientTimeout'
     silent:
+      - '[10] [error] Worker 14 has no heartbeat (15 seconds), restarting'
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 4 of tcp-check (expect string ''role:master'')", check duration: 2001ms.'
       - 'FATAL:  connection to client lost'
       - 'named[41]: network unreachable resolving ''example.com/A/IN'': 2001:500:2::c#53'
@@ -1346,6 +1352,8 @@
     - 'shim disconnected'
     - 'operation was canceled'
     - 'authentication handshake failed: context canceled'
+    # Apache says so after any wait in vain, too.
+    - 'AH00898: Error reading from remote server'
   cases:
     says:
       - 'Error: grid: http://store3:9000 re-connecting to http://store2:9000: EOF (*errors.errorString)'
@@ -1362,6 +1370,7 @@
       - '[2026-11-22 10:00:42.666215 +0000] E [rpcsvc.c:1561:rpcsvc_submit_generic] 0-rpc-service: failed to submit message (XID: 0x3aa, Program: GlusterFS 4.x v1, ProgVers: 400, Proc: 27) to rpc-transport (tcp.vol-server)'
       - 'STREAM web1 [send to parent1:19999]: connection closed by far end.'
     silent:
+      - '[client 10.0.0.9:43311] AH00898: Error reading from remote server returned by /visits'
       - 'FATAL:  connection to client lost'
       - 'org.apache.catalina.connector.ClientAbortException: java.io.IOException: Broken pipe'
       - 'Connection[id=1, endpoint=[10.0.0.9]:54409, alive=false, connectionType=JVM] closed. Reason: Connection closed by the other side'
@@ -1402,6 +1411,9 @@
     # Not Net::OpenTimeout alone: that also ends a TLS handshake with a process that stands still.
     ruby:
       - 'Failed to open TCP connection to <any> ({Connection timed out|execution expired}'
+      - 'Could not establish TCP connection to <any> {Bunny::ClientTimeout|Connection timed out}'
+    apache:
+      - '{timeout specified has expired|Connection timed out}: ... attempt to connect to <peer>'
   cases:
     says:
       - 'Failed to open TCP connection to puppet:8140 (Connection timed out - user specified timeout)'
@@ -1412,6 +1424,8 @@
       - '<urlopen error timed out>'
       - 'Nov  2 10:00:27 mx1 postfix/smtp[439]: D5005: status=deferred (connect to hub[10.0.0.3]:25: Connection timed out)'
       - 'Error: connect ETIMEDOUT 10.0.0.3:8080'
+      - '(70007)The timeout specified has expired: AH00957: http: attempt to connect to 10.0.0.8:3000 (app2:3000) failed'
+      - 'Could not establish TCP connection to mq:5672: Bunny::ClientTimeout'
     silent:
       - 'Failed to open TCP connection to puppet:8140 (Connection refused - connect(2) for "puppet" port 8140)'
       - 'dial tcp: lookup db.internal: i/o timeout'
@@ -1431,12 +1445,16 @@
       - 'timeout reading from'
     nginx:
       - 'timed out) while reading response header from upstream'
+    apache:
+      - 'timeout specified has expired: ... error reading status line from remote server <peer>'
+      - 'timeout specified has expired: ... {Error dispatching request to|ajp_ilink_receive}'
   cases:
     says:
       - 'read tcp 10.0.0.1:5000->10.0.0.3:6379: i/o timeout'
       - 'Caused by: java.net.SocketTimeoutException: Read timed out'
       - 'redis.exceptions.TimeoutError: Timeout reading from socket'
       - 'upstream timed out (110: Connection timed out) while reading response header from upstream, client: 10.0.0.9'
+      - '(70007)The timeout specified has expired: [client 10.0.0.9:43311] AH01102: error reading status line from remote server app1:3000'
     silent:
       - 'dial tcp 10.0.0.3:6379: i/o timeout'
       - 'Caused by: java.net.SocketTimeoutException: Connect timed out'
@@ -1562,6 +1580,7 @@
       - '{giving up|gave up|timeout|timed out} after <n> {retransmits|retransmissions}'
       - 'too many {retransmits|retransmissions}'
       - '{closed|failed}: connection-timeout'
+      - 'Connection time-out'
     erlang:
       - 'net_tick_timeout'
       - '{error,etimedout}'
@@ -1642,6 +1661,8 @@
       - 'connection to Monitors appears to be laggy; <s>s since last acked beacon'
       - 'connection to Monitors appears laggy'
       - 'evicting unresponsive client <peer> (<n>), after <s> seconds'
+    apache:
+      - '{timeout specified has expired|Connection timed out}: ... attempt to connect to <peer>'
   unless:
     # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
     - 'expect string ''role:master'''
@@ -1672,6 +1693,8 @@
       - 'WARN org.apache.pulsar.common.protocol.PulsarHandler - [/10.0.0.3:4000] Forcing connection to close after keep-alive timeout'
       - 'Can''t connect to MySQL server on ''db1:3306'' (110), Error_code: MY-002003'
       - '1 mds.beacon.a MDS connection to Monitors appears to be laggy; 17.032s since last acked beacon'
+      - '(70007)The timeout specified has expired: AH00957: http: attempt to connect to 10.0.0.8:3000 (app2:3000) failed'
+      - 'kazoo.handlers.threading.KazooTimeoutError: Connection time-out'
     silent:
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 4 of tcp-check (expect string ''role:master'')", check duration: 2001ms.'
       - '2026-12-18 10:00:53 8 [Warning] Timeout waiting for reply of binlog (file: binlog.000001, pos: 467), semi-sync up to file , position 0.'
@@ -2020,6 +2043,8 @@
     - '{user|customer|product|display} name lookup failed'
     - '{shipping|billing|postal|email} address lookup failed'
     - 'failed to resolve reference'
+    # A name server tells its fellows of a change: it looks nothing up.
+    - 'notify for zone'
   cases:
     says:
       - 'WARNING: agent ''shard1:9312'': failed to lookup host name ''shard1'''
@@ -2029,6 +2054,7 @@
       - 'getaddrinfo ENOTFOUND payments.svc.cluster.local'
       - 'java.net.UnknownHostException: kafka-2: Temporary failure in name resolution'
     silent:
+      - 'Failed sending notifies: notify for zone "post.example." was not accepted by "10.0.0.2:53": rcode was "SERVFAIL"'
       - 'warning: hostname x.example does not resolve to address 203.0.113.9: Name or service not known'
       - 'Server returned error NXDOMAIN, mitigating potential DNS violation DVE-2018-0001, retrying transaction with reduced feature level UDP.'
       - 'resolved host db.internal to 10.0.0.4'
@@ -2224,6 +2250,13 @@
       - '{Idle timeout|Max duration was} reached for'
     rdkafka:
       - 'Timed out <word> in flight (after <ms>'
+    apache:
+      - 'timeout specified has expired: ... error reading status line from remote server <peer>'
+      - 'timeout specified has expired: ... {Error dispatching request to|ajp_ilink_receive}'
+    nats:
+      - 'nats: timeout'
+    varnish:
+      - 'FetchError ... first byte timeout'
   unless:
     # The server has answered, and says what it waited for.
     - 'Lock wait timeout exceeded'
@@ -2252,6 +2285,9 @@
       - '10:00:05 job: response did not arrive'
       - '10:00:05 job: write to shard 3 failed due to timeout'
       - 'INFO  2026-11-22 10:00:06,400 [shard 0:main] rpc - transport.h:184 - Request timeout to {host: node-2, port: 33145}, correlation id: 12 (1 in flight)'
+      - '(70007)The timeout specified has expired: [client 10.0.0.9:43311] AH01102: error reading status line from remote server app1:3000'
+      - 'ERROR shop publish of order 49: nats: timeout'
+      - '38 FetchError b first byte timeout (reused connection)'
     silent:
       - 'INFO Cancelled in-flight FETCH request with correlation id 5 due to node 2 being disconnected (elapsed time since creation: 306ms, elapsed time since send: 306ms, request timeout: 30000ms)'
       - '2026-12-18 10:00:53 8 [Warning] Timeout waiting for reply of binlog (file: binlog.000001, pos: 467), semi-sync up to file , position 0.'

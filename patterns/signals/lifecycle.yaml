@@ -1766,6 +1766,8 @@
     - 'ssl'
     # Clients ask for these to see whether a server has them.
     - '{grpc.health|grpc.reflection}'
+    # Tomcat does without it.
+    - 'Apache Tomcat Native library'
   cases:
     says:
       - 'rpc error: code = Unimplemented desc = unknown method Reserve for service shop.Stock'
@@ -1778,6 +1780,7 @@
       - 'remote error reported: topic types do not match: [std_msgs/Float32MultiArray] vs. [std_msgs/Float64MultiArray]'
       - 'job 2aad4108c500446b8c9205fb593fd76a, function ''print_card'' not found'
     silent:
+      - 'An incompatible version [1.2.35] of the Apache Tomcat Native library is installed, while Tomcat requires version [2.0.1]'
       - 'rpc error: code = Unimplemented desc = unknown service grpc.health.v1.Health'
       - 'rpc error: code = Unimplemented desc = unknown service grpc.reflection.v1.ServerReflection'
       - 'tls: client offered only unsupported versions: [301]'

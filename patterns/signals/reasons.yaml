@@ -773,6 +773,8 @@
       - 'Duplicate entry ''{2147483647|4294967295}'' for key'
       - '(167, "Out of range value'
       - '167 (22003): Out of range value'
+      # Most drivers leave out the number of the error.
+      - 'Out of range value for column ''id'''
     sqlserver:
       - 'Arithmetic overflow error converting IDENTITY'
     oracle:

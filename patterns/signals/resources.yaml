@@ -458,6 +458,8 @@
     - 'I/O error trying to sync with {MASTER|PRIMARY}'
     - 'I/O error reading from MASTER'
     - 'packets received'
+    # Spring's words for any call that failed.
+    - 'I/O error on {GET|POST|PUT|PATCH|DELETE|HEAD} request'
   cases:
     says:
       - 'MISCONF Redis is configured to save RDB snapshots, but it''s currently unable to persist to disk.'
@@ -465,6 +467,7 @@
       - 'open /var/lib/db/wal: read-only file system'
       - 'NFS: CREATE of /a.tif failed with NFS3ERR_IO(-5)'
     silent:
+      - 'ResourceAccessException: I/O error on GET request for "http://pricing:8080/quote": Read timed out'
       - 'AOF write error looks solved, Redis can write again.'
       - 'kernel: blk_update_request: I/O error, dev fd0, sector 0'
       - '[fuse-bridge.c:1304:fuse_truncate_cbk] 0-glusterfs-fuse: 2902: TRUNCATE() /f29 => -1 (Input/output error)'
@@ -1434,6 +1437,12 @@
     - 'method overload'
     - 'not rate limited'
     - 'is deprecated'
+    # An executor that has been shut down takes no work either.
+    - 'event executor terminated'
+    - 'RejectedExecutionException ... {[Terminated|[Shutting down}'
+    # Why RocksDB flushes, all day.
+    - 'reason: Write Buffer Full'
+    - 'flush_reason ... Write Buffer Full'
   cases:
     says:
       - '{"level":"warn","active":6,"limit":6,"msg":"rejecting reservation, overloaded"}'
@@ -1443,6 +1452,9 @@
       - '10:00:06 broker: broker busy, flow control for a while'
       - '10:00:06 gate: request dropped due to backpressure'
     silent:
+      - 'java.util.concurrent.RejectedExecutionException: event executor terminated'
+      - 'RejectedExecutionException: Task rejected from java.util.concurrent.ThreadPoolExecutor@1f[Terminated, pool size = 0, active threads = 0]'
+      - '[event_listener/flush_completed] column family: default, job_id: 3, reason: Write Buffer Full'
       - 'INFO  ModularLoadManagerImpl - Only 1 broker available: no load shedding will be performed'
       - 'INFO  [main] DatabaseDescriptor.java:773 - Back-pressure is disabled with strategy null.'
       - 'Nodes started on local machine require more than 80% of physical RAM what can lead to significant slowdown due to swapping'
@@ -1532,11 +1544,14 @@
       - 'child <n>, script ... {executing too slow|execution timed out} ('
     uwsgi:
       - 'HARAKIRI ON WORKER'
+    mojolicious:
+      - 'Worker <n> has no heartbeat (<n> seconds), restarting'
   cases:
     says:
       - '[2026-12-31 22:11:49 +0000] [10] [CRITICAL] WORKER TIMEOUT (pid:13)'
       - 'WARNING: [pool www] child 12, script ''/srv/app/index.php'' (request: "GET /index.php") executing too slow (5.487392 sec), logging'
       - 'Thu Dec 31 10:00:00 2026 - *** HARAKIRI ON WORKER 2 (pid: 14, try: 1) ***'
+      - '[10] [error] Worker 14 has no heartbeat (15 seconds), restarting'
     silent:
       - 'worker timeout is set to 30 s'
       - 'NOTICE: [pool www] child 12 exited with code 0 after 310.2 seconds from start'
@@ -1748,6 +1763,7 @@
       - 'WSREP has not yet prepared node'
       - 'Lock wait timeout exceeded; try restarting transaction'
       - '(167, "Out of range value'
+      - 'Out of range value for column ''id'''
     kafka:
       - '{NotEnoughReplicasException|NOT_ENOUGH_REPLICAS|LeaderNotAvailableException|LEADER_NOT_AVAILABLE|KafkaStorageException}'
     cassandra:
@@ -1810,6 +1826,8 @@
       - 'rexi_EXIT'
     postfix:
       - '(host <any> said:'
+    ruby:
+      - '{Mysql2|Trilogy}::{Error|ProtocolError}: <word>'
   cases:
     says:
       - 'ensemble 7 member 0 failed: <RemoteError[1]:MemoryError()>'
@@ -1891,6 +1909,8 @@
       - 'Duplicate entry ''{2147483647|4294967295}'' for key'
       - '(167, "Out of range value'
       - '167 (22003): Out of range value'
+      # Most drivers leave out the number of the error.
+      - 'Out of range value for column ''id'''
     sqlserver:
       - 'Arithmetic overflow error converting IDENTITY'
     oracle:

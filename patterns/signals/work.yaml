@@ -201,6 +201,10 @@
       - 'NumberFormatException: For input string'
     dotnet:
       - 'The JSON value could not be converted to'
+    ruby:
+      - '{JSON::ParserError|Oj::ParseError|ActiveJob::DeserializationError}'
+    perl:
+      - 'malformed JSON string'
     zod:
       - 'expected ... received {object|array|string|number|boolean|null|undefined}'
     symfony:
@@ -252,6 +256,16 @@
       - 'NoMethodError'
       - 'undefined {method|local variable or method}'
       - 'uninitialized constant'
+      - 'comparison of <word> with ... failed'
+      - 'no implicit conversion {of|from}'
+      - 'can''t be coerced into'
+      - 'wrong number of arguments (given'
+    perl:
+      - 'Can''t {locate object|call} method'
+      - 'Undefined subroutine'
+      - 'as {a HASH|an ARRAY|a SCALAR} ref while "strict refs" in use'
+      - 'Not {a HASH|an ARRAY|a CODE} reference'
+      - 'Illegal division by zero'
     php:
       - 'Call to a member function ... on {null|bool|array|string}'
       - 'Call to undefined {method|function}'
@@ -966,6 +980,8 @@
     envoy:
       - 'upstream_cx_pool_overflow'
       - '"action":"EJECT"'
+    apache:
+      - 'ap_proxy_connect_backend disabling worker'
   unless:
     - 'from OPEN to'
     - 'CircuitBreakingException'
@@ -975,6 +991,7 @@
     says:
       - 'CircuitBreaker ''inventory'' is OPEN and does not permit further calls'
       - 'circuit breaker opened for payments after 5 failures'
+      - 'AH00959: ap_proxy_connect_backend disabling worker for (app2:8080) for 10s'
     silent:
       - 'CircuitBreaker inventory changed state from OPEN to HALF_OPEN'
       - 'circuit breaker configured with threshold 5'

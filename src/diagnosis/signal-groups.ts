@@ -35,3 +35,15 @@ export const BACK = [...MET, 'member-joined'];
 
 /** Work fails at what it is given, and would at the next try: to give it up is no timeout, and adds no load. */
 export const UNFIT_INPUT = ['program-error', 'unreadable-data'];
+
+/** What says that there was no connection: then the callee is away, not slow. */
+export const NO_CONNECTION = [
+  'connection-timeout',
+  'connect-unanswered',
+  'connection-refused',
+  'connection-reset',
+  'no-route',
+  'dns-failure',
+  'pool-exhausted',
+  'lock-wait',
+];

@@ -17,7 +17,10 @@ const OF_PINO = /"remoteAddress":"(?:::ffff:)?([\da-f.:]{3,45})","remotePort":\d
 /** `INFO:     10.0.0.9:51234 - "GET / HTTP/1.1" 200 OK`: Uvicorn. */
 const OF_UVICORN = /(?:^| )([\d.]{7,15}):\d{1,5} - "[A-Z]{3,7} \//;
 
-const CLIENTS = [ACCESS, CLIENT, OF_HAPROXY, OF_PYTHON, OF_PINO, OF_UVICORN];
+/** `error processing WRITE_BLOCK operation  src: /10.0.0.9:46298 dst: /10.0.0.5:50010`: Hadoop. */
+const OF_HADOOP = / src: \/([\d.]{7,15}):\d{1,5} dst: \//;
+
+const CLIENTS = [ACCESS, CLIENT, OF_HAPROXY, OF_PYTHON, OF_PINO, OF_UVICORN, OF_HADOOP];
 
 /** Who asked, where a record is of a request that its speaker served; an address or a host name. */
 export function clientIn(text: string): string | undefined {

@@ -15,7 +15,7 @@ const PROTOCOLS = [
     /postgres|cockroach/i,
     'psycopg2?|npgsql|asyncpg|pq(?=: )|Connection terminated due to connection timeout|Query read timeout',
   ),
-  protocol('mysql', /mysql|mariadb|tidb/i, 'pymysql'),
+  protocol('mysql', /mysql|mariadb|tidb/i, 'pymysql|MySQLdb|Mysql2'),
   protocol('mongodb', /mongod/i, 'pymongo|mongoose'),
   protocol(
     'redis',

@@ -59,15 +59,19 @@ export const KNOWN_SERVERS: readonly KnownServer[] = [
   server('keepalived', 'keepalived', []),
 ];
 
-/** Programs that are called after the server which they use, watch or save. */
 const OF_USER =
-  /cli(?:ent)?(?![a-z])|ctl|consumer|producer|connect|exporter|backup|dump|template|dashboards/i;
+  /cli(?:ent)?(?![a-z])|ctl|consumer|producer|connect|exporter|backup|dump|template|dashboards|application/i;
+
+/** Whether a program that is called after a server is one that uses, watches or saves it: `redis-cli`, `postgres_exporter`. */
+export function namesUser(name: string): boolean {
+  return OF_USER.test(name.replace(/@.*/, ''));
+}
 
 /** The server that a program, a unit or a log is called after; of a path the last part that names one counts. */
 export function serverCalled(name: string): KnownServer | undefined {
   for (const part of name.split(/[/# ]/).reverse()) {
     const known = KNOWN_SERVERS.find(({ called }) => called.test(part));
-    if (known !== undefined) return OF_USER.test(part.replace(/@.*/, '')) ? undefined : known;
+    if (known !== undefined) return namesUser(part) ? undefined : known;
   }
   return undefined;
 }

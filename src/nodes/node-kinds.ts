@@ -1,4 +1,5 @@
 import { protocolServedBy } from './client-libraries.ts';
+import { namesUser } from './known-servers.ts';
 import type { Node } from './node-directory.ts';
 
 /** Kinds of services that others speak of by their kind ("the database") and not by name, with the products of each. */
@@ -7,15 +8,16 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
     // `mvcc: database space exceeded` is etcd's word for its own store.
     spokenOf:
       /(?<![a-z\d]|mvcc: )(?:database|db|sql|prisma|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
-    products: /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle|mssql/i,
+    products:
+      /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle(?! corporation)|mssql|clickhouse(?!.keeper)|couchdb|tarantool/i,
   },
   coordinator: {
     spokenOf: /(?<![a-z\d])(?:zookeeper|DCS)(?![a-z\d])/i,
-    products: /ZooKeeperServer|QuorumPeer|^zookeeper$/,
+    products: /ZooKeeperServer|QuorumPeer|^zookeeper$|(?<![a-z])(?:etcd|[Cc]onsul)(?![a-z])/,
   },
   broker: {
     spokenOf: /(?<![a-z\d])(?:broker|amqp|kafka|rabbitmq|nats|mqtt)(?![a-z\d])/i,
-    products: /rabbitmq|kafka|nats|activemq|pulsar|mosquitto|artemis/i,
+    products: /rabbitmq|(?<!rd)kafka|(?<![a-z])g?nats|activemq|pulsar|mosquitto|artemis/i,
   },
   cache: {
     spokenOf: /(?<![a-z\d])(?:cache|redis(?:exception)?|memcached?|valkey)(?![a-z\d])/i,
@@ -23,7 +25,7 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
   },
   storage: {
     spokenOf: /(?<![a-z\d])(?:ceph(?:fs)?|rados|gluster(?:fs)?|minio)(?![a-z\d])/i,
-    products: /^ceph|gluster|minio/i,
+    products: /^ceph|gluster|minio(?!n)/i,
   },
   proxy: {
     spokenOf: /(?<![a-z\d])(?:proxy|load ?balancer|ingress)(?![a-z\d])/i,
@@ -47,7 +49,8 @@ export interface KindSigns {
  * Notes the kind and the protocol of each node, and finds the one node that a text without names speaks of by its kind; undefined where there is none or several.
  * @returns a function over texts
  */
-export function kindResolver(all: readonly KindSigns[]): (text: string) => Node | undefined {
+export function kindResolver(told: readonly KindSigns[]): (text: string) => Node | undefined {
+  const all = told.map(({ node, signs }) => ({ node, signs: signs.map(withoutUsedServers) }));
   for (const { node, signs } of all) node.protocol ??= protocolServedBy(signs);
   const only = new Map<string, Node>();
   for (const [kind, { products }] of Object.entries(KINDS)) {
@@ -60,4 +63,11 @@ export function kindResolver(all: readonly KindSigns[]): (text: string) => Node 
     for (const [kind, node] of only) if (KINDS[kind]?.spokenOf.test(text)) return node;
     return undefined;
   };
+}
+
+/** A name or a banner without the servers that are merely used: `kafka-consumer`, `Kafka Connect`, `starting with postgres://db/shop`. */
+function withoutUsedServers(sign: string): string {
+  return sign.replace(/[^\s",]+(?: Connect\b)?/g, (word) =>
+    word.includes('://') || namesUser(word) ? '' : word,
+  );
 }

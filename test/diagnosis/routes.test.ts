@@ -30,6 +30,12 @@ describe('one route among busier ones', () => {
   });
   it('is told where it becomes slow', () =>
     expect(diagnoseLogs(shop({ ms: 4_000 }))[0]?.title).toBe('GET /invoices/* became slow at shop'));
+  it('is told with the warnings that came with its slowness', () => {
+    const warned = every(5, 300, 500, 'WARN (3.9s) SELECT * FROM invoices');
+    const [found] = diagnoseLogs(shop({ ms: 4_000 }, warned));
+    expect(found?.summary).toContain('Warnings of a new kind');
+    expect(found?.evidence.some(({ text }) => text.includes('FROM invoices'))).toBe(true);
+  });
   it('is laid at the restart since which it is not found', () =>
     expect(diagnoseLogs(shop({ status: 404 }, restart(297)))[0]).toMatchObject({
       pattern: 'faulty-release',

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path/posix';
+import { basename, dirname } from 'node:path/posix';
 import type { Case } from '../../diagnosis/case.ts';
 import { protocolCalledIn } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
@@ -165,10 +165,22 @@ function overlap(a: Group, b: Group): boolean {
 }
 
 function shareFolder(speakersOf: SpeakersOf, a: Group, b: Group): boolean {
+  // Two that know nobody are no system for lying side by side.
+  const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
   const foldersOf = ({ nodes }: Group): string[] =>
-    nodes.flatMap((node) => (speakersOf.get(node) ?? []).map(({ source }) => dirname(source)));
+    nodes.flatMap((node) =>
+      (speakersOf.get(node) ?? []).map(({ source }) =>
+        areSingle ? dirname(source) : folderOf(source, node),
+      ),
+    );
   const folders = new Set(foldersOf(a));
   return foldersOf(b).some((folder) => folders.has(folder));
+}
+
+/** Where each node has a folder of its own, its logs lie beside those in the folders next to it. */
+function folderOf(source: string, { name, housed }: Node): string {
+  const folder = dirname(source);
+  return basename(folder) === (housed?.machine.name ?? name) ? dirname(folder) : folder;
 }
 
 function nearest(systems: readonly Group[], { startMs }: Group): Group | undefined {

@@ -4,7 +4,7 @@ import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap } from '../hypothesis.ts';
 import { calleesOf, numbersOf } from '../services/bad-calls.ts';
 import { explaining } from './explaining.ts';
-import { newErrors, proofsOfErrors } from './new-errors.ts';
+import { type NewErrors, newErrors, proofsOfErrors } from './new-errors.ts';
 
 type Route = NodeFact & BadRouteFact;
 
@@ -14,7 +14,7 @@ const MEANINGS: Partial<Record<Route['trouble'], readonly [string, string]>> = {
   timeout: ['latency-spike', 'times out'],
   slow: ['latency-spike', 'became slow'],
 };
-const LEAST = { records: 15, lastsMs: 30_000, share: 0.5 };
+const LEAST = { records: 15, lastsMs: 20_000, share: 0.5 };
 const STRENGTH = 0.55;
 const EXPLAINS = 0.35;
 
@@ -53,7 +53,14 @@ function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypoth
   if (pattern === undefined) return undefined;
   const servers = same.flatMap((fact) => (fact.service === undefined ? fact.node : calleesOf(input, fact)));
   const culprits = distinct(servers).filter(({ kind }) => kind !== 'proxy');
-  const errors = newErrors(input).filter((one) => overlap(one, worst, 0));
+  const meanwhile = (all: readonly NewErrors[]): NewErrors[] => all.filter((one) => overlap(one, worst, 0));
+  const errors = meanwhile(newErrors(input));
+  // What is slow and no more is told in warnings, if at all.
+  const told = errors.length > 0 ? errors : meanwhile(newErrors(input, ['warn']));
+  const why =
+    told.length > 0
+      ? `${errors.length > 0 ? 'Errors' : 'Warnings'} of a new kind came with it: read them.`
+      : 'Nothing in these logs is known to tell why.';
   const move = `find what ${route} needs and the other routes do not (a query, a call, a flag), and what changed in it at <time>`;
   return {
     pattern,
@@ -62,9 +69,9 @@ function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypoth
     startMs: Math.min(...same.map(({ startMs }) => startMs)),
     endMs: endOfTrouble(input, [{ timeMs: Math.max(...same.map(({ endMs }) => endMs)) }]),
     title: `${route} ${does} at ${node.name}`,
-    summary: `${numbersOf(worst)} ${errors.length > 0 ? 'Errors of a new kind came with it: read them.' : 'Nothing in these logs is known to tell why.'}`,
+    summary: `${numbersOf(worst)} ${why}`,
     firstMove: { lasting: move, over: move },
-    proofs: [...sightings.map((seen) => ({ ...seen, node, weight: 4 })), ...errors.flatMap(proofsOfErrors)],
+    proofs: [...sightings.map((seen) => ({ ...seen, node, weight: 4 })), ...told.flatMap(proofsOfErrors)],
     support: worst.count,
     guessed: true,
     unspecific: true,

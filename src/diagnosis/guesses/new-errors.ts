@@ -5,10 +5,10 @@ import type { Proof } from '../hypothesis.ts';
 /** Errors of one kind at one node, where it had none of that kind. */
 export type NewErrors = NodeFact & BurstFact;
 
-/** All of them, in whatever words, in order of time. */
-export function newErrors(input: Case): NewErrors[] {
+/** All of them, in whatever words, in order of time. `levels`: what counts as an error. */
+export function newErrors(input: Case, levels: readonly string[] = ['error', 'fatal']): NewErrors[] {
   return factsOf(input, 'burst')
-    .filter(({ level, usualPerMinute }) => (level === 'error' || level === 'fatal') && usualPerMinute === 0)
+    .filter(({ level = '', usualPerMinute }) => levels.includes(level) && usualPerMinute === 0)
     .sort((a, b) => a.startMs - b.startMs);
 }
 

@@ -1,6 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import type { Observation } from '../case.ts';
+import { type Case, type Observation, observationsOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 import type { Edge } from './reachability.ts';
 
@@ -42,11 +42,17 @@ const LEAST_COMPLAINTS = 3;
  * How often one fellow's complaints of a node came in a bunch, with calm between: one that stays away is missed at one pace
  * all the time, or ever more seldom.
  */
-export function bunchesOf(edges: readonly Edge[], node: Node): number {
+export function bunchesOf(input: Case, edges: readonly Edge[], node: Node): number {
+  // Who opens a circuit breaker does not try meanwhile.
+  const span = { fromMs: edges[0]?.timeMs ?? 0, toMs: edges.at(-1)?.timeMs ?? 0 };
+  const resting = observationsOf(input, ['circuit-open'], span).map(({ observer }) => observer);
   // Requests that wait side by side give up in bunches by themselves.
   const told = edges.filter(
     ({ observer, subject, seen }) =>
-      subject === node && observer !== node && seen.signal !== 'request-timeout',
+      subject === node &&
+      observer !== node &&
+      seen.signal !== 'request-timeout' &&
+      !resting.includes(observer),
   );
   const each = [...groupBy(told, ({ observer }) => observer).values()];
   const bunches = Math.max(0, ...each.map((own) => bunchesIn(distinct(own.map(({ timeMs }) => timeMs)))));

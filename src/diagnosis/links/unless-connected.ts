@@ -3,7 +3,7 @@ import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypo
 import { during } from '../wording.ts';
 import type { Edge } from './reachability.ts';
 
-const READS = 8;
+const READS = 5;
 const LASTING_MS = 10_000;
 /** One caller may be impatient, or ask too much. */
 const BY_SEVERAL = 0.62;
@@ -25,8 +25,9 @@ export function unlessConnected(
   if (edges.some(({ observer, subject }) => subject !== server || observer.family === server.family))
     return partition;
   const reads = placesOf(observationsOf(input, ['read-unanswered'], span));
+  const isRead = ({ seen }: Edge): boolean => reads.has(placeOf(seen));
   const timeouts = edges.filter(({ seen }) => seen.signal === 'connection-timeout');
-  const areReads = timeouts.length >= READS && timeouts.every(({ seen }) => reads.has(placeOf(seen)));
+  const areReads = edges.filter(isRead).length >= READS && timeouts.every(isRead);
   if (
     !areReads ||
     span.toMs - span.fromMs < LASTING_MS ||

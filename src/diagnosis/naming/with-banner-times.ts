@@ -37,7 +37,7 @@ function atStart(
   banner: Observation,
   starts: readonly Observation[],
 ): Observation | undefined {
-  const next = starts.find(({ file, position }) => file === banner.file && position > banner.position);
+  const next = nextInLog(starts, banner);
   if (next === undefined) return undefined;
   const { line, timeMs, previous } = next;
   const linesBefore = next.position - banner.position;
@@ -51,6 +51,18 @@ function atStart(
   if (own === undefined || isAmidStart(banner, starts) || banner.timeMs <= own.firstMs) return undefined;
   const between = [banner.timeMs + COUNTED_MS, timeMs - 2 * COUNTED_MS] as const;
   return between[0] < between[1] && own.count(...between) === 0 ? { ...banner, timeMs } : undefined;
+}
+
+/** The record that comes next by its line: one whose time is to the second may seem earlier than those above it. */
+function nextInLog(
+  records: readonly Observation[],
+  { file, position }: Observation,
+): Observation | undefined {
+  let next: Observation | undefined;
+  for (const seen of records)
+    if (seen.file === file && seen.position > position && seen.position < (next?.position ?? Infinity))
+      next = seen;
+  return next;
 }
 
 function isAmidStart(banner: Observation, starts: readonly Observation[]): boolean {

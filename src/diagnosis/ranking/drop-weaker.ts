@@ -73,7 +73,7 @@ function isOtherAbsence(one: Hypothesis, other: Hypothesis): boolean {
 /** Whether the stronger names a culprit for the time in which the weaker only says that somebody failed. */
 function namesWhom(stronger: Hypothesis, weaker: Hypothesis): boolean {
   return (
-    (weaker.unspecific === true || (weaker.undecided === true && weaker.pattern === stronger.pattern)) &&
+    (weaker.unspecific === true || weaker.pattern === stronger.pattern) &&
     weaker.culprits.length === 0 &&
     stronger.culprits.length > 0 &&
     overlap(stronger, weaker, 0)

@@ -1,4 +1,5 @@
 import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
+import { CLEARLY_MS } from './is-sure-enough.ts';
 
 const LIKELY = 0.5;
 const BORNE_OUT = 0.75;
@@ -7,16 +8,22 @@ const FILLS_MS = { least: 1_000, most: 30_000 };
 
 /**
  * A slow database is borne out by the pools of applications that run dry after it. A pool says so in many plain words and a
- * database in few, but a pool without connections sends it less, and does not slow it down.
+ * database in few, but a pool without connections sends it less, and does not slow it down. So it is by
+ * several applications that wait at once, and do not say for what.
  */
 export function withHeldPools(hypotheses: readonly Hypothesis[]): Hypothesis[] {
   return hypotheses.map((slow) => {
     const users = distinct(...hypotheses.filter((dry) => holds(slow, dry)).map(({ culprits }) => culprits));
-    if (users.length === 0) return slow;
+    const held = distinct(...hypotheses.filter((all) => holdsWorkers(slow, all)).map(({ nodes }) => nodes));
+    if (users.length === 0 && held.length === 0) return slow;
+    const told =
+      users.length > 0
+        ? `The pool of ${listNames(users)} ran dry only after that.`
+        : `From then on ${listNames(held)} waited for something that they share.`;
     return {
       ...slow,
-      nodes: distinct(slow.nodes, users),
-      summary: `${slow.summary} The pool of ${listNames(users)} ran dry only after that.`,
+      nodes: distinct(slow.nodes, users, held),
+      summary: `${slow.summary} ${told}`,
       strength: Math.max(slow.strength, BORNE_OUT),
     };
   });
@@ -25,13 +32,30 @@ export function withHeldPools(hypotheses: readonly Hypothesis[]): Hypothesis[] {
 function holds(slow: Hypothesis, dry: Hypothesis): boolean {
   const afterMs = dry.startMs - slow.startMs;
   return (
-    slow.pattern === 'latency-spike' &&
-    slow.strength >= LIKELY &&
-    slow.culprits.some(({ kind }) => kind === 'database') &&
+    isSlowDatabase(slow) &&
     dry.pattern === 'connection-exhaustion' &&
     dry.culprits.every(({ kind }) => kind === undefined) &&
     afterMs >= FILLS_MS.least &&
     afterMs <= FILLS_MS.most &&
     overlap(slow, dry, 0)
+  );
+}
+
+function holdsWorkers(slow: Hypothesis, waiting: Hypothesis): boolean {
+  const afterMs = waiting.startMs - slow.startMs;
+  return (
+    isSlowDatabase(slow) &&
+    waiting.pattern === 'latency-spike' &&
+    waiting.culprits.length === 0 &&
+    waiting.nodes.every(({ kind }) => kind === undefined) &&
+    afterMs >= -CLEARLY_MS &&
+    afterMs <= FILLS_MS.most &&
+    overlap(slow, waiting, 0)
+  );
+}
+
+function isSlowDatabase({ pattern, strength, culprits }: Hypothesis): boolean {
+  return (
+    pattern === 'latency-spike' && strength >= LIKELY && culprits.some(({ kind }) => kind === 'database')
   );
 }

@@ -26,6 +26,7 @@ import { isToldBack } from '../links/told-back.ts';
 import { unlessConnected } from '../links/unless-connected.ts';
 import { unlessStalled } from '../links/unless-stalled.ts';
 import { OTHER_SIDE, unreachableNode } from '../links/unreachable-node.ts';
+import { withSilence } from '../links/with-silence.ts';
 import { withoutAnswered } from '../links/without-answered.ts';
 import { withoutForwarded } from '../links/without-forwarded.ts';
 import { withoutHearsay } from '../links/without-hearsay.ts';
@@ -87,7 +88,7 @@ function explain(model: ClusterModel, whole: Outage): Hypothesis[] {
           ? tellSides(model, partition, sides)
           : narrowToLink(
               model,
-              unlessConnected(model, unlessStalled(partition, lost.edges), edges),
+              withSilence(model, unlessConnected(model, unlessStalled(partition, lost.edges), edges), edges),
               lost.edges,
             ),
       );
@@ -168,7 +169,7 @@ function partitionOf(
   const recovered = recoveriesOf(model, edges, cut, startMs);
   const returns = Math.max(
     ...cut.map((node) => flapsOf(edges, returnsTold(model, edges, recovered, node), node)),
-    ...cut.map((node) => bunchesOf(edges, node)),
+    ...cut.map((node) => bunchesOf(model.input, edges, node)),
   );
   const endMs = recovered.at(-1)?.timeMs;
   const isClosed = !edges.some(({ seen }) => WAITED_IN_VAIN.has(seen.signal));

@@ -5,6 +5,7 @@ import { missedToEnd } from '../absences/missed-to-end.ts';
 import { type Case, type Observation, observationsAbout, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
+import { unlessMissedByOne } from '../services/beside-fellows.ts';
 import { WAITED } from '../signal-groups.ts';
 import { splitAtCalm } from '../split-at-calm.ts';
 import { clock } from '../wording.ts';
@@ -44,8 +45,9 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
       ({ observer, signal }) => observer.family === node.family && signal === 'connection-timeout',
     );
     const isCutShort = (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD;
-    if ((isAskedFor && !refusedWhileWriting(input, node, first)) || isGivenUp || isCutShort)
-      return goneSilent(input, node, missed, MISSED);
+    if (isGivenUp || isCutShort) return goneSilent(input, node, missed, MISSED);
+    if (isAskedFor && !refusedWhileWriting(input, node, first))
+      return unlessMissedByOne(input, goneSilent(input, node, missed, MISSED));
     // Who was asked for again and again, and then no more, is back.
     if (placesOf(missed).size >= TIMES && lastMs - first.timeMs >= LASTING_MS) return [];
     return isDropped(input, node, missed) ? goneSilent(input, node, missed, DROPPED) : [];

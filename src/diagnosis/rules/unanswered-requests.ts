@@ -1,29 +1,18 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import { besideFellows, contentFellows } from '../services/beside-fellows.ts';
 import { ofSilentCallees } from '../services/of-silent-callees.ts';
+import { ofStillServers } from '../services/of-still-servers.ts';
 import { unconnectedCallers } from '../services/unconnected-callers.ts';
-import { NO_ANSWER, UNFIT_INPUT } from '../signal-groups.ts';
+import { NO_CONNECTION, UNFIT_INPUT } from '../signal-groups.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
-import { tellApartMove } from '../tell-apart-move.ts';
 import { during } from '../wording.ts';
 
 const GIVEN_UP = ['request-timeout', 'retries-exhausted'];
-/** What says that there was no connection: then the callee is away, not slow. */
-const UNCONNECTED = [
-  'connection-timeout',
-  'connect-unanswered',
-  'connection-refused',
-  'connection-reset',
-  'no-route',
-  'dns-failure',
-  'pool-exhausted',
-  'lock-wait',
-];
 const SEVERAL = 3;
 const CALM_MS = 15_000;
 const AT_LEAST = 8;
@@ -44,7 +33,7 @@ const WORTH_TELLING = 0.5;
  */
 export function unansweredRequests(model: ClusterModel): Hypothesis[] {
   const { input } = model;
-  const noWaits = new Set(observationsOf(input, [...UNCONNECTED, ...UNFIT_INPUT]).map(recordOf));
+  const noWaits = new Set(observationsOf(input, [...NO_CONNECTION, ...UNFIT_INPUT]).map(recordOf));
   const waits = observationsOf(input, GIVEN_UP).filter(
     (seen) =>
       !seen.untimed &&
@@ -101,44 +90,11 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     return (
       ofSilentCallees(model, slow) ??
       ofSharedServer(model, slow, episode, first) ??
-      besideFellows(model, slow, callee)
+      besideFellows(input, slow, callee)
     );
   const servesOthers =
-    first.inferredSubject !== undefined && contentFellows(model, slow, first.observer).length > 0;
-  if (servesOthers || !isStill(model, callee, first.timeMs, last.timeMs)) return slow;
-  return {
-    ...slow,
-    pattern: 'process-pause',
-    title: `${callee.name} does not answer`,
-    summary: `${told} and tell of no connection that failed. It wrote nothing meanwhile: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
-    undecided: true,
-    firstMove: tellApartMove(callee.name),
-  };
-}
-
-/** Those who do the same work as a node, where all of them do it meanwhile without a timeout: then their server answers. */
-function contentFellows(
-  { input }: ClusterModel,
-  { startMs, endMs = input.endMs }: Hypothesis,
-  node: Node,
-): Node[] {
-  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
-  const isContent = (observer: Node): boolean =>
-    (input.activity.get(observer)?.count(startMs, endMs) ?? 0) >= AT_LEAST &&
-    observationsOf(input, NO_ANSWER, { observer, fromMs: startMs, toMs: endMs }).length === 0;
-  return fellows.every(isContent) ? fellows : [];
-}
-
-/** The timeouts of a node with a word on its fellows that have none. */
-function besideFellows(model: ClusterModel, slow: Hypothesis, node: Node): Hypothesis {
-  const fellows = contentFellows(model, slow, node);
-  if (fellows.length === 0) return slow;
-  const move = `compare ${node.name} with ${listNames(fellows)}: their links to the servers that they call, and what each is given to do`;
-  return {
-    ...slow,
-    summary: `${slow.summary} No timeout is told by ${listNames(fellows)}, at the same work meanwhile.`,
-    firstMove: { lasting: move, over: move },
-  };
+    first.inferredSubject !== undefined && contentFellows(input, first.observer, slow).length > 0;
+  return (servesOthers ? undefined : ofStillServers(model, slow, episode)) ?? slow;
 }
 
 /** Several that give up in the same words, none of which calls another, wait for something that they share. */
@@ -165,19 +121,4 @@ function ofSharedServer(
     firstMove: { lasting: move, over: move },
     proofs: firstOfEach(alike).map((seen) => proofOf(seen, 4)),
   };
-}
-
-/**
- * Whether one of several alike wrote nothing while it was waited for, and is known neither to be gone nor to have answered. What
- * its callers get done meanwhile may be the work of its fellows; of the only server it would show that it is merely slow.
- */
-function isStill({ input, crashes }: ClusterModel, node: Node, fromMs: number, toMs: number): boolean {
-  return (
-    input.activity.get(node)?.count(fromMs, toMs) === 0 &&
-    input.nodes.some((other) => other !== node && other.family === node.family) &&
-    !crashes.some((crash) => crash.node === node) &&
-    !observationsOf(input, [...UNCONNECTED, 'peer-reachable'], { fromMs, toMs }).some(({ subjects }) =>
-      subjects.includes(node),
-    )
-  );
 }

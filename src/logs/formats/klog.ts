@@ -55,10 +55,10 @@ function klogRecord(body: string, parts: Parts): ReadResult {
   return createEvent('klog', message, { ...parts, fields });
 }
 
-/** `⋮ [n1,s2,...] 5818  message`, or `[n1] message` in older releases; the tags' `n1` is the node that speaks. */
+/** `⋮ [n1,s2,...] 5818  message`, or `[n1] message` in older releases; the tags' `n1` is the node that speaks. Without tags it is a fork of glog. */
 function cockroachRecord(text: string, pos: number, parts: Parts): ReadResult {
   const match = /^ *(?:⋮ *)?\[([^\]]{1,200})\] *(?:(\d+) +)?/.exec(text.slice(pos, pos + 260));
   const node = match?.[1] === undefined ? undefined : /(?:^|,)(n\d+)(?:,|$)/.exec(match[1])?.[1];
   const message = text.slice(pos + (match?.[0].length ?? 1)).trimStart();
-  return createEvent('cockroach', message, { ...parts, node });
+  return createEvent(match ? 'cockroach' : 'klog', message, { ...parts, node });
 }

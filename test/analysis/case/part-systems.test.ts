@@ -50,6 +50,18 @@ describe('logs of several systems', () => {
     expect(systemsOf({ ...members(0, 100), ...caches(3, 200) })).toHaveLength(1);
   });
 
+  it('are one system too where each node has a folder there, and two where each system has one', () => {
+    const laidOut = (folderOf: (node: string) => string): Logs =>
+      Object.fromEntries(
+        Object.entries({ ...members(0, 100), ...caches(3, 200) }).map(([file, text]) => [
+          `${folderOf(file.replace('.log', ''))}/server.log`,
+          text,
+        ]),
+      );
+    expect(systemsOf(laidOut((node) => node))).toHaveLength(1);
+    expect(systemsOf(laidOut((node) => `${node.slice(0, -1)}-cluster/${node}`))).toHaveLength(2);
+  });
+
   it('tell of no death where the logs of one end before those of the other', () => {
     const last = `${every(1, 1, 100, 'info "applied request" "index":#')}\n99.9 ${gone}`;
     expect(diagnoseLogs(members(0, 100, { 3: last })).filter(({ severity }) => severity !== 'low')).toEqual(

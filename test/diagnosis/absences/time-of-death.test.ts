@@ -54,6 +54,16 @@ describe('the death of a quiet process', () => {
     expect(second).toBe(88);
     expect(evidence.map(({ note }) => note)).toContain('first sign of its end');
   });
+  it('is at resets that name nobody, where those who then are refused together all had one', () => {
+    const both = `94 WARN connection reset by peer\n${refused}`;
+    expect(deathWith(seldom, both, both).second).toBe(94);
+    expect(deathWith(seldom, both, refused).second).toBe(100);
+  });
+  const tookOver = '88 INFO Switching to state: MASTER';
+  it('is dated by another that takes over, where nobody ever names it', () =>
+    expect(deathWith(seldom, tookOver).summary).toContain('between 10:00:40 and 10:01:28'));
+  it('is not dated so where it wrote every few seconds until its end', () =>
+    expect(deathWith(every(6, 4, 41, 'INFO snapshot saved'), tookOver).second).toBe(40));
   it('is not dated by trouble that was there before', () =>
     expect(
       deathWith(seldom, `60 WARN connection reset by peer\n88 WARN connection reset by peer\n${givenUp}`)

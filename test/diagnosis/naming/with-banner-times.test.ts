@@ -23,6 +23,11 @@ describe('a banner without a time', () => {
       atSecond(90),
     ));
 
+  it('is of the start in the next lines, though a later line with a time to the second seems earlier', () => {
+    const served = hashicorp('90 [INFO]  agent: listening on 10.0.0.1:4647');
+    expect(timeOfBanner(work(0) + BANNER + ready(90.4) + served)).toBe(atSecond(90.4));
+  });
+
   it('stays with the start that was told just before it', () =>
     expect(timeOfBanner(ready(5) + BANNER + hashicorp('19.99 [INFO]  raft: index=1') + ready(20))).toBe(
       atSecond(5),
