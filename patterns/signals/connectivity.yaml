@@ -767,6 +767,8 @@
     - 'rpc error making call: {rpc error|No cluster leader}'
     # Of a worker process, on the same machine.
     - 'Worker <n> has no heartbeat (<n> seconds)'
+    # A frame of SQLAlchemy, under any error at connecting.
+    - '_handle_dbapi_exception_noconnection'
   cases:
     says:
       - 'N3:1 transitioned from Alive to Dead (gossip-age=11)'
@@ -814,6 +816,7 @@
       - 'Communications with UPS ups@power2 lost'
       - 'Could not establish TCP connection to mq:5672: Bunny::ClientTimeout'
     silent:
+      - '  File "sqlalchemy/engine/base.py", line 2198, in _handle_dbapi_exception_noconnection'
       - '[10] [error] Worker 14 has no heartbeat (15 seconds), restarting'
       - 'Server redis/redis2 is DOWN, reason: Layer7 timeout, info: " at step 4 of tcp-check (expect string ''role:master'')", check duration: 2001ms.'
       - 'FATAL:  connection to client lost'
@@ -1414,6 +1417,8 @@
       - 'Could not establish TCP connection to <any> {Bunny::ClientTimeout|Connection timed out}'
     apache:
       - '{timeout specified has expired|Connection timed out}: ... attempt to connect to <peer>'
+    varnish:
+      - 'Backend_health ... Open error 110'
   cases:
     says:
       - 'Failed to open TCP connection to puppet:8140 (Connection timed out - user specified timeout)'
@@ -1426,6 +1431,7 @@
       - 'Error: connect ETIMEDOUT 10.0.0.3:8080'
       - '(70007)The timeout specified has expired: AH00957: http: attempt to connect to 10.0.0.8:3000 (app2:3000) failed'
       - 'Could not establish TCP connection to mq:5672: Bunny::ClientTimeout'
+      - 'Backend_health - app2 Went sick -------- 2 3 4 0.000000 0.031646 "Open error 110 (Connection timed out)"'
     silent:
       - 'Failed to open TCP connection to puppet:8140 (Connection refused - connect(2) for "puppet" port 8140)'
       - 'dial tcp: lookup db.internal: i/o timeout'
@@ -1448,6 +1454,9 @@
     apache:
       - 'timeout specified has expired: ... error reading status line from remote server <peer>'
       - 'timeout specified has expired: ... {Error dispatching request to|ajp_ilink_receive}'
+    varnish:
+      - 'Backend_health ... {Poll|Read} error 110'
+      - 'FetchError ... first byte timeout'
   cases:
     says:
       - 'read tcp 10.0.0.1:5000->10.0.0.3:6379: i/o timeout'
@@ -1455,6 +1464,7 @@
       - 'redis.exceptions.TimeoutError: Timeout reading from socket'
       - 'upstream timed out (110: Connection timed out) while reading response header from upstream, client: 10.0.0.9'
       - '(70007)The timeout specified has expired: [client 10.0.0.9:43311] AH01102: error reading status line from remote server app1:3000'
+      - 'Backend_health - app1 Still healthy 4---Xr-- 3 3 4 0.000000 0.351274 "Poll error 110 (Connection timed out)"'
     silent:
       - 'dial tcp 10.0.0.3:6379: i/o timeout'
       - 'Caused by: java.net.SocketTimeoutException: Connect timed out'

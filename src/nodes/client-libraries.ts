@@ -20,7 +20,7 @@ const PROTOCOLS = [
   protocol(
     'redis',
     /redis|valkey/i,
-    'ioredis|jedis|io\\.lettuce|redis\\.exceptions|StackExchange\\.Redis|OOM command not allowed',
+    'ioredis|jedis|io\\.lettuce|redis\\.exceptions|StackExchange\\.Redis|OOM command not allowed|Timeout reading from socket',
   ),
 ];
 

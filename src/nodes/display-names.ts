@@ -1,6 +1,7 @@
 import { familyOf } from './family-of.ts';
 import { JOINED } from './name-joined-logs.ts';
 import { isOpaqueId } from './opaque-ids.ts';
+import { folderOf, isOfProgram, stemOf, stemsOf } from './stems-of.ts';
 
 /** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
 export interface Speaker {
@@ -35,7 +36,10 @@ export function displayNames(speakers: readonly Speaker[]): Map<string, string> 
     rawSources.set(speaker.rawNode, sources.add(speaker.source));
   }
   const sources = [...perSource.keys()];
-  const pathNames = distinctiveParts(sources.filter((source) => worksOf(source) === undefined));
+  const pathNames = distinctiveParts(
+    sources.filter((source) => worksOf(source) === undefined),
+    hostFolders(speakers),
+  );
   for (const source of sources) {
     const works = worksOf(source);
     if (works !== undefined) pathNames.set(source, works);
@@ -60,6 +64,12 @@ export function displayNames(speakers: readonly Speaker[]): Map<string, string> 
   return names;
 }
 
+/** Folders that are called as a log in them calls its speaker. */
+function hostFolders(speakers: readonly Speaker[]): Set<string> {
+  const own = speakers.filter(({ source, rawNode }) => folderOf(source).split('/').at(-1) === rawNode);
+  return new Set(own.map(({ source }) => folderOf(source)));
+}
+
 const VALUE = /^\w+=/;
 
 /**
@@ -79,7 +89,7 @@ function worksOf(source: string): string | undefined {
  * folder with one stem (`a.log`, `a.stderr.log`) belong to one node and share a name. Where a folder holds the logs of
  * several nodes, and others hold theirs or those of another run, each has both names (`good/db-1`, `bad/db-1`).
  */
-function distinctiveParts(sources: readonly string[]): Map<string, string> {
+function distinctiveParts(sources: readonly string[], ofHosts: ReadonlySet<string>): Map<string, string> {
   const stems = stemsOf(sources);
   const foldersOf = new Map<string, Set<string>>();
   const stemsIn = new Map<string, Set<string>>();
@@ -117,7 +127,9 @@ function distinctiveParts(sources: readonly string[]): Map<string, string> {
     const path = own.slice(0, depth + 1).join('/');
     if (!ofSeveral && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
   }
-  return tellApart(joinConsoles(joinMachines(nameAsSiblings(names, machines, stemsIn), machines), stemsIn));
+  const isOfOne = (folder: string): boolean =>
+    stemsIn.get(folder)?.size === 1 || (ofHosts.has(folder) && !holdsMembers(folder, stemsIn.get(folder)));
+  return tellApart(joinConsoles(joinMachines(nameAsSiblings(names, machines, isOfOne), machines), stemsIn));
 }
 
 const CONSOLE = /(?:\.out|\/(?:stdout|stderr|console)(?:\.\w+)?)$/;
@@ -161,19 +173,18 @@ const MACHINE = /^(?:node|host|server|machine|vm|ip)[-_]?\d/i;
 const isNoName = (part: string): boolean => /^\d+$/.test(part) || isOpaqueId(part);
 const SEVERAL = 2;
 
-/** Where folders beside it are machines, so is one with a single log, whatever the log is called: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
+/** Where folders beside it are machines, so is one with the logs of one, whatever they are called: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
 function nameAsSiblings(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
-  stemsIn: ReadonlyMap<string, ReadonlySet<string>>,
+  isOfOne: (folder: string) => boolean,
 ): Map<string, string> {
   const siblings = new Map<string, number>();
   for (const path of machines.keys()) siblings.set(parentOf(path), (siblings.get(parentOf(path)) ?? 0) + 1);
   return new Map(
     [...names].map(([source, name]) => {
       const folder = folderOf(source);
-      const isMachine =
-        folder !== '' && stemsIn.get(folder)?.size === 1 && (siblings.get(parentOf(folder)) ?? 0) >= SEVERAL;
+      const isMachine = folder !== '' && isOfOne(folder) && (siblings.get(parentOf(folder)) ?? 0) >= SEVERAL;
       return [source, isMachine ? folder.slice(folder.lastIndexOf('/') + 1) : name];
     }),
   );
@@ -227,63 +238,6 @@ function placeOf(source: string, name: string): string {
     .filter((part) => part !== '');
   const at = parts.indexOf(name);
   return [...(at < 0 ? parts : parts.slice(0, at)), name].join('/');
-}
-
-/** What one process writes into several files: `web1-access.log` and `web1-error.log` are one node. */
-const ROLE = /^(.+?)[._-](?:access|errors?|err|out|gc|slow|audit|general|query|console)$/i;
-
-/** `php-error`, `mysql-slow`: a kind of log of a program, not of a numbered member. */
-function isOfProgram(stem: string): boolean {
-  const base = ROLE.exec(stem)?.[1];
-  return base !== undefined && familyOf(base) === base.toLowerCase();
-}
-
-/** pm2 keeps two files for each process of an application, beside its own `pm2.log`: `shop-out-1.log`, `shop-error-1.log`. */
-const OF_PM2 = /^(.+)-(?:out|error)-\d+$/;
-
-/** Stems by source; the role of a file is left off where its folder holds another file of the same base. */
-function stemsOf(sources: readonly string[]): Map<string, string> {
-  const bases = new Map<string, number>();
-  const underPm2 = new Set(sources.filter((source) => stemOf(source) === 'pm2').map(folderOf));
-  const baseOf = (source: string): string =>
-    ((underPm2.has(folderOf(source)) && OF_PM2.exec(stemOf(source))) || ROLE.exec(stemOf(source)))?.[1] ??
-    stemOf(source);
-  for (const source of sources) {
-    const key = `${folderOf(source)}/${baseOf(source)}`;
-    bases.set(key, (bases.get(key) ?? 0) + 1);
-  }
-  return new Map(
-    sources.map((source) => {
-      const shared = (bases.get(`${folderOf(source)}/${baseOf(source)}`) ?? 0) > 1;
-      return [source, shared || underPm2.has(folderOf(source)) ? baseOf(source) : stemOf(source)];
-    }),
-  );
-}
-
-/** `sosreport-HOST-CASE-DATE-RANDOM`: the support bundle of a machine. */
-const BUNDLE_OF = /(?<=^|\/)sosreport-([^/]{1,120}?)(?:-\d{5,12})?-20\d\d-\d\d-\d\d-[a-z]{7}(?=\/|$)/;
-
-function folderOf(source: string): string {
-  return source
-    .slice(0, Math.max(0, source.lastIndexOf('/')))
-    .replace(BUNDLE_OF, '$1')
-    .replace(/^\//, '');
-}
-
-/** `NODE.log#PROGRAM`: one of several programs that write there. */
-const PROGRAM = /#[^#/]*$/;
-
-/** Docker names a log by its container's id, of which it shows twelve characters: these are the container's host name, too. */
-const CONTAINER = /^([0-9a-f]{12})[0-9a-f]{52}-json$/;
-
-function stemOf(source: string): string {
-  const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM, '');
-  return (
-    base
-      .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|ya?ml|gz|zst)(?=\.|$)/gi, '')
-      .replace(/[._-]?(?:stdout|stderr)$/i, '')
-      .replace(CONTAINER, '$1') || base
-  );
 }
 
 function push<V>(map: Map<string, V[]>, key: string, value: V): void {

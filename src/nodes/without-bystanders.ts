@@ -26,6 +26,9 @@ const POOL = /\[pool [\w.-]{1,40}\]/;
 /** `"headers":{"host":"shop","x-forwarded-for":"10.0.0.9"}`, or the host alone: what came with a request that was served. */
 const HEADERS = /"(?:headers":\{[^{}]{0,2000}\}|host(?:name)?":"[^"]{1,260}")(?=,"remoteAddress":)/;
 
+/** `[shop.views] GET http://www/plots/3` and then a traceback: the site of the request that failed. A call that fails says more. */
+const SITE = /(?<=\] (?:[A-Z]{3,7} )?)https?:\/\/[\w.:-]{1,260}(?=\/\S{0,300} [\w.]{0,120}[A-Z]\w{1,80}: )/;
+
 /** A record without the names that stand in it only in passing: it does not speak of their bearers. */
 export function withoutBystanders(text: string): string {
   return text
@@ -37,5 +40,6 @@ export function withoutBystanders(text: string): string {
     .replace(POOLED, '')
     .replace(POOL, '')
     .replace(HEADERS, '')
+    .replace(SITE, '')
     .replace(TO_TRY, '');
 }

@@ -36,6 +36,29 @@ it('does not say that it took no connection where it took them until its queue w
   expect(finding?.title).toBe('app2 did not answer');
 });
 
+const nginx = (what: string): Logs => ({
+  ...silent(
+    ...['app1', 'app2', 'app3'].map((app) =>
+      every(
+        1,
+        63,
+        88,
+        `ERROR upstream timed out (110: Connection timed out) while ${what} upstream, upstream: "http://${app}:3000/"`,
+      ),
+    ),
+  ),
+  'app2.log': log4j(work(0, 150)),
+});
+
+it('tells a cut of a proxy that gets no connection to its servers, and none where they all take them', () => {
+  const cutOff = (what: string): string[] =>
+    diagnoseLogs(nginx(what))
+      .filter(({ pattern, severity }) => pattern === 'network-partition' && severity !== 'low')
+      .flatMap(({ culprits }) => culprits);
+  expect(cutOff('connecting to')).toEqual(['www']);
+  expect(cutOff('reading response header from')).toEqual([]);
+});
+
 const LOCKED =
   'LOG:  process 49 still waiting for RowExclusiveLock on relation 16392 of database 16385 after 1000.085 ms';
 const ONCE = '76 ERROR Worker 7 has no heartbeat (15 seconds), restarting';

@@ -79,7 +79,7 @@ describeRule('once wrong', {
     },
     {
       name: 'a broker without a log, named by host and port in members of their own',
-      pattern: 'network-partition',
+      pattern: 'process-pause',
       culprits: ['broker-2'],
       startS: 60,
       first: false,

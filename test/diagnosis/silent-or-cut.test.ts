@@ -227,7 +227,7 @@ describeRule('silent or cut off', {
     },
     {
       name: 'a store without a log, which all its callers give up on for long',
-      pattern: 'network-partition',
+      pattern: 'process-pause',
       culprits: ['shelf-b'],
       first: false,
       startS: 50,

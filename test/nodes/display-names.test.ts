@@ -12,6 +12,22 @@ describe('names of nodes by their files', () => {
   it('are the machine for the error log of a program that only one of them has', () => {
     expect(namesOf('app1/fpm.log', 'app1/php-error.log', 'app2/fpm.log')).toEqual(['app1', 'app1', 'app2']);
   });
+  it('are the folder for all its logs where one of them calls its speaker so, beside the folders of other machines', () => {
+    const namedWith = (rawNode: string): (string | undefined)[] => {
+      const sources = ['app1/uwsgi.log', 'app2/uwsgi.log', 'www/backends.log', 'www/varnishd.log'];
+      const names = displayNames(
+        sources.map((source, i) => ({
+          key: source,
+          source,
+          rawNode: i === 2 ? rawNode : undefined,
+          records: 10,
+        })),
+      );
+      return sources.slice(2).map((source) => names.get(source));
+    };
+    expect(namedWith('www')).toEqual(['www', 'www']);
+    expect(namedWith('edge7')).toEqual(['backends', 'varnishd']);
+  });
   it('are not the folder for the error log of a numbered member', () => {
     expect(namesOf('east/load.log', 'east/web1-error.log', 'west/load.log')[1]).toBe('web1-error');
   });

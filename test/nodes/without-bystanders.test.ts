@@ -13,6 +13,11 @@ describe('the names in a record', () => {
       'LOG C-0x55d8: shop/sales@10.0.0.9:51234 closing because: db2 is down',
       '10.0.0.9',
     ],
+    [
+      'the site of a request that threw',
+      'ERROR [views] GET http://www/plots/3 OperationalError: db2 is down',
+      'www',
+    ],
     ['a pool of workers', 'WARNING: [pool www] child 12 waits for db2', 'www'],
     [
       'who asked a proxy',
@@ -28,6 +33,7 @@ describe('the names in a record', () => {
     '[studio] db2 is down',
     '"host":"db2","err":"closed"',
     'LOG S-0x55c5: shop/sales@10.0.0.9:5432 closing because: connect failed',
+    'ERROR [views] GET http://stock/plots/3 failed: Connect timeout',
     'Node db1 reported an error',
     'view(6aa46c64-9b4f) changed',
     'dial tcp 10.96.0.10:53: connection refused',

@@ -1,5 +1,7 @@
-import { observationsOf, placeOf, placesOf } from '../case.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+import { type Case, observationsOf, placeOf, placesOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import type { Span } from '../span.ts';
 import { during } from '../wording.ts';
 import type { Edge } from './reachability.ts';
 
@@ -7,40 +9,55 @@ const READS = 5;
 const LASTING_MS = 10_000;
 /** One caller may be impatient, or ask too much. */
 const BY_SEVERAL = 0.62;
+const UNLIKELY = 0.3;
 const UNCONNECTED = ['connect-unanswered', 'no-route', 'connection-refused'];
 
 /**
- * A silent server whose callers time out on reads for long, and never on a connection, was not cut off. A client drops a
- * connection whose answer did not come and opens another, and only a machine that is reached takes these (listen(2)).
- * Any other partition stays as it is.
+ * Where callers time out on reads for long, and never on a connection, nobody was cut off. A client drops a connection whose
+ * answer did not come and opens another, and only a machine that is reached takes these (listen(2)). So a silent server stood
+ * still, and a caller that waits so for several has its link. Any other partition stays as it is.
  */
 export function unlessConnected(
   { input }: ClusterModel,
   partition: Hypothesis,
   edges: readonly Edge[],
 ): Hypothesis {
-  const [server, ...more] = partition.culprits;
+  const [node, ...more] = partition.culprits;
   const span = { fromMs: edges[0]?.timeMs ?? 0, toMs: edges.at(-1)?.timeMs ?? 0 };
-  if (server === undefined || more.length > 0 || !partition.undecided) return partition;
-  if (edges.some(({ observer, subject }) => subject !== server || observer.family === server.family))
-    return partition;
+  if (node === undefined || more.length > 0 || !areReads(input, edges, span)) return partition;
+  if (edges.some(({ observer, subject }) => observer.family === subject.family)) return partition;
+  if (partition.undecided && edges.every(({ subject }) => subject === node))
+    return ofStillServer(partition, node, edges, span);
+  const waitsForSeveral =
+    edges.every(({ observer }) => observer === node) &&
+    distinct(edges.map(({ subject }) => subject)).length > 1;
+  return waitsForSeveral ? { ...partition, strength: Math.min(partition.strength, UNLIKELY) } : partition;
+}
+
+function areReads(input: Case, edges: readonly Edge[], span: Span): boolean {
+  if (span.toMs - span.fromMs < LASTING_MS) return false;
   const reads = placesOf(observationsOf(input, ['read-unanswered'], span));
   const isRead = ({ seen }: Edge): boolean => reads.has(placeOf(seen));
-  const timeouts = edges.filter(({ seen }) => seen.signal === 'connection-timeout');
-  const areReads = edges.filter(isRead).length >= READS && timeouts.every(isRead);
-  if (
-    !areReads ||
-    span.toMs - span.fromMs < LASTING_MS ||
-    observationsOf(input, UNCONNECTED, span).length > 0
-  )
-    return partition;
+  return (
+    edges.filter(isRead).length >= Math.max(READS, edges.length / 2) &&
+    edges.filter(isOfConnection).every(isRead) &&
+    observationsOf(input, UNCONNECTED, span).length === 0
+  );
+}
+
+function isOfConnection({ seen }: Edge): boolean {
+  return seen.signal === 'connection-timeout';
+}
+
+function ofStillServer(partition: Hypothesis, server: Node, edges: readonly Edge[], span: Span): Hypothesis {
   const callers = distinct(edges.map(({ observer }) => observer));
+  const isBorneOut = callers.length > 1 && edges.filter(isOfConnection).length >= READS;
   return {
     ...partition,
     pattern: 'process-pause',
     title: `${server.name} took connections and did not answer`,
     summary: `${listNames(callers)} gave up waiting for an answer of ${server.name} ${during(span.fromMs, span.toMs)}, and never for a connection to it: its machine was reached, and its process stood still or was too slow for them.`,
     firstMove: undefined,
-    strength: Math.max(partition.strength, callers.length > 1 ? BY_SEVERAL : 0),
+    strength: Math.max(partition.strength, isBorneOut ? BY_SEVERAL : 0),
   };
 }

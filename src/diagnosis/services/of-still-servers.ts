@@ -11,6 +11,8 @@ import { during } from '../wording.ts';
 
 /** Who has given up a request tries for a new connection, and tells so much later that it got none. */
 const CONNECTS_MS = 35_000;
+/** Fewer timeouts are those of a cache that is slow now and then. */
+const OFTEN = 20;
 
 /**
  * Timeouts (`slow`, of one server; `episode`, of all at that time) as those of a server that gives no answer at all, with its
@@ -62,7 +64,7 @@ function isStill({ input, crashes }: ClusterModel, node: Node, waits: readonly O
   ];
   return (
     (input.activity.get(node)?.count(fromMs, toMs) ?? 0) === 0 &&
-    (node.kind === 'cache' || hasFellows(input, node)) &&
+    ((node.kind === 'cache' && countOf(waits) >= OFTEN) || hasFellows(input, node)) &&
     !crashes.some((crash) => crash.node === node) &&
     !told.some(({ subjects }) => subjects.includes(node))
   );
