@@ -13,7 +13,7 @@ const UNHEARD = 0.4;
  * complain of, then to the one in more records. A pair that nobody else is involved in has both ends as its cover when both complain.
  */
 export function coverOf({ edges }: Outage): Node[] {
-  const links = linksIn(edges);
+  const links = edges.filter(({ seen }) => seen.signal !== 'request-timeout');
   const told = links.length > 0 ? links : edges;
   const partners = partnersIn(told);
   if (partners.size === 2 && lossesIn(told).size === 2) return [...partners.keys()];
@@ -42,17 +42,6 @@ export function coverOf({ edges }: Outage): Node[] {
     shares = sharesOf(links, cover, unheard);
   } while ([...partners.keys()].some((node) => shareOf(node) >= RESIDUAL_SHARE));
   return cover;
-}
-
-const MANY = 4;
-
-/** Requests time out for many reasons: they tell of links only where many wait for one and the same. */
-function linksIn(edges: readonly Edge[]): Edge[] {
-  const waits = edges.filter(({ seen }) => seen.signal === 'request-timeout');
-  const isCommon =
-    waits.every(({ subject }) => subject === waits[0]?.subject) &&
-    new Set(waits.map(({ observer }) => observer)).size >= MANY;
-  return edges.filter(({ seen }) => isCommon || seen.signal !== 'request-timeout');
 }
 
 /** Those without a log that several have lost. An address that one alone misses may be of any caller. */

@@ -24,25 +24,25 @@ export function unlessConnected(
 ): Hypothesis {
   const [node, ...more] = partition.culprits;
   const span = { fromMs: edges[0]?.timeMs ?? 0, toMs: edges.at(-1)?.timeMs ?? 0 };
-  if (node === undefined || more.length > 0 || !areReads(input, edges, span)) return partition;
+  if (node === undefined || more.length > 0) return partition;
   if (edges.some(({ observer, subject }) => observer.family === subject.family)) return partition;
+  const reads = readsAmong(input, edges, span);
+  if (reads.length < READS) return partition;
   if (partition.undecided && edges.every(({ subject }) => subject === node))
     return ofStillServer(partition, node, edges, span);
   const waitsForSeveral =
+    reads.length >= edges.length / 2 &&
     edges.every(({ observer }) => observer === node) &&
     distinct(edges.map(({ subject }) => subject)).length > 1;
   return waitsForSeveral ? { ...partition, strength: Math.min(partition.strength, UNLIKELY) } : partition;
 }
 
-function areReads(input: Case, edges: readonly Edge[], span: Span): boolean {
-  if (span.toMs - span.fromMs < LASTING_MS) return false;
-  const reads = placesOf(observationsOf(input, ['read-unanswered'], span));
-  const isRead = ({ seen }: Edge): boolean => reads.has(placeOf(seen));
-  return (
-    edges.filter(isRead).length >= Math.max(READS, edges.length / 2) &&
-    edges.filter(isOfConnection).every(isRead) &&
-    observationsOf(input, UNCONNECTED, span).length === 0
-  );
+/** The reads that timed out; none where that did not last, or any connection failed to come about. */
+function readsAmong(input: Case, edges: readonly Edge[], span: Span): Edge[] {
+  if (span.toMs - span.fromMs < LASTING_MS || observationsOf(input, UNCONNECTED, span).length > 0) return [];
+  const places = placesOf(observationsOf(input, ['read-unanswered'], span));
+  const isRead = ({ seen }: Edge): boolean => places.has(placeOf(seen));
+  return edges.filter(isOfConnection).every(isRead) ? edges.filter(isRead) : [];
 }
 
 function isOfConnection({ seen }: Edge): boolean {
