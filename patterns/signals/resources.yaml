@@ -1830,6 +1830,7 @@
       - '{Mysql2|Trilogy}::{Error|ProtocolError}: <word>'
   cases:
     says:
+      - 'Mysql2::Error: Table ''shop.orders'' is full'
       - 'ensemble 7 member 0 failed: <RemoteError[1]:MemoryError()>'
       - 'org.postgresql.util.PSQLException: ERROR: out of memory'
       - 'panic: pq: nextval: reached maximum value of sequence "objects_id_seq" (2147483647)'
@@ -1959,6 +1960,7 @@
     - '{evicting|rolling over|rotating}'
   cases:
     says:
+      - 'Mysql2::Error: Out of range value for column ''id'' at row 1'
       - 'ERROR:  nextval: reached maximum value of sequence "objects_id_seq" (2147483647)'
       - 'failed to allocate for range 0: no IP addresses available in range set: 10.42.1.1-10.42.1.254'
       - 'Validation Failed: 1: this action would add [16] shards, but this cluster currently has [993]/[1000] maximum normal shards open'

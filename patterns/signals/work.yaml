@@ -215,6 +215,7 @@
     - '{config|configuration|settings|cookie|header}'
   cases:
     says:
+      - 'JSON::ParserError: 859: unexpected token at ''id=77&cheese=4'''
       - '10:00:05 error worker: json: cannot unmarshal string into Go struct field Order.total of type int'
       - '10:00:05 mapper_parsing_exception: failed to parse field [year] of type [integer] in document with id 70001'
       - 'SyntaxError: Unterminated string in JSON at position 24'
@@ -290,6 +291,8 @@
       - '({FunctionClauseError|UndefinedFunctionError|MatchError|BadMapError|CaseClauseError})'
   cases:
     says:
+      - 'ArgumentError - comparison of String with 38 failed'
+      - 'Can''t locate object method "is_ok" via package "Mojo::Message::Response"'
       - 'java.lang.NullPointerException: Cannot invoke "String.length()" because "coupon" is null'
       - "KeyError: 'cents'"
       - "TypeError: Cannot read properties of undefined (reading 'id')"

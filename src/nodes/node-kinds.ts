@@ -9,7 +9,7 @@ const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
     spokenOf:
       /(?<![a-z\d]|mvcc: )(?:database|db|sql|prisma|postgres(?:ql)?|mysql|mariadb|mongo(?:db)?)(?![a-z\d])/i,
     products:
-      /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle(?! corporation)|mssql|clickhouse(?!.keeper)|couchdb|tarantool/i,
+      /postgres|mysql|mariadb|mongod|cockroach|cassandra|scylla|tidb|oracle(?! corporation)|mssql|clickhouse(?!.keeper)|couchdb|tarantool|(?:elastic|open)search|o\.[eo]\.n\.Node/i,
   },
   coordinator: {
     spokenOf: /(?<![a-z\d])(?:zookeeper|DCS)(?![a-z\d])/i,

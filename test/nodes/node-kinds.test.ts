@@ -14,6 +14,7 @@ it.each([
   ['clickhouse-1', 'at work', 'database'],
   ['n1', 'starting PostgreSQL 16.2 on x86_64-pc-linux-gnu', 'database'],
   ['n1', 'starting an etcd server', 'coordinator'],
+  ['n1', '[o.e.n.Node] version[8.13.0], pid[22], JVM[Oracle Corporation]', 'database'],
   ['consul-1', 'at work', 'coordinator'],
 ])('knows %s, which begins with "%s", for a %s', (name, banner, kind) =>
   expect(kindOf(name, startedWith(banner))).toBe(kind),

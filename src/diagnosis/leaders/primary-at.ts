@@ -6,8 +6,8 @@ import type { Leadership } from './leadership.ts';
 
 /**
  * Who last took the lead before a time; where nobody says so, the node that more others replicate from than any other, and at
- * least two unless there is but one other. Among the servers of one `protocol` where that is given: an application may have a cache and a database. Of the
- * only server of a protocol nobody needs to say it.
+ * least two unless there is but one other. Among the servers of one `protocol` where that is given: an application may have a
+ * cache and a database. Of the only server of a protocol nobody needs to say it.
  */
 export function primaryAt(
   input: Case,

@@ -3,6 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
 import { NO_ANSWER } from '../signal-groups.ts';
+import { clock } from '../wording.ts';
 
 /** Fewer records do not show that a node works. */
 const AT_WORK = 8;
@@ -56,7 +57,7 @@ export function unlessMissedByOne(input: Case, still: Hypothesis): Hypothesis {
     pattern: 'asymmetric-partition',
     culprits: [caller, server],
     title: `${caller.name} alone gets no answer from ${server.name}`,
-    summary: `No such complaint stands in the log of ${who}. If ${server.name} is called from there too, the way from ${caller.name} is broken; else ${server.name}, which has written nothing since, stands still or is gone.`,
+    summary: `${still.support} records of ${caller.name} miss it from ${clock(still.startMs)} on, and none of ${who}. If ${server.name} is called from there too, the way from ${caller.name} is broken; else ${server.name}, which has written nothing since, stands still or is gone.`,
     firstMove: { lasting: move, over: move },
     partial: true,
   };
