@@ -64,9 +64,11 @@ export function displayNames(speakers: readonly Speaker[]): Map<string, string> 
   return names;
 }
 
-/** Folders that are called as a log in them calls its speaker. */
+/** Folders that are called as a log in them calls its speaker. Not by a machine's syslog: what lies beside that may be any number of services. */
 function hostFolders(speakers: readonly Speaker[]): Set<string> {
-  const own = speakers.filter(({ source, rawNode }) => folderOf(source).split('/').at(-1) === rawNode);
+  const own = speakers.filter(
+    ({ source, rawNode }) => folderOf(source).split('/').at(-1) === rawNode && !GENERIC.test(stemOf(source)),
+  );
   return new Set(own.map(({ source }) => folderOf(source)));
 }
 
