@@ -171,6 +171,8 @@ export const AWAY: ReadonlySet<string> = new Set(['network-partition', 'process-
 
 /** A call is given up so long after the other end is back. */
 export const CALL_TIMEOUT_MS = 10_000;
+/** Libraries wait so long for a connection before they tell that they got none. */
+export const CONNECT_TIMEOUT_MS = 35_000;
 
 type Interval = Pick<Hypothesis, 'startMs' | 'endMs'>;
 

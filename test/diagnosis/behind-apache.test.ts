@@ -31,6 +31,11 @@ describeRule('a busy server that falls silent behind a proxy', {
   quiet: [{ name: 'it takes connections, and does not answer', logs: silent(every(1, 63, 88, UNANSWERED)) }],
 });
 
+it('sends nobody to the process of a server that took no connection', () => {
+  const [finding] = diagnoseLogs(silent(every(1, 63, 88, UNCONNECTED)));
+  expect(finding?.recommendations?.[0]).toContain('took app2 off the network');
+});
+
 it('does not say that it took no connection where it took them until its queue was full', () => {
   const [finding] = diagnoseLogs(silent(every(1, 63, 80, UNANSWERED), every(1, 80, 88, UNCONNECTED)));
   expect(finding?.title).toBe('app2 did not answer');

@@ -36,6 +36,7 @@ export function withSilence(
   );
   if (silence === undefined) return partition;
   const { startMs, endMs } = silence;
+  const move = `find what took ${server.name} off the network at <time> (link events in its kernel log, firewall changes), or whether its hypervisor stopped it`;
   return {
     ...partition,
     startMs,
@@ -43,6 +44,7 @@ export function withSilence(
     isSeenToEnd: true,
     title: `${server.name} took no connection and had no work`,
     summary: `${server.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before. Meanwhile ${tries.length} calls for a connection to it went unanswered, which the machine of a process that stands still would have taken: most likely it was cut off, or the whole machine stood still.`,
+    firstMove: { lasting: move, over: move },
     proofs: [...partition.proofs, ...proofsOfSilence(silence, server, 4)],
     strength: Math.max(partition.strength, STRENGTH),
   };

@@ -2,7 +2,7 @@ import type { GrowthFact } from '../../facts/fact.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { neededIn } from '../excerpt.ts';
 import { factBase } from '../fact-base.ts';
-import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
+import { type ClusterModel, CONNECT_TIMEOUT_MS, type Hypothesis, overlap } from '../hypothesis.ts';
 import { isNotice, type StatedFault, statedFaults } from '../stated-fault.ts';
 import { clock } from '../wording.ts';
 
@@ -111,16 +111,13 @@ function dependencyFails({ input }: ClusterModel, { observer, timeMs, subjects }
 
 const UNCONNECTED = ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'];
 
-/** Libraries wait so long for a connection, and the workers are all taken long before. */
-const CONNECTS_MS = 35_000;
-
 /** The workers of a web server are all busy also where each waits for a server that takes no connection. */
 function workersWait({ input }: ClusterModel, { observer, timeMs }: Observation): boolean {
   const then = { observer, fromMs: timeMs, toMs: timeMs };
   if (observationsOf(input, ['workers-exhausted'], then).length === 0) return false;
   return observationsOf(input, ['connection-timeout', 'no-route'], {
     ...then,
-    toMs: timeMs + CONNECTS_MS,
+    toMs: timeMs + CONNECT_TIMEOUT_MS,
   }).some(({ subjects }) => subjects.length > 0);
 }
 

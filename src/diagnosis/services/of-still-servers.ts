@@ -3,14 +3,18 @@ import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { awaitedIn } from '../dependencies.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
+import {
+  type ClusterModel,
+  CONNECT_TIMEOUT_MS,
+  distinct,
+  type Hypothesis,
+  listNames,
+} from '../hypothesis.ts';
 import { NO_CONNECTION } from '../signal-groups.ts';
 import { countOf } from '../stated-fault.ts';
 import { tellApartMove } from '../tell-apart-move.ts';
 import { during } from '../wording.ts';
 
-/** Who has given up a request tries for a new connection, and tells so much later that it got none. */
-const CONNECTS_MS = 35_000;
 /** Fewer timeouts are those of a cache that is slow now and then. */
 const OFTEN = 20;
 
@@ -46,7 +50,7 @@ export function ofStillServers(
     title: `${who} ${servers.length > 1 ? 'do' : 'does'} not answer`,
     summary: `${countOf(waits)} records of ${callers} ${when} give up waiting for ${who} and tell of no connection that failed. ${it} ${silence}: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
     undecided: true,
-    firstMove: tellApartMove(who),
+    firstMove: tellApartMove(servers.length > 1 ? `each of ${who}` : who),
   };
 }
 
@@ -60,7 +64,7 @@ function isStill({ input, crashes }: ClusterModel, node: Node, waits: readonly O
   const toMs = waits.at(-1)?.timeMs ?? 0;
   const told = [
     ...observationsOf(input, [...NO_CONNECTION, 'peer-reachable'], { fromMs, toMs }),
-    ...observationsOf(input, ['connect-unanswered'], { fromMs, toMs: toMs + CONNECTS_MS }),
+    ...observationsOf(input, ['connect-unanswered'], { fromMs, toMs: toMs + CONNECT_TIMEOUT_MS }),
   ];
   return (
     (input.activity.get(node)?.count(fromMs, toMs) ?? 0) === 0 &&
