@@ -39,7 +39,7 @@
 
 - signal: peer-reachable
   words:
-    - [clear, cleared, solved, reachable again, up again, online again, working again, back online, back up]
+    - [clear, cleared, solved, reachable again, up again, online again, to alive, to up, to online, to healthy, working again, back online, back up]
   says: ['Clear FAIL state for node 3']
   silent: [node 3 is unreachable again]
 
@@ -48,8 +48,9 @@
     - [resolv*, dns, lookup, getaddrinfo, gethostbyname, hostname, host name]
     - &failing [fail, fails, failed, failing, failure, cannot, cant, could not, couldnt, unable, error, unknown, not known,
        not found, did not complete]
+  unless: [lookup on, lookup in, timed out]
   says: [Could not resolve hostname db-2]
-  silent: [resolved db-2 to 10.0.0.2]
+  silent: [resolved db-2 to 10.0.0.2, lookup in the catalogue failed]
 
 - signal: tls-failure
   words:
@@ -99,17 +100,19 @@
 
 - signal: no-space
   words:
-    - [disk, disks, space, filesystem, file system, volume, storage]
+    - [disk, disks, drive, space, filesystem, file system, volume, storage]
     - &short
       [full, insufficient, not enough, out of, exhaust*, exceed*, too low, too little, too many, too much, alarm, depleted, shortage,
        limit reached, reached the limit, no more, no free, none left]
+  unless: &tries [retries, attempts, deadline exceeded, timeout exceeded, connect timeout, read timed out, missed]
   says: [Free disk space is insufficient]
-  silent: ['disk usage is 12 %']
+  silent: ['disk usage is 12 %', 'volume snapshot: context deadline exceeded']
 
 - signal: out-of-memory
   words:
     - [memory, heap, ram]
     - *short
+  unless: *tries
   says: [memory resource limit alarm set]
   silent: [using 512 MB of memory]
 
@@ -126,8 +129,9 @@
     - [connection, connections, conns, clients, sessions, sockets, ports, descriptors, fds, open files, pool]
     - [exhaust*, exceeded, too many, limit reached, reached the limit, out of, no more, no free, all busy, is full, ran out]
     - [max, maximum, limit, exhaust*, too many, no more, no free, all busy, is full, ran out]
+  unless: *tries
   says: ['denied: max_connections exceeded']
-  silent: [max_connections is 100, client connection has exceeded timeout]
+  silent: [max_connections is 100, client connection has exceeded timeout, 'connection pool: max retries exceeded']
 
 - signal: connections-exhausted
   words:
@@ -157,8 +161,33 @@
     - [connection, conn, slot, worker, thread]
     - [pool, checkout, acquire, acquiring, borrow*]
     - [timeout, timed out, none free, no idle, empty, starved, starvation]
+  unless: [retries, connect timeout, read timed out]
   says: [timed out acquiring a connection]
   silent: [connection returned to the pool]
+
+- signal: pool-exhausted
+  words:
+    - [connection, conn]
+    - [could not get a, could not obtain a, could not acquire a, cannot get a, cannot acquire a, unable to get a, unable to obtain a,
+       unable to acquire a, failed to get a, failed to obtain a, failed to acquire a, waiting for a]
+    - [timeout, timed out]
+  says: ['failed to obtain a ledger connection: timeout']
+  silent: ['failed to obtain a ledger connection: refused']
+
+- signal: pool-exhausted
+  words:
+    - [all]
+    - [connections, workers, threads, handlers]
+    - [busy, in use, occupied]
+  says: [all 8 handlers are busy]
+  silent: [3 handlers are busy, all slots are taken for that day]
+
+- signal: connections-exhausted
+  words:
+    - [connection limit, connections limit, client limit, session limit, connection slots, client slots]
+    - [reached, exceeded, hit, reserved, used up]
+  says: [the client limit of 60 is hit]
+  silent: [the client limit is 60]
 
 # Before the next: an error in reading may be one of what was read.
 - signal: data-corruption
@@ -225,6 +254,7 @@
     - [too many, reject*, refus*]
     - [connection, connections, clients, sessions, queries]
     - [maximum, simultaneous]
+  unless: *tries
   says: ['connection rejected: at the maximum of 15']
   silent: [the maximum of connections is 15]
 
@@ -269,15 +299,16 @@
   words:
     - [node, member, replica, store, broker, server]
     - [id, name, nodename, address, uuid]
-    - [duplicate*, already registered, already active, already exists, same id, same name]
+    - [duplicate*, conflicting, already registered, already active, already exists, same id, same name]
+  unless: [duplicate connection]
   says: [a member of that name is already registered]
   silent: [a member of that name is registered]
 
 - signal: clock-difference
   words:
     - [clock, clocks, time offset]
-    - [offset, differs, differ]
-    - [too large, too big, too great, exceed*, from ours]
+    - [offset, differs, differ, wrong, off]
+    - [wrong by, off by, too large, too big, too great, exceed*, from ours]
   says: [the time offset is too big]
   silent: [the time to commit an offset was exceeded]
 
@@ -287,6 +318,24 @@
     - [failed, aborted, aborting]
   says: [BOOT FAILED]
   silent: [startup complete]
+
+- signal: startup-failed
+  words:
+    - [config, conf, configuration, setting, option, directive, flag, command line, unknown field, unknown variable]
+    - [invalid, unknown, unrecogni*, illegal, bad, malformed, syntax, fatal, no such, there is no, not defined, error loading,
+       error parsing, error reading, could not access, could not open, could not read, cannot open, cannot read, failed to parse,
+       failed to load, unable to open, unable to load]
+  unless: [deprecat*, ignor*, using default*]
+  says: ['unrecognized directive "lisen" in line 4']
+  silent: [loaded the configuration, ignoring unknown option colour]
+
+- signal: startup-failed
+  words:
+    - [bind, listen]
+    - *failing
+    - [address, port, socket]
+  says: [unable to listen at that address]
+  silent: [failed to bind the queue]
 
 - signal: lock-wait
   words:
@@ -305,7 +354,8 @@
 
 - signal: cluster-mismatch
   words:
-    - [cluster id, cluster ids, cluster name, cluster uuid, set id, set ids, set name, group name]
+    - [cluster id, cluster ids, cluster name, cluster uuid, set id, set ids, set name, group name, system id,
+       system identifier, cluster identifier]
     - [mismatch*, not match, doesnt match, dont match, differ, differs, wrong]
   says: [a peer sent a wrong cluster id]
   silent: [the cluster id is 7f3a]
@@ -328,9 +378,10 @@
 - signal: limit-reached
   words:
     - [shards, partitions, series, fields, tables, databases, queues, topics, consumers, indexes, indices, collections, buckets,
-       addresses, leases]
+       addresses, leases, sequence]
     - [max, maximum, limit, quota]
     - [reached, exceed*, too many, exhaust*]
+  unless: *tries
   says: [the maximum of topics is reached]
   silent: [the maximum of topics is 500, maximum number of running instances reached]
 
@@ -403,7 +454,7 @@
 - signal: connection-timeout
   words:
     - [timeout, timeouts, timed out, timedout, time out, timing out, inactiv*, unresponsive, unanswered, overdue, no answer*,
-       no repl*, no respon*, no message*, no heartbeat*, no data, no traffic, no contact, not respon*, not answer*, not repl*,
+       no repl*, no respon*, no message*, no heartbeat*, no data, no traffic, no contact, no sign, not respon*, not answer*, not repl*,
        not received, not heard, not seen, didnt respond, didnt answer, didnt reply, doesnt respond, missed, timer expired]
   says: ["depot didn't respond to PING", 'Full -> Deleted (InactivityTimer)']
   silent: ['depot responded to PING, timeouts=0']
@@ -427,9 +478,20 @@
 - signal: peer-reachable
   words:
     - [up, alive, online, reachable, healthy, established, connected, reconnected, recovered, restored, joined, rejoined,
-       resumed, is back]
+       resumed, is back, became active, is active]
+  unless: [disconnect*, not, was connected, up to, clean up, cleaning up, look up, looking up, hung up, hang up, set up, setting up,
+           keep alive, waiting, until]
   says: [remote node pool2 has joined]
-  silent: [sending a snapshot to pool2]
+  silent: [sending a snapshot to pool2, pool2 hung up, waiting for pool2 to be online]
+
+# Only against the claim that members found no leader: see leaderless.ts.
+- signal: leader-elected
+  words:
+    - [leader, leadership, master, primary, coordinator, election]
+    - [elected, won, became, become, is now, am now, promoted, acquired, leading, following]
+  unless: [no, not, exception, candidate, waiting]
+  says: [pool2 is now the coordinator]
+  silent: [no coordinator was elected]
 
 - signal: process-stopping
   words:

@@ -13,6 +13,7 @@ import type { ClusterModel } from './hypothesis.ts';
 import { handoversOf } from './leaders/handovers.ts';
 import { leadershipOf } from './leaders/leadership.ts';
 import { edgesOf, outagesOf } from './links/reachability.ts';
+import { withHintedReturns } from './links/with-hinted-returns.ts';
 import { withoutRelays } from './links/without-relays.ts';
 import { withoutStaleConnections } from './links/without-stale-connections.ts';
 import { withoutStrays } from './links/without-strays.ts';
@@ -150,7 +151,7 @@ export function buildModel(given: Case): ClusterModel {
       ),
   );
   return {
-    input,
+    input: withHintedReturns(input, edges),
     lives,
     leadership,
     handovers,

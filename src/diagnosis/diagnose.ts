@@ -46,8 +46,8 @@ const ALWAYS_THERE = 0.8;
 /**
  * Diagnoses systems that have nothing to do with each other, each for itself: builds the cluster over time, lets every rule
  * propose, and ranks what is proposed; the worst of all stands first. Single words, and what a node states all the time, count
- * only where nothing else explains any of the logs: then the whole log may be the incident. Only what touches the time `asked`
- * is told.
+ * where nothing else explains any of the logs: then the whole log may be the incident. Otherwise single words count only as
+ * the reason of what was found. Only what touches the time `asked` is told.
  */
 export function diagnose(systems: readonly Case[], asked = ALL_TIME): Diagnosis {
   const holds = (all: readonly { proposal: Proposal }[], test: (one: Hypothesis, input: Case) => boolean) =>

@@ -1,5 +1,6 @@
 import type { Level, LogEvent } from '../logs/event.ts';
 import { type ColumnSet, WARM_UP } from './column-set.ts';
+import { type FurtherLine, furtherLines } from './further-lines.ts';
 import { type Pending, pendingOf } from './pending-record.ts';
 import type { Sighting } from './sighting.ts';
 import { compareSightings } from './sighting.ts';
@@ -13,6 +14,7 @@ const MAX_OPENINGS = 16;
 const MAX_PEAKS = 24;
 const FIRST_PEAK = 8;
 const MAX_KEPT = 2000;
+const MAX_FURTHER = 64;
 
 /** One kind of record (template) of one speaker: its rate over time, some of its lines, and its fields. */
 export class Kind {
@@ -29,6 +31,8 @@ export class Kind {
   versionMembers: VersionMembers | undefined;
   /** Its first records, of a long log few: other speakers may tell of the same counts and tasks. */
   kept: Pending[] = [];
+  /** What the first of these tell in later lines. */
+  further: FurtherLine[] = [];
   /** In which its next record stands. */
   file: string;
   #lastMs = 0;
@@ -61,7 +65,7 @@ export class Kind {
       if (timeMs - this.#lastMs > this.#pauseMs) this.#keepOpening(event);
       this.#lastMs = timeMs;
     }
-    if (this.keepsNext(sparse)) this.kept.push(pendingOf(event, this.file));
+    if (this.keepsNext(sparse)) this.#keep(event);
     this.columns?.add(event, this.file, sparse);
   }
 
@@ -74,6 +78,12 @@ export class Kind {
   /** Whether one of its fields is a plain number. */
   get mayCount(): boolean {
     return this.columns?.columns.some(({ role, unit }) => role === 'number' && unit === '') ?? false;
+  }
+
+  #keep(event: LogEvent): void {
+    this.kept.push(pendingOf(event, this.file));
+    if (event.rest !== undefined && this.further.length < MAX_FURTHER)
+      this.further.push(...furtherLines(this.file, event));
   }
 
   #keepOpening(event: LogEvent): void {
@@ -90,6 +100,7 @@ export class Kind {
     this.openings = [...this.openings, ...other.openings].sort(compareSightings).slice(0, 2 * MAX_OPENINGS);
     this.peaks = [...this.peaks, ...other.peaks].sort(compareSightings).slice(0, MAX_PEAKS);
     this.kept = [...new Set([...this.kept, ...other.kept])].slice(0, MAX_KEPT);
+    this.further = [...new Set([...this.further, ...other.further])].slice(0, MAX_FURTHER);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;
     else this.columns.merge(other.columns);

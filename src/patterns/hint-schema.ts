@@ -18,6 +18,7 @@ export const hintsFile = z
         .array(z.array(word).min(1))
         .min(1)
         .describe('A record needs one word of each list, in any order'),
+      unless: z.array(word).min(1).optional().describe('A record with one of these does not give this hint'),
       says: messages.describe('Messages that give this hint'),
       silent: messages.describe('Near misses that do not'),
     }),

@@ -16,17 +16,22 @@ const DIGITS = /\d+/g;
  * answers: make one for each analysis.
  */
 export function hintFinder(hints: readonly HintEntry[]): (message: string) => HintEntry | undefined {
-  const compiled = hints.map((hint) => ({ hint, lists: hint.words.map(anyOf) }));
+  const compiled = hints.map((hint) => ({ hint, fits: testOf(hint) }));
   const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
   const answers = new Map<string, HintEntry | undefined>();
   return (message) => {
     const words = wordsOf(message);
     // Messages of one kind differ in their numbers, of which few are words of a hint.
     const key = numbered.some((word) => words.includes(word)) ? words : words.replace(DIGITS, '0');
-    if (!answers.has(key))
-      answers.set(key, compiled.find(({ lists }) => lists.every((list) => list.test(words)))?.hint);
+    if (!answers.has(key)) answers.set(key, compiled.find(({ fits }) => fits(words))?.hint);
     return answers.get(key);
   };
+}
+
+function testOf({ words, unless }: HintEntry): (text: string) => boolean {
+  const lists = words.map(anyOf);
+  const against = unless && anyOf(unless);
+  return (text) => lists.every((list) => list.test(text)) && !against?.test(text);
 }
 
 function anyOf(words: readonly string[]): RegExp {

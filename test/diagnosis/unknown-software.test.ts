@@ -1,6 +1,6 @@
 // What holds of software whose own words are not known; written for the tests.
 import { describe, expect, it } from 'vitest';
-import { guessedTroubles } from '../../src/diagnosis/guesses/guessed-troubles.ts';
+import { guessedFailedStarts } from '../../src/diagnosis/guesses/guessed-failed-starts.ts';
 import { diagnoseLogs, type Logs, modelOf } from './diagnose-logs.ts';
 import { every, mongodb, service } from './write-log.ts';
 
@@ -69,9 +69,11 @@ describe('a failed initialization in unknown words', () => {
   const guessedOf = (words: string): string[] => {
     const model = modelOf({
       'hive1.log': member(every(4, 51.5, 80, `error "${words}: bootstrap of the comb aborted"`)),
-      'hive2.log': member(),
+      'hive2.log': member('52 warn "hive1: connection refused"'),
     });
-    return [...new Set(guessedTroubles(model, model.input.unworded?.() ?? []).map(({ signal }) => signal))];
+    return [
+      ...new Set(guessedFailedStarts(model, model.input.unworded?.() ?? []).map(({ signal }) => signal)),
+    ];
   };
 
   it('is of a call where it names another node', () => expect(guessedOf('send to hive2')).toEqual([]));

@@ -1,12 +1,12 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { isRequest } from '../../logs/is-request.ts';
 import { PROBLEM } from '../../scan/unworded-sighting.ts';
-import { type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { type Case, factsOf, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { quotesInternalError, quotesStatus } from '../server-error.ts';
 import { BACK, UNREACHABLE } from '../signal-groups.ts';
-import { isLasting, LASTING_MS, type Spell, spellsOf, VAGUE } from './spells.ts';
+import { isLasting, LASTING_MS, type Spell, spellsOf, TOGETHER_MS, VAGUE } from './spells.ts';
 import { unplannedTest } from './unplanned-test.ts';
 
 /**
@@ -26,7 +26,13 @@ export function guessedLosses(model: ClusterModel, unworded: readonly Observatio
   }));
   const worded = observationsOf(input, UNREACHABLE).filter(isUnplanned);
   return losses
-    .filter((loss) => isShared(loss, losses, worded) || isToldBack(loss) || isLastingLoss(input, loss))
+    .filter(
+      (loss) =>
+        isShared(loss, losses, worded) ||
+        isToldBack(loss) ||
+        isLastingLoss(input, loss) ||
+        isFeltThere(input, loss),
+    )
     .flatMap(({ records, returns }) => [
       ...records.map(asLoss),
       ...returns.filter((seen) => hintedGood.has(seen)),
@@ -95,9 +101,6 @@ function asLoss(seen: Observation): Observation {
   return isHinted(seen) ? seen : { ...seen, signal: 'peer-unreachable', tone: 'bad' };
 }
 
-/** Members notice one loss within so long. */
-const TOGETHER_MS = 10_000;
-
 /**
  * Whether another link of one of its two ends is lost at the same time, or the same link as its other end tells, and one of
  * them for more than a moment: connections are closed for many reasons.
@@ -120,6 +123,20 @@ function isBeside(one: Observation, other: Observation): boolean {
   // That a node loses two callers at one time says nothing of either.
   const areHeard = [subject, otherSubject].every((node) => node?.speakers.length);
   return areHeard && [one.observer, subject].some((end) => end === other.observer || end === otherSubject);
+}
+
+/** Whether the log of the one that is missed bears it out: it is silent against its habit, or gets no answers itself. */
+function isFeltThere(input: Case, { hint }: Loss): boolean {
+  const [observer] = hint?.subjects ?? [];
+  if (hint === undefined || observer === undefined) return false;
+  const near = { observer, fromMs: hint.timeMs - TOGETHER_MS, toMs: hint.timeMs + TOGETHER_MS };
+  return (
+    observationsOf(input, ['no-route', 'connect-unanswered', 'quorum-lost'], near).length > 0 ||
+    factsOf(input, 'silence').some(
+      ({ node, startMs, endMs }) =>
+        node === observer && startMs < hint.timeMs && endMs > hint.timeMs + MOMENT_MS,
+    )
+  );
 }
 
 const MOMENT_MS = 5_000;

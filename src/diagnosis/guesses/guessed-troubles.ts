@@ -2,7 +2,7 @@ import { isProblem } from '../../logs/is-problem.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import type { ClusterModel } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
-import { isLasting, type Spell, spellsOf } from './spells.ts';
+import { isLasting, type Spell, spellsOf, TOGETHER_MS } from './spells.ts';
 
 /**
  * Troubles other than lost peers (a full disk, a refused login) that single words hint at, after a calm and outside of
@@ -13,7 +13,7 @@ export function guessedTroubles(
   unworded: readonly Observation[],
 ): Observation[] {
   const hinted = unworded.filter(
-    (seen) => seen.tone === 'bad' && !UNREACHABLE.includes(seen.signal) && !isOfCall(seen),
+    (seen) => seen.tone === 'bad' && !UNREACHABLE.includes(seen.signal) && seen.signal !== 'startup-failed',
   );
   const spells = spellsOf(input, hinted, ({ signal }) => signal);
   const isUnplanned = (timeMs: number): boolean => !input.nodes.some((node) => isExcused(node, timeMs));
@@ -22,6 +22,7 @@ export function guessedTroubles(
     .filter(
       (spell) =>
         isMutualRefusal(spell, spells) ||
+        isRefusedBySeveral(spell, spells) ||
         spell.records.some(isFoundAtStart) ||
         (isUnplanned(spell.toMs) && spell.records.some(isAlarm)) ||
         (isLasting(spell) && (isUnplanned(spell.toMs) || spell.toMs - spell.fromMs >= OUTLASTS_MS)),
@@ -36,17 +37,13 @@ export function guessedTroubles(
 /** What lasts so long is no passing trouble of a restart, though one may have brought it and another ends it. */
 const OUTLASTS_MS = 20_000;
 
-/** What does not start and names another node is a call to it, not the speaker's process. */
-function isOfCall({ signal, subjects }: Observation): boolean {
-  return signal === 'startup-failed' && subjects.length > 0;
-}
-
+const REFUSALS = ['auth-failure', 'tls-failure'];
 const RELIEFS = ['memory-relieved', 'overload-relieved', 'space-relieved'];
 
-/** A wrong secret stays wrong: one refusal says nothing. A wait that says how long it was is judged by that. */
-function isAlarm({ signal, level, attrs }: Observation): boolean {
+/** A wrong secret stays wrong: one refusal says nothing, nor does one stack trace. A wait that says how long it was is judged by that. */
+function isAlarm({ signal, level, attrs, head }: Observation): boolean {
   if (signal === 'lock-wait' && attrs.ms) return true;
-  return isProblem(level) && signal !== 'auth-failure' && signal !== 'tls-failure';
+  return isProblem(level) && head === undefined && !REFUSALS.includes(signal);
 }
 
 const OF_STARTS = ['data-corruption', 'cluster-mismatch', 'id-in-use'];
@@ -61,6 +58,18 @@ function isMutualRefusal({ first }: Spell, all: readonly Spell[]): boolean {
   const refuses = (one: Observation, other: Observation): boolean =>
     one.signal === 'auth-failure' && isProblem(one.level) && one.subjects.includes(other.observer);
   return all.some((other) => refuses(first, other.first) && refuses(other.first, first));
+}
+
+const SEVERAL = 3;
+
+/** Whether several nodes refuse the same one at one time: that is no slip, though each says it once. */
+function isRefusedBySeveral({ first }: Spell, all: readonly Spell[]): boolean {
+  const [refused] = first.subjects;
+  const isAlike = ({ first: other }: Spell): boolean =>
+    other.signal === first.signal &&
+    other.subjects[0] === refused &&
+    Math.abs(other.timeMs - first.timeMs) <= TOGETHER_MS;
+  return refused !== undefined && REFUSALS.includes(first.signal) && all.filter(isAlike).length >= SEVERAL;
 }
 
 /** Whether a node tells of what another lacks, which says so itself. */

@@ -17,6 +17,8 @@ const CALM_MS = 20_000;
 const RECORDS = 3;
 /** Trouble that lasts does so for this long, and a log has a calm of this length before it. */
 export const LASTING_MS = 8_000;
+/** Members notice one trouble within so long. */
+export const TOGETHER_MS = 10_000;
 /** What comes in more spells is this system's everyday. */
 const SPELLS = 4;
 

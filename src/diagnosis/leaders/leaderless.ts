@@ -31,7 +31,9 @@ export function leaderlessAfter(
   const [first] = seen;
   if (first === undefined || distinct(seen.map(({ observer }) => observer)).length < members.length)
     return undefined;
-  const chosen = observationsOf(input, CHOSEN, { fromMs: first.timeMs }).find(isMember);
+  const chosen = [input, { observations: input.unworded?.() ?? [] }]
+    .flatMap((said) => observationsOf(said, CHOSEN, { fromMs: first.timeMs }))
+    .find(isMember);
   const toMs = chosen?.timeMs ?? input.endMs;
   // Those who choose one while the lost are still away were a majority, however slow.
   const isWithoutLost = loss.endMs !== undefined && toMs < loss.endMs - AROUND_MS;

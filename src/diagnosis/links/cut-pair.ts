@@ -135,7 +135,8 @@ const LASTING_MS = 10_000;
 
 /** Two that stay apart while all others who lost each other with them find each other again at once. */
 export function pairLeftApart(model: ClusterModel, links: readonly Edge[]): BrokenLink | undefined {
-  const found = observationsOf(model.input, LINKED, { fromMs: links[0]?.timeMs ?? 0 });
+  const fromMs = links[0]?.timeMs ?? 0;
+  const found = observationsOf(model.input, LINKED, { fromMs });
   const ends = endsOf(links);
   const apart: Node[][] = [];
   const shown: Observation[] = [];
@@ -149,7 +150,8 @@ export function pairLeftApart(model: ClusterModel, links: readonly Edge[]): Brok
       );
       const forMs = (back?.timeMs ?? model.input.endMs) - lost.timeMs;
       if (forMs >= LASTING_MS) apart.push([one, other]);
-      else if (back !== undefined && forMs <= AT_ONCE_MS) shown.push(back);
+      else if (back !== undefined && forMs <= AT_ONCE_MS && lost.timeMs - fromMs <= LASTING_MS)
+        shown.push(back);
       else return undefined;
     }
   }

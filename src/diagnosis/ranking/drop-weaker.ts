@@ -81,7 +81,7 @@ function namesWhom(stronger: Hypothesis, weaker: Hypothesis): boolean {
 }
 
 /** What keeps a node from its peers as a cut link would. */
-const SHUTS_OUT = new Set([
+export const SHUTS_OUT = new Set([
   'cluster-id-mismatch',
   'connection-exhaustion',
   'duplicate-node-id',

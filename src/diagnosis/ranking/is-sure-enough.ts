@@ -17,6 +17,19 @@ export function isSureEnough(cause: Hypothesis, effect: Hypothesis): boolean {
   return (
     cause.strength >= LIKELY &&
     AWAY.has(cause.pattern) &&
+    (isLouder(cause, effect) || isOfReturn(cause, effect))
+  );
+}
+
+/** A member that comes back with a higher term unseats the leader (Ongaro 2014, 9.6). */
+function isOfReturn({ endMs }: Hypothesis, { pattern, startMs }: Hypothesis): boolean {
+  return (
+    pattern === 'leader-election-churn' && endMs !== undefined && Math.abs(startMs - endMs) <= CLEARLY_MS
+  );
+}
+
+function isLouder(cause: Hypothesis, effect: Hypothesis): boolean {
+  return (
     (effect.pattern === 'retry-storm' || SYMPTOMS.has(effect.pattern)) &&
     effect.startMs >= cause.startMs + CLEARLY_MS &&
     effect.startMs <= (cause.endMs ?? Number.POSITIVE_INFINITY) &&

@@ -53,6 +53,8 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
     const contested =
       yielded !== undefined &&
       yielded.timeMs < untilMs &&
+      // Members that each begin alone, or lead a group each, all take a lead as the cluster forms.
+      !model.isForming(reign.leader, reign.startMs) &&
       reign.seen.some((seen) => seen.signal === 'role-primary');
     if (lost.length === 0 && !contested) return;
     if (isFenced(model, before, reign) || (harm.length === 0 && areOfTwoPrograms(model, before, reign)))

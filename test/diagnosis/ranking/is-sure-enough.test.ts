@@ -24,3 +24,10 @@ it('does not where the retries are of another node, or began with it', () => {
 it('does not where the cut is a guess', () => {
   expect(isSureEnough(cut(0.5), storm(a, 70))).toBe(false);
 });
+
+it('takes a likely cut for the cause of surer elections that begin as it heals, and of no others', () => {
+  const healed = { ...cut(0.6), endMs: storm(b, 70).startMs };
+  const churn = (second: number) => ({ ...storm(b, second), pattern: 'leader-election-churn' });
+  expect(isSureEnough(healed, churn(71))).toBe(true);
+  expect(isSureEnough(healed, churn(80))).toBe(false);
+});
