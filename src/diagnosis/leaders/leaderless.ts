@@ -31,6 +31,7 @@ export function leaderlessAfter(
   const [first] = seen;
   if (first === undefined || distinct(seen.map(({ observer }) => observer)).length < members.length)
     return undefined;
+  // Known words go before hinted ones, even if those are earlier: a hint may be of an election that came to nothing.
   const chosen = [input, { observations: input.unworded?.() ?? [] }]
     .flatMap((said) => observationsOf(said, CHOSEN, { fromMs: first.timeMs }))
     .find(isMember);
