@@ -1312,6 +1312,7 @@
     gluster:
       - 'failed to submit message'
       - 'not connected (priv->connected'
+      - 'readv on <any> failed (No data available)'
     rdkafka:
       - 'Disconnected (after <any> in state UP'
       - 'Receive failed: Disconnected'

@@ -1088,6 +1088,8 @@
     - 'during shutdown'
     - 'no free connections in {pool|the pool}'
     - 'file descriptor limit: <n>'
+    - 'too many ... sessions for {this|the|your} {user|account|device}'
+    - 'too many sessions for {this|the|your} {user|account|device}'
     - 'too many sessions ... {closing|evicting|removing} {the oldest|oldest}'
     - 'no more {sessions|connections} to {close|clean|expire|drain}'
   cases:

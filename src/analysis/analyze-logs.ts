@@ -79,13 +79,10 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   }
   const empty = emptyLogs(found.files);
   const systems = await lookCloser(judged, around ?? pass, request, context);
-  const diagnosis = diagnose(
-    systems.map((system) => ({ ...system, emptyLogs: empty })),
-    {
-      fromMs: request.sinceMs ?? -Infinity,
-      toMs: request.untilMs ?? Infinity,
-    },
-  );
+  const diagnosis = diagnose(systems, {
+    fromMs: request.sinceMs ?? -Infinity,
+    toMs: request.untilMs ?? Infinity,
+  });
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
   if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
   diagnosis.ranked = condense(

@@ -46,6 +46,7 @@ import { nameSecondAddresses } from './naming/name-second-addresses.ts';
 import { nameSharedServer } from './naming/name-shared-server.ts';
 import { nameSilentCallee } from './naming/name-silent-callee.ts';
 import { nameSleeper } from './naming/name-sleeper.ts';
+import { nameSource } from './naming/name-source.ts';
 import { nameSuccessor } from './naming/name-successor.ts';
 import { nameTimeouts } from './naming/name-timeouts.ts';
 import { type Away, placeGhosts } from './naming/place-ghosts.ts';
@@ -96,6 +97,7 @@ const NAMING: readonly ((input: Case) => Case)[] = [
   nameTimeouts,
   nameLostClient,
   namePrimary,
+  nameSource,
   nameOtherEnd,
   nameCommonEnd,
   nameCandidates,

@@ -13,12 +13,14 @@ import { afterChange } from './ranking/after-change.ts';
 import { confidenceOf, MOST_IF_UNDECIDED } from './ranking/confidence.ts';
 import { datedByDeath } from './ranking/dated-by-death.ts';
 import { failedRequestsAbout } from './ranking/failed-requests-about.ts';
+import { joinIncidents } from './ranking/join-incidents.ts';
 import { overshadowed } from './ranking/overshadowed.ts';
 import { inOrder, type Ranked, rank, rootOf } from './ranking/rank.ts';
 import { sinceFirstSign } from './ranking/since-first-sign.ts';
 import { sinceStart } from './ranking/since-start.ts';
 import { type AskedTime, touches, touching } from './ranking/touching.ts';
 import { traitsOf } from './ranking/traits.ts';
+import { withChangingRestarts } from './ranking/with-changing-restarts.ts';
 import { withCutNeighbours } from './ranking/with-cut-neighbours.ts';
 import { withoutWordsOfPlans } from './ranking/without-words-of-plans.ts';
 import { type Rival, rivalsOf } from './rivals/rivals.ts';
@@ -88,19 +90,25 @@ function withSteady(calm: Proposal): Proposal {
   return { input: calm.input, model, hypotheses: [...calm.hypotheses, ...hypotheses] };
 }
 
-function ranking(
-  { input, model, hypotheses }: Proposal,
-  asked: AskedTime,
-  systems: readonly Case[],
-): Pick<Diagnosis, 'ranked' | 'rivals' | 'outside'> {
-  const hung = rank(hypotheses, input.catalogue, dependenciesOf(input));
+/** Gives each its confidence, which depends on its place among the others. */
+function weigh(hung: readonly Ranked[], model: ClusterModel, input: Case): void {
   for (const one of hung) {
-    one.failedRequests = failedRequestsAbout(systems, one.hypothesis);
     one.traits = traitsOf(one, hung, model);
     const fitted = confidenceOf(one.traits, input.catalogue.calibration);
     const confidence = one.hypothesis.undecided ? Math.min(fitted, MOST_IF_UNDECIDED) : fitted;
     one.confidence = withoutWordsOfPlans(confidence, one.hypothesis, input);
   }
+}
+
+function ranking(
+  { input, model, hypotheses }: Proposal,
+  asked: AskedTime,
+  systems: readonly Case[],
+): Pick<Diagnosis, 'ranked' | 'rivals' | 'outside'> {
+  const hung = rank(withChangingRestarts(hypotheses), input.catalogue, dependenciesOf(input));
+  for (const one of hung) one.failedRequests = failedRequestsAbout(systems, one.hypothesis);
+  weigh(hung, model, input);
+  if (joinIncidents(model, hung)) weigh(hung, model, input);
   const all = inOrder(hung);
   const ranked = touching(model, all, asked);
   const roots = ranked.filter(({ causedBy }) => causedBy === undefined);

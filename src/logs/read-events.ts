@@ -169,7 +169,7 @@ function timeWarnings(
     );
   if (sawDateless)
     warnings.push(
-      `${name}: times carry no date; the day was inferred from the file's last change and may be wrong.`,
+      `${name}: times carry no date; the day was inferred from the file's last change, or from dated lines at its end, and may be wrong.`,
     );
   if (context.sawAges === true)
     warnings.push(

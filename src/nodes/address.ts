@@ -12,10 +12,10 @@ export interface AddressMention {
 
 /**
  * No part of a word (`task_3ukm3.1.0.0`), of an id (`BP-1027272848-10.0.0.1-17982`), of a reverse name
- * (`1.0.0.10.in-addr.arpa`) or of a network (`10.0.1.0/24`), but perhaps behind an escaped line break.
+ * (`1.0.0.10.in-addr.arpa`) or of a network (`10.0.1.0/24`), and no version (`java.version=17.0.4.1`), but perhaps behind an escaped line break.
  */
 const IPV4 =
-  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['")]{1,2}, (?:port[= ])?)(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
+  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-|version"?[=: ] ?"?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['")]{1,2}, (?:port[= ])?)(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
 
 /** `tcp://{10, 90, 1, -2}:4000`: the bytes of an address, as Tomcat's cluster writes its members. */
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;

@@ -48,9 +48,9 @@ const SERVER_N = /server\.(\d{1,4})\s{0,2}=\s{0,2}([\w.-]{1,80}):\d/g;
 /** `"name" (10.0.0.1)`, `name (last seen at 10.0.0.1)`, `name/10.0.0.1:2888`: a host name and its address. */
 const NAME_ADDRESS =
   /"?([A-Za-z][\w.-]{0,60}\w)"?(?: \((?:(?:last seen |now )?at )?|\/)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/g;
-/** `to 3 at election address /10.0.0.3:3888`: a numeric id and its address. */
+/** `to 3 at election address /10.0.0.3:3888`, `sid: 3 : info : 10.0.0.3:2888`: a numeric id and its address. */
 const ID_AT_ADDRESS =
-  /(?:to|for|server|sid|peer|id) (\d{1,4}) (?:at|on) [\w ]{0,30}\/?[\w.-]{0,60}?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/g;
+  /(?:to|for|server|sid|peer|id):? (\d{1,4}) (?:at|on|: info :) [\w ]{0,30}\/?[\w.-]{0,60}?\/?(?<![\d.])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/g;
 /** An id directly followed by an address and a port. */
 const ID_ADDRESS =
   /(?<![\w-])([0-9a-f]{12,40}|[0-9a-f-]{36}) (?:at )?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})[: ]\d{2,5}/g;

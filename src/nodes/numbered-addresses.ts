@@ -70,7 +70,7 @@ function alignByNumber(
   addresses: readonly string[],
 ): void {
   const lacking = family.filter((node) => node.hosts.size === 0);
-  if (lacking.length === 0 || family.length < 2) return;
+  if (lacking.length === 0 || family.length < 2 || family.some((node) => hasTwin(directory, node))) return;
   for (const [network, here] of networksOf(addresses)) {
     const offsets = new Set(
       family.flatMap((node) =>
@@ -96,6 +96,19 @@ function alignByNumber(
 }
 
 const numberOf = (node: Node): number => Number(/\d+$/.exec(calledOf(node))?.[0]);
+
+/** Members of one software that are named alike and bear one number (`shard-a1`, `shard-b1`) are not numbered by machine. */
+function hasTwin({ nodes }: NodeDirectory, node: Node): boolean {
+  return nodes.some(
+    (other) =>
+      other !== node &&
+      other.family === node.family &&
+      numberOf(other) === numberOf(node) &&
+      stemOf(other) === stemOf(node),
+  );
+}
+
+const stemOf = (node: Node): string => calledOf(node).split('-', 1)[0] ?? '';
 
 /** Programs that share a machine share its number: `redis2` and `sentinel2`. */
 function isOfOtherNumber({ nodes }: NodeDirectory, address: string, node: Node): boolean {

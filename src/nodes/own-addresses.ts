@@ -40,6 +40,9 @@ const BESIDE_LOOPBACK =
 const ACCEPTED =
   /accept(?:ing|ed) (?:\w{1,12} )?connection (?:[^()]{0,40}\()?\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}:\d{1,5} -> (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/gi;
 
+/** `[ListenerHandler-zk1/10.0.0.1:3888:...]`: a thread that is named after where it listens. */
+const LISTENER = /ListenerHandler-[\w.-]{0,120}\/(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/g;
+
 /** The way of a server that tells its address with each connection that it accepts. */
 export const ACCEPTING = 'accepted';
 
@@ -48,6 +51,7 @@ const OWN_ADDRESSES: readonly (readonly [string, RegExp])[] = [
   ['socket', REFUSED_AS],
   [ACCEPTING, ACCEPTED],
   ['listening', LISTENING],
+  ['listening', LISTENER],
   ['address', OWN_ADDRESS],
   ['prefix', OWN_PREFIX],
   ['header', OWN_HEADER],

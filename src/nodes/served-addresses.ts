@@ -31,7 +31,7 @@ export function addServedAddresses(
     if (servers.some((node) => hasUnheardFellow(directory, node))) continue;
     if (free.length !== servers.length || (servers.length > 1 && isCommon(members, servers))) continue;
     for (const [node, host] of inOrder(servers, free))
-      if (!namesAddress(members.get(node) ?? [], host)) claim(node, host);
+      if (isOwnPort(directory, node, port) || !namesAddress(members.get(node) ?? [], host)) claim(node, host);
   }
 }
 
@@ -45,6 +45,12 @@ function neighbourOf(
     .filter((other) => other.name.endsWith(`-${name}`) || other.name.startsWith(`${name}-`))
     .flatMap(({ hosts }) => [...hosts].filter((each) => called.has(each)));
   return more.length === 0 ? host : undefined;
+}
+
+/** Whether each of its fellows says that it serves other ports: the port tells them apart, and it may call itself as it does them. */
+function isOwnPort({ nodes }: NodeDirectory, node: Node, port: number): boolean {
+  const fellows = nodes.filter((other) => other !== node && other.family === node.family);
+  return fellows.length > 0 && fellows.every(({ ports }) => ports.size > 0 && !ports.has(port));
 }
 
 /** Whether one of its kind has neither a log nor an address: that one serves the same port. */

@@ -9,6 +9,7 @@ const BEGINS = /(?<![a-z])(?:running|listen(?:ing|s)?|serv(?:ing|es)|bound|bindi
  * port that the speaker itself serves.
  */
 const SERVED = [
+  /(?<![a-z])listen[-_]?port"?[=: ] ?"?(\d{4,5})(?!\d)/gi,
   /(?<![a-z])listening on :?(\d{4,5})(?![\w.:])/gi,
   new RegExp(`${BEGINS}[^\\n]{0,80}?\\bport\\b[^\\w\\n]{0,4}(\\d{3,5})(?!\\d)`, 'gi'),
   new RegExp(

@@ -35,9 +35,7 @@ export function diagnoseLogs(logs: Logs): Finding[] {
 /** The findings of a finished scan. */
 export function findingsOf(scan: LogScan, empty: readonly EmptyLog[] = []): Finding[] {
   const catalogue = loadCatalogue();
-  const { ranked } = diagnose(
-    buildCase(scan, catalogue).systems.map((system) => ({ ...system, emptyLogs: empty })),
-  );
+  const { ranked } = diagnose(buildCase(scan, catalogue, empty).systems);
   return buildFindings(ranked, catalogue, REQUEST, 'an-test');
 }
 

@@ -45,6 +45,8 @@ const WAYS = {
   },
 };
 
+const OF_CLOCKS = ['drift', 'skew', 'zone'];
+
 let seed = 7;
 
 /** The same numbers at each run (Park and Miller 1988). */
@@ -69,7 +71,7 @@ async function collect({ logs, files, faults: [fault], long }, target) {
   const endMs = Math.max(...all.map((lines) => lines.at(-1)?.timeMs ?? 0));
   const first = Math.floor(random() * files.length);
   for (const [i, file] of files.entries()) {
-    const turn = (first + i) % files.length;
+    const turn = OF_CLOCKS.includes(way) ? turnOfMachine(files, file, first) : (first + i) % files.length;
     const startMs = fault?.startMs ?? endMs - 30_000;
     const known = { turn, last: files.length - 1, startMs, endMs, restartsMs: restarts?.get(file) ?? [] };
     for (const [run, text] of [WAYS[way](all[i], known)].flat().entries()) {
@@ -79,6 +81,13 @@ async function collect({ logs, files, faults: [fault], long }, target) {
     }
   }
   copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
+}
+
+/** The logs in one folder are of one machine, and have one clock. */
+function turnOfMachine(files, file, first) {
+  const machineOf = (path) => path.split('/')[0];
+  const machines = [...new Set(files.map(machineOf))];
+  return (first + machines.indexOf(machineOf(file))) % machines.length;
 }
 
 /** File → the seconds in which its process was started again, as the analysis of the whole logs tells. */

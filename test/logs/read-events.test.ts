@@ -25,6 +25,16 @@ async function timesOf(file: LogFile): Promise<(string | undefined)[]> {
 }
 
 describe('readEvents', () => {
+  it.each([
+    ['the dated lines beside them, whenever the file was copied', '07:03:00', '2026-11-20'],
+    ['the file where the last dated line is hours away', '01:00:00', '2026-11-23'],
+  ])('gives times without a date the day of %s', async (_, clock, day) => {
+    const dated = `[2026-11-20 ${clock} +0000] [12] [INFO] at work\n`;
+    const text = `${dated.repeat(3)}${'07:04:10 [Q] INFO Enqueued 1\n'.repeat(3)}`;
+    const times = await timesOf(fileOf('mixed.log', text, '2026-11-23T09:00:00Z'));
+    expect(times.at(-1)).toBe(`${day}T07:04:10.000Z`);
+  });
+
   it('puts times without a date on the day on which the log was written last', async () => {
     const day = async (text: string): Promise<(string | undefined)[]> =>
       (await timesOf(fileOf('clock.log', text, '2026-11-20T07:05:01Z'))).map((time) => time?.slice(0, 16));

@@ -1,13 +1,9 @@
 import { partSteady } from '../../diagnosis/background/steady.ts';
-import type { Case, Exchange, NodeFact, Observation } from '../../diagnosis/case.ts';
+import type { Case, EmptyLog, Exchange, Observation } from '../../diagnosis/case.ts';
 import { WARM_UP } from '../../facts/column-set.ts';
-import { crossSpeakerFacts } from '../../facts/compare-speakers.ts';
-import { dropSharedCounts } from '../../facts/drop-shared-counts.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
-import { isSharedCounter } from '../../facts/is-shared-counter.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
-import { familyOf } from '../../nodes/family-of.ts';
 import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
 import { joinFellows } from '../../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
@@ -15,6 +11,7 @@ import { kindResolver } from '../../nodes/node-kinds.ts';
 import { noteCalledServers } from '../../nodes/note-called-servers.ts';
 import { type NamingLine, placeAddresses } from '../../nodes/place-addresses.ts';
 import { placeUpstreams } from '../../nodes/place-upstreams.ts';
+import { addQuietNodes } from '../../nodes/quiet-nodes.ts';
 import { resolveNodes } from '../../nodes/resolve-nodes.ts';
 import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
@@ -31,6 +28,7 @@ import { partFamilies } from './part-families.ts';
 import { partServices } from './part-services.ts';
 import { partSystems } from './part-systems.ts';
 import { serviceLogs, serviceSightings } from './service-sightings.ts';
+import { stateFacts } from './state-facts.ts';
 import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
 import { unwordedRecords } from './unworded-records.ts';
 
@@ -51,13 +49,22 @@ interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors' | 'tailed'
   scan: LogScan;
   catalogue: Catalogue;
   directory: NodeDirectory;
+  emptyLogs: readonly EmptyLog[];
 }
 
 /** Resolves who is who, places every sighting on one time line and states the facts of each node. */
-export function buildCase(scan: LogScan, catalogue: Catalogue): BuiltCase {
+export function buildCase(
+  scan: LogScan,
+  catalogue: Catalogue,
+  emptyLogs: readonly EmptyLog[] = [],
+): BuiltCase {
   const speakers = [...scan.speakers.values()];
   const tailed = tailedLogs(scan);
-  const whole = readNodes({ scan, catalogue, tailed }, resolve(scan, catalogue, speakers), speakers);
+  const whole = readNodes(
+    { scan, catalogue, tailed, emptyLogs },
+    resolve(scan, catalogue, speakers),
+    speakers,
+  );
   const { speakersOf, collectors } = whole;
   const input = tell(whole);
   const sites = sitesOf(speakers);
@@ -88,7 +95,7 @@ function resolve(scan: LogScan, { signals }: Catalogue, speakers: readonly Hinte
 
 /** Gathers what each node wrote. */
 function readNodes(
-  read: Pick<Reading, 'scan' | 'catalogue' | 'tailed'>,
+  read: Pick<Reading, 'scan' | 'catalogue' | 'tailed' | 'emptyLogs'>,
   directory: NodeDirectory,
   speakers: readonly SpeakerScan[],
 ): Reading {
@@ -112,7 +119,7 @@ function readPart(whole: Reading, speakers: readonly SpeakerScan[], isInSite: bo
 }
 
 /** What the nodes of a reading say, on one time line. */
-function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Reading): Case {
+function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, emptyLogs }: Reading): Case {
   const activities = [...collectors].map(([node, collector]) => [node, collector.activity] as const);
   const startMs = least(activities.map(([, activity]) => activity.firstMs)) ?? 0;
   const endMs = -(
@@ -136,7 +143,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
   );
   noteCalledServers(directory.nodes, namingLines(told.standing));
   placeAddresses(directory, namingLines(told.standing));
-  const ofKind = kindResolver(kindSigns(speakersOf));
+  const ofKind = kindResolver([...kindSigns(speakersOf), ...addQuietNodes(directory, emptyLogs)]);
   const context: Telling = {
     directory,
     catalogue,
@@ -162,6 +169,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed }: Re
     startMs,
     endMs,
     onlyTrouble: isOnlyTrouble([...written.values()]),
+    emptyLogs,
     observations,
     steady: () => {
       steady ??= observe(context, told.steady);
@@ -245,28 +253,6 @@ function collect(node: Node, speakers: readonly SpeakerScan[], factsOf = allFact
   const all = new FactCollector(node.name, speakers[0]?.source ?? node.name);
   for (const part of speakers.flatMap(factsOf)) all.merge(part);
   return all;
-}
-
-/** What the records of each node show between two times, and those of several together. */
-export function stateFacts(
-  collectors: ReadonlyMap<Node, FactCollector>,
-  startMs: number,
-  endMs: number,
-): NodeFact[] {
-  const all = [...collectors.values()];
-  dropSharedCounts(all);
-  const byName = new Map([...collectors.keys()].map((node) => [node.name, node]));
-  const single = [...collectors].flatMap(([node, collector]) =>
-    collector
-      .facts({ startMs, endMs })
-      .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
-      .map((fact) => ({ ...fact, node })),
-  );
-  const crossed = crossSpeakerFacts(all, familyOf).flatMap((fact) => {
-    const node = byName.get(fact.speaker);
-    return node ? [{ ...fact, node }] : [];
-  });
-  return [...single, ...crossed];
 }
 
 /** The first lines of each kind that a node writes often. */

@@ -1,12 +1,11 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import type { Life } from '../lives/lives.ts';
 import { BACK } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 
 const SETTLING_MS = 12_000;
-/** By the clock of another machine a node may be missed so long before it says goodbye. */
-const CLOCKS_MS = 2_200;
 
 /** Times when a node was away or not yet serving in an orderly way: before its first start, in planned restarts, after a stop. */
 export function benignAbsences(
@@ -23,7 +22,7 @@ export function benignAbsences(
     const nextSettledMs = next
       ? Math.max(next.readyMs ?? next.startMs, next.startMs) + SETTLING_MS
       : endMs + 1;
-    absences.push({ fromMs: (life.endBy?.timeMs ?? life.endMs) - CLOCKS_MS, toMs: nextSettledMs });
+    absences.push({ fromMs: (life.endBy?.timeMs ?? life.endMs) - CLOCKS_APART_MS, toMs: nextSettledMs });
   });
   return absences;
 }
@@ -39,7 +38,7 @@ export function silentAfterGoodbye(input: Case, life: Life | undefined): Span[] 
       const backMs = input.activity.get(life.node)?.firstAfter(stop.timeMs + LAST_WORDS_MS) ?? 0;
       if (stop.subjects.length > 0 || backMs - stop.timeMs < AWAY_MS || isDrivenToStop(input, stop))
         return [];
-      return { fromMs: stop.timeMs - CLOCKS_MS, toMs: backMs + SETTLING_MS };
+      return { fromMs: stop.timeMs - CLOCKS_APART_MS, toMs: backMs + SETTLING_MS };
     },
   );
 }

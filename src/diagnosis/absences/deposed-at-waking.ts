@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import { leaderIn } from '../leaders/leadership.ts';
 import type { Span } from '../span.ts';
 
 const LEADS = ['role-primary', 'leader-elected'];
@@ -52,5 +53,7 @@ function isBackAtOnce(input: Case, node: Node, timeMs: number): boolean {
 /** Whether it had the lead by its last word of its role; where that is older than its log, by what it says `next`. */
 function wasLeading(input: Case, node: Node, timeMs: number, next: string): boolean {
   const last = observationsOf(input, [...LEADS, ...FOLLOWS], { observer: node, toMs: timeMs }).at(-1);
-  return last ? LEADS.includes(last.signal) : next === 'leader-stepped-down';
+  if (last === undefined) return next === 'leader-stepped-down';
+  // Followers tell of an election too.
+  return LEADS.includes(last.signal) && (leaderIn(input, last) ?? node) === node;
 }

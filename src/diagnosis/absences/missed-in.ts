@@ -1,5 +1,12 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Case, type Observation, observationsAbout, placeOf, placesOf } from '../case.ts';
+import {
+  type Case,
+  type Observation,
+  observationsAbout,
+  observationsOf,
+  placeOf,
+  placesOf,
+} from '../case.ts';
 import type { Span } from '../span.ts';
 import { MISSING } from './long-silences.ts';
 
@@ -21,5 +28,19 @@ export function missedIn(input: Case, node: Node, { fromMs, toMs }: Span): Obser
   );
   const isTakenBack = (seen: Observation): boolean =>
     reached.some(({ observer, timeMs }) => observer === seen.observer && timeMs > seen.timeMs);
-  return told.filter((seen) => MISSING.has(seen.signal) && !planned.has(placeOf(seen)) && !isTakenBack(seen));
+  return told.filter(
+    (seen) =>
+      MISSING.has(seen.signal) &&
+      !planned.has(placeOf(seen)) &&
+      !isTakenBack(seen) &&
+      !isOnWaking(input, seen),
+  );
+}
+
+const WAKING_MS = 1_000;
+
+/** Who says that it has just stood still itself has heard nobody, and misses all. */
+function isOnWaking(input: Case, { observer, timeMs }: Observation): boolean {
+  const then = { observer, fromMs: timeMs - WAKING_MS, toMs: timeMs + WAKING_MS };
+  return observationsOf(input, ['pause-noted'], then).length > 0;
 }

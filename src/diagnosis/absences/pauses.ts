@@ -1,7 +1,9 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { outsetOf } from '../background/old-complaints.ts';
 import { type Case, factsOf, isTailedAfter, type Observation, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import type { Life } from '../lives/lives.ts';
+import { CLOSED, WAITED } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 import type { Absence } from './absences.ts';
 import { foundCallersGone } from './callers-gone.ts';
@@ -216,9 +218,16 @@ function isNotUpYet(lives: readonly Life[], seen: Observation): boolean {
   return isOfStart(lives, seen) || life?.ending === 'failed-start';
 }
 
+const WAKES_LATE_MS = 1_500;
+
 /** Whether a node finds its connections broken, or complains, long after others missed it. */
 function wokeLate(waking: readonly Observation[], missed: readonly Observation[], toMs: number): boolean {
   const lateMs = missed[0] === undefined ? 0 : toMs - missed[0].timeMs;
-  if (lateMs >= 1_500 && waking.some((seen) => BROKEN.has(seen.signal))) return true;
+  // Both ends tell alike of a link that breaks, and by their clocks one of them does so later.
+  const isAlike = [...CLOSED, ...WAITED].some((told) =>
+    [waking, missed].every((words) => words.some(({ signal }) => signal === told)),
+  );
+  if (lateMs >= (isAlike ? CLOCKS_APART_MS : WAKES_LATE_MS) && waking.some((seen) => BROKEN.has(seen.signal)))
+    return true;
   return lateMs >= LATE_COMPLAINT_MS && waking.some((seen) => seen.tone === 'bad');
 }

@@ -3,6 +3,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import {
   type Case,
   factsOf,
+  isAfter,
   type Observation,
   observationsAbout,
   observationsBy,
@@ -24,12 +25,12 @@ const ALONE = ['quorum-lost', 'leader-lost', 'leader-stepped-down', 'partition-d
 
 /** Whether the last that a node said, while others began to miss it, is that it has lost the cluster: then it was cut off. */
 export function saidItLostAll(input: Case, node: Node, fromMs: number, missedMs: number): boolean {
-  return (
-    observationsOf(input, ALONE, {
-      observer: node,
-      fromMs: fromMs - BORDER_MS,
-      toMs: missedMs + BORDER_MS,
-    }).length > 0
+  const lately = { observer: node, fromMs: fromMs - BORDER_MS, toMs: missedMs + BORDER_MS };
+  const alone = observationsOf(input, ALONE, lately).at(-1);
+  if (alone === undefined) return false;
+  const since = { observer: node, fromMs: alone.timeMs, toMs: missedMs - BORDER_MS };
+  return !observationsOf(input, ['leader-elected', 'quorum-regained'], since).some((seen) =>
+    isAfter(seen, alone),
   );
 }
 

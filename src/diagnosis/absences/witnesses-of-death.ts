@@ -1,6 +1,7 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsAbout, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { type ClusterModel, distinct } from '../hypothesis.ts';
 import type { Life } from '../lives/lives.ts';
 import { BACK, CLOSED, UNREACHABLE } from '../signal-groups.ts';
@@ -26,7 +27,8 @@ export function testimonies(model: ClusterModel, absence: Absence): Observation[
     observationsOf(model.input, signals, span).filter(
       (seen) => seen.observer !== absence.node && seen.subjects.includes(absence.node),
     );
-  const lost = saidOfIt(UNREACHABLE);
+  const since = saidOfIt(UNREACHABLE);
+  const lost = since.length > 0 ? since : resetJustBefore(model, absence);
   // What is said only at its return does not tell when it died; that it left may.
   const isLate =
     span.toMs - span.fromMs > UNNOTICED_MS &&
@@ -45,6 +47,17 @@ export function testimonies(model: ClusterModel, absence: Absence): Observation[
 }
 
 const SEVERAL = 2;
+
+/** The connections of several break as a process ends; by their clocks that may be a moment before its last record. */
+function resetJustBefore({ input }: ClusterModel, { node, fromMs, life }: Absence): Observation[] {
+  const before = { fromMs: fromMs - CLOCKS_APART_MS, toMs: fromMs };
+  // Those about its start were of the process before it.
+  if (life === undefined || life.startMs + CLOCKS_APART_MS > before.fromMs) return [];
+  const resets = observationsOf(input, ['connection-reset'], before).filter(({ subjects }) =>
+    subjects.includes(node),
+  );
+  return distinct(resets.map(({ observer }) => observer)).length >= SEVERAL ? resets : [];
+}
 
 /** Failed calls to a node; else, where it then starts anew, the warnings of several that name it, in whatever words. */
 function vagueWords(

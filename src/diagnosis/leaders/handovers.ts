@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import type { Leadership, Reign } from './leadership.ts';
 import { lostFellows } from './lost-fellows.ts';
@@ -32,7 +33,7 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
     if (lostFellows(input, reign).length > 0) return;
     handovers.push({
       nodes: [before, reign.leader],
-      fromMs: reign.startMs - 500,
+      fromMs: reign.startMs - CLOCKS_APART_MS,
       toMs: reign.startMs + SETTLED_AFTER_MS,
     });
   });

@@ -29,24 +29,30 @@ export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): L
     const leader = leaderIn({ observations: claims, directory: input.directory }, seen);
     // `FOLLOWING - LEADER ELECTION TOOK`: there is a leader now, and it is another one.
     if (!leader || (leader === seen.observer && followers.has(placeOf(seen)))) continue;
-    const last = reigns.findLast((reign) => reign.leader === leader);
-    const same =
-      last !== undefined &&
-      (last === reigns.findLast((reign) => reign.leader.family === leader.family) ||
-        seen.timeMs - last.startMs < SAME_ELECTION_MS) &&
-      (seen.attrs.term === undefined ||
-        last.term === undefined ||
-        seen.attrs.term === last.term ||
-        seen.timeMs - last.startMs < 500);
-    if (same) {
-      last.seen.push(seen);
-      last.term ??= seen.attrs.term;
-    } else {
-      const isIncumbent = seen.signal === 'leader-replaced';
-      reigns.push({ leader, startMs: seen.timeMs, isIncumbent, term: seen.attrs.term, seen: [seen] });
-    }
+    addClaim(reigns, leader, seen);
   }
   return { reigns };
+}
+
+/** Adds a record to the reign that it tells of, or begins one with it. */
+function addClaim(reigns: Reign[], leader: Node, seen: Observation): void {
+  const { signal, timeMs, attrs } = seen;
+  const own = reigns.findLast((reign) => reign.leader === leader);
+  const latest = reigns.findLast((reign) => reign.leader.family === leader.family);
+  const isIncumbent = signal === 'leader-replaced';
+  const reign = { leader, startMs: timeMs, isIncumbent, term: attrs.term, seen: [seen] };
+  const isJustBegun = ({ startMs }: Reign): boolean => timeMs - startMs < SAME_ELECTION_MS;
+  // By a watcher's clock it may be replaced a moment after its successor has taken the lead.
+  if (isIncumbent && latest && latest !== own && isJustBegun(latest)) {
+    if (!own) reigns.splice(reigns.indexOf(latest), 0, { ...reign, startMs: latest.startMs - 1 });
+  } else if (own && (own === latest || isJustBegun(own)) && isOfItsTerm(seen, own)) {
+    own.seen.push(seen);
+    own.term ??= attrs.term;
+  } else reigns.push(reign);
+}
+
+function isOfItsTerm({ attrs, timeMs }: Observation, { term, startMs }: Reign): boolean {
+  return attrs.term === undefined || term === undefined || attrs.term === term || timeMs - startMs < 500;
 }
 
 const OWN_ROLE_MS = 2_000;
@@ -55,7 +61,10 @@ const OWN_ROLE_MS = 2_000;
  * Whom a record declares leader: the one that its wording puts in that place; the speaker where it speaks of its own role,
  * then or just before or after; else the last one it names. A record that names nobody says only that an election is over.
  */
-function leaderIn(input: Pick<Case, 'observations' | 'directory'>, seen: Observation): Node | undefined {
+export function leaderIn(
+  input: Pick<Case, 'observations' | 'directory'>,
+  seen: Observation,
+): Node | undefined {
   const { observer, timeMs } = seen;
   if (seen.signal === 'role-primary') return observer;
   const { peer } = seen.attrs;

@@ -17,7 +17,7 @@ export function primaryAt(
 ): Node | undefined {
   const isCalled = (node: Node): boolean => protocol === undefined || node.protocol === protocol;
   const reign = reigns.findLast(({ startMs, leader }) => startMs <= timeMs && isCalled(leader));
-  const [only, ...others] = protocol === undefined ? [] : input.nodes.filter(isCalled);
+  const [only, ...others] = protocol === undefined ? [] : input.directory.nodes.filter(isCalled);
   return (
     reign?.leader ??
     followedByMost(input, timeMs, isCalled, others.length === 1 ? 1 : 2) ??

@@ -34,7 +34,7 @@ export function unlessConnected(
     reads.length >= edges.length / 2 &&
     edges.every(({ observer }) => observer === node) &&
     distinct(edges.map(({ subject }) => subject)).length > 1;
-  return waitsForSeveral ? { ...partition, strength: Math.min(partition.strength, UNLIKELY) } : partition;
+  return waitsForSeveral ? ofSlowServers(partition, node, edges, span) : partition;
 }
 
 /** The reads that timed out; none where that did not last, or any connection failed to come about. */
@@ -47,6 +47,19 @@ function readsAmong(input: Case, edges: readonly Edge[], span: Span): Edge[] {
 
 function isOfConnection({ seen }: Edge): boolean {
   return seen.signal === 'connection-timeout';
+}
+
+function ofSlowServers(partition: Hypothesis, caller: Node, edges: readonly Edge[], span: Span): Hypothesis {
+  const servers = listNames(distinct(edges.map(({ subject }) => subject)));
+  return {
+    ...partition,
+    pattern: 'latency-spike',
+    culprits: [],
+    title: `${servers} took the connections of ${caller.name} and did not answer`,
+    summary: `${caller.name} gave up waiting for their answers ${during(span.fromMs, span.toMs)}, and never for a connection: its link was whole. On several at once it is something that they share.`,
+    firstMove: undefined,
+    strength: Math.min(partition.strength, UNLIKELY),
+  };
 }
 
 function ofStillServer(partition: Hypothesis, server: Node, edges: readonly Edge[], span: Span): Hypothesis {

@@ -1,5 +1,6 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsAbout, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import type { Life } from './lives.ts';
 import { recoversAt } from './recovers-at.ts';
 
@@ -50,10 +51,10 @@ export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly L
 /** A restart that was under way when the logs begin, and after which a fellow is stopped in order: its goodbye is older than they. */
 function underWay({ startMs }: Case, restarts: readonly Restart[]): Restart[] {
   return restarts.filter(
-    ({ node, life, upMs }) =>
+    ({ node, life, downMs, upMs }) =>
       life.startBy === undefined &&
       life.endBy === undefined &&
-      life.endMs - startMs < QUICK_MS &&
+      downMs - startMs < QUICK_MS &&
       restarts.some(
         (next) =>
           next.node !== node &&
@@ -153,7 +154,7 @@ const NEEDS = [
 
 /** Whether some failed to reach something before the first of them was stopped: a supervisor restarts them for what they lost. */
 function areInNeed(input: Case, stopped: readonly Restart[], fromMs: number): boolean {
-  const toMs = Math.min(...stopped.map(({ life }) => life.endBy?.timeMs ?? life.endMs)) - 1;
+  const toMs = Math.min(...stopped.map(({ life }) => life.endBy?.timeMs ?? life.endMs)) - CLOCKS_APART_MS;
   return stopped.some(
     ({ node }) => observationsOf(input, NEEDS, { observer: node, fromMs, toMs }).length > 0,
   );

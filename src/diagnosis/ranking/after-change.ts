@@ -38,7 +38,8 @@ export function afterChange(model: ClusterModel, fault: Hypothesis): Hypothesis 
   return afterOthersRestart(model, fault) ?? afterReload(model, fault, model.input.nodes) ?? fault;
 }
 
-const WHAT_CHANGES = '(a release, a setting, a secret)';
+/** What to ask for after a restart. */
+export const WHAT_CHANGES = '(a release, a setting, a secret)';
 
 function changeMove({ nodes, starts }: Rollout): Hypothesis['firstMove'] {
   const move = `find what was changed on ${listNames(nodes)} with ${nodes.length > 1 ? 'their' : 'its'} restart at ${clock(starts[0]?.startMs ?? 0)} ${WHAT_CHANGES}: it began then`;

@@ -1,4 +1,4 @@
-import { AWAY, type Hypothesis, overlap } from '../hypothesis.ts';
+import { AWAY, CONNECT_TIMEOUT_MS, type Hypothesis, overlap } from '../hypothesis.ts';
 import { areOfOneMachine } from './of-one-machine.ts';
 
 /** One pattern on one culprit at one time is one hypothesis; what a wider one tells the whole of is left out. */
@@ -51,12 +51,22 @@ function isWorthTelling({ undecided, strength }: Hypothesis, kept: readonly Hypo
 function isSameAbsence(stronger: Hypothesis, weaker: Hypothesis): boolean {
   return (
     stronger.pattern !== weaker.pattern &&
-    AWAY.has(stronger.pattern) &&
+    (AWAY.has(stronger.pattern) ||
+      (stronger.pattern === 'asymmetric-partition' && weaker.undecided === true)) &&
     AWAY.has(weaker.pattern) &&
     weaker.culprits.length > 0 &&
     weaker.culprits.every((node) => stronger.culprits.includes(node)) &&
-    weaker.startMs >= stronger.startMs &&
+    (weaker.startMs >= stronger.startMs || isBeforeItNoticed(stronger, weaker)) &&
     (weaker.endMs ?? Number.POSITIVE_INFINITY) <= (stronger.endMs ?? Number.POSITIVE_INFINITY) + NOTICED_MS
+  );
+}
+
+/** One that is cut off is silent until its timers run out, while the others miss it already. */
+function isBeforeItNoticed(cut: Hypothesis, silence: Hypothesis): boolean {
+  return (
+    cut.pattern !== 'process-pause' &&
+    silence.startMs >= cut.startMs - CONNECT_TIMEOUT_MS &&
+    overlap(cut, silence, NOTICED_MS)
   );
 }
 

@@ -244,8 +244,15 @@ function fromWords(model: ClusterModel, known: readonly Hypothesis[]): Hypothesi
         summary: `${list.length === 1 ? 'One record says' : `${list.length} records say`} so.`,
         proofs: list.slice(0, 6).map((seen) => proofOf(seen, 4)),
         support: list.length,
-        strength: Math.min(0.9, 0.6 + 0.05 * list.length),
+        strength: isOfOneDatum(list) ? ONE_DATUM : Math.min(0.9, 0.6 + 0.05 * list.length),
       },
     ];
   });
+}
+
+const ONE_DATUM = 0.45;
+
+/** A single record that says neither whose clock nor by how much may be of a date that a user has typed. */
+function isOfOneDatum([seen, ...more]: readonly Observation[]): boolean {
+  return seen !== undefined && more.length === 0 && seen.subjects.length === 0 && toldMs(seen) === undefined;
 }

@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { isExcerpt } from '../excerpt.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -35,8 +36,6 @@ const MISTAKES: readonly Mistake[] = [
 
 /** A node is found out so soon after it has started. */
 const FOUND_OUT_MS = 45_000;
-/** Times to the second put a start after what follows it. */
-const SAME_MS = 1_000;
 /** A member that is replaced or has moved meets its former self for a moment. */
 const LASTING_MS = 10_000;
 
@@ -89,7 +88,9 @@ function fellowsOf({ input }: ClusterModel, node: Node): Node[] {
 function newcomerAt(model: ClusterModel, { observer, timeMs }: Observation): Node | undefined {
   const startsOf = (node: Node): number[] =>
     (model.lives.get(node) ?? []).flatMap(({ startBy, startMs }, i) =>
-      (i > 0 || startBy) && startMs <= timeMs + SAME_MS && timeMs - startMs <= FOUND_OUT_MS ? startMs : [],
+      (i > 0 || startBy) && startMs <= timeMs + CLOCKS_APART_MS && timeMs - startMs <= FOUND_OUT_MS
+        ? startMs
+        : [],
     );
   const [latest, before] = fellowsOf(model, observer)
     .map((node) => ({ node, startMs: Math.max(...startsOf(node)) }))

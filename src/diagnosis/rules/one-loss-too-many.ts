@@ -3,13 +3,14 @@ import { testimonies } from '../absences/witnesses-of-death.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { electoratesOf } from '../leaders/electorates.ts';
+import { TOGETHER_MS } from '../leaders/goes-on.ts';
 import type { Life } from '../lives/lives.ts';
 import { UNREST } from '../signal-groups.ts';
 import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
 import { processPause } from './process-pause.ts';
-import { quorumLoss, TOGETHER_MS } from './quorum-loss.ts';
+import { quorumLoss } from './quorum-loss.ts';
 
 const LIKELY = 0.55;
 /** To be without a leader for a shorter time is ordinary. */

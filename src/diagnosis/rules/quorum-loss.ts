@@ -11,6 +11,7 @@ import {
   proofOf,
 } from '../hypothesis.ts';
 import { electoratesOf, VOTING } from '../leaders/electorates.ts';
+import { goesOn, isSaidLost, TOGETHER_MS } from '../leaders/goes-on.ts';
 import { leaderlessAfter } from '../leaders/leaderless.ts';
 import { listSides } from '../links/tell-sides.ts';
 import { UNREST } from '../signal-groups.ts';
@@ -19,8 +20,6 @@ import { networkPartition } from './network-partition.ts';
 import { nodeCrash } from './node-crash.ts';
 import { processPause } from './process-pause.ts';
 
-/** Losses that begin within so long are of one moment. */
-export const TOGETHER_MS = 15_000;
 const LIKELY = 0.55;
 const FATES: Record<string, string> = {
   'node-crash': 'dead',
@@ -151,45 +150,6 @@ function decidesAnything(
     members.some(({ kind }) => kind !== undefined) ||
     observationsOf(model.input, [...VOTING, ...UNREST]).some(({ observer }) => members.includes(observer))
   );
-}
-
-/** Whether most of a kind are left and none of them looks for a leader: then more have a vote than said so. */
-function goesOn(
-  { input }: ClusterModel,
-  [first]: readonly Hypothesis[],
-  [voter]: readonly Node[],
-  gone: readonly Node[],
-): boolean {
-  const left = input.nodes.filter((node) => node.family === voter?.family && !gone.includes(node));
-  const span = { fromMs: (first?.startMs ?? 0) - TOGETHER_MS, toMs: first?.endMs ?? input.endMs };
-  return (
-    left.length > gone.length &&
-    !observationsOf(input, UNREST, span).some(({ observer }) => left.includes(observer))
-  );
-}
-
-const FAILOVER_MS = 5_000;
-
-/** Whether those who are left say that the quorum is lost, for longer than a failover takes: not every member need have a vote. */
-function isSaidLost(
-  model: ClusterModel,
-  group: readonly Hypothesis[],
-  members: readonly Node[],
-  gone: readonly Node[],
-): boolean {
-  const startMs = Math.min(...group.map((loss) => loss.startMs));
-  const span = { fromMs: startMs - 1_000, toMs: startMs + TOGETHER_MS };
-  const said = observationsOf(model.input, ['quorum-lost'], span).filter(
-    ({ observer, timeMs }) =>
-      members.includes(observer) &&
-      !gone.includes(observer) &&
-      observationsOf(model.input, ['quorum-regained'], {
-        observer,
-        fromMs: timeMs,
-        toMs: timeMs + FAILOVER_MS,
-      }).length === 0,
-  );
-  return distinct(said.map(({ observer }) => observer)).length >= Math.min(2, members.length - gone.length);
 }
 
 const UNLESS_NO_VOTES =

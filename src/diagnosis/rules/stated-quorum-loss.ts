@@ -1,12 +1,25 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
+import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { isExcerpt } from '../excerpt.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
+import {
+  CALL_TIMEOUT_MS,
+  type ClusterModel,
+  distinct,
+  type Hypothesis,
+  isDead,
+  listNames,
+  overlap,
+  proofOf,
+} from '../hypothesis.ts';
+import { oncePerModel } from '../once-per-model.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
 import { quotesUnnamedServer } from '../whose-fault.ts';
 import { clock } from '../wording.ts';
+import { networkPartition } from './network-partition.ts';
+import { processPause } from './process-pause.ts';
 
 const CALM_MS = 60_000;
 const BEFORE_MS = 30_000;
@@ -27,9 +40,37 @@ export function statedQuorumLoss(model: ClusterModel): Hypothesis[] {
         ![observer, ...subjects].some((node) => model.isForming(node, timeMs)) &&
         isAlone(model, observer, timeMs),
     )
-    .filter((seen) => !isPassedOn(model.input, seen));
+    .filter((seen) => !isPassedOn(model.input, seen) && !isOutcast(model, seen));
   return troublesOf(said, CALM_MS).flatMap((episode) => lossOf(model, episode) ?? []);
 }
+
+const LIKELY = 0.55;
+
+/** Whether it is said by one that was away itself, while a fellow of it ran on and had a majority: one without a log makes that up. */
+function isOutcast(model: ClusterModel, { observer, timeMs }: Observation): boolean {
+  const { input } = model;
+  const away = absencesOf(model).find(
+    (one) =>
+      one.culprits.every((node) => node === observer) &&
+      overlap(one, { startMs: timeMs, endMs: timeMs }, CALL_TIMEOUT_MS),
+  );
+  if (away === undefined) return false;
+  const span = { fromMs: away.startMs, toMs: away.endMs ?? input.endMs };
+  return input.nodes.some(
+    (fellow) =>
+      fellow !== observer &&
+      fellow.family === observer.family &&
+      (input.activity.get(fellow)?.count(span.fromMs, span.toMs) ?? 0) > 0 &&
+      !isDead(model, fellow, timeMs) &&
+      observationsOf(input, ['quorum-lost'], { ...span, observer: fellow }).length === 0,
+  );
+}
+
+const absencesOf = oncePerModel((model) =>
+  [...networkPartition(model), ...processPause(model)].filter(
+    ({ strength, culprits }) => strength >= LIKELY && culprits.length === 1,
+  ),
+);
 
 const PASSED_ON_MS = 2_000;
 
@@ -45,7 +86,7 @@ function isPassedOn(input: Case, { signal, observer, timeMs }: Observation): boo
 function isAlone({ input, crashes, pauses, isExcused }: ClusterModel, node: Node, timeMs: number): boolean {
   const members = input.nodes.filter(({ family }) => family === node.family);
   const hasEnded = (member: Node): boolean =>
-    (input.activity.get(member)?.lastMs ?? timeMs) < timeMs &&
+    (input.activity.get(member)?.lastMs ?? timeMs) < timeMs - CLOCKS_APART_MS &&
     observationsOf(input, UNREACHABLE, { observer: node, fromMs: timeMs - BEFORE_MS }).some(({ subjects }) =>
       subjects.includes(member),
     ) &&

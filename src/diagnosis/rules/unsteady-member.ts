@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { type Observation, observationsAbout } from '../case.ts';
+import { type Observation, observationsAbout, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, isDead, listNames, proofOf } from '../hypothesis.ts';
 import { GIVEN_UP } from '../signal-groups.ts';
 import { episodesOf } from '../stated-fault.ts';
@@ -78,11 +78,24 @@ function briskOrWhole(series: Observation[]): Observation[] {
     : series;
 }
 
+const SAME_LOSS_MS = 3_000;
+const WITNESSES = 2;
+
+/** Whether several others give up the one that gives up a node just then: who is cut off misses everybody. */
+function isMissedItself({ input }: ClusterModel, { observer, timeMs }: Observation, node: Node): boolean {
+  const near = { fromMs: timeMs - SAME_LOSS_MS, toMs: timeMs + SAME_LOSS_MS };
+  const told = observationsOf(input, GIVEN_UP, near).filter(
+    (seen) => seen.observer !== node && seen.subjects[0] === observer,
+  );
+  return distinct(told.map((seen) => seen.observer)).length >= WITNESSES;
+}
+
 function flapping(model: ClusterModel, node: Node, series: readonly Observation[]): Hypothesis | undefined {
   const losses = series.filter(({ signal }) => MEMBER_LOST.has(signal));
   const first = series[0];
   const last = series.at(-1);
   if (!first || !last || losses.length < LOSSES) return undefined;
+  if (losses.every((seen) => isMissedItself(model, seen, node))) return undefined;
   // Losses in quick turn are one outage, which others weigh from both ends.
   const isMember = hasLog(model, node) || node.family === first.observer.family;
   if (isMember && episodesOf(losses, CALM_MS).length < LOSSES) return undefined;

@@ -13,12 +13,32 @@ const FARTHEST_ZONE_MS = (14 / 24) * DAY_MS;
  */
 export function settleYear(tail: string, context: FormatContext): void {
   const { time } = context;
-  const newestMs = Math.max(...timesIn(tail.slice(-END_BYTES).split('\n').slice(1), context));
+  const lines = tail.slice(-END_BYTES).split('\n').slice(1);
+  const newestMs = Math.max(...timesIn(lines, context));
   if (time.sawYearless && newestMs + DAY_MS < time.latestMs) time.setLatest(newestMs + DAY_MS, false);
   // An end without times leaves what the clocks of the world allow.
   if (newestMs === Number.NEGATIVE_INFINITY) time.setLatest(time.latestMs - DAY_MS + FARTHEST_ZONE_MS, false);
-  else if (time.sawDateless) time.setLatest(nearestDay(newestMs, time.latestMs - DAY_MS), false);
+  else if (time.sawDateless)
+    time.setLatest(datedEndMs(lines, context) ?? nearestDay(newestMs, time.latestMs - DAY_MS), false);
   time.forgetLines();
+}
+
+const HOUR_MS = DAY_MS / 24;
+
+/**
+ * The end of a log in which one logger writes dates and another a clock alone, where both wrote in its last hour: the time of
+ * a file that was copied tells nothing.
+ */
+function datedEndMs(lines: readonly string[], context: FormatContext): number | undefined {
+  const times = lines.flatMap((line) => {
+    context.time.forgetLines();
+    return [...timesIn([line], context)].map((ms) => ({ ms, isDated: !context.time.sawDateless }));
+  });
+  const dated = times.findLast(({ isDated }) => isDated);
+  const clock = times.findLast(({ isDated }) => !isDated);
+  if (dated === undefined || clock === undefined) return undefined;
+  const endMs = nearestDay(clock.ms, dated.ms);
+  return Math.abs(endMs - dated.ms) <= HOUR_MS ? Math.max(endMs, dated.ms) : undefined;
 }
 
 /** The time that a clock showed when a log was written last: a zone sets it apart by half a day at the most. */

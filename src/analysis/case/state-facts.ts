@@ -1,0 +1,29 @@
+import type { NodeFact } from '../../diagnosis/case.ts';
+import { crossSpeakerFacts } from '../../facts/compare-speakers.ts';
+import { dropSharedCounts } from '../../facts/drop-shared-counts.ts';
+import type { FactCollector } from '../../facts/fact-collector.ts';
+import { isSharedCounter } from '../../facts/is-shared-counter.ts';
+import { familyOf } from '../../nodes/family-of.ts';
+import type { Node } from '../../nodes/node-directory.ts';
+
+/** What the records of each node show between two times, and those of several together. */
+export function stateFacts(
+  collectors: ReadonlyMap<Node, FactCollector>,
+  startMs: number,
+  endMs: number,
+): NodeFact[] {
+  const all = [...collectors.values()];
+  dropSharedCounts(all);
+  const byName = new Map([...collectors.keys()].map((node) => [node.name, node]));
+  const single = [...collectors].flatMap(([node, collector]) =>
+    collector
+      .facts({ startMs, endMs })
+      .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
+      .map((fact) => ({ ...fact, node })),
+  );
+  const crossed = crossSpeakerFacts(all, familyOf).flatMap((fact) => {
+    const node = byName.get(fact.speaker);
+    return node ? [{ ...fact, node }] : [];
+  });
+  return [...single, ...crossed];
+}
