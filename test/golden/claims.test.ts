@@ -27,11 +27,16 @@ describe('the answer to a recording', { timeout: 60_000 }, () => {
     expect(lines).toEqual([expect.stringContaining('MASTER MODE enabled')]);
   });
 
-  it('tells a pause of 28 s, of which the first 9 went unnoticed, as at least the rest', async () => {
+  it('tells a pause of 20 s, of which the first 7 went unnoticed, as at least the rest', async () => {
+    const { findings } = await answerTo('postgres', 'primary-pause');
+    expect(findings[0]?.title).toBe('db1 stood still or was out of reach for at least 13 s');
+  });
+
+  it('says that the length of a pause of 28 s is estimated, where its node writes seldom', async () => {
     const { findings } = await answerTo('rabbitmq', 'process-pause');
-    expect(findings.filter(({ role }) => role === 'root-cause').map(({ title }) => title)).toEqual([
-      'mq2 stood still for at least 19 s',
-    ]);
+    const roots = findings.filter(({ role }) => role === 'root-cause');
+    expect(roots.map(({ title }) => title)).toEqual(['mq2 stood still for about 23 s']);
+    expect(roots[0]?.summary).toContain('as the beginning is estimated');
   });
 
   it('does not count replicas without a vote among those who are left', async () => {
