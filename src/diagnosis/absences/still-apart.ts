@@ -1,6 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsAbout, observationsOf } from '../case.ts';
-import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { BACK, UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 
@@ -54,23 +53,6 @@ export function isGivenUpLater(
       !missed.some((seen) => seen.observer === observer),
   );
   return new Set(late.map(({ observer }) => observer)).size > 1;
-}
-
-/**
- * Whether a node ends its silence by giving up a fellow, and that one gives it up in turn only seconds later: had the link been
- * whole, it would have found the connection closed at once.
- */
-export function isGivenUpInTurn(input: Case, node: Node, { fromMs, toMs }: Span): boolean {
-  const speaking = { observer: node, fromMs: toMs, toMs: toMs + MOMENT_MS };
-  return observationsOf(input, ['peer-unreachable'], speaking)
-    .flatMap(({ subjects }) => subjects.filter(({ family }) => family === node.family))
-    .some((observer) => {
-      const since = { observer, fromMs, toMs: toMs + RECONNECTED_MS };
-      const first = observationsOf(input, [...UNREACHABLE, ...BACK], since).find(({ subjects }) =>
-        subjects.includes(node),
-      );
-      return first?.signal === 'peer-unreachable' && first.timeMs > toMs + CLOCKS_APART_MS;
-    });
 }
 
 /**

@@ -15,7 +15,7 @@ import {
   triedMeanwhile,
   waitedThrough,
 } from './silent-nodes.ts';
-import { isBackOnlyLater, isGivenUpInTurn, isGivenUpLater, isStillApart } from './still-apart.ts';
+import { isBackOnlyLater, isGivenUpLater, isStillApart } from './still-apart.ts';
 
 /**
  * Whether what both sides say of a node's silence fits a cut link better than a process that stood still.
@@ -36,9 +36,7 @@ function isOfLinks(input: Case, node: Node, span: Span, missed: Observation[]): 
 function outlastsSilence(input: Case, node: Node, span: Span, missed: Observation[]): boolean {
   return (
     [isStillMissed, isStillAlone].some((holds) => holds(input, node, span.toMs)) ||
-    [isStillApart, isGivenUpLater, isGivenUpInTurn, isBackOnlyLater].some((holds) =>
-      holds(input, node, span, missed),
-    )
+    [isStillApart, isGivenUpLater, isBackOnlyLater].some((holds) => holds(input, node, span, missed))
   );
 }
 

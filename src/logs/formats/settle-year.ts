@@ -32,7 +32,7 @@ const HOUR_MS = DAY_MS / 24;
 function datedEndMs(lines: readonly string[], context: FormatContext): number | undefined {
   const times = lines.flatMap((line) => {
     context.time.forgetLines();
-    return [...timesIn([line], context)].map((ms) => ({ ms, isDated: !context.time.sawDateless }));
+    return timesIn([line], context).map((ms) => ({ ms, isDated: !context.time.sawDateless }));
   });
   const dated = times.findLast(({ isDated }) => isDated);
   const clock = times.findLast(({ isDated }) => !isDated);
