@@ -524,8 +524,9 @@
   words:
     - [starting, started]
     - [pid, daemon]
+  unless: [started by pid]
   says: ['relayd started with 2 threads, pid 12']
-  silent: [pid 12 has ended]
+  silent: [pid 12 has ended, export started by pid 14]
 - signal: process-started
   words:
     - [initializing, initialising, initialized, initialised, initialization]

@@ -260,7 +260,7 @@
       - 'version <any> running'
       - 'up and running'
       - 'started <word> listener on'
-      - 'ready to handle requests'
+      - 'ready to handle {requests|connections}'
       - 'entering normal operation'
       - 'listening to: <any>'
     etcd:

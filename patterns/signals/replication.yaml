@@ -184,8 +184,6 @@
       - 'inactive pgs'
     drbd:
       - 'conn( Connected -> NetworkFailure )'
-    glusterfs:
-      - 'All subvolumes are down'
     longhorn:
       - 'Failed rebuilding of replica'
       - 'Write timeout on replica'

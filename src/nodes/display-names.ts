@@ -22,11 +22,17 @@ const GENERIC =
 /** Without an ending that says so, a name itself tells that it is a log, and of what: `MasterLog`, `StarterLog.slot1`, `error_log`. */
 const OF_LOG = /(?:[a-z]Log|_log)(?:\.|$)/;
 
+const ROTATED = /(?:\d|\.gz)$/;
+
 /**
  * One name a speaker, as a person would call it: the name its records give where several share a file, else the
- * distinctive part of the path, else what its records say.
+ * distinctive part of the path, else what its records say. Empty files (`unwritten`) show as well as any what the folders are:
+ * `db1/repmgrd.log` is db1's, though `db2/repmgrd.log` has no line.
  */
-export function displayNames(speakers: readonly Speaker[]): Map<string, string> {
+export function displayNames(
+  speakers: readonly Speaker[],
+  unwritten: readonly string[] = [],
+): Map<string, string> {
   const perSource = new Map<string, Speaker[]>();
   for (const speaker of speakers) push(perSource, speaker.source, speaker);
   const rawSources = new Map<string, Set<string>>();
@@ -37,7 +43,9 @@ export function displayNames(speakers: readonly Speaker[]): Map<string, string> 
   }
   const sources = [...perSource.keys()];
   const pathNames = distinctiveParts(
-    sources.filter((source) => worksOf(source) === undefined),
+    [...sources, ...unwritten.filter((file) => folderOf(file) !== '' && !ROTATED.test(file))].filter(
+      (source) => worksOf(source) === undefined,
+    ),
     hostFolders(speakers),
   );
   for (const source of sources) {

@@ -28,14 +28,16 @@ const CLEAR_SHARE = 0.7;
  * Finds out which speakers and names are one node: records of one file under one name belong together; names a
  * speaker gives itself are its own unless another claims them too; names that lines put side by side are one node.
  * `troublesOf`: the records of a speaker that tell of trouble; they name those whose logs are missing.
+ * `unwritten`: the files that are empty.
  */
 export function resolveNodes(
   speakers: readonly HintedSpeaker[],
   kindsOf: KindsOf = () => [],
   troublesOf: (speaker: string) => readonly string[] = () => [],
+  unwritten: readonly string[] = [],
 ): NodeDirectory {
   const sites = sitesOf(speakers);
-  const byName = sites.length === 0 ? byNames(speakers) : new Map(sites.flatMap(byNamesInSite));
+  const byName = sites.length === 0 ? byNames(speakers, unwritten) : new Map(sites.flatMap(byNamesInSite));
   const among = (some: Speakers): Identified =>
     identify(some, [...some.values()].flat(), kindsOf, troublesOf);
   const named = identify(byName, speakers, kindsOf, troublesOf);
@@ -109,10 +111,13 @@ function addSpeakers(directory: NodeDirectory, byName: Speakers): Map<Node, Hint
   return members;
 }
 
-function byNames(speakers: readonly HintedSpeaker[]): Map<string, HintedSpeaker[]> {
+function byNames(
+  speakers: readonly HintedSpeaker[],
+  unwritten: readonly string[] = [],
+): Map<string, HintedSpeaker[]> {
   const groups = groupSpeakers(speakers.filter(({ carvedFrom }) => carvedFrom === undefined));
   const leads = groups.map((group) => group.lead);
-  const names = underMachines(leads, displayNames(leads));
+  const names = underMachines(leads, displayNames(leads, unwritten));
   const byName = new Map<string, HintedSpeaker[]>();
   for (const group of groups) {
     const name = names.get(group.lead.key) ?? group.lead.key;

@@ -1,9 +1,8 @@
 import { buildFindings } from '../../src/analysis/build-findings.ts';
 import { buildCase } from '../../src/analysis/case/build-case.ts';
-import { emptyLogs } from '../../src/analysis/empty-logs.ts';
 import type { Finding } from '../../src/analysis/finding.ts';
 import { buildModel } from '../../src/diagnosis/build-model.ts';
-import type { Case, EmptyLog } from '../../src/diagnosis/case.ts';
+import type { Case } from '../../src/diagnosis/case.ts';
 import { diagnose } from '../../src/diagnosis/diagnose.ts';
 import type { ClusterModel } from '../../src/diagnosis/hypothesis.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
@@ -29,13 +28,13 @@ export function realVocabulary(): ScanVocabulary {
 /** The findings of logs in memory, by the way that `analyze_logs` takes. */
 export function diagnoseLogs(logs: Logs): Finding[] {
   const files = Object.entries(logs).map(([name, text]) => ({ name, bytes: text.length }));
-  return findingsOf(scanLogs(logs), emptyLogs(files));
+  return findingsOf(scanLogs(logs), files);
 }
 
 /** The findings of a finished scan. */
-export function findingsOf(scan: LogScan, empty: readonly EmptyLog[] = []): Finding[] {
+export function findingsOf(scan: LogScan, files: Parameters<typeof buildCase>[2] = []): Finding[] {
   const catalogue = loadCatalogue();
-  const { ranked } = diagnose(buildCase(scan, catalogue, empty).systems);
+  const { ranked } = diagnose(buildCase(scan, catalogue, files).systems);
   return buildFindings(ranked, catalogue, REQUEST, 'an-test');
 }
 

@@ -1,9 +1,10 @@
 import { partSteady } from '../../diagnosis/background/steady.ts';
-import type { Case, EmptyLog, Exchange, Observation } from '../../diagnosis/case.ts';
+import type { Case, Exchange, Observation } from '../../diagnosis/case.ts';
 import { WARM_UP } from '../../facts/column-set.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
+import type { LogFile } from '../../logs/event.ts';
 import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
 import { joinFellows } from '../../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
@@ -17,13 +18,16 @@ import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
+import { emptyLogs } from '../empty-logs.ts';
 import { besideOf } from './beside-of.ts';
 import { callGraph } from './call-graph.ts';
 import { exchangesOf } from './exchanges-of.ts';
 import { isOnlyTrouble } from './is-only-trouble.ts';
+import { joinServers } from './join-servers.ts';
 import { keptFrom } from './kept-from.ts';
+import { kindSigns } from './kind-signs.ts';
 import { activityOf } from './node-activity.ts';
-import { kindSigns, type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
+import { type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partFamilies } from './part-families.ts';
 import { partServices } from './part-services.ts';
 import { partSystems } from './part-systems.ts';
@@ -44,25 +48,24 @@ export interface BuiltCase {
   tailed: TailedLogs | undefined;
 }
 
+/** All that were handed over: the empty ones too tell which nodes there are. */
+type Files = readonly Pick<LogFile, 'name' | 'bytes'>[];
+
 /** What was read of each node, before it is placed on a time line. */
 interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors' | 'tailed'> {
   scan: LogScan;
   catalogue: Catalogue;
   directory: NodeDirectory;
-  emptyLogs: readonly EmptyLog[];
+  files: Files;
 }
 
 /** Resolves who is who, places every sighting on one time line and states the facts of each node. */
-export function buildCase(
-  scan: LogScan,
-  catalogue: Catalogue,
-  emptyLogs: readonly EmptyLog[] = [],
-): BuiltCase {
+export function buildCase(scan: LogScan, catalogue: Catalogue, files: Files = []): BuiltCase {
   const speakers = [...scan.speakers.values()];
   const tailed = tailedLogs(scan);
   const whole = readNodes(
-    { scan, catalogue, tailed, emptyLogs },
-    resolve(scan, catalogue, speakers),
+    { scan, catalogue, tailed, files },
+    resolve({ scan, catalogue, files }, speakers),
     speakers,
   );
   const { speakersOf, collectors } = whole;
@@ -79,7 +82,10 @@ export function buildCase(
 }
 
 /** Finds out who is who among some speakers. */
-function resolve(scan: LogScan, { signals }: Catalogue, speakers: readonly HintedSpeaker[]): NodeDirectory {
+function resolve(
+  { scan, catalogue: { signals }, files }: Pick<Reading, 'scan' | 'catalogue' | 'files'>,
+  speakers: readonly HintedSpeaker[],
+): NodeDirectory {
   const kindsOf = (key: string): number[] => {
     const speaker = scan.speakers.get(key);
     // The machines of a database and of its callers write the same.
@@ -90,12 +96,13 @@ function resolve(scan: LogScan, { signals }: Catalogue, speakers: readonly Hinte
     (scan.speakers.get(key)?.sightings.all() ?? []).flatMap(({ signal, text }) =>
       signals.get(signal)?.tone === 'bad' ? text : [],
     );
-  return resolveNodes(speakers, kindsOf, troublesOf);
+  const unwritten = files.flatMap(({ name, bytes }) => (bytes === 0 ? name : []));
+  return resolveNodes(speakers, kindsOf, troublesOf, unwritten);
 }
 
 /** Gathers what each node wrote. */
 function readNodes(
-  read: Pick<Reading, 'scan' | 'catalogue' | 'tailed' | 'emptyLogs'>,
+  read: Pick<Reading, 'scan' | 'catalogue' | 'tailed' | 'files'>,
   directory: NodeDirectory,
   speakers: readonly SpeakerScan[],
 ): Reading {
@@ -112,14 +119,16 @@ function readNodes(
 
 /** One system read as if there were no other, its nodes under the names that they have among all. */
 function readPart(whole: Reading, speakers: readonly SpeakerScan[], isInSite: boolean): Reading {
-  const directory = resolve(whole.scan, whole.catalogue, isInSite ? speakers.map(withinSite) : speakers);
+  const directory = isInSite
+    ? resolve({ ...whole, files: [] }, speakers.map(withinSite))
+    : resolve(whole, speakers);
   for (const node of directory.nodes)
     node.name = whole.directory.ofSpeaker(node.speakers[0] ?? '')?.name ?? node.name;
   return readNodes(whole, directory, speakers);
 }
 
 /** What the nodes of a reading say, on one time line. */
-function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, emptyLogs }: Reading): Case {
+function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, files }: Reading): Case {
   const activities = [...collectors].map(([node, collector]) => [node, collector.activity] as const);
   const startMs = least(activities.map(([, activity]) => activity.firstMs)) ?? 0;
   const endMs = -(
@@ -143,7 +152,8 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, empt
   );
   noteCalledServers(directory.nodes, namingLines(told.standing));
   placeAddresses(directory, namingLines(told.standing));
-  const ofKind = kindResolver([...kindSigns(speakersOf), ...addQuietNodes(directory, emptyLogs)]);
+  const empty = emptyLogs(files);
+  const ofKind = kindResolver([...kindSigns(speakersOf), ...addQuietNodes(directory, empty)]);
   const context: Telling = {
     directory,
     catalogue,
@@ -153,6 +163,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, empt
     turnedFiles: scan.turnedFiles,
     finalId: (id) => scan.miner.resolve(id),
   };
+  joinServers(directory.nodes, speakersOf);
   const heard = observe(context, told.standing);
   joinFellows(directory.nodes, heard);
   // Who is meant by a name or a number that two clusters have is known once they are told apart.
@@ -169,7 +180,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, empt
     startMs,
     endMs,
     onlyTrouble: isOnlyTrouble([...written.values()]),
-    emptyLogs,
+    emptyLogs: empty,
     observations,
     steady: () => {
       steady ??= observe(context, told.steady);

@@ -7,7 +7,6 @@ import { serverMeant } from '../../nodes/choose-program.ts';
 import { clientIn, withoutWord } from '../../nodes/client-in.ts';
 import { hostInField, hostInWords, serverSpokenOf } from '../../nodes/host-called.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
-import type { KindSigns } from '../../nodes/node-kinds.ts';
 import { isOpaqueId, OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
 import { withoutBystanders } from '../../nodes/without-bystanders.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
@@ -221,32 +220,4 @@ export function upstreamResolver(
 
 function isAboutPeer(context: Telling, sighting: SignalSighting): boolean {
   return context.catalogue.signals.get(sighting.signal)?.about === 'peer';
-}
-
-/** Names, formats and start banners of each node. */
-export function kindSigns(speakersOf: ReadonlyMap<Node, SpeakerScan[]>): KindSigns[] {
-  return [...speakersOf].map(([node, speakers]) => ({
-    node,
-    signs: [
-      ...speakers.flatMap(usualFormats),
-      // A machine is called after one of its servers at most, and its name stands in the banners of all.
-      ...(node.housed && node.server ? [node.server.name] : [node.name, ...bannersOf(speakers)]),
-    ],
-  }));
-}
-
-function bannersOf(speakers: readonly SpeakerScan[]): string[] {
-  return speakers
-    .flatMap((speaker) => speaker.sightings.all())
-    .filter((sighting) => sighting.signal === 'process-started')
-    .slice(0, 4)
-    .map((sighting) => sighting.text);
-}
-
-/** A smaller share of a log may be quoted: a client's traceback ends with the `DETAIL:` or `HINT:` of its database. */
-const OWN_FORMAT = 0.25;
-
-function usualFormats({ formats }: SpeakerScan): string[] {
-  const most = Math.max(...formats.values());
-  return [...formats].filter(([, records]) => records >= most * OWN_FORMAT).map(([format]) => format);
 }

@@ -6,7 +6,6 @@ import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { ScanVocabulary } from '../../scan/log-scan.ts';
 import { type BuiltCase, buildCase } from '../case/build-case.ts';
-import { emptyLogs } from '../empty-logs.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { readAround } from './read-around.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
@@ -31,12 +30,11 @@ export async function readOnOneClock(
   words: ScanVocabulary,
   catalogue: Catalogue,
 ): Promise<Reading> {
-  const empty = emptyLogs(files);
   const read = async (logs: readonly LogFile[], told: RunContext): Promise<Reading> => {
     const pass = await scanFiles(logs, request, told, words);
-    const built = buildCase(pass.scan, catalogue, empty);
+    const built = buildCase(pass.scan, catalogue, files);
     const around = await readAround(pass, request, told, words);
-    return { pass, built, around, judged: around ? buildCase(around.scan, catalogue, empty) : built };
+    return { pass, built, around, judged: around ? buildCase(around.scan, catalogue, files) : built };
   };
   const first = await read(files, context);
   const { pass, judged } = first;

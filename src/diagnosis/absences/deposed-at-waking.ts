@@ -43,10 +43,10 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
 /** Whether its fellows take part in an election, or it learns who leads them, in the moment in which it says that it is alone. */
 function isBackAtOnce(input: Case, node: Node, timeMs: number): boolean {
   const moment = { fromMs: timeMs - AT_ONCE_MS, toMs: timeMs + AT_ONCE_MS };
-  return observationsOf(input, [...LEADS, 'higher-term-seen'], moment).some(({ observer, subjects }) =>
-    (observer === node ? subjects : [observer]).some(
-      (other) => other !== node && other.family === node.family,
-    ),
+  const isFellow = (other: Node): boolean => other !== node && other.family === node.family;
+  return observationsOf(input, [...LEADS, 'higher-term-seen', 'leader-lost'], moment).some(
+    ({ observer, subjects, signal }) =>
+      observer === node ? signal !== 'leader-lost' && subjects.some(isFellow) : isFellow(observer),
   );
 }
 

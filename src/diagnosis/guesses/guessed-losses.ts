@@ -109,9 +109,9 @@ function isShared(loss: Loss, all: readonly Loss[], worded: readonly Observation
   const { hint } = loss;
   if (hint === undefined) return false;
   const others = all.filter((other) => other.hint !== undefined && isBeside(hint, other.hint));
-  return (
-    (others.length > 0 || worded.some((seen) => isBeside(hint, seen))) && [loss, ...others].some(isEnduring)
-  );
+  const known = worded.filter((seen) => isBeside(hint, seen));
+  if (known.some(({ signal }) => signal === 'connection-timeout')) return true;
+  return others.length + known.length > 0 && [loss, ...others].some(isEnduring);
 }
 
 function isBeside(one: Observation, other: Observation): boolean {

@@ -2,6 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
+import { isUnheardMember } from '../is-unheard-member.ts';
 import { LINKED, UNREST } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 
@@ -13,8 +14,8 @@ const FAILOVER_MS = 5_000;
 
 /**
  * Whether those who are left need none of the lost. Most of a kind, of which none looks for a leader: then more have a vote than
- * said so. Or just half, which choose one, or need none and have met a stranger:
- * then the log of a further member is missing.
+ * said so. Or just half, which choose one, or need none and have met a further one:
+ * then the log of that member is missing.
  */
 export function goesOn(
   { input }: ClusterModel,
@@ -30,8 +31,12 @@ export function goesOn(
   const meanwhile = { fromMs: (first?.startMs ?? 0) - CLOCKS_APART_MS, toMs: span.toMs - FAILOVER_MS };
   const last = saidBy([...UNREST, 'leader-elected', 'quorum-regained'], meanwhile).at(-1);
   if (last !== undefined) return !UNREST.includes(last.signal);
-  const met = saidBy(LINKED, { fromMs: input.startMs, toMs: span.toMs }).flatMap(({ subjects }) => subjects);
-  return met.some(({ speakers }) => speakers.length === 0);
+  // Clients connect too.
+  return saidBy(LINKED, { fromMs: input.startMs, toMs: span.toMs }).some(({ signal, subjects }) =>
+    subjects.some((met) =>
+      signal === 'connection-established' ? isUnheardMember(input, met) : met.speakers.length === 0,
+    ),
+  );
 }
 
 /** Whether those who are left say that the quorum is lost, for longer than a failover takes: not every member need have a vote. */

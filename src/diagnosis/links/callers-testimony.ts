@@ -5,7 +5,7 @@ import type { ClusterModel } from '../hypothesis.ts';
 import { isUnheardMember } from '../is-unheard-member.ts';
 import { WAITED } from '../signal-groups.ts';
 import type { Edge } from './reachability.ts';
-import { isSlow } from './usual-rate.ts';
+import { isSlow, shareOfUsual } from './usual-rate.ts';
 
 const WORKS_ON = 0.5;
 const IDLE = 0.25;
@@ -62,7 +62,9 @@ function rateDuring(
   const wrote = activity.count(fromMs, untilMs);
   if (isUnheard(model, node, fromMs, toMs)) return 'idle';
   const share = usual === 0 ? 0 : wrote / (untilMs - fromMs) / usual;
-  if (isSlow(model, node, fromMs, toMs) || share >= WORKS_ON) return 'working';
+  // A handful of records, of a start or an election, are no work.
+  const hasRate = shareOfUsual(model, node, fromMs, toMs) !== undefined;
+  if (isSlow(model, node, fromMs, toMs) || (hasRate && share >= WORKS_ON)) return 'working';
   const complains = observationsBy(model.input, node).some(
     ({ timeMs, tone }) => tone === 'bad' && timeMs >= fromMs && timeMs <= untilMs,
   );

@@ -4,7 +4,7 @@ import { STARTS } from '../../signals/starts.ts';
 import { type Case, type Observation, observationsBy, observationsOf } from '../case.ts';
 import { SURE_FIRST } from './first-lines-again.ts';
 import { HAS_RUN } from './has-run.ts';
-import { openingWordsOf, opensLate } from './openings.ts';
+import { mayOpenWithStart, openingWordsOf, opensLate } from './openings.ts';
 import { SURE_START, weightOfStart } from './start-words.ts';
 
 /** What comes again more often than this is everyday talk. */
@@ -77,6 +77,8 @@ export function beginsAmid(input: Case, node: Node): boolean {
   // Quiet fellows have the same first words for what befalls them all.
   if (isTailed || (opensLate(input, node) && weightOfStart(openingWordsOf(input, node)) < SURE_START))
     return true;
+  // A server that is known by its format has much to say at a start.
+  if (node.protocol !== undefined && !mayOpenWithStart(input, node)) return true;
   return (
     observationsOf(input, STARTS, { observer: node, toMs: firstMs + STARTING_MS }).length === 0 &&
     observationsOf(input, ['process-started']).some(({ observer }) => observer.family === node.family)

@@ -1,3 +1,4 @@
+import { STARTS } from '../../signals/starts.ts';
 import { isAfter, type Observation, observationsOf } from '../case.ts';
 
 /** A process that was started beside one of the same program, and found its port taken. */
@@ -20,13 +21,15 @@ export function secondProcesses(own: readonly Observation[]): SecondProcess[] {
     const before = inLog.findLastIndex(({ pid }, i) => i < at && !failed.has(pid));
     const after = inLog.findIndex(({ pid }, i) => i > at && !failed.has(pid));
     const next = inLog[after];
-    if (next === undefined || next.pid !== inLog[before]?.pid) return [];
+    if (next === undefined || next.pid !== (inLog[before] ?? next).pid) return [];
     const said = inLog.slice(before + 1, after);
     const starts = inLog.filter(({ signal, pid }) => signal === 'process-started' && pid === next.pid);
+    const isOlderThanLog = inLog.every(({ signal, pid }) => !STARTS.includes(signal) || failed.has(pid));
     // Other programs share a log, and in a container each start gets the same id.
-    const isSameProgram = starts.some((start) =>
-      said.some(({ templateId }) => templateId === start.templateId),
-    );
+    const isSameProgram =
+      starts.some((start) => said.some(({ templateId }) => templateId === start.templateId)) ||
+      (isOlderThanLog &&
+        said.some(({ signal, program }) => signal === 'process-started' && program === next.program));
     return isSameProgram && !starts.some((start) => isAfter(start, taken)) ? { taken, said, next } : [];
   });
 }

@@ -1,4 +1,3 @@
-import { isRequest } from '../../logs/is-request.ts';
 import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
@@ -23,7 +22,10 @@ import { isFurtherProgram } from './is-further-program.ts';
 import { isOfSideLog } from './is-of-side-log.ts';
 import { isStillStarting } from './is-still-starting.ts';
 import { lacksBanner } from './lacks-banner.ts';
+import { routineKinds } from './routine-kinds.ts';
 import { firstBannerTest } from './setting-up.ts';
+import { speakersAmid } from './speakers-amid.ts';
+import { stoppingKinds } from './stopping-kinds.ts';
 
 const SAME_START_MS = 3_000;
 /** A pause within start-up lines that makes the next line a new start. */
@@ -109,16 +111,18 @@ function clustersOf(
   for (const seen of lines)
     if (seen.signal === FIRST_LINES_AGAIN)
       again.set(seen.templateId, (again.get(seen.templateId) ?? 0) + seen.weight);
-  const amid = beginAmid(own);
+  const amid = speakersAmid(own);
   // Nothing of a start comes before the line with which the first one began.
   const opening = observationsOf({ observations: own }, STARTS, {
     toMs: firstMs + OPENING_MS,
   });
   const [veryFirst] = opening.length > 0 ? observationsOf({ observations: own }, [FIRST_LINES]) : [];
+  const others = new Set([...routineKinds(lines, opening), ...stoppingKinds(own)]);
   const rare = lines.filter(
     (seen) =>
       seen.signal !== FIRST_LINES_AGAIN ||
       ((again.get(seen.templateId) ?? 0) <= MAX_RESTARTS &&
+        !others.has(seen.templateId) &&
         !amid.has(seen.speaker) &&
         !elections.has(placeOf(seen)) &&
         !troubles.has(placeOf(seen))),
@@ -191,22 +195,6 @@ function stoppedBetween(own: readonly Observation[], last: Observation, next: Ob
   );
 }
 
-/** The speakers whose log is cut out of a life or is one of requests, or that speak up amid their node's log: that their first lines come again says nothing. */
-function beginAmid(own: readonly Observation[]): Set<string> {
-  const amid = placesOf(observationsOf({ observations: own }, ['peer-unreachable', ...HAS_RUN]));
-  const firsts = observationsOf({ observations: own }, [FIRST_LINES])
-    .filter(({ untimed }) => !untimed)
-    .toReversed();
-  const first = new Map(firsts.map((seen) => [seen.speaker, seen]));
-  const isAmid = (seen: Observation): boolean =>
-    amid.has(placeOf(seen)) ||
-    isRequest(seen) ||
-    [...first.values()].some(
-      ({ file, position }) => file === seen.file && position + SURE_FIRST < seen.position,
-    );
-  return new Set([...first].flatMap(([speaker, seen]) => (isAmid(seen) ? speaker : [])));
-}
-
 /** Whether lines that look like a start are one: the log begins with such lines too, or something ended before them. */
 function isStart(
   own: readonly Observation[],
@@ -231,7 +219,7 @@ function isStart(
   const sameProcess = cluster.every(
     (seen) => seen.pid !== undefined && seen.pid > 10 && seen.pid === first.previousPid,
   );
-  if (sameProcess && !again && !ended) return false;
+  if (sameProcess && !ended && (!again || getsNewIds(own, first))) return false;
   if (banner && (isFirstBanner(banner) || again || gap)) return true;
   if (again && beginsAnew(own, cluster, quietMs)) return true;
   if (firstKindsIn(cluster) >= SURE_FIRST && beginsInRounds(own, first)) return true;
@@ -251,10 +239,19 @@ function isStart(
   );
 }
 
+/** Whether a start in the same log is seen to come with another process id: then that is no envelope's. */
+function getsNewIds(own: readonly Observation[], { file }: Observation): boolean {
+  return observationsOf({ observations: own }, ['process-started']).some(
+    (banner) => banner.file === file && banner.pid !== (banner.previousPid ?? banner.pid),
+  );
+}
+
 /** Whether a process that is new to a log has only been quiet there so far: several programs of a machine share the log. */
 function isNeighbour(own: readonly Observation[], first: Observation): boolean {
   const then = { fromMs: first.timeMs, toMs: first.timeMs };
-  return placesOf(observationsOf({ observations: own }, HAS_RUN, then)).has(placeOf(first));
+  return placesOf(observationsOf({ observations: own }, [...HAS_RUN, 'replication-resumed'], then)).has(
+    placeOf(first),
+  );
 }
 
 /**

@@ -1,9 +1,9 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { hintFinder } from '../../signals/hint-finder.ts';
 import { type Case, type Observation, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { UNREACHABLE, WAITED_OR_UNROUTED } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
+import { FEW_WORDS, isBareGoodbye, lastWordsOf } from './is-bare-goodbye.ts';
 import type { Life } from './lives.ts';
 
 const MOMENT_MS = 2_000;
@@ -17,29 +17,13 @@ export function withHintedGoodbye(input: Case, life: Life, next: Life | undefine
   );
   // Of a whole cluster that is stopped nobody loses the last; that it starts again shows that it had ended.
   const hasEnded = isLostThen || next !== undefined;
-  const isOrderly =
-    (isLostThen && isLastWordGoodbye(input, life, next)) || (hasEnded && woundDown(input, life));
+  const isOrderly = hasEnded && (isLastWordGoodbye(input, life, next) || woundDown(input, life));
   return isOrderly ? { ...life, ending: 'orderly' } : life;
 }
 
-/** After the time and the ids of a record; more words say which part of the process ends. */
-const FEW_WORDS = 3;
-
 /** Whether its last record is hardly more than a word of goodbye, and no everyday talk. */
-function isLastWordGoodbye({ catalogue }: Case, { lastLine }: Life, next: Life | undefined): boolean {
-  if (lastLine === undefined || next?.startBy?.before !== 'rare') return false;
-  const goodbyes = catalogue.hints.filter(({ signal }) => signal === 'process-stopping');
-  const words = lastWordsOf(lastLine);
-  return words.length <= FEW_WORDS && hintFinder(goodbyes)(words.join(' ')) !== undefined;
-}
-
-function lastWordsOf({ text }: { text: string }): string[] {
-  return (
-    text
-      .split(/\d/)
-      .at(-1)
-      ?.match(/[a-z]{2,}/gi) ?? []
-  );
+function isLastWordGoodbye(input: Case, { lastLine }: Life, next: Life | undefined): boolean {
+  return lastLine !== undefined && next?.startBy?.before === 'rare' && isBareGoodbye(input, lastLine);
 }
 
 /** Whether some records of stopping are those of a whole process: of several parts, or of none at all, as `shutting down` and then `stopped`. */

@@ -1,9 +1,18 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { byTime, type Case, type NodeActivity, type Observation, observationsOf } from '../case.ts';
+import {
+  byTime,
+  type Case,
+  type NodeActivity,
+  type Observation,
+  observationsBy,
+  observationsOf,
+} from '../case.ts';
 import type { Span } from '../span.ts';
 import { isNewProcess } from './is-new-process.ts';
 import { openingWordsOf, wasRunning } from './openings.ts';
+import { secondProcesses } from './second-processes.ts';
 import { isOnlyOfStart, STARTING_MS, startWordsOf, weightOfStart } from './start-words.ts';
+import { startsAfterFarewell } from './starts-after-farewell.ts';
 
 /** A process is away for so long at the least, unless it has said goodbye. */
 const QUIET_MS = 1_000;
@@ -28,7 +37,10 @@ export function withHintedStarts(input: Case, node: Node, known: readonly Observ
   const shown = startShown(input, node, activity);
   if (shown?.some(({ signal }) => signal === 'process-started')) return starts;
   const opener = shown?.find(isOnlyOfStart);
-  const words = startWordsOf(input, node).filter(({ untimed }) => !untimed);
+  const seconds = secondProcesses(observationsBy(input, node)).flatMap(({ said }) =>
+    said.map(({ pid }) => pid),
+  );
+  const words = startWordsOf(input, node).filter(({ untimed, pid }) => !untimed && !seconds.includes(pid));
   const everyday = new Set<number>();
   const openers = new Set(opener && [opener.templateId]);
   for (const [i, word] of words.entries()) {
@@ -55,7 +67,19 @@ export function withHintedStarts(input: Case, node: Node, known: readonly Observ
     } else if (banner.timeMs - silence.toMs >= QUIET_MS)
       starts[starts.indexOf(banner)] = asStart(banner, silence);
   }
-  return starts;
+  return shown ? starts : withFurther(starts, startsAfterFarewell(input, node));
+}
+
+/** Some starts, and those others that are no part of one of them. */
+function withFurther(starts: readonly Observation[], others: readonly Observation[]): Observation[] {
+  const all = [...starts];
+  for (const other of others.toSorted(byTime))
+    if (
+      all.every(({ timeMs }) => Math.abs(timeMs - other.timeMs) >= OPENING_MS) &&
+      starts.every(({ timeMs }) => Math.abs(timeMs - other.timeMs) >= PREAMBLE_MS)
+    )
+      all.push(other);
+  return all.sort(byTime);
 }
 
 /** The words with which a log opens, where they surely are a start, however slow: then every start looks like them. */

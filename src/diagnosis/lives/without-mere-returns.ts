@@ -46,12 +46,28 @@ const REUSED_PIDS = 10;
 
 /** Without new processes after which the one before writes on: they share its log, and had been quiet so far. */
 function withoutNeighbours(own: readonly Observation[]): readonly Observation[] {
+  const isOutlived = ({ previousPid = 0, file, timeMs }: Observation): boolean =>
+    previousPid > REUSED_PIDS &&
+    own.some((seen) => seen.file === file && seen.timeMs > timeMs + NEAR_MS && seen.pid === previousPid);
   const neighbours = observationsOf({ observations: own }, [NEW_PROCESS]).filter(
-    ({ previousPid = 0, file, timeMs }) =>
-      previousPid > REUSED_PIDS &&
-      own.some((seen) => seen.file === file && seen.timeMs > timeMs + NEAR_MS && seen.pid === previousPid),
+    (seen) => isOutlived(seen) || answersToEnd(own, seen),
   );
   return neighbours.length === 0 ? own : own.filter((seen) => !neighbours.includes(seen));
+}
+
+/** No program is started so soon after the last words of the one before. */
+const AT_ONCE_MS = 50;
+
+/** Whether a process first writes in the very moment in which another ends, and has no word of a start: it is its parent or its child. */
+function answersToEnd(own: readonly Observation[], { timeMs, previous, pid }: Observation): boolean {
+  // Times to the second do not tell a moment.
+  if (timeMs % 1_000 === 0 || Math.abs(timeMs - (previous?.timeMs ?? 0)) > AT_ONCE_MS) return false;
+  const soon = { fromMs: timeMs, toMs: timeMs + NEAR_MS };
+  return !observationsOf(
+    { observations: own },
+    ['process-started', FIRST_LINES_AGAIN, 'startup-failed'],
+    soon,
+  ).some((seen) => seen.pid === pid);
 }
 
 /** Of logs that do not open like a start, the kinds that mostly come again where nothing else speaks for one. */
@@ -121,11 +137,13 @@ function followsBreak(
 ): boolean {
   const isSilence = ({ node, endMs, surprise }: { node: Node; endMs: number; surprise: number }): boolean =>
     node === observer && endMs === timeMs && surprise >= SURPRISING;
+  const hasWritten = observationsBy(input, observer).some(
+    (seen) => seen.pid === pid && seen.timeMs < timeMs - NEAR_MS,
+  );
+  if (hasWritten && (pid ?? 0) > REUSED_PIDS) return false;
   if (factsOf(input, 'silence').some(isSilence)) return true;
   const follows = (next: Observation): boolean => next.timeMs >= timeMs && next.timeMs <= timeMs + NEAR_MS;
-  const isNewPid =
-    pid !== previousPid &&
-    !observationsBy(input, observer).some((seen) => seen.pid === pid && seen.timeMs < timeMs - NEAR_MS);
+  const isNewPid = pid !== previousPid && !hasWritten;
   const isAnew = timeMs - (previous?.timeMs ?? timeMs) >= AWAY_MS || isNewPid;
   return isAnew && (words.some(follows) || firstKindsIn(returns.filter(follows)) >= SURE_FIRST);
 }

@@ -5,6 +5,7 @@ import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';
 import { notedContrasts } from '../noted-contrasts.ts';
 import { circlingWork } from '../services/circling-work.ts';
+import { divergedAtSource } from '../services/diverged-at-source.ts';
 import { endlessTries } from '../services/endless-tries.ts';
 import { heldBackAtSource } from '../services/held-back-at-source.ts';
 import { lockCircles } from '../services/lock-circles.ts';
@@ -156,7 +157,7 @@ export function conflicts(model: ClusterModel): Hypothesis[] {
     statedFaults(model, STRANDED),
     statedFaults(model, LOCKED),
     statedFaults(model, UNAPPLIED),
-    diverged(model),
+    divergedAtSource(model, diverged(model)),
     circular,
     lockWaits(model, [...circular, ...busy]),
     busy,

@@ -2,7 +2,7 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { SILENT_FOR_GOOD } from '../absences/crashes.ts';
 import { goneSilent, lastSilenceOf } from '../absences/gone-silent.ts';
 import { missedToEnd } from '../absences/missed-to-end.ts';
-import { type Case, type Observation, observationsAbout, placesOf } from '../case.ts';
+import { type Case, type Observation, observationsAbout, observationsOf, placesOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, isDead, listNames } from '../hypothesis.ts';
 import { unlessMissedByOne } from '../services/beside-fellows.ts';
@@ -42,7 +42,10 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
       lastMs - first.timeMs >= LASTING_MS &&
       lastMs >= input.endMs - LASTING_MS;
     const isGivenUp = missed.some(
-      ({ observer, signal }) => observer.family === node.family && signal === 'connection-timeout',
+      (seen) =>
+        seen.observer.family === node.family &&
+        seen.signal === 'connection-timeout' &&
+        !isTroubledItself(input, seen, node),
     );
     const isCutShort = (lastSilenceOf(input, node)?.surprise ?? 0) >= SILENT_FOR_GOOD;
     if (isGivenUp || isCutShort) return goneSilent(input, node, missed, MISSED);
@@ -52,6 +55,18 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
     if (placesOf(missed).size >= TIMES && lastMs - first.timeMs >= LASTING_MS) return [];
     return isDropped(input, node, missed) ? goneSilent(input, node, missed, DROPPED) : [];
   });
+}
+
+/** Whether a witness and a third member, which writes on, miss each other about then: the witness is what both losses share. */
+function isTroubledItself(input: Case, { observer, timeMs }: Observation, missed: Node): boolean {
+  const isThird = (node: Node): boolean =>
+    node !== missed && node.family === missed.family && (input.activity.get(node)?.lastMs ?? 0) > timeMs;
+  const near = { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS };
+  return observationsOf(input, ['connection-timeout'], near).some((seen) =>
+    seen.observer === observer
+      ? seen.subjects.some(isThird)
+      : seen.subjects.includes(observer) && isThird(seen.observer),
+  );
 }
 
 /** Whether a caller had long been refused while the node still wrote: one of its programs is away, and its silence is no news. */

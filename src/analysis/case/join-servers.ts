@@ -1,0 +1,22 @@
+import type { Node } from '../../nodes/node-directory.ts';
+import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { groupBy } from '../../statistics/group-by.ts';
+import { serverOf } from './kind-signs.ts';
+
+/**
+ * Gives one family to the nodes that run one known server. Without their starts a primary and its standby have no record in
+ * common, and their names need not be alike.
+ */
+export function joinServers(
+  nodes: readonly Node[],
+  speakersOf: ReadonlyMap<Node, readonly SpeakerScan[]>,
+): void {
+  const alone = [...speakersOf].filter(([{ housed }]) => housed === undefined);
+  const runs = groupBy(alone, ([, own]) => serverOf(own));
+  for (const [server, fellows] of runs) {
+    // Most of Consul's agents are clients, and have no vote.
+    if (server === undefined || server === 'consul') continue;
+    const families = fellows.map(([{ family }]) => family);
+    for (const node of nodes) if (families.includes(node.family)) node.family = families[0] ?? node.family;
+  }
+}
