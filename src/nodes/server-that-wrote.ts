@@ -6,13 +6,13 @@ const MARKS: readonly (readonly [server: string, mark: RegExp])[] = [
   ['elasticsearch', /\]\[o\.[eo]\.[a-z]\./],
   [
     'rabbitmq',
-    /"domain":"rabbitmq|\] <0\.\d{1,9}\.\d{1,9}> .{0,120}(?:rabbit[@_]|AMQP connection <|vhost ')/,
+    /"domain":"rabbitmq|<0\.\d{1,9}\.\d{1,9}>.{0,120}(?:rabbit[@_]|ra_log_|AMQP connection <|vhost ')/,
   ],
   ['kafka', /\((?:kafka\.(?:server|controller|cluster|coordinator|log)\.|state\.change\.logger)/],
   ['nats', /\] (?:JetStream cluster|RAFT \[|\S{1,60} - [cr]id:\d)/],
   ['etcd', /"caller":"(?:etcdserver|rafthttp|mvcc)\/|\| (?:etcdserver|rafthttp|mvcc)[:/]|"local-member-id"/],
   ['zookeeper', /\[myid:\d{1,4}\]|zookeeper\.server\.|:(?:ZooKeeperServer|NIOServerCnxn)@/],
-  ['consul', /[ "]agent\.(?:server|client)[.:"]/],
+  ['consul', /[ "]agent\.(?:server|client)\.(?:raft|serf|memberlist|autopilot)/],
 ];
 
 /** A library or an embedded server writes fewer of an application's kinds of records. */

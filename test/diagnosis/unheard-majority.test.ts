@@ -25,10 +25,18 @@ describe('half of the members with a log are dead', () => {
   });
 
   it('reports their crash where the others need none, and have met a further member', () => {
-    expect(rootsOf(beside('2 INFO connection established to 10.0.0.25:4567'))).toEqual([
-      'node-crash kv3',
-      'node-crash kv4',
-    ]);
+    expect(
+      rootsOf(
+        beside(
+          '2 INFO connection established to kv3:4567',
+          '2 INFO connection established to 10.0.0.25:4567',
+        ),
+      ),
+    ).toEqual(['node-crash kv3', 'node-crash kv4']);
+  });
+
+  it('reports a lost quorum where they have only met a client', () => {
+    expect(rootsOf(beside('2 INFO New connection from 10.0.0.25:51234'))).toEqual(['quorum-loss kv3,kv4']);
   });
 
   it('reports a lost quorum where the others say so', () => {

@@ -3,7 +3,7 @@ import type { Ranked } from '../ranking/rank.ts';
 import { clock } from '../wording.ts';
 
 /** Faults that a process lives with, and that are mended by starting it with another setting. */
-const OF_SETTINGS = new Set(['clock-skew', 'dns-failure', 'tls-auth-failure']);
+const LIVED_WITH = new Set(['clock-skew', 'dns-failure', 'tls-auth-failure']);
 /** What a process dies of, it dies of sooner. */
 const LIVED_WITH_MS = 10_000;
 /** The last complaints are of tries that began before the restart. */
@@ -23,7 +23,7 @@ function isCure(restart: Hypothesis, fault: Hypothesis): boolean {
   return (
     restart.pattern === 'node-crash' &&
     restart.mayBeBenign === true &&
-    OF_SETTINGS.has(fault.pattern) &&
+    LIVED_WITH.has(fault.pattern) &&
     restart.culprits.every((node) => fault.culprits.includes(node)) &&
     restart.startMs >= fault.startMs + LIVED_WITH_MS &&
     isOver(fault) &&

@@ -2,7 +2,6 @@ import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
 import { type ClusterModel, distinct, type Hypothesis } from '../hypothesis.ts';
-import { isUnheardMember } from '../is-unheard-member.ts';
 import { LINKED, UNREST } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 
@@ -31,12 +30,15 @@ export function goesOn(
   const meanwhile = { fromMs: (first?.startMs ?? 0) - CLOCKS_APART_MS, toMs: span.toMs - FAILOVER_MS };
   const last = saidBy([...UNREST, 'leader-elected', 'quorum-regained'], meanwhile).at(-1);
   if (last !== undefined) return !UNREST.includes(last.signal);
-  // Clients connect too.
-  return saidBy(LINKED, { fromMs: input.startMs, toMs: span.toMs }).some(({ signal, subjects }) =>
-    subjects.some((met) =>
-      signal === 'connection-established' ? isUnheardMember(input, met) : met.speakers.length === 0,
-    ),
-  );
+  const met = saidBy(LINKED, { fromMs: input.startMs, toMs: span.toMs });
+  // Clients connect too, in other words than members.
+  const isOfMembers = ({ signal, templateId }: Observation): boolean =>
+    signal !== 'connection-established' ||
+    met.some(
+      (seen) =>
+        seen.templateId === templateId && seen.subjects.some(({ family }) => family === voter?.family),
+    );
+  return met.some((seen) => seen.subjects.some(({ speakers }) => speakers.length === 0) && isOfMembers(seen));
 }
 
 /** Whether those who are left say that the quorum is lost, for longer than a failover takes: not every member need have a vote. */

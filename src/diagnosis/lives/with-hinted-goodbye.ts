@@ -17,7 +17,10 @@ export function withHintedGoodbye(input: Case, life: Life, next: Life | undefine
   );
   // Of a whole cluster that is stopped nobody loses the last; that it starts again shows that it had ended.
   const hasEnded = isLostThen || next !== undefined;
-  const isOrderly = hasEnded && (isLastWordGoodbye(input, life, next) || woundDown(input, life));
+  // A thread's goodbye may happen to be the last line of a process that is killed some time later.
+  const endedThen = isLostThen || (next !== undefined && next.startMs - endMs <= WINDING_MS);
+  const isOrderly =
+    (endedThen && isLastWordGoodbye(input, life, next)) || (hasEnded && woundDown(input, life));
   return isOrderly ? { ...life, ending: 'orderly' } : life;
 }
 

@@ -20,7 +20,7 @@ export function startedTwice({ input }: ClusterModel): Hypothesis[] {
           startMs: taken.timeMs,
           endMs: taken.timeMs,
           title: `a second process of ${node.name} failed to start: the first still runs`,
-          summary: `At ${clock(taken.timeMs)} process ${taken.pid} found its port taken. Process ${next.pid}, which began in the same words, wrote before it and after it.`,
+          summary: `At ${clock(taken.timeMs)} process ${taken.pid} found its port taken. Process ${next.pid}, an older one, wrote on after it.`,
           firstMove: { lasting: move, over: move },
           proofs: [proofOf(taken, 5), { ...proofOf(next, 4), note: 'the first runs on' }],
           support: said.length,

@@ -24,6 +24,12 @@ describe('a quiet member that misses its quorum', () => {
   it('stood still where it learns in that very moment who took its place', () =>
     expect(paused(`${ALONE}\n80.1 info "new leader is bus2"`, ELECTED)).toEqual(['bus1']));
 
+  it('stood still where a fellow loses its leader in that very moment', () =>
+    expect(paused(ALONE, `${ELECTED}\n80.1 info "no leader"`)).toEqual(['bus1']));
+
+  it('did not where it alone has no leader then', () =>
+    expect(paused(`${ALONE}\n80.1 info "no leader"`, ELECTED)).toEqual([]));
+
   it('did not where it learns that only much later', () =>
     expect(paused(`${ALONE}\n100 info "new leader is bus2"`, ELECTED)).toEqual([]));
 

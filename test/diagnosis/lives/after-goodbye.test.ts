@@ -44,7 +44,9 @@ describe('a few words of a start, a second after a goodbye, in a log that begins
     expect(livesAfter('received SIGTERM, shutting down', 'shutting down server', 'shutdown complete')).toBe(
       2,
     ));
-  it('are not where it was said in one', () => expect(livesAfter('shutting down server')).toBe(1));
+  it('are one where it was said in one', () => expect(livesAfter('shutting down server')).toBe(2));
+  it('are not where it was that of a part', () =>
+    expect(livesAfter('stopping the old state syncer')).toBe(1));
 });
 
 describe('a word of being ready, soon after a log begins', () => {

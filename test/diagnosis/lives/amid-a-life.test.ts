@@ -35,8 +35,11 @@ describe('a start in words that are not known, in a log that begins amid a life'
       60,
     ]);
   });
-  it('is none after a goodbye where one part starts', () => {
-    expect(restarts(back(SETTINGS, '40.5 info "received SIGTERM, shutting down"'))).toEqual([]);
+  it('is one where a single word of it is the first after a goodbye', () => {
+    expect(restarts(back(SETTINGS, '40.5 info "received SIGTERM, shutting down"'))).toEqual([60]);
+  });
+  it('is none where one part starts, and it had worked on after the goodbye', () => {
+    expect(restarts(back(SETTINGS, '30.5 info "received SIGTERM, shutting down"'))).toEqual([]);
   });
   it('is one where others only waited for it, and it takes several steps', () => {
     expect(restarts(back(`${SETTINGS}\n${PARTS}`), TIMED_OUT)).toEqual([60]);
