@@ -42,10 +42,9 @@ export function displayNames(
     rawSources.set(speaker.rawNode, sources.add(speaker.source));
   }
   const sources = [...perSource.keys()];
-  const pathNames = distinctiveParts(
-    [...sources, ...unwritten.filter((file) => folderOf(file) !== '' && !ROTATED.test(file))].filter(
-      (source) => worksOf(source) === undefined,
-    ),
+  const pathNames = withUnwritten(
+    sources.filter((source) => worksOf(source) === undefined),
+    unwritten,
     hostFolders(speakers),
   );
   for (const source of sources) {
@@ -69,6 +68,24 @@ export function displayNames(
       else names.set(speaker.key, pathName);
     }
   }
+  return names;
+}
+
+/** The distinctive parts of some paths, where empty logs may show that a folder is a machine, but never that it is none. */
+function withUnwritten(
+  sources: readonly string[],
+  unwritten: readonly string[],
+  ofHosts: ReadonlySet<string>,
+): Map<string, string> {
+  const names = distinctiveParts(sources, ofHosts);
+  const logOf = (file: string): string => `${folderOf(file)}/${stemOf(file)}`;
+  const written = new Set(sources.map(logOf));
+  const others = unwritten.filter(
+    (file) => folderOf(file) !== '' && !ROTATED.test(file) && !written.has(logOf(file)),
+  );
+  if (others.length === 0) return names;
+  for (const [source, name] of distinctiveParts([...sources, ...others], ofHosts))
+    if (folderOf(source).split('/').includes(name)) names.set(source, name);
   return names;
 }
 
