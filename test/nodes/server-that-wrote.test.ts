@@ -57,6 +57,13 @@ describe('logs without a start', () => {
 
   it('tell which nodes are databases', () =>
     expect(nodes.map(({ kind }) => kind)).toEqual(['database', 'database', undefined]));
+  it('tell it of a namesake whose lines bear no mark', () => {
+    const pair = caseOf({
+      'sql1.log': mysql('5 [Warning] Aborted connection 12'),
+      'sql2.log': mysql('9 [Note] Slave I/O thread: connected'),
+    });
+    expect(pair.nodes.map(({ kind }) => kind)).toEqual(['database', 'database']);
+  });
   it('tell which run one software', () =>
     expect(nodes.map(({ family }) => family)).toEqual(['hekla', 'hekla', 'shop']));
 });

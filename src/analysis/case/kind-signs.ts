@@ -5,6 +5,12 @@ import type { SpeakerScan } from '../../scan/speaker-scan.ts';
 
 /** Names, formats and start banners of each node, and the server that its records look like. */
 export function kindSigns(speakersOf: ReadonlyMap<Node, SpeakerScan[]>): KindSigns[] {
+  const servers = new Map<string, string>();
+  for (const [{ family }, speakers] of speakersOf)
+    servers.set(family, servers.get(family) || (serverOf(speakers) ?? ''));
+  // The few lines of a quiet member may bear no mark: its fellow is not the only database for that.
+  const ofFellows = ({ family }: Node, speakers: readonly SpeakerScan[]): string =>
+    bannersOf(speakers).length === 0 ? (servers.get(family) ?? '') : '';
   return [...speakersOf].map(([node, speakers]) => ({
     node,
     signs: [
@@ -12,7 +18,7 @@ export function kindSigns(speakersOf: ReadonlyMap<Node, SpeakerScan[]>): KindSig
       // A machine is called after one of its servers at most, and its name stands in the banners of all.
       ...(node.housed && node.server
         ? [node.server.name]
-        : [node.name, ...bannersOf(speakers), serverOf(speakers) ?? '']),
+        : [node.name, ...bannersOf(speakers), serverOf(speakers) ?? ofFellows(node, speakers)]),
     ],
   }));
 }
