@@ -20,7 +20,8 @@ export function routineKinds(lines: readonly Observation[], opening: readonly Ob
   if (first === undefined) return [];
   // The lines of starts in vain are many too, but end with the one that succeeds.
   const isRoutine = (all: readonly Observation[]): boolean =>
-    slotsOf(all) > momentsOf(restarts) + FAILED_EARLY && (all.at(-1)?.timeMs ?? 0) > first.timeMs + MOMENT_MS;
+    slotsOf(all) > momentsOf(restarts) + FAILED_EARLY &&
+    slotsOf(all.filter(({ timeMs }) => timeMs > first.timeMs + MOMENT_MS)) > 1;
   const again = lines.filter(
     ({ signal, file, level }) =>
       signal === FIRST_LINES_AGAIN && !isProblem(level) && !opening.some((start) => start.file === file),
