@@ -84,6 +84,8 @@ export interface FileReport {
   lines: number;
   bytes: number;
   events: number;
+  /** Whether the file was read to its end and its last non-empty line has no line terminator. */
+  endsMidLine: boolean;
   /** Records in which no known header was recognised. */
   unparsed: number;
   /** Lines read by each format. */

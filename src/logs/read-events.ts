@@ -1,5 +1,5 @@
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, sameness } from './event.ts';
-import type { LineTaker } from './files/line-splitter.ts';
+import { isUnterminated, type LineTaker } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
@@ -61,7 +61,7 @@ export async function readEvents(
   texts.end();
   status?.end();
   joiner.end();
-  const report = reportOf(joiner, lines.lines, lines.bytes);
+  const report = reportOf(joiner, lines);
   return {
     ...report,
     warnings: [
@@ -119,6 +119,7 @@ export function eventsOfText(
     events.push(event);
   });
   const lines = text.split('\n');
+  const endsMidLine = isUnterminated(lines.at(-1) ?? '');
   if (lines.at(-1) === '') lines.pop();
   const isStatus = options.asLines !== true && beginsWithStatus(text);
   const status = isStatus ? new StatusReport({ name: 'text' }, context, joiner) : undefined;
@@ -128,7 +129,7 @@ export function eventsOfText(
   texts.end();
   status?.end();
   joiner.end();
-  const report = reportOf(joiner, lines.length, Buffer.byteLength(text));
+  const report = reportOf(joiner, { lines: lines.length, bytes: Buffer.byteLength(text), endsMidLine });
   report.warnings = timeWarnings('text', context, options);
   return { events, report };
 }
@@ -144,9 +145,12 @@ function learnFromEnd(tail: string, context: FormatContext): void {
   settleYear(tail, context);
 }
 
-function reportOf(joiner: RecordJoiner, lines: number, bytes: number): FileReport {
+function reportOf(
+  joiner: RecordJoiner,
+  { lines, bytes, endsMidLine }: Pick<LinesReport, 'lines' | 'bytes' | 'endsMidLine'>,
+): FileReport {
   const { events, unparsed, formats } = joiner;
-  return { lines, bytes, events, unparsed, formats, warnings: [] };
+  return { lines, bytes, endsMidLine, events, unparsed, formats, warnings: [] };
 }
 
 function timeWarnings(

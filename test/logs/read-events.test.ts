@@ -98,6 +98,22 @@ describe('readEvents', () => {
     expect(seen).toBe(3);
   });
 
+  it.each([
+    ['one\ntw', true],
+    ['one\ntwo\n', false],
+    ['one\r\ntwo\r', false],
+    ['one\n  ', false],
+    ['one\n\0\0', false],
+    ['', false],
+  ])('reports whether %j ends mid-line', async (text, expected) => {
+    expect((await readEvents(fileOf('end.log', text), () => {})).endsMidLine).toBe(expected);
+  });
+
+  it('does not report a mid-line end when reading stopped early', async () => {
+    const file = fileOf('early.log', `${'2024-01-15T10:30:45Z INFO a.b.C: x\n'.repeat(9)}2024-01`);
+    expect((await readEvents(file, () => false)).endsMidLine).toBe(false);
+  });
+
   it('reads nothing out of an empty file', async () => {
     const report = await readEvents(fileOf('empty.log', ''), () => {});
     expect(report).toMatchObject({ lines: 0, events: 0, unparsed: 0 });

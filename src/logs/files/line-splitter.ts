@@ -39,6 +39,8 @@ export interface LineNote {
 export class LineSplitter {
   /** Lines handed on so far. */
   lines = 0;
+  /** Whether `end` found a last line that has text but no line terminator. */
+  endsMidLine = false;
   /** Line starts for seeking, at most one a chunk and thinned to a bounded number. */
   offsets: LineOffset[] = [];
   readonly cutLines: LineNote = { count: 0, first: 0 };
@@ -91,6 +93,8 @@ export class LineSplitter {
 
   /** Hands on a last line that has no line feed; false when the receiver wants no more. */
   end(): boolean {
+    const last = this.#carry.toString('utf8', 0, this.#carried);
+    this.endsMidLine = isUnterminated(last.replaceAll('\0', ''));
     return this.#carried > 0 ? this.#flush() : true;
   }
 
@@ -167,6 +171,11 @@ export class LineSplitter {
     this.offsets = this.offsets.filter((_, index) => index % 2 === 0);
     this.#linesBetweenOffsets *= 2;
   }
+}
+
+/** Whether the text after the last line feed is an unfinished line: not blank, and not ended by a carriage return. */
+export function isUnterminated(tail: string): boolean {
+  return tail.trim() !== '' && !tail.endsWith('\r');
 }
 
 /** Whether a byte order mark of UTF-8 stands there. */

@@ -28,6 +28,8 @@ export interface LinesReport {
   lines: number;
   /** Bytes read, decompressed. */
   bytes: number;
+  /** Whether the file was read to its end and its last non-empty line has no line terminator. */
+  endsMidLine: boolean;
   /** Each names the file. */
   warnings: string[];
   /** Starts of some lines, in order, for `from`: about every 4096th, fewer in large files; none for compressed or UTF-16 text. */
@@ -69,6 +71,7 @@ export async function readLines(
   return {
     lines: splitter.lines,
     bytes,
+    endsMidLine: problem === undefined && splitter.endsMidLine,
     warnings: warningsOf(file.name, splitter, problem, maxLineBytes),
     offsets: seekable ? splitter.offsets : [],
   };
