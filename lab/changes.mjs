@@ -2,8 +2,8 @@
 // A wrong change is `what` it is in words, and how to `make` and to `undo` it on a host whose member is stopped.
 // `stop` (else SIGTERM) and `start` are functions of the lab and a host; other options go into the scenario.
 import { supervise } from './damage.mjs';
-import { planned, stopGently } from './faults.mjs';
-import { pidsOn, run, signal, writeFile } from './network.mjs';
+import { planned } from './faults.mjs';
+import { pidsOn, run, signal } from './network.mjs';
 import { terminate } from './operations.mjs';
 
 const startHost = (lab, host) => lab.startHost(host);
@@ -124,16 +124,6 @@ export const restartedTooFast = (pick, { stop = terminate, ...truth } = {}) => (
   },
 });
 
-/** No fault: the member on the host `name` is stopped in order, and runs again `awaySeconds` after a `change`. */
-export const reconfigured = (name, change, awaySeconds, stop = terminate) =>
-  planned(`${name} stopped in order and started after ${awaySeconds} s: ${change.what}`, async (lab) => {
-    const host = lab.host(name);
-    await stop(lab, host);
-    await change.make(lab, host);
-    await lab.sleep(awaySeconds);
-    await lab.startHost(host);
-  });
-
 /** No fault: `act` (a function of the lab and a step) does the `steps`, a few seconds apart. */
 export const inSteps = (what, act, steps, { apartSeconds = 3, ...more } = {}) =>
   planned(
@@ -184,18 +174,3 @@ export const clientRedeployed = (name, start = (lab) => lab.startLoad()) =>
       await lab.sleep(10);
     }
   });
-
-/**
- * Makes what restarts hosts in turn with other `settings` than the `usual` ones in their environment, and with an `edit` of
- * their program, which is `source(fileOf(host))` and lies in `/srv/app`.
- */
-export const redeployer =
-  (usual, { source, fileOf } = {}) =>
-  async (lab, hosts, settings = {}, edit = (text) => text) => {
-    for (const host of hosts) {
-      await stopGently(host);
-      if (source) writeFile(host, `/srv/app/${fileOf(host)}`, edit(source(fileOf(host))));
-      host.env = { ...usual, ...settings };
-      await lab.startHost(host);
-    }
-  };

@@ -1,6 +1,3 @@
-// Disks of a host's own that fail, crawl or fill up under a running node, as scenarios like those of `faults.mjs`.
-// `path` is where the node keeps its data, `match` is in its command line; other options go into the scenario.
-import { fillDisk, slowDisk } from './faults.mjs';
 import { pidsOn, run, signal } from './network.mjs';
 
 const startHost = (lab, host) => lab.startHost(host);
@@ -28,30 +25,6 @@ export const readOnlyDisk = (pick, path, more) =>
     `sync -f ${path}; echo lab > /sys/fs/ext4/$(basename $(findmnt -no SOURCE ${path} | tail -1))/trigger_fs_error`,
     more,
   );
-
-/** Like `slowDisk`, on a device that no other host shares. */
-export const slowOwnDisk = (pick, path, more) =>
-  slowDisk(pick, { path, setUp: ownDisks(pick, path), ...more });
-
-/** Like `fillDisk`, on a device of the host's own; `meet` and `also` as for `brokenDisk`. */
-export function fullOwnDisk(pick, path, { meet, match = ' ', ...truth } = {}) {
-  const also = [...(truth.also ?? [])];
-  const scenario = fillDisk(pick, path, { setUp: ownDisks(pick, path), seconds: 28, ...truth, also });
-  const fill = `fallocate -l 2G ${path}/ballast; for i in 1 2; do cat /dev/zero >> ${path}/ballast; sync -f ${path}; done`;
-  return {
-    ...scenario,
-    inject: (lab, [host]) => {
-      run(host, ['sh', '-c', fill]);
-      return meet?.(lab, host);
-    },
-    heal: (lab, [host]) => {
-      scenario.heal(lab, [host]);
-      if (pidsOn(host, match).length > 0) return;
-      also.push('node-crash');
-      return lab.startHost(host);
-    },
-  };
-}
 
 /** `meet` brings about what uses the disk. `node-crash` is added to `also` when the node ends of it. */
 function brokenDisk(pick, path, how, script, { meet, match = ' ', start = startHost, ...truth } = {}) {

@@ -9,11 +9,6 @@ import { terminate } from './operations.mjs';
 /** Where the right data wait while a host runs with wrong ones. */
 export const KEPT = '/srv/kept';
 const BACKUP = '/srv/old';
-/** To its peers the host looks as if nothing ran on it. */
-const WALL = ['INPUT -i eth0 -p tcp --syn', 'OUTPUT -o eth0 -p tcp --syn'].map((rule) =>
-  `${rule} -j REJECT --reject-with tcp-reset`.split(' '),
-);
-
 const shell = (host, script) => run(host, ['sh', '-c', script]);
 const outside = (host, path) => `/proc/${host.holder.pid}/root${path}`;
 const empty = (host, data) => run(host, ['find', data, '-mindepth', '1', '-delete']);
@@ -34,17 +29,6 @@ export const refilled = (data, what, fill) => ({
 
 /** The folder `data` is a new volume. */
 export const lost = (data) => refilled(data, 'is empty');
-
-/** The folder `data` is that of a cluster which `found` starts and stops, unseen by the peers and the logs. */
-export const foundedApart = (data, found) =>
-  refilled(data, 'holds the data of another cluster', async (lab, host) => {
-    const { start } = lab;
-    lab.start = (where, argv, options) => start(where, argv, { ...options, log: null });
-    for (const rule of WALL) run(host, ['iptables', '-A', ...rule]);
-    await found(lab, host);
-    for (const rule of WALL) run(host, ['iptables', '-D', ...rule]);
-    lab.start = start;
-  });
 
 /** The folder `data` is a copy of that on the host `name`, as on a cloned machine. */
 export const clonedFrom = (name, data) =>

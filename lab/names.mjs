@@ -11,7 +11,7 @@ export function forgetNames(host) {
 }
 
 /** Undoes `forgetNames`. */
-export function recallNames(host) {
+function recallNames(host) {
   writeFile(host, '/etc/hosts', readFileSync(`${host.dir}/etc/hosts.good`));
 }
 

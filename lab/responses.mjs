@@ -128,17 +128,3 @@ function kill(lab, host, match) {
   lab.say(`response: SIGKILL to ${host.name}`);
   signal(host, 'SIGKILL', match);
 }
-
-/** Workers that have given up meanwhile are started again after the healing; `match` finds the process of one. */
-export const revivedAmong = (names, match) => (scenario) => ({
-  ...scenario,
-  heal: async (lab, hosts) => {
-    await scenario.heal(lab, hosts);
-    await lab.sleep(3);
-    for (const host of names.map((name) => lab.host(name))) {
-      if (pidsOn(host, match).length > 0) continue;
-      lab.say(`${host.name} has ended and is started again`);
-      await lab.startHost(host);
-    }
-  },
-});

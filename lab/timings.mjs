@@ -120,14 +120,3 @@ function signalAtOnce(hosts, name) {
     }
   }
 }
-
-/** Makes scenarios whose logs are fetched while the fault lasts, after `seconds` of it; `fault` tells it without its end. */
-export const lastingToTheEnd =
-  (seconds) =>
-  (scenario, fault = scenario.fault) => ({
-    ...scenario,
-    fault: `${fault}; it still lasts when the logs end`,
-    ...(seconds && { seconds }),
-    heal: () => {},
-    after: 0,
-  });

@@ -69,9 +69,10 @@ function scriptsIn(folder: string): string[] {
   return names.map((name) => name.replace('.mjs', '')).sort();
 }
 
-/** What stands in the first cells of the README's tables. */
+/** The names in the first cells of the README's tables. */
 function firstCells(): string[] {
-  return [...README.matchAll(/^\| `([^`]+)`/gm)].map((match) => match[1] ?? '');
+  const cells = README.match(/^\| `[^|]+/gm) ?? [];
+  return cells.flatMap((cell) => [...cell.matchAll(/`([^`]+)`/g)].map((match) => match[1] ?? ''));
 }
 
 const truth = (scenario: z.infer<typeof Scenario>) => Truth.parse(truthOfRun(scenario));
@@ -116,10 +117,8 @@ describe.each(systems)('the script of $script', ({ script, system }) => {
     expect(system.name).toBe(script);
   });
 
-  it('begins with a planned restart, itself or in the script that it varies, and has faults besides', () => {
-    const plain =
-      systems.find((other) => other.script === script.replace(/-(wide|runbook)$/, ''))?.system ?? system;
-    const [first] = Object.values(plain.scenarios);
+  it('begins with a planned restart, and has faults besides', () => {
+    const [first] = Object.values(system.scenarios);
     const others = Object.values(system.scenarios).map((scenario) => scenario.pattern);
     expect(first?.pattern).toBe('none');
     expect(others.filter((pattern) => pattern !== 'none').length).toBeGreaterThan(0);

@@ -1,9 +1,0 @@
-bind = '127.0.0.1:8000'
-workers = 2
-threads = 4
-chdir = '/srv/site'
-user = 'www-data'
-group = 'www-data'
-raw_env = ['DATABASE_URL=postgresql://office:umbrella@pool1:6432/lostproperty']
-errorlog = '/srv/log/gunicorn.log'
-capture_output = True
