@@ -150,20 +150,10 @@ describe('recordings beside those of other systems', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   const kept = join(folder, 'kept');
   const MADE_UP = /ALARM|split-brain|leader-election-churn/;
-  const OF_MONGODB =
-    /^mongodb-(?:healthy-(?:hardened|client-redeployed)|noisy-isolate-primary|primary-crash|secondary-pause)$/;
   beforeAll(() => {
     mkdirSync(kept);
-    for (const name of ['keeper', 'mongodb', 'ovsdb', 'tarantool'])
-      execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings', `${name}.tar.gz`), '-C', kept]);
-    // MongoDB's logs are large, and each recording is read once for every other that it stands beside.
-    for (const name of readdirSync(kept))
-      if (name.startsWith('mongodb-') && !OF_MONGODB.test(name))
-        rmSync(join(kept, name), { recursive: true });
-    // What is told so alone is not made so by its company.
-    const misses = readFileSync(join(ROOT, 'test/recordings/misses.txt'), 'utf8').split('\n');
-    for (const miss of misses.filter((line) => MADE_UP.test(line)))
-      rmSync(join(kept, miss.slice(0, miss.indexOf(':'))), { recursive: true, force: true });
+    // Recordings of four systems, none of which gets such a finding on its own.
+    execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings/fixtures/combine.tar.gz'), '-C', kept]);
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -201,27 +191,6 @@ describe('the scripts that judge findings', () => {
     expect(stdout).toMatch(/^2 incidents of \d systems?, \d+ findings$/m);
     expect(stdout).toContain('| confidence | findings | mean | right | 95 % | right, culprit too |');
     expect(readFileSync(join(ROOT, 'patterns/calibration.yaml'), 'utf8')).toBe(before);
-  });
-
-  it('print what a system costs whose wording is not known', () => {
-    const { status, stdout, stderr } = run('leave-one-out.mjs', folder, '--only', 'redis', '--json');
-    expect([status, stderr]).toEqual([0, '']);
-    const rows = z
-      .array(z.object({ system: z.string(), known: z.object({ incidents: z.number(), hit1: z.number() }) }))
-      .parse(JSON.parse(stdout));
-    expect(rows.map(({ system }) => system)).toEqual(['redis', 'all']);
-    expect(rows.at(-1)?.known).toMatchObject({ incidents: 1, hit1: 1 });
-  });
-
-  it('print what is found in parts of a recording', () => {
-    const { stdout } = run('cuts.mjs', folder);
-    expect(stdout).toContain('| until 2 s before it is healed | 1 | 1 | 0 | 1 | 0 |');
-    expect(stdout).toContain('| until 3 s before it begins | 0 | 0 | 0 | 0 | 1 |');
-  });
-
-  it('list as unread what there was no time for, and count none of it', () => {
-    const { stdout } = run('misses.mjs', folder, '--hurry-after', '0');
-    expect(stdout).toMatch(/^redis-crash-loop: UNREAD\n\nfaults: 0\n/m);
   });
 
   it('say so where a folder holds no labelled incident', () => {

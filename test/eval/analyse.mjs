@@ -1,6 +1,5 @@
 // Analyses incidents in processes of their own, one a core, so that the vocabulary can be cut before it is first used.
-//   fork, then send { jobs: [{ incident, variant }], leaveOut: [systems], drop: ['signal\nphrase'], deadlineMs? }; it
-//   answers with the findings of each job.
+// A child process is sent { jobs: [{ incident, variant }], leaveOut: [systems] } and replies with the answer of each job.
 
 import { fork } from 'node:child_process';
 import { cpSync, linkSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -14,16 +13,14 @@ const JOBS_A_PROCESS = 20;
 const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
 /**
- * Findings of each job, in order: `[{ pattern, severity, confidence, role, culprits, start, end, isOver, traits }]`.
- * The wording that the catalogue keeps under the names in `leaveOut` is not known, nor are the phrases in `drop`
- * (`signal\nphrase`), under whatever name they stand. A job that is not begun by `deadlineMs` (epoch) has `undefined`.
+ * The answer of each job, in order: `{ findings, alternatives }`. A finding is `{ pattern, severity, confidence, role,
+ * culprits, start, end, isOver, occurrences, title, traits }`; the alternatives are the answer's `ruled_out`.
+ * The catalogue's phrases for the systems in `leaveOut` are removed first.
  */
-export async function analyse(jobs, leaveOut = [], drop = [], deadlineMs = undefined) {
+export async function analyse(jobs, leaveOut = []) {
   const count = Math.min(availableParallelism(), Math.ceil(jobs.length / JOBS_A_PROCESS));
   const shares = Array.from({ length: count }, (_, share) => jobs.filter((_, i) => i % count === share));
-  const answers = await Promise.all(
-    shares.map((share) => inChild({ jobs: share, leaveOut, drop, deadlineMs })),
-  );
+  const answers = await Promise.all(shares.map((share) => inChild({ jobs: share, leaveOut })));
   return jobs.map((_, i) => answers[i % count][Math.floor(i / count)]);
 }
 
@@ -37,17 +34,16 @@ function inChild(request) {
   });
 }
 
-async function work({ jobs, leaveOut, drop, deadlineMs = Infinity }) {
+async function work({ jobs, leaveOut }) {
   const { tuneEngine } = await import('../../dist/commands/tune-engine.js');
   tuneEngine();
   const { loadCatalogue } = await import('../../dist/patterns/load-catalogue.js');
   const { analyzeLogs } = await import('../../dist/analysis/analyze-logs.js');
-  forget(loadCatalogue(), leaveOut, new Set(drop));
+  forget(loadCatalogue(), leaveOut);
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-'));
   const answers = [];
   try {
     for (const [i, { incident, variant }] of jobs.entries()) {
-      if (Date.now() > deadlineMs) break;
       const logs = join(folder, String(i));
       for (const file of variant.files) link(join(incident.logs, file), join(logs, file));
       const request = {
@@ -55,12 +51,11 @@ async function work({ jobs, leaveOut, drop, deadlineMs = Infinity }) {
         maxFindings: 10,
         detail: 'concise',
         maxBytes: 16_384,
-        // A variant is a log that was cut, unless it says that the times are only asked for.
-        ...(!variant.isAsked && { aroundMs: 0 }),
-        ...(variant.sinceMs !== undefined && { sinceMs: variant.sinceMs }),
+        // `untilMs` stands for a log that ends there, so nothing beyond it is read.
+        aroundMs: 0,
         ...(variant.untilMs !== undefined && { untilMs: variant.untilMs }),
       };
-      answers.push(await findingsOf(analyzeLogs, request, folder));
+      answers.push(await answerOf(analyzeLogs, request, folder, incident.name));
       rmSync(logs, { recursive: true });
     }
   } finally {
@@ -69,18 +64,14 @@ async function work({ jobs, leaveOut, drop, deadlineMs = Infinity }) {
   process.send(answers, () => process.exit(0));
 }
 
-function forget(catalogue, systems, dropped) {
-  for (const { signal, phrases } of catalogue.signals.values()) {
-    for (const system of systems) delete phrases[system];
-    for (const [system, known] of Object.entries(phrases))
-      phrases[system] = known.filter((phrase) => !dropped.has(`${signal}\n${phrase}`));
-  }
+function forget(catalogue, systems) {
+  for (const { phrases } of catalogue.signals.values()) for (const system of systems) delete phrases[system];
 }
 
-async function findingsOf(analyzeLogs, request, baseFolder) {
+async function answerOf(analyzeLogs, request, baseFolder, name) {
   try {
     const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder });
-    return analysis.findings.map(
+    const findings = analysis.findings.map(
       (
         { pattern, severity, confidence, role, culprits, start, end, end_unconfirmed, occurrences, title },
         i,
@@ -98,10 +89,11 @@ async function findingsOf(analyzeLogs, request, baseFolder) {
         traits: diagnosis.ranked[i].traits,
       }),
     );
+    return { findings, alternatives: analysis.ruled_out ?? [] };
   } catch (error) {
     // Too little is left of a log: nothing is found.
-    if (error instanceof Error && error.name === 'UserError') return [];
-    throw error;
+    if (error instanceof Error && error.name === 'UserError') return { findings: [], alternatives: [] };
+    throw new Error(`the analysis of ${name} failed`, { cause: error });
   }
 }
 

@@ -65,7 +65,7 @@ async function judgedFindings(all) {
 
 function judge(jobs, answers) {
   return jobs.flatMap(({ incident, variant }, i) =>
-    answers[i].map((finding) => {
+    answers[i].findings.map((finding) => {
       const fault = faultOf(finding, incident, variant);
       return {
         ...finding,

@@ -18,6 +18,13 @@ export function faultOf(finding, incident, variant) {
   );
 }
 
+/** The root causes among findings; one that repeats is listed once per occurrence, with that start. */
+export function rootCausesOf(findings) {
+  return findings
+    .filter(({ role }) => role === 'root-cause')
+    .flatMap((finding) => finding.occurrences?.map(({ start }) => ({ ...finding, start })) ?? finding);
+}
+
 /** Whether a finding names the culprits of a fault, all within those that are accepted. */
 export function hasCulprits(finding, fault, incident) {
   const got = (finding.culprits ?? []).map(plain);
@@ -48,7 +55,7 @@ function plain(name) {
     .toLowerCase();
 }
 
-/** What became of one incident with a single fault: is the fault first, among the first three, its culprit named? */
+/** What became of one incident with a single fault: is the fault first, is its culprit named? */
 export function outcomeOf(findings, incident) {
   const [fault] = incident.faults;
   const grave = findings.filter(isGrave);
@@ -62,7 +69,6 @@ export function outcomeOf(findings, incident) {
     hit1: findings[0]?.pattern === fault.pattern,
     hit1Lenient: fault.accepted.includes(findings[0]?.pattern),
     isTold: fault.accepted.includes(findings[0]?.pattern) && isInVerdict(findings[0]),
-    hit3: three.some((finding) => finding.pattern === fault.pattern),
     culprit: hit !== undefined && (fault.culprits.length === 0 || hasCulprits(hit, fault, incident)),
   };
 }

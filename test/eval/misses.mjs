@@ -1,28 +1,20 @@
 // Lists the labelled incidents whose answer is not wholly right, one a line, and counts those that are.
-// Run after a build: node test/eval/misses.mjs [FOLDER...] [--hurry-after SECONDS]
-// The smallest are read first; those that are not begun after so many seconds are listed as UNREAD.
-import { statSync } from 'node:fs';
-import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+// Run after a build: node test/eval/misses.mjs [FOLDER...]
+// test/recordings/README.md explains the marks.
 import { analyse } from './analyse.mjs';
-import { faultOf, hasCulprits, isGrave, isInVerdict, outcomeOf } from './judge.mjs';
+import { faultOf, hasCulprits, isGrave, isInVerdict, outcomeOf, rootCausesOf } from './judge.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 
 const ONSET_S = 10;
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { 'hurry-after': { type: 'string' } },
-});
-const all = labelledIncidents(positionals);
-const answerTo = await answersTo(all, values['hurry-after']);
-const incidents = all.filter((incident) => answerTo.get(incident));
-const answers = incidents.map((incident) => answerTo.get(incident));
-const lines = all.flatMap((incident) => {
-  const found = answerTo.get(incident);
-  const flaws = found
-    ? [...(incident.long ? flawsOfLong : flawsOf)(found, incident), ...backwardsIn(found)]
-    : ['UNREAD'];
+const incidents = labelledIncidents(process.argv.slice(2));
+const jobs = incidents.map((incident) => ({ incident, variant: { files: incident.files } }));
+const answers = (await analyse(jobs)).map(({ findings }) => findings);
+const lines = incidents.flatMap((incident, i) => {
+  const flaws = [
+    ...(incident.long ? flawsOfLong : flawsOf)(answers[i], incident),
+    ...backwardsIn(answers[i]),
+  ];
   return flaws.map((flaw) => `${incident.name}: ${flaw}`);
 });
 const outcomes = incidents.flatMap((incident, i) => (incident.long ? [] : outcomeOf(answers[i], incident)));
@@ -38,20 +30,6 @@ lines.push(
   `with an alarm: ${count(({ falseAlarms }) => falseAlarms > 0)}`,
 );
 process.stdout.write(`${lines.join('\n')}\n`);
-
-/** The findings of each incident that is begun within `patienceS` seconds, the smallest first. */
-async function answersTo(incidents, patienceS) {
-  const jobs = incidents
-    .map((incident) => ({
-      incident,
-      variant: { files: incident.files },
-      bytes: incident.files.reduce((sum, file) => sum + statSync(join(incident.logs, file)).size, 0),
-    }))
-    .sort((a, b) => a.bytes - b.bytes);
-  const deadlineMs = patienceS === undefined ? undefined : Date.now() + Number(patienceS) * 1_000;
-  const found = await analyse(jobs, [], [], deadlineMs);
-  return new Map(jobs.map(({ incident }, i) => [incident, found[i]]));
-}
 
 function backwardsIn(findings) {
   return findings
@@ -93,9 +71,7 @@ function lesserFlawsOf(first, told, incident) {
 }
 
 function flawsOfLong(findings, incident) {
-  const roots = findings
-    .filter(({ role }) => role === 'root-cause')
-    .flatMap((finding) => finding.occurrences?.map(({ start }) => ({ ...finding, start })) ?? finding);
+  const roots = rootCausesOf(findings);
   const found = roots.map((finding) => faultOf(finding, incident, {}));
   return [
     ...incident.faults.filter((fault) => !found.includes(fault)).map((fault) => `MISSED ${tell(fault)}`),

@@ -11,7 +11,7 @@ import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 
 async function answerTo(system: string, scenario: string): Promise<Analysis> {
   const folder = temporaryFolder({});
-  const archive = fileURLToPath(new URL(`../recordings/${system}.tar.gz`, import.meta.url));
+  const archive = fileURLToPath(new URL('../recordings/fixtures/claims.tar.gz', import.meta.url));
   execFileSync('tar', ['-xzf', archive, '-C', folder]);
   const paths = [`${system}-${scenario}/logs`];
   return (await analyzeLogs({ ...REQUEST, paths }, { baseFolder: folder })).analysis;

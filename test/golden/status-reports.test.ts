@@ -1,4 +1,4 @@
-// What kubectl and docker printed of real containers (kubernetes-managed and docker-host in the lab), each kind of report alone.
+// What kubectl and docker printed of real containers (kubernetes-managed and docker-host of the corpus), each kind of report alone.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -15,7 +15,7 @@ const folder = mkdtempSync(join(tmpdir(), 'status-'));
 for (const system of ['kubernetes-managed', 'docker-host'])
   execFileSync('tar', [
     '-xzf',
-    fileURLToPath(new URL(`../recordings/${system}.tar.gz`, import.meta.url)),
+    fileURLToPath(new URL(`../recordings/fixtures/${system}.tar.gz`, import.meta.url)),
     '-C',
     folder,
   ]);
