@@ -17,6 +17,7 @@ const DOCUMENTS = [
   'patterns',
   'sessions',
   'lab',
+  'test/recordings',
   ...foldersOf('sessions'),
 ].flatMap((folder) => namesIn(folder, '.md').map((name) => join(folder, name)));
 const CHECKLISTS = DOCUMENTS.filter((path) => path.startsWith('reference/checklists'));
@@ -24,6 +25,9 @@ const PATTERNS = CATEGORIES.flatMap((category) =>
   namesIn(`patterns/${category}`, '.yaml').map((name) => ({ category, slug: name.slice(0, -5) })),
 );
 const README = read('README.md');
+const PACKAGE = z
+  .object({ version: z.string(), scripts: z.record(z.string(), z.string()) })
+  .parse(JSON.parse(read('package.json')));
 
 function read(path: string): string {
   return readFileSync(join(ROOT, path), 'utf8');
@@ -66,6 +70,12 @@ describe.each(DOCUMENTS)('%s', (path) => {
       expect(existsSync(join(ROOT, target)), `${link} leads nowhere`).toBe(true);
       if (anchor !== undefined) expect(headings(read(target)).map(anchorOf)).toContain(anchor);
     }
+  });
+
+  // The changelog is history, so it may name scripts that are gone.
+  it.skipIf(path === 'CHANGELOG.md')('names only npm scripts that exist', () => {
+    const named = text.match(/(?<=npm run )\w[\w:-]*\w/g) ?? [];
+    expect(named.filter((name) => !(name in PACKAGE.scripts))).toEqual([]);
   });
 
   it('shows only calls that the tools take', () => {
@@ -168,7 +178,6 @@ describe('checklists', () => {
 
 describe('CHANGELOG', () => {
   it('has an entry for the version of the package', () => {
-    const { version } = z.object({ version: z.string() }).parse(JSON.parse(read('package.json')));
-    expect(headings(read('CHANGELOG.md'))).toContain(version);
+    expect(headings(read('CHANGELOG.md'))).toContain(PACKAGE.version);
   });
 });
