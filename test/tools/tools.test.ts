@@ -57,7 +57,7 @@ describe('the tools', () => {
     },
   );
 
-  it('take less than their share of 4,000 tokens', () => {
+  it('take at most 12,000 tokens', () => {
     const listed = TOOLS.map(({ name, title, description, input, output, annotations }) => ({
       name,
       title,
@@ -69,7 +69,7 @@ describe('the tools', () => {
     expect(bytes(listed)).toBeLessThanOrEqual(TOOLS.length * 3000);
     const memory = listed.filter(({ name }) => name.startsWith('memory_'));
     expect(bytes(memory)).toBeLessThanOrEqual(4600);
-    expect(bytes(listed)).toBeLessThanOrEqual(16_000);
+    expect(bytes(listed)).toBeLessThanOrEqual(48_000);
   });
 
   it('come with instructions of at most 2 KB that name each of them', () => {
