@@ -31,10 +31,14 @@ function commandLine(command: string, args: Record<string, unknown>, paths: read
     else if (name === 'id' || name === 'ids') words.push(...[value].flat().map(quote));
     else if (value === true) words.push(`--${optionOf(name)}`);
     else if (name === 'around') words.push(...aroundWords(value));
+    else if (REPEATED.has(name)) words.push(...[value].flat().map((each) => `--${name}=${quote(each)}`));
     else words.push(`--${optionOf(name)}`, quote(Array.isArray(value) ? value.join(',') : value));
   }
   return words.join(' ');
 }
+
+/** Options that are given once for each value, because a value may contain commas. */
+const REPEATED: ReadonlySet<string> = new Set(['exclude', 'where']);
 
 /** Options whose names are not those of the parameters. */
 const OPTIONS: Readonly<Record<string, string>> = { baseline_paths: 'baseline', output_path: 'output' };

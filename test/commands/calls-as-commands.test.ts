@@ -18,6 +18,10 @@ describe('callsAsCommands', () => {
       "see `dsdebug analyze '/var/x y' --detail full --max-bytes 40000`",
     ],
     ['query_logs {"analysis_id":"an-1","text":"it\'s"}', "dsdebug query logs/ 'my logs' --text 'it'\\''s'"],
+    [
+      'query_logs {"paths":["a"],"where":["status>=500","host=pg3"],"exclude":["--x, y"]}',
+      "dsdebug query a --where='status>=500' --where=host=pg3 --exclude='--x, y'",
+    ],
     ['memory_get {"id":"mem-1","offset":12000}', 'dsdebug memory get mem-1 --offset 12000'],
     ['memory_get {"ids":["mem-1","mem-2"]}', 'dsdebug memory get mem-1 mem-2'],
     [
