@@ -1,18 +1,21 @@
-import type { LogEvent, LogFile } from '../logs/event.ts';
-import { readEvents } from '../logs/read-events.ts';
+import { UserError } from '../logs/user-error.ts';
 import { jsonBytes } from '../safety/json-bytes.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import type { Omission, RunContext } from './finding.ts';
+import { compactText, RepeatFolder } from './query/compact-lines.ts';
 import { DataProfile } from './query/explain-empty.ts';
+import { FieldCatalog } from './query/field-catalog.ts';
+import { fitGroups, fitRecords, type QueryAnswer, showRows } from './query/fit-answer.ts';
 import type { Grouping } from './query/groupings.ts';
 import { fileNamed, type LogSource, sourceOfAnalysis, sourceOfPaths } from './query/log-source.ts';
+import type { TextSearch } from './query/match-text.ts';
 import { readAround } from './query/read-around.ts';
-import { passes, type RecordFilters, recordTests } from './query/record-filter.ts';
-import { type GroupRow, RecordGroups } from './query/record-groups.ts';
-import { RecordPage } from './query/record-page.ts';
-import { type RecordRow, recordRow } from './query/record-row.ts';
-import { type FileWarnings, groupWarnings } from './reading/group-warnings.ts';
-import { TimeOrder } from './reading/time-order.ts';
+import type { QueryRecord } from './query/record-fields.ts';
+import { type NamedTest, passes, type RecordFilters, recordTests } from './query/record-filter.ts';
+import { FieldSummary, MAX_GROUPS, RecordGroups } from './query/record-groups.ts';
+import { type Position, parseGroupCursor, RecordPage } from './query/record-page.ts';
+import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './query/record-row.ts';
+import { type Scan, scanRecords } from './query/scan-records.ts';
 
 /** Most warnings of an answer. */
 const MAX_WARNINGS = 10;
@@ -23,7 +26,12 @@ export interface QueryRequest extends RecordFilters {
   from: StoredAnalysis | { paths: readonly string[] };
   around?: { file: string; line: number; before: number; after: number };
   groupBy?: Grouping;
-  /** Most records, or most groups. */
+  /** A numeric field to summarize, overall and for each group. */
+  stats?: string;
+  /** Fields to show in place of the text of each record. */
+  fields?: readonly string[];
+  format?: 'records' | 'lines';
+  /** Most records, lines or groups. */
   limit: number;
   cursor?: string;
   timezone?: string;
@@ -33,24 +41,20 @@ export interface QueryRequest extends RecordFilters {
   call: Record<string, unknown>;
 }
 
-/** The answer of `query_logs`. */
-export interface QueryAnswer {
-  root: string;
-  records: RecordRow[];
-  groups?: GroupRow[];
-  /** Records that match in all, wherever the page begins; a record of several lines counts once. */
-  total: number;
-  next_cursor?: string;
-  /** Why an empty answer is empty and what to try. */
-  hint?: string;
-  warnings?: string[];
-  omissions?: Omission[];
+/** Takes the matching records of a scan, then writes what it made of them into the answer. */
+interface Collector {
+  add(record: QueryRecord, position: Position): void;
+  /** Adds statistics, warnings and omissions. Runs before `fit`, which needs their size. */
+  finish(answer: QueryAnswer, warnings: string[], omissions: Omission[]): void;
+  /** Adds as many records, lines or groups as the size limit allows. */
+  fit(answer: QueryAnswer): void;
 }
 
 /**
- * Finds records by node, level, time, text, template or trace; counts them by group; or shows the lines around one.
- * Streams: memory stays with the page. Records of several files come merged by time, those of one file as they stand.
- * Throws a `UserError` for what the caller can mend.
+ * Finds records by node, level, time, text, template, trace or field; counts or summarizes them by group; or shows
+ * the lines around one. Streams in bounded memory. Records of several files are merged by time, those of one file
+ * keep their order.
+ * @throws UserError for a problem that the caller can fix.
  */
 export async function queryLogs(request: QueryRequest, context: RunContext): Promise<QueryAnswer> {
   const source =
@@ -71,19 +75,24 @@ async function queryAround(
 ): Promise<QueryAnswer> {
   const file = fileNamed(source, around.file);
   const window = { first: Math.max(1, around.line - around.before), last: around.line + around.after };
-  const rows = await readAround(source, file, window, context);
-  const answer: QueryAnswer = { root: source.root, records: rows, total: rows.length };
+  const asLines = request.format === 'lines';
+  const rows = await readAround(source, file, window, context, asLines ? compactText : undefined);
+  const answer: QueryAnswer = { root: source.root, records: [], total: rows.length };
+  const layout = { asLines, withFile: false };
+  showRows(answer, rows, layout);
   if (rows.length === 0) answer.hint = `${file.name} ends before line ${window.first}.`;
   let { first, last } = window;
-  while (answer.records.length > 1 && jsonBytes(answer) > request.maxBytes) {
+  let shown = rows;
+  while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {
     // What is nearest to the line asked for stays longest.
     if (around.line - first > last - around.line) first += 1;
     else last -= 1;
-    answer.records = rows.filter((row) => row.line >= first && row.line <= last);
+    shown = rows.filter((row) => row.line >= first && row.line <= last);
+    showRows(answer, shown, layout);
     answer.omissions = [
       {
         what: 'lines farther away: ask for less before and after, or raise max_bytes',
-        count: rows.length - answer.records.length,
+        count: rows.length - shown.length,
       },
     ];
   }
@@ -95,41 +104,111 @@ async function queryRecords(
   request: QueryRequest,
   context: RunContext,
 ): Promise<QueryAnswer> {
-  const tests = await recordTests({ ...request, ...nodesOf(request) });
+  const catalog = new FieldCatalog();
+  const { tests, search } = await recordTests({ ...request, ...nodesOf(request) }, catalog);
   const profile = new DataProfile(tests.map((test) => test.name));
-  const page = new RecordPage<RecordRow>(request.limit, request.cursor);
-  const groups = request.groupBy === undefined ? undefined : new RecordGroups(request.groupBy);
-  const merged = source.files.length > 1;
+  const { groupBy, stats, fields, where, sinceMs, untilMs } = request;
+  const collector =
+    groupBy !== undefined || stats !== undefined
+      ? groupCollector(request, catalog)
+      : recordCollector(request, catalog, search, source.files.length > 1);
+  const options = {
+    asLines: isOfTextAlone(request),
+    readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
+    // A wrong zone changes which records a time range selects. An analysis has already warned of it.
+    warnsOfZone: 'paths' in request.from && (sinceMs ?? untilMs) !== undefined,
+  };
   let total = 0;
-
-  const scan = await scanFiles(source, request, context, (file, fileIndex, event, place, carriedMs) => {
-    const node = source.nodeOf(file, event);
-    profile.see(event, node);
-    if (!passes(tests, event, node, profile)) return;
+  const scan = await scanRecords(source, options, context, (record, position) => {
+    profile.see(record.event, record.node);
+    if (!passes(tests, record, profile)) return;
     total += 1;
-    if (groups !== undefined) return groups.add(file.name, event, node);
-    const order = merged ? (event.timeMs ?? carriedMs) : 0;
-    page.offer({ order, fileIndex, line: event.line, place }, () => recordRow(file.name, event, node));
+    collector.add(record, position);
   });
 
-  const answer: QueryAnswer = { root: source.root, records: page.rows(), total };
-  const warnings = [
-    ...source.warnings,
-    ...scan.warnings,
-    ...unknownNodes(nodesOf(request).nodes, profile, total),
-  ];
+  const answer: QueryAnswer = { root: source.root, records: [], total };
+  if (total === 0) answer.hint = explainEmpty(tests, profile, catalog);
+  const warnings = [...unknownNodes(nodesOf(request).nodes, profile, total), ...assumedUnits(tests)];
+  const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
+  collector.finish(answer, warnings, omissions);
+  warnings.push(...source.warnings, ...scan.warnings);
   if (warnings.length > 0) answer.warnings = warnings.slice(0, MAX_WARNINGS);
-  const omissions: Omission[] = scan.stopped === undefined ? [] : [scan.stopped];
   if (warnings.length > MAX_WARNINGS)
     omissions.push({
       what: 'further warnings: give fewer paths to see theirs',
       count: warnings.length - MAX_WARNINGS,
     });
   if (omissions.length > 0) answer.omissions = omissions;
-  if (total === 0) answer.hint = profile.explain();
-  if (groups !== undefined) fitGroups(answer, groups.rows(), request);
-  else fitRecords(answer, page, request);
+  collector.fit(answer);
   return answer;
+}
+
+function recordCollector(
+  request: QueryRequest,
+  catalog: FieldCatalog,
+  search: TextSearch | undefined,
+  withFile: boolean,
+): Collector {
+  const { fields } = request;
+  const page = new RecordPage<RecordRow>(request.limit, request.cursor);
+  const folder = request.format === 'lines' ? new RepeatFolder(page, fields, search) : undefined;
+  const rowOf = (record: QueryRecord): RecordRow => {
+    const row = fields ? fieldsRow(record, fields) : recordRow(record.file, record.event, record.node);
+    return { ...row, ...hiddenMatches(record.event, row.text ?? '', search) };
+  };
+  return {
+    add(record, position) {
+      for (const name of fields ?? []) if (!catalog.has(name)) catalog.read(record, name);
+      if (folder !== undefined) folder.add(record, position);
+      else page.offer(position, () => rowOf(record));
+    },
+    finish(answer, warnings) {
+      folder?.flush();
+      const missing = fields?.filter((name) => !catalog.has(name)) ?? [];
+      if (answer.total === 0 || missing.length === 0) return;
+      if (missing.length === fields?.length) answer.hint = catalog.describeMissing(missing);
+      else warnings.push(catalog.describeMissing(missing));
+    },
+    fit(answer) {
+      if (answer.hint === undefined)
+        fitRecords(answer, page, request, { asLines: folder !== undefined, withFile });
+    },
+  };
+}
+
+function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector {
+  const { groupBy, stats, cursor } = request;
+  if (groupBy === undefined && cursor !== undefined)
+    throw new UserError('"stats" without "group_by" has a single result; leave out "cursor"');
+  const offset = cursor === undefined ? 0 : parseGroupCursor(cursor);
+  const summary = stats === undefined ? undefined : new FieldSummary(stats, catalog);
+  const groups = groupBy && new RecordGroups(groupBy, catalog, summary);
+  return {
+    add(record) {
+      const value = summary?.add(record);
+      groups?.add(record, value);
+    },
+    finish(answer, warnings, omissions) {
+      if (answer.total === 0) return;
+      if (groupBy?.by === 'field' && !catalog.has(groupBy.name)) answer.hint = catalog.describe(groupBy.name);
+      if (groups !== undefined && groups.overflow > 0) {
+        const what = `records of groups after the first ${MAX_GROUPS}: narrow the query or use a larger bucket`;
+        omissions.push({ what, count: groups.overflow });
+      }
+      if (summary === undefined) return;
+      const { field, skipped } = summary;
+      const row = summary.row();
+      if (row !== undefined) answer.stats = row;
+      else answer.hint ??= `${skipped > 0 ? '"stats" needs numbers. ' : ''}${catalog.describe(field)}`;
+      if (row !== undefined && skipped > 0)
+        warnings.push(
+          `"stats" skipped ${skipped} values of "${field}" that are not numbers or have another unit.`,
+        );
+    },
+    fit(answer) {
+      if (groups !== undefined && answer.hint === undefined) fitGroups(answer, groups, offset, request);
+    },
+  };
 }
 
 /** The nodes asked for, under the names of the analysis where it knows them. */
@@ -144,80 +223,37 @@ function nodesOf({ from, nodes }: QueryRequest): { nodes?: string[] } {
   };
 }
 
-interface Scan {
-  warnings: string[];
-  /** Set when the time budget ended the scan. */
-  stopped?: Omission;
-}
-
-type OnRecord = (file: LogFile, fileIndex: number, event: LogEvent, place: number, carriedMs: number) => void;
-
-/** Streams all records of all files; stops at the deadline and says where. */
-async function scanFiles(
-  source: LogSource,
-  request: QueryRequest,
-  context: RunContext,
-  onRecord: OnRecord,
-): Promise<Scan> {
-  const totalBytes = source.files.reduce((sum, file) => sum + file.bytes, 0);
-  const deadlineMs = context.deadlineMs ?? Number.POSITIVE_INFINITY;
-  const noted: FileWarnings[] = [];
-  let doneBytes = 0;
-  for (const [fileIndex, file] of source.files.entries()) {
-    const order = new TimeOrder();
-    let line = 0;
-    let place = 0;
-    let carriedMs = 0;
-    let count = 0;
-    let late = false;
-    const onEvent = (event: LogEvent): false | undefined => {
-      place = event.line === line ? place + 1 : 0;
-      line = event.line;
-      order.see(event);
-      if (event.timeMs !== undefined) carriedMs = event.timeMs;
-      onRecord(file, fileIndex, event, place, carriedMs);
-      count += 1;
-      late = (count & 1023) === 0 && performance.now() > deadlineMs;
-      return late ? false : undefined;
-    };
-    const report = await readEvents(file, onEvent, {
-      asLines: isOfTextAlone(request),
-      ...(source.timezone !== undefined && { timezone: source.timezone }),
-      ...(context.signal && { signal: context.signal }),
-      onBytes: (bytes) => {
-        doneBytes += bytes;
-        context.onProgress?.(doneBytes, totalBytes);
-      },
-    });
-    context.signal?.throwIfAborted();
-    noted.push({ name: file.name, warnings: [...report.warnings, ...order.warnings(file.name)] });
-    const left = source.files.slice(late ? fileIndex : fileIndex + 1);
-    if (late || (left.length > 0 && performance.now() > deadlineMs)) {
-      return { warnings: groupWarnings(noted), stopped: budgetOmission(file, line, left, request.call) };
-    }
-  }
-  return { warnings: groupWarnings(noted) };
-}
-
-/** Who looks for a text means every line of a status report, not only those that tell of an event. */
+/** A plain text search covers every line of a status report, not only those that describe an event. */
 function isOfTextAlone({ text, nodes, levels, sinceMs, untilMs }: RecordFilters): boolean {
   return text !== undefined && [nodes, levels, sinceMs, untilMs].every((filter) => filter === undefined);
 }
 
 /** How far the scan came, and the call that reads the rest. */
 function budgetOmission(
-  file: LogFile,
-  line: number,
-  left: readonly LogFile[],
+  { file, line, unread }: NonNullable<Scan['stopped']>,
   call: Record<string, unknown>,
 ): Omission {
   const { analysis_id, cursor, ...filters } = call;
-  const paths = left.slice(0, 20).map((other) => other.path);
+  const paths = unread.slice(0, 20).map((other) => other.path);
   return {
     what: `everything after ${file.name} line ${line}: the time budget ended. Files not read to their end`,
-    count: left.length,
+    count: unread.length,
     see: { tool: 'query_logs', arguments: { ...filters, paths } },
   };
+}
+
+/** If a `where` condition removed the last records, its field is described first. */
+function explainEmpty(tests: readonly NamedTest[], profile: DataProfile, catalog: FieldCatalog): string {
+  const field = tests.find((test) => test.name === profile.blockingFilter())?.condition?.field;
+  return field === undefined ? profile.explain() : `${catalog.describe(field)} ${profile.explain()}`;
+}
+
+function assumedUnits(tests: readonly NamedTest[]): string[] {
+  return tests.flatMap(({ name, condition }) =>
+    condition?.assumedUnit === undefined
+      ? []
+      : `"${name}": values without a unit were read as ${condition.assumedUnit}; give a bare number to compare them as written.`,
+  );
 }
 
 function unknownNodes(nodes: readonly string[] | undefined, profile: DataProfile, total: number): string[] {
@@ -226,40 +262,4 @@ function unknownNodes(nodes: readonly string[] | undefined, profile: DataProfile
   const unknown = nodes.filter((node) => !known.has(node.toLowerCase()));
   if (unknown.length === 0) return [];
   return [`no node is named ${unknown.join(', ')}; nodes: ${profile.nodes().slice(0, 12).join(', ')}`];
-}
-
-function fitRecords(answer: QueryAnswer, page: RecordPage<RecordRow>, request: QueryRequest): void {
-  const rows = answer.records;
-  let count = rows.length;
-  for (;;) {
-    answer.records = rows.slice(0, count);
-    const cursor = page.cursorAfter(count);
-    if (cursor !== undefined) {
-      answer.next_cursor = cursor;
-      const see = { tool: 'query_logs', arguments: { ...request.call, cursor } };
-      const more = { what: 'further matching records', count: page.countAfter(count), see };
-      answer.omissions = [...(answer.omissions ?? []).filter((other) => other.what !== more.what), more];
-    }
-    const excess = jsonBytes(answer) - request.maxBytes;
-    if (excess <= 0 || count <= 1) return;
-    count = Math.max(1, count - Math.max(1, Math.floor(excess / 400)));
-  }
-}
-
-function fitGroups(answer: QueryAnswer, rows: readonly GroupRow[], request: QueryRequest): void {
-  let count = Math.min(rows.length, request.limit);
-  const stopped = answer.omissions ?? [];
-  for (;;) {
-    answer.groups = rows.slice(0, count);
-    if (count < rows.length) {
-      const more = {
-        what: 'further groups: narrow the query, or raise limit and max_bytes',
-        count: rows.length - count,
-      };
-      answer.omissions = [...stopped, more];
-    }
-    const excess = jsonBytes(answer) - request.maxBytes;
-    if (excess <= 0 || count <= 1) return;
-    count = Math.max(1, count - Math.max(1, Math.floor(excess / 400)));
-  }
 }

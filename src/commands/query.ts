@@ -11,6 +11,9 @@ const SAME_NAME = [
   'template',
   'trace-id',
   'group-by',
+  'bucket',
+  'stats',
+  'format',
   'limit',
   'cursor',
   'timezone',
@@ -35,11 +38,44 @@ export const command = defineCommand({
     text: { type: 'string', value: 'TEXT', help: 'Holds this text, or matches /regex/i' },
     template: { type: 'string', value: 'TEMPLATE', help: 'Is of this template, with <*> for what varies' },
     'trace-id': { type: 'string', value: 'ID', help: 'Belongs to this trace' },
+    exclude: {
+      type: 'string',
+      multiple: true,
+      value: 'TEXT',
+      help: 'Leave out this text, /regex/i or template; may be repeated',
+    },
+    where: {
+      type: 'string',
+      multiple: true,
+      value: 'CONDITION',
+      help: "Such as 'status>=500', host=pg3 or 'took>1.5s'; may be repeated",
+    },
     around: { type: 'string', value: 'FILE:LINE', help: 'The lines around one line' },
     before: { type: 'string', value: 'N', help: 'With --around: lines before (10)' },
     after: { type: 'string', value: 'N', help: 'With --around: lines after (10)' },
-    'group-by': { type: 'string', value: 'WHAT', help: 'Counts by template, node, level or minute' },
-    limit: { type: 'string', value: 'N', help: 'Most records or groups (50)' },
+    'group-by': {
+      type: 'string',
+      value: 'WHAT',
+      help: 'Counts by template, node, level, minute, time or field:NAME',
+    },
+    bucket: {
+      type: 'string',
+      value: 'DURATION',
+      help: 'With --group-by time: width of a group, such as 5s (1m)',
+    },
+    stats: { type: 'string', value: 'FIELD', help: 'Count, p50, p95, p99 and max of a numeric field' },
+    fields: {
+      type: 'string',
+      multiple: true,
+      value: 'NAME,...',
+      help: 'Show only these fields of each record',
+    },
+    format: {
+      type: 'string',
+      value: 'FORMAT',
+      help: 'records (default), or lines: short, with repeats folded',
+    },
+    limit: { type: 'string', value: 'N', help: 'Most records, lines or groups (50)' },
     cursor: { type: 'string', value: 'CURSOR', help: 'Go on where an answer ended' },
     timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
     'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
@@ -51,9 +87,14 @@ export const command = defineCommand({
       const value = input.text(name);
       if (value !== undefined) args[name.replaceAll('-', '_')] = value;
     }
-    for (const name of ['nodes', 'levels']) {
+    for (const name of ['nodes', 'levels', 'fields']) {
       const values = input.list(name);
       if (values !== undefined) args[name] = values;
+    }
+    // These values may contain commas.
+    for (const name of ['exclude', 'where']) {
+      const values = input.all(name);
+      if (values.length > 0) args[name] = values;
     }
     const around = input.text('around');
     if (around !== undefined) args.around = aroundOf(around, input.text('before'), input.text('after'));

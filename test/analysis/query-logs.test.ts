@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { type Grouping, parseGrouping } from '../../src/analysis/query/groupings.ts';
 import { type QueryRequest, queryLogs } from '../../src/analysis/query-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'query-'));
@@ -36,6 +37,12 @@ function query(request: Partial<QueryRequest> & { from?: QueryRequest['from'] })
     { from: { paths: ['logs'] }, limit: 50, maxBytes: 16_000, call: { paths: ['logs'] }, ...request },
     { baseFolder: folder },
   );
+}
+
+function grouping(name: string): Grouping {
+  const parsed = parseGrouping(name, undefined);
+  if (parsed === undefined) throw new Error('no grouping');
+  return parsed;
 }
 
 const places = (records: readonly { file: string; line: number }[]) =>
@@ -129,14 +136,14 @@ describe('queryLogs', () => {
     ['node', { alpha: 4, beta: 3 }],
     ['minute', { '2026-11-02T10:00:00.000Z': 5, '2026-11-02T10:01:00.000Z': 2 }],
   ] as const)('counts by %s', async (groupBy, expected) => {
-    const { groups, records, total } = await query({ groupBy });
+    const { groups, records, total } = await query({ groupBy: grouping(groupBy) });
     expect(Object.fromEntries(groups?.map((group) => [group.key, group.count]) ?? [])).toEqual(expected);
     expect(records).toEqual([]);
     expect(total).toBe(7);
   });
 
   it('counts by template, what varies left out', async () => {
-    const { groups } = await query({ groupBy: 'template' });
+    const { groups } = await query({ groupBy: grouping('template') });
     expect(groups?.find((group) => group.key.startsWith('became'))?.count).toBeGreaterThanOrEqual(1);
     expect(groups?.reduce((sum, group) => sum + group.count, 0)).toBe(7);
   });

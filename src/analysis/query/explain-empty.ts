@@ -38,10 +38,15 @@ export class DataProfile {
     return [...this.#nodes].sort((a, b) => b[1] - a[1]).map(([node]) => node);
   }
 
+  /** The first filter that records reached but none passed. */
+  blockingFilter(): string | undefined {
+    return this.records === 0 ? undefined : [...this.#passed].find(([, count]) => count === 0)?.[0];
+  }
+
   /** Why nothing matched, and what to try. */
   explain(): string {
     if (this.records === 0) return 'The files hold no records at all: they are empty.';
-    const [blocking] = [...this.#passed].find(([, count]) => count === 0) ?? [];
+    const blocking = this.blockingFilter();
     const steps = [...this.#passed].map(([filter, count]) => `${count} pass "${filter}"`);
     const range =
       this.#startMs <= this.#endMs

@@ -5,14 +5,33 @@ import { REDACTED } from '../../safety/redacted.ts';
 /** Says whether a record holds what was asked for. */
 export type RecordTest = (event: LogEvent) => boolean;
 
+/** A compiled substring or regular expression. */
+export interface TextSearch {
+  test(line: string): boolean;
+  /** Where the first match starts, or -1. */
+  indexIn(line: string): number;
+}
+
+const SLASHES = /^\/(.+)\/([a-z]*)$/s;
+
 /**
- * A test for `text`: `/regex/` with the flags i, m and s in RE2 syntax, linear in the length of the line; anything
- * else is a substring, upper and lower case alike. All lines of a record count. Throws a `UserError` on a bad regex.
+ * Compiles `/regex/` with the flags i, m and s in RE2 syntax, linear in the length of the line. Anything else is a
+ * substring that ignores case.
+ * @param parameter names the option in the `UserError` thrown for a bad regular expression.
  */
-export async function matchText(text: string): Promise<RecordTest> {
-  const slashes = /^\/(.+)\/([a-z]*)$/s.exec(text);
-  const has = slashes ? await regexTest(slashes[1] ?? '', slashes[2] ?? '') : substringTest(text);
-  return (event) => recordHas(event, has);
+export async function textSearch(text: string, parameter: string): Promise<TextSearch> {
+  const slashes = SLASHES.exec(text);
+  return slashes ? regexSearch(slashes[1] ?? '', slashes[2] ?? '', parameter) : substringSearch(text);
+}
+
+/** A test for one entry of `exclude`: a template as answers show it, a substring or a `/regex/`. */
+export async function matchExcluded(entry: string): Promise<RecordTest> {
+  // `/api/health` has the form of a regular expression with flags, but is a path.
+  const isRegex = /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
+  const { test } = isRegex ? await textSearch(entry, 'exclude') : substringSearch(entry);
+  if (isRegex || !(entry.includes('<*>') || entry.includes(REDACTED) || entry.endsWith('…')))
+    return (event) => recordHas(event, test);
+  return matchTemplate(entry);
 }
 
 /** A test for a trace id: the record shows it somewhere, with dashes or without, upper or lower case. */
@@ -36,17 +55,19 @@ export function matchTemplate(template: string): RecordTest {
   return (event) => fits(squeeze(event.message), parts) || fits(squeeze(event.raw), parts);
 }
 
-function recordHas(event: LogEvent, has: (line: string) => boolean): boolean {
+/** Whether any line of a record passes a test. */
+export function recordHas(event: LogEvent, has: (line: string) => boolean): boolean {
   if (has(event.raw) || (event.message !== event.raw && has(event.message))) return true;
   return event.rest?.some(has) ?? false;
 }
 
-function substringTest(text: string): (line: string) => boolean {
+function substringSearch(text: string): TextSearch {
   const wanted = text.toLowerCase();
-  return (line) => line.toLowerCase().includes(wanted);
+  const indexIn = (line: string): number => line.toLowerCase().indexOf(wanted);
+  return { test: (line) => indexIn(line) >= 0, indexIn };
 }
 
-async function regexTest(source: string, flagText: string): Promise<(line: string) => boolean> {
+async function regexSearch(source: string, flagText: string, parameter: string): Promise<TextSearch> {
   const { RE2JS } = await import('re2js');
   const known: Record<string, number> = {
     i: RE2JS.CASE_INSENSITIVE,
@@ -59,15 +80,21 @@ async function regexTest(source: string, flagText: string): Promise<(line: strin
   for (const flag of flagText) {
     const bit = known[flag];
     if (bit === undefined)
-      throw new UserError(`"text": unknown flag "${flag}" of a regular expression; use i, m or s`);
+      throw new UserError(`"${parameter}": unknown flag "${flag}" of a regular expression; use i, m or s`);
     flags |= bit;
   }
   try {
     const regex = RE2JS.compile(source, flags);
-    return (line) => regex.test(line);
+    return {
+      test: (line) => regex.test(line),
+      indexIn(line) {
+        const matcher = regex.matcher(line);
+        return matcher.find() ? matcher.start() : -1;
+      },
+    };
   } catch (error) {
     throw new UserError(
-      `"text" is not a regular expression of RE2: ${error instanceof Error ? error.message : String(error)}. ` +
+      `"${parameter}" is not a regular expression of RE2: ${error instanceof Error ? error.message : String(error)}. ` +
         'RE2 has no lookaround and no backreferences; without the slashes the text is searched as it is.',
     );
   }

@@ -12,12 +12,14 @@ const LEAD_LINES = 300;
 /**
  * The lines around one line, as they stand: every record that reaches into the window, and the further lines of
  * multi-line records as rows of their own. Blank lines have no row: the numbers show where they stand.
+ * @param textOf replaces the verbatim quote of a record's first line.
  */
 export async function readAround(
   source: LogSource,
   file: LogFile,
   window: { first: number; last: number },
   context: RunContext,
+  textOf?: (event: LogEvent) => string,
 ): Promise<RecordRow[]> {
   const rows: RecordRow[] = [];
   const start = await seekLine(file, window.first - LEAD_LINES, context);
@@ -25,7 +27,7 @@ export async function readAround(
     if (event.line > window.last) return false;
     const node = source.nodeOf(file, event);
     if (event.line >= window.first) {
-      const row = recordRow(file.name, event, node);
+      const row = recordRow(file.name, event, node, textOf?.(event));
       delete row.more_lines;
       if (row.text !== '') rows.push(row);
     }

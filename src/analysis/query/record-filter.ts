@@ -1,6 +1,16 @@
-import type { Level, LogEvent } from '../../logs/event.ts';
+import type { Level } from '../../logs/event.ts';
 import type { DataProfile } from './explain-empty.ts';
-import { matchTemplate, matchText, matchTraceId } from './match-text.ts';
+import type { FieldCatalog } from './field-catalog.ts';
+import { FieldCondition } from './field-conditions.ts';
+import {
+  matchExcluded,
+  matchTemplate,
+  matchTraceId,
+  recordHas,
+  type TextSearch,
+  textSearch,
+} from './match-text.ts';
+import type { QueryRecord } from './record-fields.ts';
 
 /** What a caller may ask of records; all that is given must hold. */
 export interface RecordFilters {
@@ -11,44 +21,73 @@ export interface RecordFilters {
   text?: string;
   template?: string;
   traceId?: string;
+  /** Texts, regular expressions or templates; a record that matches any is left out. */
+  exclude?: readonly string[];
+  /** Conditions on fields, such as `status>=500`. */
+  where?: readonly string[];
 }
 
-type Test = (event: LogEvent, node: string | undefined) => boolean;
+/** One filter, named as the caller wrote it. */
+export interface NamedTest {
+  name: string;
+  test: (record: QueryRecord) => boolean;
+  /** Of a `where` entry. */
+  condition?: FieldCondition;
+}
 
-/** The tests of the filters given, the cheap ones first; each named by its parameter. */
-export async function recordTests(filters: RecordFilters): Promise<{ name: string; test: Test }[]> {
-  const tests: { name: string; test: Test }[] = [];
-  const { nodes, levels, sinceMs, untilMs, text, template, traceId } = filters;
+/**
+ * The tests of the filters given, the cheap ones first, and the compiled `text` filter.
+ * @throws UserError on a malformed regular expression or condition.
+ */
+export async function recordTests(
+  filters: RecordFilters,
+  catalog: FieldCatalog,
+): Promise<{ tests: NamedTest[]; search: TextSearch | undefined }> {
+  const tests: NamedTest[] = [];
+  const add = (name: string, test: NamedTest['test']): number => tests.push({ name, test });
+  const { nodes, levels, sinceMs, untilMs, text, template, traceId, exclude = [], where = [] } = filters;
   if (levels !== undefined) {
     const wanted = new Set<Level | undefined>(levels);
-    tests.push({ name: 'levels', test: (event) => wanted.has(event.level) });
+    add('levels', ({ event }) => wanted.has(event.level));
   }
-  if (sinceMs !== undefined) {
-    tests.push({ name: 'since', test: ({ timeMs }) => timeMs !== undefined && timeMs >= sinceMs });
-  }
-  if (untilMs !== undefined) {
-    tests.push({ name: 'until', test: ({ timeMs }) => timeMs !== undefined && timeMs <= untilMs });
-  }
+  if (sinceMs !== undefined)
+    add('since', ({ event }) => event.timeMs !== undefined && event.timeMs >= sinceMs);
+  if (untilMs !== undefined)
+    add('until', ({ event }) => event.timeMs !== undefined && event.timeMs <= untilMs);
   if (nodes !== undefined) {
     const wanted = new Set(nodes.map((node) => node.toLowerCase()));
-    const is = (name: string | undefined) => name !== undefined && wanted.has(name.toLowerCase());
-    tests.push({ name: 'nodes', test: (event, node) => is(node) || is(event.node) });
+    const is = (name: string | undefined): boolean => name !== undefined && wanted.has(name.toLowerCase());
+    add('nodes', ({ event, node }) => is(node) || is(event.node));
   }
-  if (traceId !== undefined) tests.push({ name: 'trace_id', test: matchTraceId(traceId) });
-  if (text !== undefined) tests.push({ name: 'text', test: await matchText(text) });
-  if (template !== undefined) tests.push({ name: 'template', test: matchTemplate(template) });
-  return tests;
+  if (traceId !== undefined) {
+    const matches = matchTraceId(traceId);
+    add('trace_id', ({ event }) => matches(event));
+  }
+  const search = text === undefined ? undefined : await textSearch(text, 'text');
+  if (search !== undefined) add('text', ({ event }) => recordHas(event, search.test));
+  if (template !== undefined) {
+    const matches = matchTemplate(template);
+    add('template', ({ event }) => matches(event));
+  }
+  if (exclude.length > 0) {
+    const excluded = await Promise.all(exclude.map(matchExcluded));
+    add('exclude', ({ event }) => !excluded.some((matches) => matches(event)));
+  }
+  for (const entry of new Set(where)) {
+    const condition = new FieldCondition(entry);
+    const test = (record: QueryRecord): boolean => {
+      const value = catalog.read(record, condition.field);
+      return value !== undefined && condition.test(value);
+    };
+    tests.push({ name: `where ${entry}`, test, condition });
+  }
+  return { tests, search };
 }
 
 /** Whether a record passes all tests; the profile learns how far each record came. */
-export function passes(
-  tests: readonly { name: string; test: Test }[],
-  event: LogEvent,
-  node: string | undefined,
-  profile: DataProfile,
-): boolean {
+export function passes(tests: readonly NamedTest[], record: QueryRecord, profile: DataProfile): boolean {
   for (const { name, test } of tests) {
-    if (!test(event, node)) return false;
+    if (!test(record)) return false;
     profile.pass(name);
   }
   return true;

@@ -1,78 +1,189 @@
 import type { LogEvent } from '../../logs/event.ts';
+import type { Quantity } from '../../logs/quantity.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { type Template, TemplateMiner } from '../../templates/template-miner.ts';
+import type { FieldCatalog } from './field-catalog.ts';
+import { toQuantity, unitFromName } from './field-conditions.ts';
+import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
 import type { Grouping } from './groupings.ts';
 import { formatTime } from './parse-time.ts';
+import type { QueryRecord } from './record-fields.ts';
 
 /** Records that have something in common. */
 export interface GroupRow {
-  /** The template, node, level, or the start of the minute. */
+  /** The template, node, level or field value, or the start of the time bucket. */
   key: string;
   count: number;
   first: { file: string; line: number };
   start?: string;
   end?: string;
+  stats?: StatsRow;
+}
+
+/** The distribution of a field over all matching records. The unit applies to the groups too. */
+export interface OverallStats extends StatsRow {
+  field: string;
+  unit?: Quantity['unit'];
 }
 
 interface Group {
   count: number;
-  file: string;
-  line: number;
+  first: GroupRow['first'];
+  /** Infinite while no record had a time. */
   startMs: number;
   endMs: number;
+  values: Distribution | undefined;
 }
 
-const NO_KEY = { template: '(empty)', node: '(no node)', level: '(no level)', minute: '(no time)' };
+type Key = string | number;
 
-/** Counts records by template, node, level or minute as they stream by. */
+const NO_KEY = {
+  template: '(empty)',
+  node: '(no node)',
+  level: '(no level)',
+  minute: '(no time)',
+  time: '(no time)',
+  field: '(no value)',
+};
+export const MAX_GROUPS = 100_000;
+const MAX_EXACT_VALUES = 2_000_000;
+const MAX_CACHED_VALUE_CHARS = 200;
+
+/** Summarizes one numeric field, converted to a common unit. */
+export class FieldSummary {
+  readonly field: string;
+  /** Values that were not numbers, or had another kind of unit than the first. */
+  skipped = 0;
+  readonly #catalog: FieldCatalog;
+  readonly #withUnit: (quantity: Quantity) => Quantity;
+  readonly #budget: ValueBudget = { remaining: MAX_EXACT_VALUES };
+  readonly #all = new Distribution(this.#budget);
+  #unit: Quantity['unit'] = '';
+
+  constructor(field: string, catalog: FieldCatalog) {
+    this.field = field;
+    this.#catalog = catalog;
+    this.#withUnit = unitFromName(field);
+  }
+
+  /** Adds the value of a record and returns it, if it has one. */
+  add(record: QueryRecord): number | undefined {
+    const value = this.#catalog.read(record, this.field);
+    if (value === undefined) return undefined;
+    const written = toQuantity(value);
+    const quantity = written && Number.isFinite(written.value) ? this.#withUnit(written) : undefined;
+    this.#unit ||= quantity?.unit ?? '';
+    if (quantity === undefined || (quantity.unit !== '' && quantity.unit !== this.#unit)) {
+      this.skipped += 1;
+      return undefined;
+    }
+    this.#all.add(quantity.value);
+    return quantity.value;
+  }
+
+  /** An empty distribution that shares this summary's memory budget. */
+  createDistribution(): Distribution {
+    return new Distribution(this.#budget);
+  }
+
+  row(): OverallStats | undefined {
+    const row = this.#all.row();
+    return row && { field: this.field, ...(this.#unit !== '' && { unit: this.#unit }), ...row };
+  }
+}
+
+/** Counts streamed records by group, and summarizes a numeric field for each group if asked to. */
 export class RecordGroups {
-  readonly #by: Grouping;
-  readonly #groups = new Map<string | number, Group>();
+  /** Records that were not counted because `MAX_GROUPS` groups already existed. */
+  overflow = 0;
+  readonly #grouping: Grouping;
+  readonly #catalog: FieldCatalog;
+  readonly #summary: FieldSummary | undefined;
+  readonly #groups = new Map<Key, Group>();
   readonly #miner = new TemplateMiner();
   readonly #templates = new Map<number, Template>();
+  /** Masked keys by field value: masking is too slow to repeat for every record. */
+  readonly #fieldKeys = new Map<string, string>();
 
-  constructor(by: Grouping) {
-    this.#by = by;
+  constructor(grouping: Grouping, catalog: FieldCatalog, summary: FieldSummary | undefined) {
+    this.#grouping = grouping;
+    this.#catalog = catalog;
+    this.#summary = summary;
   }
 
-  add(file: string, event: LogEvent, node: string | undefined): void {
-    const key = this.#keyOf(event, node);
-    const timeMs = event.timeMs ?? Number.NaN;
-    const group = this.#groups.get(key);
+  /** @param value the record's value of the summarized field. */
+  add(record: QueryRecord, value: number | undefined): void {
+    const key = this.#keyOf(record) ?? NO_KEY[this.#grouping.by];
+    const { timeMs, line } = record.event;
+    let group = this.#groups.get(key);
     if (group === undefined) {
-      this.#groups.set(key, { count: 1, file, line: event.line, startMs: timeMs, endMs: timeMs });
-      return;
+      if (this.#groups.size >= MAX_GROUPS) {
+        this.overflow += 1;
+        return;
+      }
+      group = {
+        count: 0,
+        first: { file: record.file, line },
+        startMs: Number.POSITIVE_INFINITY,
+        endMs: Number.NEGATIVE_INFINITY,
+        values: this.#summary?.createDistribution(),
+      };
+      this.#groups.set(key, group);
     }
     group.count += 1;
-    if (!(group.startMs <= timeMs)) group.startMs = Number.isNaN(timeMs) ? group.startMs : timeMs;
-    if (!(group.endMs >= timeMs)) group.endMs = Number.isNaN(timeMs) ? group.endMs : timeMs;
+    if (value !== undefined) group.values?.add(value);
+    if (timeMs === undefined) return;
+    if (timeMs < group.startMs) {
+      group.startMs = timeMs;
+      group.first = { file: record.file, line };
+    }
+    group.endMs = Math.max(group.endMs, timeMs);
   }
 
-  /** Minutes in their order, everything else by count. */
-  rows(): GroupRow[] {
-    const rows =
-      this.#by === 'template'
-        ? this.#templateRows()
-        : [...this.#groups].map(([key, group]) => rowOf(String(key), group));
-    if (this.#by === 'minute') return rows.sort((a, b) => (a.key < b.key ? -1 : 1));
-    return rows.sort((a, b) => b.count - a.count);
+  /**
+   * One page of groups and the number of all. Time buckets come in time order; other groups by how many summarized
+   * values they have, then by count. Call once.
+   */
+  page(offset: number, limit: number): { rows: GroupRow[]; total: number } {
+    const { by } = this.#grouping;
+    const groups = by === 'template' ? this.#mergedTemplates() : [...this.#groups];
+    if (by === 'time' || by === 'minute') groups.sort((a, b) => a[1].startMs - b[1].startMs);
+    else
+      groups.sort((a, b) => (b[1].values?.count ?? 0) - (a[1].values?.count ?? 0) || b[1].count - a[1].count);
+    const rows = groups.slice(offset, offset + limit).map(([key, group]) => this.#rowOf(key, group));
+    return { rows, total: groups.length };
   }
 
-  #keyOf(event: LogEvent, node: string | undefined): string | number {
-    switch (this.#by) {
+  #keyOf(record: QueryRecord): Key | undefined {
+    const grouping = this.#grouping;
+    const { event } = record;
+    switch (grouping.by) {
       case 'template':
         return this.#templateId(event);
       case 'node':
-        return node ?? NO_KEY.node;
+        return record.node;
       case 'level':
-        return event.level ?? NO_KEY.level;
-      case 'minute':
-        return (
-          formatTime(event.timeMs === undefined ? undefined : Math.floor(event.timeMs / 60_000) * 60_000) ??
-          NO_KEY.minute
-        );
+        return event.level;
+      case 'field':
+        return this.#fieldKey(record, grouping.name);
+      default:
+        return event.timeMs && Math.floor(event.timeMs / grouping.bucketMs) * grouping.bucketMs;
     }
+  }
+
+  #fieldKey(record: QueryRecord, name: string): string | undefined {
+    const value = this.#catalog.read(record, name);
+    if (typeof value !== 'string') return value?.toString();
+    let key = this.#fieldKeys.get(value);
+    if (key === undefined) {
+      // No new group can be created, so the value is either a key already or never shown.
+      if (this.#groups.size >= MAX_GROUPS) return value;
+      key = detach(String(record.quote(name, value)));
+      if (this.#fieldKeys.size < MAX_GROUPS && value.length <= MAX_CACHED_VALUE_CHARS)
+        this.#fieldKeys.set(detach(value), key);
+    }
+    return key;
   }
 
   #templateId(event: LogEvent): number {
@@ -87,33 +198,38 @@ export class RecordGroups {
     return template.id;
   }
 
-  /** Templates that turned out to be one are one group. */
-  #templateRows(): GroupRow[] {
+  /** Templates that the miner merged later become one group. */
+  #mergedTemplates(): [Key, Group][] {
     const texts = new Map(this.#miner.templates().map((template) => [template.id, template.text]));
     const merged = new Map<number, Group>();
     for (const [key, group] of this.#groups) {
       const id = this.#miner.resolve(Number(key));
       const other = merged.get(id);
-      if (other === undefined) merged.set(id, { ...group });
+      if (other === undefined) merged.set(id, group);
       else {
         other.count += group.count;
-        if (!(other.startMs <= group.startMs)) other.startMs = group.startMs;
-        if (!(other.endMs >= group.endMs)) other.endMs = group.endMs;
+        if (group.startMs < other.startMs) [other.startMs, other.first] = [group.startMs, group.first];
+        other.endMs = Math.max(other.endMs, group.endMs);
+        if (group.values !== undefined) other.values?.merge(group.values);
       }
     }
-    return [...merged].map(([id, group]) => rowOf(texts.get(id) ?? '', group));
+    return [...merged].map(([id, group]) => [texts.get(id) ?? '', group]);
+  }
+
+  #rowOf(key: Key, { count, first, startMs, endMs, values }: Group): GroupRow {
+    const text = typeof key === 'number' ? (formatTime(key) ?? NO_KEY.time) : quoteLine(key);
+    const row: GroupRow = { key: text === '' ? NO_KEY.template : text, count, first };
+    const [start, end] = [formatTime(startMs), formatTime(endMs)];
+    // The key of a time bucket already gives its range.
+    if (this.#grouping.by !== 'time' && start !== undefined && end !== undefined)
+      Object.assign(row, { start, end });
+    const stats = values?.row();
+    if (stats !== undefined) row.stats = stats;
+    return row;
   }
 }
 
-function rowOf(key: string, group: Group): GroupRow {
-  const row: GroupRow = {
-    key: key === '' ? NO_KEY.template : quoteLine(key),
-    count: group.count,
-    first: { file: group.file, line: group.line },
-  };
-  const start = formatTime(Number.isNaN(group.startMs) ? undefined : group.startMs);
-  const end = formatTime(Number.isNaN(group.endMs) ? undefined : group.endMs);
-  if (start !== undefined) row.start = start;
-  if (end !== undefined) row.end = end;
-  return row;
+/** Copies a substring, which would otherwise keep its whole log line in memory. */
+function detach(text: string): string {
+  return Buffer.from(text).toString();
 }

@@ -71,17 +71,31 @@ export class RecordPage<Row> {
   }
 }
 
-function comparePositions(a: Position, b: Position): number {
+/** Negative if `a` comes first in an answer. */
+export function comparePositions(a: Position, b: Position): number {
   return a.order - b.order || a.fileIndex - b.fileIndex || a.line - b.line || a.place - b.place;
 }
 
 function parseCursor(cursor: string): Position {
   const parts = /^(-?\d{1,17}(?:\.\d{1,12})?)_(\d{1,9})_(\d{1,12})_(\d{1,9})$/.exec(cursor);
-  if (parts === null) {
-    throw new UserError(
-      `"cursor" must be the next_cursor of an earlier answer, not "${cursor.slice(0, 60)}"`,
-    );
-  }
+  if (parts === null) throw badCursor(cursor);
   const [order = 0, fileIndex = 0, line = 0, place = 0] = parts.slice(1).map(Number);
   return { order, fileIndex, line, place };
+}
+
+/** The cursor of a page of groups that starts at `offset`. */
+export function groupCursor(offset: number): string {
+  return `g${offset}`;
+}
+
+/** The offset in a cursor made by `groupCursor`. Throws a `UserError` for any other text. */
+export function parseGroupCursor(cursor: string): number {
+  if (!/^g\d{1,9}$/.test(cursor)) throw badCursor(cursor);
+  return Number(cursor.slice(1));
+}
+
+function badCursor(cursor: string): UserError {
+  return new UserError(
+    `"cursor" must be the next_cursor of an earlier answer to the same query, not "${cursor.slice(0, 60)}"`,
+  );
 }

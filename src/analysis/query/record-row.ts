@@ -1,23 +1,47 @@
-import type { LogEvent } from '../../logs/event.ts';
-import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
+import { type LogEvent, lineIn } from '../../logs/event.ts';
+import { cleanText } from '../../safety/clean-text.ts';
+import { maskSecrets } from '../../safety/mask-secrets.ts';
+import { cutText, MAX_QUOTE_CHARS, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
+import type { TextSearch } from './match-text.ts';
 import { formatTime } from './parse-time.ts';
+import type { FieldValue, QueryRecord } from './record-fields.ts';
+
+/** Where the `text` filter matched, if the quoted start of the record does not show it. */
+export interface Matches {
+  matches?: { line: number; text: string }[];
+  /** Matching lines beyond those in `matches`. */
+  more_matches?: number;
+}
 
 /** One record as an answer shows it. */
-export interface RecordRow {
+export interface RecordRow extends Matches {
   /** Relative to the root of the answer. */
   file: string;
   line: number;
   time?: string;
   node?: string;
   level?: string;
-  text: string;
+  /** Absent when `fields` were asked for. */
+  text?: string;
+  fields?: Record<string, FieldValue>;
   /** How many further lines the record has (a stack trace); `around` shows them. */
   more_lines?: number;
 }
 
+const MAX_MATCHES = 3;
+/** Characters kept before a match that lies beyond the quoted start of its line. */
+const MATCH_CONTEXT_CHARS = 80;
+/** Characters for all selected values of one record together. */
+const MAX_FIELDS_CHARS = 900;
+
 /** The row of a record. A line too long to quote whole is quoted from its message on. */
-export function recordRow(file: string, event: LogEvent, node: string | undefined): RecordRow {
-  const row: RecordRow = { file, line: event.line, text: textOf(event) };
+export function recordRow(
+  file: string,
+  event: LogEvent,
+  node: string | undefined,
+  text: string = textOf(event),
+): RecordRow {
+  const row: RecordRow = { file, line: event.line, text };
   const time = formatTime(event.timeMs);
   if (time !== undefined) row.time = time;
   if (node !== undefined) row.node = node;
@@ -26,7 +50,52 @@ export function recordRow(file: string, event: LogEvent, node: string | undefine
   return row;
 }
 
-/** Always a part of the line as it stands; what a cut takes from its header is told by time, node and level. */
+/** The row of a record with the named fields in place of its text. */
+export function fieldsRow(record: QueryRecord, names: readonly string[]): RecordRow {
+  const { text, more_lines, ...row } = recordRow(record.file, record.event, record.node, '');
+  return { ...row, fields: Object.fromEntries(selectFields(record, names)) };
+}
+
+/** Those of the named fields that a record has, masked and shortened. */
+export function selectFields(record: QueryRecord, names: readonly string[]): [string, FieldValue][] {
+  const found = names.flatMap((name): [string, FieldValue][] => {
+    const value = record.field(name);
+    return value === undefined ? [] : [[name, value]];
+  });
+  const long = found.filter(([, value]) => String(value).length > MAX_FIELDS_CHARS / found.length).length;
+  const maxChars = Math.min(MAX_QUOTE_CHARS, Math.floor(MAX_FIELDS_CHARS / Math.max(1, long)));
+  return found.map(([name, value]) => [name, record.quote(name, value, maxChars)]);
+}
+
+/**
+ * The matches that `shown`, the quoted text of a record, does not show: further lines of a stack trace, or the
+ * part of a long first line that was cut off.
+ */
+export function hiddenMatches(event: LogEvent, shown: string, search: TextSearch | undefined): Matches {
+  if (search === undefined || search.test(shown)) return {};
+  const { raw, rest = [] } = event.own ?? event;
+  const lines = [shown.endsWith('…') ? raw : '', ...rest];
+  const offsets = [...lines.keys()].filter((offset) => {
+    // The match may be in the envelope of a line.
+    const written = offset === 0 ? undefined : event.rest?.[offset - 1];
+    return [lines[offset], written].some((text) => text !== undefined && text !== '' && search.test(text));
+  });
+  if (offsets.length === 0) return {};
+  const matches = offsets
+    .slice(0, MAX_MATCHES)
+    .map((offset) => ({ line: lineIn(event, offset), text: excerpt(lines[offset] ?? '', search) }));
+  return { matches, ...(offsets.length > MAX_MATCHES && { more_matches: offsets.length - MAX_MATCHES }) };
+}
+
+/** Quotes a line so that the match is visible. The whole line is masked first: a cut could hide a secret's key. */
+function excerpt(line: string, search: TextSearch): string {
+  const safe = maskSecrets(cleanText(line)).trim();
+  const index = safe.length > MAX_QUOTE_CHARS ? search.indexIn(safe) : 0;
+  const start = Math.min(index - MATCH_CONTEXT_CHARS, safe.length - MAX_QUOTE_CHARS + 1);
+  return cutText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
+}
+
+/** Always a verbatim part of the line. Time, node and level give what a cut takes from the header. */
 function textOf({ raw, message }: LogEvent): string {
   if (raw.length <= MAX_QUOTE_CHARS) return quoteLine(raw);
   const start = raw.startsWith('{') || message === '' ? -1 : raw.indexOf(message);

@@ -29,7 +29,7 @@ describe('recordRow', () => {
     ],
     ['plain text', `2026-11-02 10:00:00.000 WARN [main] slow request ${LONG}`, 'slow request xxx'],
   ])('quotes a long line from its message on, never in other words: %s', (_name, line, beginning) => {
-    const { text } = rowOf(line);
+    const { text = '' } = rowOf(line);
     expect(text.startsWith(beginning)).toBe(true);
     expect(text).toHaveLength(300);
     expect(text.endsWith('…')).toBe(true);

@@ -1,0 +1,108 @@
+import { jsonBytes } from '../../safety/json-bytes.ts';
+import type { Omission } from '../finding.ts';
+import { type FoldedRow, formatLines } from './compact-lines.ts';
+import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';
+import { groupCursor, type RecordPage } from './record-page.ts';
+import type { RecordRow } from './record-row.ts';
+
+/** The answer of `query_logs`. */
+export interface QueryAnswer {
+  root: string;
+  records: RecordRow[];
+  /** The UTC date of the times in `lines` that have none. */
+  date?: string;
+  lines?: string[];
+  groups?: GroupRow[];
+  stats?: OverallStats;
+  /** Records that match in all, wherever the page begins; a record of several lines counts once. */
+  total: number;
+  next_cursor?: string;
+  /** Why an empty answer is empty and what to try. */
+  hint?: string;
+  warnings?: string[];
+  omissions?: Omission[];
+}
+
+interface PageLimits {
+  limit: number;
+  maxBytes: number;
+  call: Record<string, unknown>;
+}
+
+interface Layout {
+  asLines: boolean;
+  /** Whether each of the lines names its file. */
+  withFile: boolean;
+}
+
+/** What follows a page. */
+interface Remainder {
+  what: string;
+  count: number;
+  cursor: string;
+}
+
+/** Puts rows into the answer, as records or as lines. */
+export function showRows(answer: QueryAnswer, rows: FoldedRow[], { asLines, withFile }: Layout): void {
+  if (asLines) Object.assign(answer, formatLines(rows, withFile));
+  else answer.records = rows;
+}
+
+/** Puts as many rows of a page into the answer as fit, with a cursor for the rest. */
+export function fitRecords(
+  answer: QueryAnswer,
+  page: RecordPage<FoldedRow>,
+  limits: PageLimits,
+  layout: Layout,
+): void {
+  const rows = page.rows();
+  const what = layout.asLines ? 'further lines' : 'further matching records';
+  fit(answer, rows.length, limits, (count) => {
+    showRows(answer, rows.slice(0, count), layout);
+    const cursor = page.cursorAfter(count);
+    return cursor === undefined ? undefined : { what, count: page.countAfter(count), cursor };
+  });
+}
+
+/** Puts as many groups from `offset` on into the answer as fit, with a cursor for the rest. */
+export function fitGroups(
+  answer: QueryAnswer,
+  groups: RecordGroups,
+  offset: number,
+  limits: PageLimits,
+): void {
+  const { rows, total } = groups.page(offset, limits.limit);
+  if (rows.length === 0)
+    answer.hint = `The cursor is past the last of ${total} groups; leave it out to start again.`;
+  fit(answer, rows.length, limits, (count) => {
+    answer.groups = rows.slice(0, count);
+    const next = offset + count;
+    return next < total
+      ? { what: 'further groups', count: total - next, cursor: groupCursor(next) }
+      : undefined;
+  });
+}
+
+/** Shows fewer and fewer items until the answer is within its size limit. At least one stays. */
+function fit(
+  answer: QueryAnswer,
+  items: number,
+  { maxBytes, call }: PageLimits,
+  show: (count: number) => Remainder | undefined,
+): void {
+  const omissions = answer.omissions ?? [];
+  for (let count = items; ; ) {
+    const remainder = show(count);
+    if (remainder !== undefined) {
+      const { cursor, ...omitted } = remainder;
+      answer.next_cursor = cursor;
+      answer.omissions = [
+        ...omissions,
+        { ...omitted, see: { tool: 'query_logs', arguments: { ...call, cursor } } },
+      ];
+    }
+    const excess = jsonBytes(answer) - maxBytes;
+    if (excess <= 0 || count <= 1) return;
+    count = Math.max(1, count - Math.max(1, Math.floor(excess / 1000)));
+  }
+}

@@ -1,0 +1,190 @@
+import { scanFields } from '../../facts/text-fields.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import { isObject, type JsonObject, parseJson } from '../../logs/formats/json.ts';
+import { layoutOf } from '../../logs/requests/request-in-text.ts';
+import { targetIn } from '../../logs/requests/served-request.ts';
+import { cleanText } from '../../safety/clean-text.ts';
+import { maskSecrets } from '../../safety/mask-secrets.ts';
+import { MAX_QUOTE_CHARS, quoteLine } from '../../safety/quote-line.ts';
+import { REDACTED } from '../../safety/redacted.ts';
+import { type CsvHeader, cellsOf } from './csv-columns.ts';
+import { textPairs } from './text-pairs.ts';
+
+/** The value of a field. An object or array is given as its JSON text. */
+export type FieldValue = string | number | boolean;
+
+type FieldSource = (record: QueryRecord) => JsonObject | undefined;
+
+/** Where a field is looked for, in order. The first source that has the name wins. */
+const SOURCES: readonly FieldSource[] = [
+  ({ event, header }) => header && cellsOf(event, header),
+  // The log readers keep punctuation in the values of text lines (`a=1,`), so these pairs come first.
+  ({ event }) => (isJsonRecord(event) ? undefined : textPairs(ownLine(event))),
+  ({ event }) => event.fields,
+  ({ event }) => embeddedJson(event.message),
+  ({ event }) => textPairs(event.message),
+  ({ event }) => (isJsonRecord(event) ? undefined : requestFields(event)),
+  ({ event, file, node }) => {
+    const { level, component, pid, message } = event;
+    return { node, level, component, pid, message, file };
+  },
+  ({ event }) => numbersInProse(event.message),
+];
+
+const MAX_DEPTH = 8;
+
+/** A log record during a query. Its fields are parsed on first use. */
+export class QueryRecord {
+  readonly event: LogEvent;
+  /** Relative to the root of the answer. */
+  readonly file: string;
+  readonly node: string | undefined;
+  readonly header: CsvHeader | undefined;
+  #sources: JsonObject[] | undefined;
+
+  constructor(event: LogEvent, file: string, node: string | undefined, header?: CsvHeader) {
+    this.event = event;
+    this.file = file;
+    this.node = node;
+    this.header = header;
+  }
+
+  /** A field by name, in any case, with dots for nesting (`http.status`). Not masked: use `quote` to show it. */
+  field(name: string): FieldValue | undefined {
+    for (let i = 0; i < SOURCES.length; i++) {
+      const value = lookUp(this.#source(i), name, 0);
+      if (typeof value === 'number') return exactNumber(this.event, name, value);
+      if (typeof value === 'string' || typeof value === 'boolean') return value;
+      if (value !== undefined && value !== null) return JSON.stringify(value);
+    }
+    return undefined;
+  }
+
+  /** The names of all fields. A bare number in prose is left out: any word may precede one. */
+  fieldNames(): Set<string> {
+    const names = new Set<string>();
+    for (let i = 0; i < SOURCES.length - 1; i++) addNames(this.#source(i), '', names, 0);
+    for (const [name, value] of Object.entries(this.#source(SOURCES.length - 1)))
+      if (typeof value === 'string') names.add(name);
+    return names;
+  }
+
+  /**
+   * A value as an answer may show it. Out of context a secret looks like any other word, so the value is also
+   * masked if its field name marks a secret, or if masking its line removes it (`Cookie: sid=...`).
+   */
+  quote(name: string, value: FieldValue, maxChars: number = MAX_QUOTE_CHARS): FieldValue {
+    if (typeof value !== 'string') return value;
+    if (name.split('.').some(isSecretName) && isMasked(`password=${JSON.stringify(value)}`)) return REDACTED;
+    const line = ownLine(this.event);
+    // In a JSON line the value may be escaped, and appear literally only in the message.
+    if (isMaskedByContext(value, line.includes(value) ? line : this.event.message)) return REDACTED;
+    return quoteLine(value, maxChars);
+  }
+
+  #source(index: number): JsonObject {
+    this.#sources ??= [];
+    this.#sources[index] ??= SOURCES[index]?.(this) ?? {};
+    return this.#sources[index];
+  }
+}
+
+/** The first line of a record as its program wrote it, without a collector's envelope. */
+export function ownLine(event: LogEvent): string {
+  return (event.own ?? event).raw;
+}
+
+/** Whether the program wrote the record as JSON. A JSON envelope around a line of text does not count. */
+export function isJsonRecord(event: LogEvent): boolean {
+  if (event.fields === undefined || event.own?.lacksFields === true) return false;
+  return /json$|^(?:pino|bunyan|gelf)$|^otlp/.test(event.format) || ownLine(event).startsWith('{');
+}
+
+/** Whether masking a line hides more of `part` than masking that part alone does. */
+export function isMaskedByContext(part: string, line: string): boolean {
+  if (!line.includes(part)) return false;
+  const masked = mask(line);
+  return masked !== line && !masked.includes(mask(part));
+}
+
+const LONG_INTEGER = /"([^"]{1,100})": ?(-?\d{16,40})/g;
+
+/** Parsing JSON rounds a 64-bit id, so such a number is taken from the line as text. */
+export function exactNumber(event: LogEvent, name: string, value: number): number | string {
+  if (Number.isSafeInteger(value) || !Number.isInteger(value)) return value;
+  for (const [, key = '', digits = ''] of ownLine(event).matchAll(LONG_INTEGER))
+    if (Number(digits) === value && name.toLowerCase().endsWith(key.toLowerCase())) return digits;
+  return value;
+}
+
+function lookUp(container: unknown, path: string, depth: number): unknown {
+  const object = typeof container === 'string' ? embeddedJson(container) : container;
+  if (typeof object !== 'object' || object === null || depth > MAX_DEPTH) return undefined;
+  const members = object as JsonObject;
+  if (Object.hasOwn(members, path)) return members[path];
+  const wanted = path.toLowerCase();
+  for (const key in members) {
+    // A key may itself contain dots, as in `{"log.origin": {"line": 7}}`.
+    const isParent = path[key.length] === '.';
+    if ((!isParent && key.length !== path.length) || !wanted.startsWith(key.toLowerCase())) continue;
+    const value = isParent ? lookUp(members[key], path.slice(key.length + 1), depth + 1) : members[key];
+    if (value !== undefined) return value;
+  }
+  return undefined;
+}
+
+function addNames(object: JsonObject, prefix: string, names: Set<string>, depth: number): void {
+  for (const [key, value] of Object.entries(object)) {
+    if (isObject(value) && depth < MAX_DEPTH) addNames(value, `${prefix}${key}.`, names, depth + 1);
+    else if (value !== undefined && value !== null) names.add(prefix + key);
+  }
+}
+
+/** The JSON object that ends a text: `request done {"status":500}`. */
+function embeddedJson(text: string): JsonObject | undefined {
+  const start = text.indexOf('{"');
+  const value = start < 0 ? undefined : parseJson(text.slice(start));
+  return isObject(value) ? value : undefined;
+}
+
+/** What the combined log format has after the request: status, bytes, referrer and user agent. */
+const COMBINED = /" \d{3} [\d-]{1,12} "([^"]{0,2000})" "([^"]{0,2000})"/;
+
+/** The fields of a line from an access log, a proxy or an HTTP client. */
+function requestFields(event: LogEvent): JsonObject | undefined {
+  const line = ownLine(event);
+  const [method, path] = targetIn(line)?.split(' ') ?? [];
+  if (method === undefined) return undefined;
+  const { status, durationMs, upstream, service } = layoutOf(line)?.(line) ?? {};
+  const fields = { method, path, status, duration_ms: durationMs, upstream, service };
+  if (event.format !== 'access-log') return fields;
+  const [, referrer, agent] = COMBINED.exec(line) ?? [];
+  const client = /^[\w.:-]{1,253}(?= \S{1,64} \S{1,64} \[)/.exec(line)?.[0];
+  return { ...fields, client, referrer, user_agent: agent };
+}
+
+/** Numbers named by the word before them: `took 12 ms`, `duration: 3.5s`, `at term 7`. */
+function numbersInProse(message: string): JsonObject {
+  const numbers: JsonObject = Object.create(null);
+  scanFields(message, {
+    number(label, value, unit) {
+      const name = label.slice(label.lastIndexOf(' ') + 1);
+      if (/^[a-z]/i.test(name)) numbers[name] ??= unit === '' ? value : `${value}${unit}`;
+    },
+    word() {},
+  });
+  return numbers;
+}
+
+function mask(text: string): string {
+  return maskSecrets(cleanText(text));
+}
+
+function isMasked(text: string): boolean {
+  return mask(text).includes(REDACTED);
+}
+
+/** Asks the masking rules whether they would hide a value under this key. */
+function isSecretName(key: string): boolean {
+  return isMasked(`${key}=value1`);
+}
