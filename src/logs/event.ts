@@ -23,7 +23,7 @@ export interface LogEvent {
   raw: string;
   /** The other physical lines of the record, in order (line + 1, line + 2, ...), capped by the reader. */
   rest: string[] | undefined;
-  /** The same as its program wrote them, where the file adds colours or a collector's envelope. */
+  /** The same as its program wrote them, where the file adds colours, a collector's envelope or a header on each line of a trace. */
   own?: OwnLines | undefined;
   /** Whether these stand above it (line - 1, line - 2, ...), in a file whose latest line is the first. */
   isTurned?: boolean;

@@ -15,6 +15,7 @@ import {
 } from './json-block.ts';
 import { levelOfMessage } from './levels.ts';
 import {
+  appendLine,
   finishRecord,
   goesOnByItself,
   goesOnWithReport,
@@ -24,13 +25,12 @@ import {
   takesLine,
 } from './open-record.ts';
 import { EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
+import { TraceJoiner } from './trace-joiner.ts';
 import { isContinuation } from './unwrap.ts';
 import { withoutEscapes } from './without-escapes.ts';
 
 /** A record of so many lines goes on only with what is plainly a part of it. */
 const MAX_REST = 200;
-/** Lines that it keeps beside its first: a Java trace tells its cause last, behind some hundred frames. */
-const MAX_KEPT = 1_000;
 /** What a program prints at once, a collector takes in within so long. */
 const AT_ONCE_MS = 100;
 /** A record's own trace is not later than this, though envelopes tell the time to the second. */
@@ -67,6 +67,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   let countedFormat = '';
   let countedLines = 0;
   let block: JsonBlock | undefined;
+  const traces = new TraceJoiner(finish);
 
   const joiner: RecordJoiner = { push, endsHere, add, end, unparsed: 0, events: 0, formats: new Map() };
   return joiner;
@@ -109,10 +110,18 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (!Array.isArray(found) && found.own?.raw === '' && context.columns === undefined) return !stopped;
     const laterMs = Math.abs((context.envelopeMs ?? 0) - (lastMs ?? context.envelopeMs ?? 0));
     lastMs = context.envelopeMs;
-    if (current !== undefined && !Array.isArray(found) && continues(current, found, laterMs))
-      return append(raw, line, found.own?.raw);
+    if (current !== undefined && !Array.isArray(found)) {
+      found.raw = raw;
+      found.line = line;
+      const trace = traces.join(current, found);
+      if (trace !== undefined) {
+        current = trace;
+        return !stopped;
+      }
+      if (continues(current, found, laterMs)) return append(raw, line, found.own?.raw);
+    }
     headersKnown = true;
-    flush();
+    flush(Array.isArray(found) ? undefined : found);
     if (!Array.isArray(found)) {
       isBare = context.isBare === true;
       if (isBare && readTrace(found.own?.raw ?? '')) [found.format, found.level] = ['crash', 'error'];
@@ -183,14 +192,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return !stopped;
   }
 
-  function append(raw: string, line: number, own = withoutEscapes(raw)): boolean {
-    if (current === undefined) return true;
-    if (line < current.line) current.isTurned = true;
-    if (own !== raw) current.own ??= { raw: current.raw, rest: current.rest?.slice(), lacksFields: false };
-    const offset = Math.abs(line - current.line);
-    addLine(current, raw, offset);
-    if (current.own !== undefined) addLine(current.own, own, offset);
-    if (current.message === '') current.message = own.trim();
+  function append(raw: string, line: number, own?: string): boolean {
+    if (current !== undefined) appendLine(current, raw, line, own);
     return true;
   }
 
@@ -214,15 +217,20 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   function endsHere(): boolean {
     if (block !== undefined) return false;
     if (current === undefined) return true;
-    if (goesOnByItself(current.format)) return false;
+    if (traces.isOpen || goesOnByItself(current.format)) return false;
     flush();
     return true;
   }
 
-  function flush(): void {
+  /** Ends the open record; `next` is the one that starts now. */
+  function flush(next?: LogEvent): void {
     if (current === undefined) return;
     const event = current;
     current = undefined;
+    traces.close(event, next);
+  }
+
+  function finish(event: LogEvent): void {
     finishRecord(event, context);
     add(event);
   }
@@ -251,13 +259,6 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     flush();
     countFormat('');
   }
-}
-
-/** Blank lines that were passed over keep their place, so that `rest[i]` is the line `i + 1` after the first. */
-function addLine(lines: Pick<LogEvent, 'rest'>, text: string, offset: number): void {
-  lines.rest ??= [];
-  while (lines.rest.length < Math.min(MAX_KEPT, offset - 1)) lines.rest.push('');
-  if (lines.rest.length < MAX_KEPT) lines.rest.push(text);
 }
 
 /** Whether the records that share a line stand as a search in a log store gives them. */

@@ -11,12 +11,32 @@ import { isPython, linksTraces } from './python-trace.ts';
 import { julSecondLine } from './reports.ts';
 import { CLOSE_BRACE, isSpace, OPEN_BRACE } from './text.ts';
 import { finishTracingPretty } from './tracing-pretty.ts';
+import { withoutEscapes } from './without-escapes.ts';
 import { finishLog4jXml } from './xml.ts';
 
 // What is asked of the record that is being read: which further lines it takes, and what it says once it has them.
 
 /** Shorter lines are repeated in any output: braces, rulers. */
 const LEAST_SENTENCE = 30;
+/** Lines that a record keeps beside its first: a Java trace tells its cause last, behind some hundred frames. */
+const MAX_KEPT = 1_000;
+
+/** Adds a physical line to a record; `own` is the line as its program wrote it. */
+export function appendLine(record: LogEvent, raw: string, line: number, own = withoutEscapes(raw)): void {
+  if (line < record.line) record.isTurned = true;
+  if (own !== raw) record.own ??= { raw: record.raw, rest: record.rest?.slice(), lacksFields: false };
+  const offset = Math.abs(line - record.line);
+  addLine(record, raw, offset);
+  if (record.own !== undefined) addLine(record.own, own, offset);
+  if (record.message === '') record.message = own.trim();
+}
+
+/** Blank lines that were passed over keep their place, so that `rest[i]` is the line `i + 1` after the first. */
+function addLine(lines: Pick<LogEvent, 'rest'>, text: string, offset: number): void {
+  lines.rest ??= [];
+  while (lines.rest.length < Math.min(MAX_KEPT, offset - 1)) lines.rest.push('');
+  if (lines.rest.length < MAX_KEPT) lines.rest.push(text);
+}
 
 /** Whether a line repeats the one before, word for word: one process after the other says it before it can write a header. */
 export function isSaidAgain(record: LogEvent, line: string): boolean {

@@ -1,7 +1,7 @@
 // What CPython prints of an exception (Lib/traceback.py): its frames first, and the error last.
 
-const FIRST = 'Traceback (most recent call last):';
-const FIRST_OF_GROUP = `  + Exception Group ${FIRST}`;
+export const PYTHON_TITLE = 'Traceback (most recent call last):';
+export const PYTHON_GROUP_TITLE = `  + Exception Group ${PYTHON_TITLE}`;
 /** What stands before the lines of a group and of its members. */
 const MARGIN = /^ {2,40}\| /;
 const FRAME = /^ {2,6}File "/;
@@ -10,12 +10,17 @@ const LINK = /^(?:During handling of the above exception|The above exception was
 
 /** Whether a line begins a trace of Python. */
 export function isPython(line = ''): boolean {
-  return line.startsWith(FIRST) || line === FIRST_OF_GROUP;
+  return line.startsWith(PYTHON_TITLE) || line === PYTHON_GROUP_TITLE;
 }
 
 /** Whether a line says that a further trace follows, of an error that the one before brought about. */
 export function linksTraces(line: string): boolean {
   return LINK.test(line);
+}
+
+/** Whether a line that follows the frames names an error. */
+export function isPythonError(line: string): boolean {
+  return ERROR.test(line);
 }
 
 /** In which of some lines the error of their last trace stands, whatever its class is called; -1 where none does. */

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
 import { OPEN_BRACE } from '../../logs/formats/text.ts';
+import { mayStartTrace } from '../../logs/formats/trace-joiner.ts';
 import type { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import type { KeptTokens } from '../../templates/shape.ts';
@@ -55,6 +56,7 @@ export class Glimpses<K> implements LineGlimpser {
 
   /** Takes in a record that was read wholly, and its kind. */
   learn(event: LogEvent, kind: K): void {
+    if (event.rest === undefined && mayStartTrace(event)) return;
     this.#text.learn(event, kind);
     this.#json.learn(event, kind);
   }

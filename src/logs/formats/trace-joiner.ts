@@ -1,0 +1,147 @@
+import type { LogEvent } from '../event.ts';
+import { appendLine, goesOnByItself, isOfSpeaker } from './open-record.ts';
+import { isPython, linksTraces, pythonErrorIn } from './python-trace.ts';
+import { type HeaderStripper, headerStripper } from './trace-header.ts';
+import { frameIn, isTraceTitle, startsTrace, TraceGrammar } from './trace-lines.ts';
+
+/** Lines of one trace are at most this far apart; headers may give the time to the second only. */
+const MAX_LINE_GAP_MS = 1_000;
+/** Lines from one logging call are at most this far apart. */
+const SAME_INSTANT_MS = 100;
+/** Further lines of an exception's message that are held back until the end of the trace confirms them. */
+const MAX_MESSAGE_LINES = 50;
+
+interface OpenTrace {
+  record: LogEvent;
+  /** The latest line that joined. */
+  last: LogEvent;
+  strip: HeaderStripper;
+  grammar: TraceGrammar;
+}
+
+/**
+ * Joins a stack trace into one record when each of its lines carries a log header, so that each parses as a record.
+ *
+ * The first frame opens a trace, with the line above it as the title. Two kinds of line can only be judged by what follows
+ * them, and are held back until then: the error line above a title, and the further lines of a Python exception's message.
+ */
+export class TraceJoiner {
+  readonly #emit: (event: LogEvent) => void;
+  /** Records before the joiner's current one that may yet become one record with it. */
+  #held: LogEvent[] = [];
+  #trace: OpenTrace | undefined;
+
+  constructor(emit: (event: LogEvent) => void) {
+    this.#emit = emit;
+  }
+
+  /** Whether any next line may belong to the current record. */
+  get isOpen(): boolean {
+    return this.#trace !== undefined;
+  }
+
+  /** Adds `line` to a trace and returns the record that now holds it and `current`; undefined if it is no part of one. */
+  join(current: LogEvent, line: LogEvent): LogEvent | undefined {
+    return this.#trace === undefined ? this.#open(current, line) : this.#extend(this.#trace, current, line);
+  }
+
+  /** Emits `current` and what was held before it, unless `next`, the record that starts now, may yet join them. */
+  close(current: LogEvent, next?: LogEvent): void {
+    const trace = this.#trace;
+    if (trace !== undefined && next !== undefined && this.#mayContinueMessage(trace, next)) {
+      this.#held.push(current);
+      return;
+    }
+    this.#trace = undefined;
+    if (trace !== undefined) nameByError(trace.record);
+    this.#emitHeld();
+    if (next !== undefined && current !== trace?.record && mayIntroduce(current, next))
+      this.#held.push(current);
+    else this.#emit(current);
+  }
+
+  #open(title: LogEvent, line: LogEvent): LogEvent | undefined {
+    if (title.rest !== undefined) return undefined;
+    const frame = frameIn(line.message);
+    if (frame === undefined || goesOnByItself(title.format) || !follows(title, line, MAX_LINE_GAP_MS))
+      return undefined;
+    const strip = headerStripper(title, line, frame);
+    const [titleText, first] = [strip?.(title), strip?.(line)];
+    if (strip === undefined || titleText === undefined || first === undefined) return undefined;
+    const [above] = this.#held;
+    // oslo.log, for one, writes a longer header on the error line than on the trace; the process id then decides.
+    const isIntroduced = above !== undefined && (strip(above) !== undefined || isSameLogger(above, title));
+    const record = isIntroduced ? above : title;
+    if (isIntroduced) {
+      this.#held = [];
+      appendLine(above, title.raw, title.line, titleText);
+    } else {
+      this.#emitHeld();
+      if (startsTrace(titleText))
+        title.own = { raw: titleText, rest: undefined, lacksFields: title.own?.lacksFields ?? false };
+    }
+    const grammar = new TraceGrammar(frame, first);
+    appendLine(record, line.raw, line.line, grammar.take(first) ?? first);
+    this.#trace = { record, last: line, strip, grammar };
+    return record;
+  }
+
+  #extend(trace: OpenTrace, current: LogEvent, line: LogEvent): LogEvent | undefined {
+    const { record, strip, grammar } = trace;
+    const text = follows(trace.last, line, MAX_LINE_GAP_MS) ? strip(line) : undefined;
+    if (text === undefined) return undefined;
+    // Only the blank line or the link that ends an exception's message confirms the lines held as part of it.
+    if (current !== record && text !== '' && !linksTraces(text)) return undefined;
+    const own = grammar.take(text);
+    if (own === undefined) return undefined;
+    for (const held of [...this.#held.splice(0), current].slice(1)) {
+      appendLine(record, held.raw, held.line, strip(held));
+      for (const [i, raw] of (held.rest ?? []).entries()) appendLine(record, raw, held.line + 1 + i);
+    }
+    appendLine(record, line.raw, line.line, own);
+    trace.last = line;
+    return record;
+  }
+
+  #mayContinueMessage({ grammar, last, strip }: OpenTrace, line: LogEvent): boolean {
+    if (!grammar.isInError || this.#held.length >= MAX_MESSAGE_LINES) return false;
+    const text = follows(last, line, SAME_INSTANT_MS) ? strip(line) : undefined;
+    return text !== undefined && !isPython(text) && frameIn(text) === undefined;
+  }
+
+  #emitHeld(): void {
+    if (this.#held.length > 0) for (const event of this.#held.splice(0)) this.#emit(event);
+  }
+}
+
+/** Whether a record may be the start of a trace. The fast path must leave such lines to the joiner. */
+export function mayStartTrace(event: LogEvent): boolean {
+  return isTraceTitle(event) || frameIn(event.message) !== undefined;
+}
+
+/** Whether `line` comes from the same process as `before`, at most `withinMs` away. */
+function follows(before: LogEvent, line: LogEvent, withinMs: number): boolean {
+  const gapMs = Math.abs((line.timeMs ?? 0) - (before.timeMs ?? 0));
+  return gapMs <= withinMs && line.pid === before.pid && isOfSpeaker(line, before);
+}
+
+/** Whether `record` may be the error line for the trace that `title` starts. */
+function mayIntroduce(record: LogEvent, title: LogEvent): boolean {
+  return (
+    record.level === title.level &&
+    isTraceTitle(title) &&
+    follows(record, title, SAME_INSTANT_MS) &&
+    !goesOnByItself(record.format)
+  );
+}
+
+function isSameLogger(a: LogEvent, b: LogEvent): boolean {
+  return a.pid !== undefined && (a.component ?? b.component) === (b.component ?? a.component);
+}
+
+/** A Python trace with no error line above it has its exception for a message. */
+function nameByError(record: LogEvent): void {
+  const { raw, rest = [] } = record.own ?? record;
+  const error = isPython(raw) ? rest[pythonErrorIn(rest)] : undefined;
+  if (error !== undefined) record.message = error.replace(/^[\s|]+/, '');
+}
