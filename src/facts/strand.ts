@@ -1,4 +1,4 @@
-import type { LogEvent } from '../logs/event.ts';
+import type { FileTiming, LogEvent } from '../logs/event.ts';
 import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
@@ -53,10 +53,10 @@ interface PendingJump {
 export class Strand {
   readonly file: string;
   first: Sighting | undefined;
-  readonly gaps: Gap[] = [];
-  readonly jumps: ClockJump[] = [];
+  readonly #gaps: Gap[] = [];
+  readonly #jumps: ClockJump[] = [];
   records = 0;
-  minMs = Number.POSITIVE_INFINITY;
+  #minMs = Number.POSITIVE_INFINITY;
   maxMs = Number.NEGATIVE_INFINITY;
   /** Time spent in gaps of 2^i to 2^(i+1) ms, for the usual gap. */
   readonly timeInGaps = new Float64Array(40);
@@ -64,6 +64,7 @@ export class Strand {
   #leastGapMs = MIN_GAP_MS;
   #pending: PendingJump | undefined;
   #foreign = 0;
+  #fileTiming: FileTiming | undefined;
 
   constructor(file: string) {
     this.file = file;
@@ -73,10 +74,11 @@ export class Strand {
     const timeMs = event.timeMs;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
     this.records++;
-    if (timeMs < this.minMs) this.minMs = timeMs;
+    if (timeMs < this.#minMs) this.#minMs = timeMs;
     if (timeMs > this.maxMs) this.maxMs = timeMs;
     if (this.first === undefined) {
       this.first = sightingOf(this.file, event);
+      this.#fileTiming = event.fileTiming;
       this.#remember(timeMs, event);
       return;
     }
@@ -103,12 +105,23 @@ export class Strand {
     return this.first === undefined ? undefined : this.#lastSighting();
   }
 
-  /** All confirmed steps back, the one at the end of the file included. */
+  /** Where the silence before the strand ends: at its earliest record, less the time before its file that no file covers. */
+  get minMs(): number {
+    return this.#minMs - (this.#fileTiming?.uncoveredBeforeMs ?? 0);
+  }
+
+  /** The longest gaps; none in a file that was read out of order. */
+  get gaps(): readonly Gap[] {
+    return this.#fileTiming?.isUnordered === true ? [] : this.#gaps;
+  }
+
+  /** All confirmed steps back, the one at the end of the file included; none in a file that was read out of order. */
   confirmedJumps(): ClockJump[] {
+    if (this.#fileTiming?.isUnordered === true) return [];
     const pending = this.#pending;
-    if (pending === undefined || pending.records < CONFIRMING_RECORDS_AT_END) return this.jumps;
+    if (pending === undefined || pending.records < CONFIRMING_RECORDS_AT_END) return this.#jumps;
     return [
-      ...this.jumps,
+      ...this.#jumps,
       { jumpMs: pending.toMs - pending.fromMs, before: pending.before, after: pending.after },
     ];
   }
@@ -157,8 +170,8 @@ export class Strand {
     }
     pending.records++;
     if (pending.records >= CONFIRMING_RECORDS) {
-      if (this.jumps.length < MAX_JUMPS)
-        this.jumps.push({ jumpMs, before: pending.before, after: pending.after });
+      if (this.#jumps.length < MAX_JUMPS)
+        this.#jumps.push({ jumpMs, before: pending.before, after: pending.after });
       this.#pending = undefined;
     }
   }
@@ -171,15 +184,15 @@ export class Strand {
       before: this.#lastSighting(),
       after: sightingOf(this.file, event),
     };
-    if (this.gaps.length < MAX_GAPS) {
-      this.gaps.push(gap);
+    if (this.#gaps.length < MAX_GAPS) {
+      this.#gaps.push(gap);
       return;
     }
     let least = 0;
     let leastMs = Number.POSITIVE_INFINITY;
     let secondMs = Number.POSITIVE_INFINITY;
-    for (let i = 0; i < this.gaps.length; i++) {
-      const kept = this.gaps[i];
+    for (let i = 0; i < this.#gaps.length; i++) {
+      const kept = this.#gaps[i];
       if (kept === undefined) continue;
       const ms = kept.toMs - kept.fromMs;
       if (ms < leastMs) {
@@ -188,7 +201,7 @@ export class Strand {
         least = i;
       } else if (ms < secondMs) secondMs = ms;
     }
-    if (timeMs - last.timeMs > leastMs) this.gaps[least] = gap;
+    if (timeMs - last.timeMs > leastMs) this.#gaps[least] = gap;
     this.#leastGapMs = Math.min(secondMs, Math.max(leastMs, timeMs - last.timeMs));
   }
 }

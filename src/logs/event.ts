@@ -27,10 +27,20 @@ export interface LogEvent {
   own?: OwnLines | undefined;
   /** Whether these stand above it (line - 1, line - 2, ...), in a file whose latest line is the first. */
   isTurned?: boolean;
+  /** Shared by all records of one pass over a file; filled in when all files are read. */
+  fileTiming?: FileTiming | undefined;
   /** Structured members: the JSON object of a JSON record, or key=value pairs where the format has them. */
   fields: Record<string, unknown> | undefined;
   /** Name of the format that recognised the record, e.g. `zap-json`, `log4j`, `unknown`. */
   format: string;
+}
+
+/** What the analysis found out about the times of a file's records. */
+export interface FileTiming {
+  /** Whether they were passed on out of time order, so that steps and gaps between them mean nothing. */
+  isUnordered: boolean;
+  /** Where it continues other export files: how much time directly before it no file covers. */
+  uncoveredBeforeMs: number;
 }
 
 /** The lines of a record without what was added to them on their way into a file. They are for reading; what is quoted is `raw`. */
@@ -61,6 +71,8 @@ export interface LogFile {
   source?: string;
   /** Whether its latest record stands first. */
   newestFirst?: boolean;
+  /** Whether its records are out of time order, and few enough for the analysis to sort them. */
+  needsSorting?: boolean;
   /** How many of its first lines stand at the end of the piece before it too: their records are passed over. */
   repeatedLines?: number;
   /** Whether it holds its records twice, each directly after itself: the second of two is passed over. */

@@ -1,4 +1,4 @@
-import type { Level, LogEvent } from './event.ts';
+import type { FileTiming, Level, LogEvent } from './event.ts';
 import { isObject } from './formats/json.ts';
 import { JsonValues } from './formats/json-layouts.ts';
 
@@ -22,6 +22,7 @@ export class GlimpsedEvent implements LogEvent {
   program: string | undefined = undefined;
   pid: number | undefined = undefined;
   readonly rest = undefined;
+  fileTiming: FileTiming | undefined = undefined;
   format = '';
   head: LineHead | undefined;
   /** The line's place in the bytes at hand: UTF-8 from `start` up to `end`. */

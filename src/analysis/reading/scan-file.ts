@@ -1,10 +1,11 @@
-import type { FileReport, LogFile } from '../../logs/event.ts';
+import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import { TimeIndex } from '../closer-look/time-index.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { DoubledRecords } from './doubled-records.ts';
 import { JoinedLogs } from './joined-logs.ts';
+import { canSort, sortedByTime } from './sort-records.ts';
 import { sourceOf } from './source-of.ts';
 import { TimeOrder } from './time-order.ts';
 import { withinTime } from './within-time.ts';
@@ -18,7 +19,7 @@ export interface ScanContext extends RunContext {
 }
 
 /** How the records of a file stand, where that is not one after the other. */
-type Arrangement = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled'>;
+type Arrangement = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSorting'>;
 
 /** What the pass over one file gave. */
 export interface FilePass {
@@ -26,6 +27,7 @@ export interface FilePass {
   scan: LogScan;
   report: FileReport;
   index: TimeIndex;
+  fileTiming: FileTiming;
   warnings: string[];
   /** What was found out about the file that it has to be read anew for. */
   again: Arrangement | undefined;
@@ -40,9 +42,12 @@ export async function scanFile(
   context: ScanContext,
   scan: LogScan,
 ): Promise<FilePass> {
-  const isKnown = file.joins !== undefined || file.newestFirst === true || file.isDoubled === true;
+  const isSorted = file.needsSorting === true;
+  const isKnown =
+    file.joins !== undefined || file.newestFirst === true || file.isDoubled === true || isSorted;
   if (file.newestFirst === true) scan.turnedFiles.add(file.name);
   const order = new TimeOrder();
+  const fileTiming: FileTiming = { isUnordered: false, uncoveredBeforeMs: 0 };
   const joined = new JoinedLogs();
   const doubled = new DoubledRecords();
   const index = new TimeIndex();
@@ -56,6 +61,7 @@ export async function scanFile(
     origin = event.origin;
     scan.add(file.name, source, event);
   });
+  const sorter = isSorted ? sortedByTime(asked.see) : undefined;
   const report = await readEvents(
     file,
     (event) => {
@@ -68,7 +74,8 @@ export async function scanFile(
       joined.see(event);
       doubled.see(event);
       index.see(event);
-      asked.see(event);
+      event.fileTiming = fileTiming;
+      (sorter ?? asked).see(event);
       return undefined;
     },
     {
@@ -79,22 +86,27 @@ export async function scanFile(
       onBytes: context.onBytes,
     },
   );
+  sorter?.end();
   asked.end();
-  const again = isKnown ? undefined : arrangementOf(order, joined, doubled, report.bytes);
-  const inOrder = file.joins === undefined ? order.warnings(file.name) : [tellJoins(file.name, file.joins)];
+  fileTiming.isUnordered =
+    !isSorted && file.joins === undefined && (order.isUnordered || order.isNewestFirst);
+  const again = isKnown ? undefined : arrangementOf(order, joined, doubled, report);
+  const inOrder =
+    file.joins === undefined ? order.warnings(file.name, isSorted) : [tellJoins(file.name, file.joins)];
   const warnings = [...report.warnings, ...inOrder, ...tellRepeated(file)];
-  return { file, scan, report, index, warnings, again, cut };
+  return { file, scan, report, index, fileTiming, warnings, again, cut };
 }
 
 function arrangementOf(
-  { isNewestFirst }: TimeOrder,
+  { isNewestFirst, isUnordered }: TimeOrder,
   joined: JoinedLogs,
   { isDoubled }: DoubledRecords,
-  bytes: number,
+  report: FileReport,
 ): Arrangement | undefined {
-  if (isNewestFirst && bytes <= MOST_TURNED_BYTES) return { newestFirst: true, isDoubled };
+  if (isNewestFirst && report.bytes <= MOST_TURNED_BYTES) return { newestFirst: true, isDoubled };
   const joins = joined.lines();
   if (joins.length > 0) return { joins, isDoubled };
+  if (isUnordered && canSort(report)) return { needsSorting: true, isDoubled };
   return isDoubled ? { isDoubled } : undefined;
 }
 

@@ -1,6 +1,6 @@
-import type { LogEvent } from '../../logs/event.ts';
 import { POD_STATUS } from '../../logs/states/pod-records.ts';
 import { isChangeOfSummerTime } from '../../logs/times/summer-time.ts';
+import { StreamSteps, type TimedRecord } from './disorder.ts';
 
 /** A record this much later than now comes from a wrong clock or a wrong zone. */
 const FUTURE_MS = 86_400_000;
@@ -15,6 +15,7 @@ const MIN_UNTIMED = 3;
 /** Watches the times of one file's records as they stream by, for what a reader should know about them. */
 export class TimeOrder {
   readonly #latestMs: number;
+  readonly #steps = new StreamSteps();
   #first = Number.NEGATIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
   #timed = 0;
@@ -32,16 +33,13 @@ export class TimeOrder {
     this.#latestMs = nowMs + FUTURE_MS;
   }
 
-  see({
-    timeMs,
-    line,
-    origin,
-    format,
-  }: Pick<LogEvent, 'timeMs' | 'line' | 'origin'> & { format?: string }): void {
+  see(record: TimedRecord): void {
+    const { timeMs, line, origin, format } = record;
     if (timeMs === undefined) {
       if (format !== POD_STATUS) this.#untimed += 1;
       return;
     }
+    this.#steps.see(record, timeMs);
     if (this.#timed++ === 0) this.#first = timeMs;
     // Each file that was gathered into this one has its own order.
     if (origin !== this.#origin) this.#last = timeMs;
@@ -56,11 +54,16 @@ export class TimeOrder {
 
   /** Whether the latest record stands first, the earliest last. Threads and a clock that is set make fewer steps back than forth. */
   get isNewestFirst(): boolean {
-    return this.#down > this.#up && this.#last < this.#first;
+    return this.#down > this.#up && this.#last < this.#first && !this.#steps.forward.isDisorder(this.#timed);
   }
 
-  /** Each begins with the file's name. */
-  warnings(name: string): string[] {
+  /** Whether the records of its nodes are in time order neither from the top nor from the bottom. */
+  get isUnordered(): boolean {
+    return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);
+  }
+
+  /** Each begins with the file's name. `isSorted`: whether the analysis got the records sorted. */
+  warnings(name: string, isSorted = false): string[] {
     const found: string[] = [];
     if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
       found.push(
@@ -72,12 +75,20 @@ export class TimeOrder {
         `${name}: ${records(this.#future)} in the future, the first in line ${this.#firstFuture}: a clock, a year or "timezone" is wrong; set until to leave them out.`,
       );
     }
-    if (this.#summerTimeLine !== undefined) {
+    if (this.#summerTimeLine !== undefined && !this.isUnordered) {
       found.push(
         `${name}: times jump by an hour in line ${this.#summerTimeLine}, as local ones do when summer time begins or ends; what is found within an hour of that may come of it. Set timezone (such as Europe/Berlin).`,
       );
     }
-    if (this.isNewestFirst) {
+    if (isSorted || this.isUnordered) {
+      const { count, firstLine } = this.#steps.back;
+      const outcome = isSorted
+        ? 'and was sorted by time for the analysis. Line numbers are those of the file.'
+        : 'and could not be sorted within the size and time limits, so clock steps and silences in it are not reported. Sort it by time, or split it.';
+      found.push(
+        `${name}: ${records(count)} before the previous one of the same node, the first in line ${firstLine}: the file is out of order ${outcome}`,
+      );
+    } else if (this.isNewestFirst) {
       found.push(
         `${name}: records stand newest first; they count at their own times, but the file is too large to be turned. Give it oldest first (tac).`,
       );

@@ -75,6 +75,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
     raw: '',
     rest: undefined,
     own: undefined,
+    fileTiming: undefined,
     fields: parts.fields,
     format,
   };

@@ -23,9 +23,14 @@ describe('TimeOrder', () => {
   it('warns of records out of order, and says where they begin', () => {
     const [warning, ...others] = warningsOf([0, 100, 20, 120, 40, 140, 60, 160, 80, 180, 90]);
     expect(warning).toMatch(
-      /^app\.log: 5 records lie more than 10 s before the one above, the first in line 3:/,
+      /^app\.log: 5 records lie before the previous one of the same node, the first in line 3:/,
     );
     expect(others).toEqual([]);
+  });
+
+  it('does not take a shuffled file for one that stands newest first', () => {
+    const seconds = upTo(60).map((i) => 100 - ((i * 17) % 60));
+    expect(warningsOf(seconds)).toEqual([expect.stringMatching(/out of order/)]);
   });
 
   it('warns of a file that was exported newest first', () => {
@@ -61,6 +66,11 @@ describe('TimeOrder', () => {
     ['threads that write a little out of order', [0, 2, 1, 4, 3, 6, 5, 8, 7]],
     ['a clock that was put back once', [...upTo(50), ...upTo(50)]],
     ['a clock that was put back to before the beginning', [100, 101, 102, 3, 4]],
+    ['a clock that was put back three times', [...upTo(20), ...upTo(20), ...upTo(20), ...upTo(20)]],
+    [
+      'late records and one step of the clock',
+      upTo(200).map((i) => i - (i % 10 ? 0 : 4) - (i > 99 ? 60 : 0)),
+    ],
     ['records without times', [undefined, undefined]],
     ['a clock some hours ahead', [3_600 * 5]],
     ['a few steps back among very many records', [...upTo(400), ...upTo(400), ...upTo(400), ...upTo(400)]],
