@@ -1,6 +1,7 @@
 import { familyOf } from './family-of.ts';
 import { JOINED } from './name-joined-logs.ts';
 import { isOpaqueId } from './opaque-ids.ts';
+import { sharedNames } from './shared-names.ts';
 import { folderOf, isOfProgram, stemOf, stemsOf } from './stems-of.ts';
 
 /** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
@@ -14,6 +15,8 @@ export interface Speaker {
   records: number;
   /** Whether its records are what Kubernetes or Docker says of it: its name is sure, however few they are and whatever file holds them. */
   isSpokenFor?: boolean;
+  /** When it wrote its first and its last record, where that is known. */
+  facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }
 
 const GENERIC =
@@ -51,13 +54,15 @@ export function displayNames(
     const works = worksOf(source);
     if (works !== undefined) pathNames.set(source, works);
   }
+  const shared = new Set([...sharedNames(speakers).values()].flat());
   const names = new Map<string, string>();
   for (const [source, group] of perSource) {
     for (const speaker of group) {
       const raw = speaker.rawNode;
       const ownRaw = raw !== undefined && rawSources.get(raw)?.size === 1 ? raw : undefined;
       const pathName = pathNames.get(source) ?? source;
-      if (speaker.isSpokenFor === true && raw !== undefined) names.set(speaker.key, raw);
+      if ((speaker.isSpokenFor === true || shared.has(speaker)) && raw !== undefined)
+        names.set(speaker.key, raw);
       else if (group.length > 1 && raw !== undefined) names.set(speaker.key, ownRaw ?? `${raw}@${pathName}`);
       else if (
         (GENERIC.test(pathName) || JOINED.test(pathName)) &&

@@ -14,8 +14,6 @@ export interface HintedSpeaker extends Speaker {
   carvedFrom?: string | undefined;
   /** The signals that it states. */
   rates?: ReadonlyMap<string, unknown>;
-  /** When it wrote its first and its last record, where that is known. */
-  facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }
 
 /** Speakers of one file are one node when at most one name stands out among them. */
@@ -30,12 +28,17 @@ export function groupSpeakers(
   const groups: { lead: HintedSpeaker; members: HintedSpeaker[] }[] = [];
   const stems = new Set([...bySource.keys()].map(stemOf));
   const paths = new Set([...bySource.keys()].flatMap(namesIn));
+  const established = establishedNames([...bySource.values()]);
   for (const [source, all] of bySource) {
     const list = isOfOthers(all, stemOf(source), stems)
       ? all.map((speaker) => ({ ...speaker, rawNode: undefined }))
       : withoutCalled(all, source, paths);
     const atLeast = fewestRecords(list);
-    const named = list.filter((speaker) => speaker.rawNode !== undefined && speaker.records >= atLeast);
+    const isLabelled = isFullyLabelled(list);
+    const named = list.filter(
+      ({ rawNode, records }) =>
+        rawNode !== undefined && (records >= atLeast || (isLabelled && established.has(rawNode))),
+    );
     const lead = named[0] ?? list[0];
     if (!lead) continue;
     if (named.length <= 1 || areReborn(list, named)) {
@@ -51,6 +54,21 @@ export function groupSpeakers(
       });
   }
   return [...groups, ...spokenFor.map((lead) => ({ lead, members: [lead] }))];
+}
+
+function isFullyLabelled(list: readonly HintedSpeaker[]): boolean {
+  return list.every(({ rawNode }) => rawNode !== undefined);
+}
+
+/** Names that are nodes in a multi-node file whose records all have a name; in another such file one record is enough. */
+function establishedNames(files: readonly HintedSpeaker[][]): Set<string> {
+  return new Set(
+    files.filter(isFullyLabelled).flatMap((list) => {
+      const atLeast = fewestRecords(list);
+      const names = list.flatMap(({ rawNode = '', records }) => (records >= atLeast ? rawNode : []));
+      return names.length > 1 ? names : [];
+    }),
+  );
 }
 
 const MEMBER_ID = /^[0-9a-f]{8,16}$/;

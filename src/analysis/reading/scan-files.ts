@@ -1,8 +1,9 @@
-import type { FileReport, LogFile } from '../../logs/event.ts';
+import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
 import { LogScan, type ScanVocabulary } from '../../scan/log-scan.ts';
 import type { Companies } from '../../scan/programs.ts';
 import type { TimeIndex } from '../closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../finding.ts';
+import { bridgeFileBorders } from './file-borders.ts';
 import { groupRotated } from './group-rotated.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { reportsLast, sinceLogsBegin } from './reports-last.ts';
@@ -25,7 +26,7 @@ export interface Pass {
 
 /**
  * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
- * logs, or each record twice, or stands newest first, is read once more as what it is; so is one with bystanders or several servers. `known`: which times stand where, from an earlier pass;
+ * logs, or each record twice, or stands newest first or out of order, is read once more as what it is; so is one with bystanders or several servers. `known`: which times stand where, from an earlier pass;
  * lines far from the time asked for are then passed over.
  */
 export async function scanFiles(
@@ -46,6 +47,7 @@ export async function scanFiles(
   };
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const noted: FileWarnings[] = [];
+  const timings = new Map<string, FileTiming>();
   let doneBytes = 0;
   const onBytes = (bytes: number): void => {
     doneBytes += bytes;
@@ -67,12 +69,14 @@ export async function scanFiles(
       pass.reports.push(read.report);
       pass.scan.lengths.set(read.file.name, read.report);
       pass.indexes.set(read.file, read.index);
+      timings.set(read.file.name, read.fileTiming);
       noted.push({ name: read.file.name, warnings: read.warnings });
       if (!read.cut) index++;
     }
     if (reads[0]) pass.scan.merge(reads[0].scan);
     if (isLate(context)) break;
   }
+  bridgeFileBorders(pass.scan, timings);
   if (index < files.length) pass.omissions.push(unread(pass.files.slice(index), doneBytes, totalBytes));
   pass.warnings = groupWarnings(noted);
   return pass;
