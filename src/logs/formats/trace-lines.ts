@@ -2,7 +2,9 @@
 
 import type { LogEvent } from '../event.ts';
 import { isProblem } from '../is-problem.ts';
+import { codeAt } from '../times/code-at.ts';
 import { isPython, isPythonError, linksTraces, PYTHON_TITLE } from './python-trace.ts';
+import { CLOSE_BRACKET, CLOSE_PAREN, isDigit, SPACE } from './text.ts';
 
 /** A frame starts its message, or is indented behind a part of the header that the parser left in the message. */
 const FRAME_START = /(?:^ ?|\t| {2})(?=File "|at )/;
@@ -25,7 +27,7 @@ export interface Frame {
 
 /** The stack frame that a message consists of, if any. */
 export function frameIn(message: string): Frame | undefined {
-  if (!message.includes('at ') && !message.includes('File "')) return undefined;
+  if (!mayEndAtFrame(message) && !message.includes('File "')) return undefined;
   const start = FRAME_START.exec(message);
   if (start === null) return undefined;
   const text = message.slice(start.index).trim();
@@ -33,16 +35,27 @@ export function frameIn(message: string): Frame | undefined {
   return AT_FRAME.test(text) ? { text, isPython: false } : undefined;
 }
 
+/** A cheap test, since every line is asked: an `at` frame ends in a bracket or a line number, or in white space behind them. */
+function mayEndAtFrame(message: string): boolean {
+  const last = codeAt(message, message.length - 1);
+  const isEnd = last === CLOSE_PAREN || last === CLOSE_BRACKET || isDigit(last) || last <= SPACE;
+  return isEnd && message.includes('at ');
+}
+
 /** Whether a warning or error reads like the line above the first frame: Python's title, or an exception. */
 export function isTraceTitle({ level, message, component }: LogEvent): boolean {
   if (!isProblem(level)) return false;
   // Under a header without a logger, the parser takes the class in `TypeError: x` for one.
-  return message.endsWith(PYTHON_TITLE) || EXCEPTION.test(message) || EXCEPTION.test(component ?? '');
+  return message.endsWith(PYTHON_TITLE) || namesException(message) || namesException(component ?? '');
 }
 
 /** Whether a line without its header is the first line of a trace. */
 export function startsTrace(text: string): boolean {
-  return isPython(text) || EXCEPTION.test(text);
+  return isPython(text) || namesException(text);
+}
+
+function namesException(text: string): boolean {
+  return (text.includes('Error') || text.includes('Exception')) && EXCEPTION.test(text);
 }
 
 /** Follows one trace from its first frame on, and decides which lines belong to it. */
