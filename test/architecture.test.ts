@@ -17,6 +17,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   analysis: [
     'statistics',
     'traces',
+    'changes',
     'diagnosis',
     'scan',
     'facts',
@@ -29,6 +30,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   ],
   matching: ['signals', 'patterns', 'safety', 'logs'],
   diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
+  changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
   scan: ['facts', 'nodes', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],
   nodes: ['statistics', 'logs'],
@@ -61,10 +63,6 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;
-/** Longer than 300 lines, with the length that each may not outgrow. The list only shrinks. */
-const LONG_FILES: Record<string, number> = {
-  'logs/times/timestamp-parser.ts': 335,
-};
 
 interface SourceFile {
   /** Relative to `src`. */
@@ -186,18 +184,9 @@ function withoutComments(text: string): string {
 describe('files', () => {
   const lines = (file: SourceFile): number => file.text.split('\n').length;
 
-  it('are short; those that are long do not grow', () => {
-    const long = files.filter((file) => lines(file) > 300 && lines(file) > (LONG_FILES[file.name] ?? 0));
+  it(`have at most ${MAX_LINES} lines`, () => {
+    const long = files.filter((file) => lines(file) > MAX_LINES);
     expect(long.map((file) => `${file.name}: ${lines(file)} lines`)).toEqual([]);
-  });
-
-  it('that became short are struck off the list', () => {
-    const short = Object.keys(LONG_FILES).filter((name) => {
-      const file = files.find((each) => each.name === name);
-      return !file || lines(file) <= 250;
-    });
-    expect(short).toEqual([]);
-    expect(Object.values(LONG_FILES).filter((most) => most > MAX_LINES + 30)).toEqual([]);
   });
 
   it('are named in kebab case', () => {

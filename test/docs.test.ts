@@ -92,9 +92,14 @@ describe.each(DOCUMENTS)('%s', (path) => {
 
 describe('README', () => {
   it('says which patterns no rule of the diagnosis reports', () => {
-    const rules = readdirSync(join(ROOT, 'src/diagnosis'), { recursive: true, encoding: 'utf8' })
+    const rules = ['src/diagnosis', 'src/analysis/review']
+      .flatMap((folder) =>
+        readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((path) =>
+          join(folder, path),
+        ),
+      )
       .filter((path) => path.endsWith('.ts'))
-      .map((path) => read(join('src/diagnosis', path)))
+      .map(read)
       .join();
     const unnamed = PATTERNS.map(({ slug }) => slug).filter((slug) => !rules.includes(`'${slug}'`));
     expect(README).toContain(`but what they bring about: ${unnamed.sort().join(', ')}.`);

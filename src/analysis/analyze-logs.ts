@@ -1,38 +1,43 @@
 import { randomBytes } from 'node:crypto';
+import { digestOf } from '../changes/digest.ts';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnose.ts';
 import { condense } from '../diagnosis/ranking/condense.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { settleZones } from '../logs/settle-zones.ts';
 import { UserError } from '../logs/user-error.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
-import { type LogScan, prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
-import { allFactsOf } from '../scan/speaker-scan.ts';
+import { prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { compareRuns } from './baseline/compare-runs.ts';
 import { readBaseline } from './baseline/read-baseline.ts';
 import { setAsideUsual } from './baseline/set-aside-usual.ts';
-import { buildFindings } from './build-findings.ts';
+import { buildFindings, causeOutside } from './build-findings.ts';
 import type { BuiltCase } from './case/build-case.ts';
 import { writerOf } from './case/writer-of.ts';
+import { digestEntry, digestRows } from './change-rows.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
 import { quoteLastErrors } from './closer-look/quote-last-errors.ts';
+import { baselineChanges, baselineReference, digestInput, earlierReference } from './digest-input.ts';
 import { emptyLogs, tellEmpty } from './empty-logs.ts';
 import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
 import { hasSureCause } from './has-sure-cause.ts';
 import { lineKinds } from './line-kinds.ts';
+import { logEndings } from './log-endings.ts';
 import { missingLogs, tellTailed } from './missing-logs.ts';
 import { neighboursTold } from './neighbours-told.ts';
-import { newComplaint } from './new-complaint.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
+import { peersOf } from './peers.ts';
+import { phaseTest } from './planned-work.ts';
 import { tellOutside } from './reading/read-around.ts';
 import { readOnOneClock } from './reading/read-on-one-clock.ts';
-import { isInVerdict, OUTSIDE } from './render/verdict.ts';
+import type { Pass } from './reading/scan-files.ts';
+import { isInVerdict } from './render/verdict.ts';
+import { reviewDiagnosis } from './review/review.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize } from './summarize.ts';
 import { templateReport } from './template-report.ts';
 import { buildTimeline } from './timeline/build-timeline.ts';
-import { unexplainedBurst } from './unexplained-burst.ts';
 
 /** An analysis, and what later questions about it need. */
 export interface AnalysisRun {
@@ -90,12 +95,24 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     diagnosis.models.flatMap(({ input }) => input.nodes),
   );
   await quoteLastErrors(diagnosis, around ?? pass, request, context);
+  const run = { scan: pass.scan, built };
+  const reference =
+    baseline && against
+      ? baselineReference(run, baseline, against.comparison.scale)
+      : around && earlierReference(run, { scan: around.scan, built: judged }, request.sinceMs);
+  const phaseOf = phaseTest(diagnosis.models);
+  const digest = digestOf(
+    digestInput(run, phaseOf, reference),
+    baseline && against && baselineChanges(against.comparison, pass.scan, baseline.scan),
+  );
+  const unread = unreadPart(pass, found.unread);
+  const { ranked, unexplained } = reviewDiagnosis(diagnosis, digest, judged);
+  diagnosis.ranked = ranked;
   const id = `an-${randomBytes(4).toString('hex')}`;
   const asked = askedOf(request, judged, warnings);
-  const all = buildFindings(diagnosis.ranked, catalogue, asked, id, {
-    hasProblems: problemsOf((around ?? pass).scan),
-    writerOf: writersOf(judged),
-  });
+  const logContext = { writerOf: writersOf(judged) };
+  const all = buildFindings(ranked, catalogue, asked, id, logContext);
+  const outside = causeOutside(ranked, catalogue, asked, id, logContext);
   const findings = all.slice(0, request.maxFindings);
   if (all.length > findings.length) {
     const more = { max_findings: Math.min(all.length, MOST_FINDINGS) };
@@ -107,7 +124,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
   }
   if (diagnosis.ranked.length > all.length) {
     omissions.push({
-      what: OUTSIDE,
+      what: 'findings outside the areas or nodes asked for',
       count: diagnosis.ranked.length - all.length,
       see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
     });
@@ -125,21 +142,27 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     ...rival,
     would_tell: wouldTell,
   }));
-  const summary = summarize(built, pass.reports, hasSureCause(findings));
+  const summary = summarize(
+    built,
+    pass.reports,
+    logEndings(built, diagnosis.models, pass.scan.lengths),
+    hasSureCause(findings),
+  );
   const kinds = lineKinds(pass.scan, built, diagnosis.models);
-  const isQuiet = !all.some(isInVerdict);
-  const unexplained =
-    isQuiet && !baseline && all.length === diagnosis.ranked.length
-      ? (newComplaint(pass.scan, built, diagnosis) ?? unexplainedBurst(diagnosis))
-      : undefined;
-  const steps = isQuiet ? stepsWhereQuiet(unexplained, summary, kinds, id) : [];
+  const rows = digestRows(digest);
+  const peers = peersOf(built.input, phaseOf);
+  const steps = all.some(isInVerdict) ? [] : stepsWhereQuiet(rows, id);
   const analysis: Analysis = {
     analysis_id: id,
     root: found.root,
     summary,
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
-    ...(unexplained && { unexplained }),
+    digest: rows,
+    unexplained: unexplained.map((error) => digestEntry(error)),
+    ...(outside && { outside }),
+    ...(unread !== undefined && { unread }),
+    ...(peers.length > 0 && { peers }),
     ...(ruledOut.length > 0 && { ruled_out: ruledOut }),
     ...(timeline.length > 0 && { timeline }),
     templates: templateReport(kinds, against?.fresh ?? [], findings),
@@ -185,10 +208,11 @@ function writersOf({ speakersOf }: BuiltCase): (file: string) => string | undefi
   };
 }
 
-/** Whether any node wrote a warning or an error between two times. */
-function problemsOf({ speakers }: LogScan): (fromMs: number, toMs: number) => boolean {
-  return (fromMs, toMs) =>
-    [...speakers.values()]
-      .flatMap(allFactsOf)
-      .some(({ activity }) => activity.problemsBetween(fromMs, toMs) > 0);
+/** Why some of the input was not read; undefined where all was. */
+function unreadPart({ omissions, scan, reports }: Pass, unreadFiles: number): string | undefined {
+  if (omissions.length > 0) return 'the time budget ended before all logs were read';
+  const files = unreadFiles + reports.filter(({ isIncomplete }) => isIncomplete).length;
+  if (files > 0) return `${files} ${files === 1 ? 'file was' : 'files were'} not read in full (see warnings)`;
+  if (scan.variants.isFull) return 'the logs hold too many templates to list all changes';
+  return undefined;
 }

@@ -17,8 +17,6 @@ import { withoutHeader } from './render/without-header.ts';
 
 /** What findings need to know of the logs beside the hypotheses. */
 export interface LogContext {
-  /** Whether warnings or errors stand between two times. */
-  hasProblems?: StepContext['hasProblems'];
   /** The name of the only node that wrote a file; undefined where several did. */
   writerOf?: (file: string) => string | undefined;
 }
@@ -29,16 +27,32 @@ export function buildFindings(
   catalogue: Catalogue,
   request: AnalyzeRequest,
   analysisId: string,
-  { hasProblems = () => true, writerOf = () => undefined }: LogContext = {},
+  { writerOf = () => undefined }: LogContext = {},
 ): Finding[] {
   const wanted = ranked.filter((one) => isWanted(one, catalogue, request));
   const ids = new Map(wanted.map((one, i) => [one, `F${i + 1}`]));
-  const steps: StepContext = { analysisId, paths: request.paths, hasProblems };
+  const steps: StepContext = { analysisId, paths: request.paths };
   return withoutRepeatedSteps(
     wanted.map((one) => {
       const pattern = catalogue.patterns.get(one.hypothesis.pattern);
       return findingOf(one, pattern, ids, steps, writerOf);
     }),
+  );
+}
+
+/** The first root cause, where it is serious and `check` or `nodes` keep it off the list. */
+export function causeOutside(
+  ranked: readonly Ranked[],
+  catalogue: Catalogue,
+  request: AnalyzeRequest,
+  analysisId: string,
+  context: LogContext,
+): Finding | undefined {
+  const [first] = ranked;
+  if (first === undefined || isWanted(first, catalogue, request)) return undefined;
+  const { check, nodes, ...unfiltered } = request;
+  return buildFindings([first], catalogue, unfiltered, analysisId, context).find(
+    ({ role }) => role === 'root-cause',
   );
 }
 
@@ -171,7 +185,7 @@ const MOSTLY_RIGHT = 0.6;
  * step less grave than the same thing as a cause.
  */
 function severityOf(
-  { hypothesis, causedBy, confidence }: Ranked,
+  { hypothesis, causedBy, confidence, mostSeverity }: Ranked,
   pattern: PatternEntry | undefined,
 ): Severity {
   if (hypothesis.background) return 'info';
@@ -187,7 +201,8 @@ function severityOf(
   );
   const isLikely = causedBy === undefined && confidence >= MOSTLY_RIGHT && hypothesis.strength >= 0.5;
   const mildest = SEVERITIES.indexOf(isLikely ? 'medium' : 'low');
-  return SEVERITIES[Math.min(mildest, Math.max(gravest, full + (causedBy ? 1 : 0) + weak))] ?? 'low';
+  const index = Math.min(mildest, Math.max(gravest, full + (causedBy ? 1 : 0) + weak));
+  return SEVERITIES[Math.max(index, SEVERITIES.indexOf(mostSeverity ?? 'critical'))] ?? 'low';
 }
 
 /** The summaries of the rules tell times; where no record bears one there is none to tell. */

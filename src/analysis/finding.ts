@@ -1,3 +1,5 @@
+import type { Routine } from '../changes/types.ts';
+import type { Level } from '../logs/event.ts';
 import type { Category } from '../patterns/categories.ts';
 
 /** How grave a finding is, gravest first. */
@@ -64,6 +66,8 @@ export interface Finding {
 export interface RuledOut {
   pattern: string;
   culprits?: string[];
+  /** `open`: nothing in the logs contradicts it. */
+  status: 'ruled out' | 'open';
   why: string;
   would_tell: string;
 }
@@ -144,6 +148,10 @@ export interface NodeSummary {
   warnings: number;
   start?: string;
   end?: string;
+  /** How its log ends. `idle`: early, but it hardly wrote before either; `like its siblings`: early, with the same last line as others. */
+  ending?: 'graceful shutdown' | 'abruptly' | 'mid-line' | 'with the others' | 'like its siblings' | 'idle';
+  /** Where it ends abruptly or mid-line. */
+  last_line?: { file: string; line: number; text: string };
   /** Its longest unusual silence, where no cause is sure; `others`: how many more there were. */
   silence?: {
     start: string;
@@ -161,18 +169,71 @@ export interface Omission {
   see?: { tool: string; arguments: Record<string, unknown> };
 }
 
-/** Warnings or errors of one kind that a node repeats and that no finding accounts for, and where the first stands. */
-export interface Unexplained {
-  node: string;
-  start: string;
+/** One difference from the system's own normal, or from the baseline. */
+export interface ChangeRow {
+  change: 'new' | 'surge' | 'stopped' | 'value';
+  /** First and last time; of `stopped`, when it stopped and when it resumed. */
+  time?: string;
+  last?: string;
+  nodes: string[];
+  /** How many nodes there are, where `nodes` names only the first. */
+  node_count?: number;
   count: number;
+  level?: Level;
   file: string;
   line: number;
-  /** Their template; not yet cleaned or masked. */
-  words?: string;
+  /** One real record without its header; of a stack trace the message and the deepest cause. */
+  text: string;
+  /** The exception that wraps that cause. */
+  exception?: string;
+  /** The innermost application frame. */
+  frame?: string;
+  field?: string;
+  before?: string;
+  during?: string;
+  after?: string;
+  /** What it was compared with, or why it may be no news. */
+  note?: string;
+  /** The finding that quotes this line. */
+  finding?: string;
 }
 
-/** The answer of `analyze_logs`. */
+/** A change with what decides whether an answer shows it and a verdict names it. */
+export interface DigestEntry {
+  row: ChangeRow;
+  /** Its line, short enough for a verdict. */
+  brief: string;
+  /** Its place in time order. */
+  order: number;
+  /** An error or an exception. */
+  isError: boolean;
+  /** That, or a warning. */
+  isProblem: boolean;
+  /** Why it is no news, where it is listed only for how it looks. */
+  routine: Routine | undefined;
+}
+
+/** The digest before it is cut to size. */
+export interface DigestRows {
+  /** Most important first. */
+  changes: DigestEntry[];
+  /** How many changes there are. */
+  total: number;
+  /** One line of every other template; undefined where there are too many. */
+  otherLines: string[] | undefined;
+}
+
+/** One node's reports of one connection problem with one peer. */
+export interface PeerReport {
+  from: string;
+  to: string;
+  problem: 'refused' | 'connect timeout' | 'read timeout' | 'no route' | 'dns' | 'tls' | 'reset';
+  count: number;
+  time?: string;
+  last?: string;
+}
+
+/** The result of `analyze_logs` before it is cut to size. */
 export interface Analysis {
   analysis_id: string;
   /** The folder that all `file`s are relative to. */
@@ -189,8 +250,14 @@ export interface Analysis {
     nodes: NodeSummary[];
   };
   findings: Finding[];
-  /** Where nothing grave was found: the verdict tells of it. */
-  unexplained?: Unexplained | undefined;
+  digest?: DigestRows;
+  /** New errors that no known pattern explains, the most important first; the verdict names them. */
+  unexplained?: DigestEntry[];
+  /** The first root cause, where `check` or `nodes` keep it off the list. */
+  outside?: Finding;
+  /** Why a part of the input was not read; the verdict says so first. */
+  unread?: string;
+  peers?: PeerReport[];
   /** Where nothing grave was found: the call to make if users saw a failure all the same. */
   next_steps?: NextStep[];
   ruled_out?: RuledOut[];

@@ -1,8 +1,7 @@
 import type { Hypothesis } from '../diagnosis/hypothesis.ts';
 import { traceIdInText } from '../traces/readers/trace-ids.ts';
-import type { Analysis, Evidence, Finding, NextStep, Unexplained } from './finding.ts';
+import type { DigestRows, Evidence, Finding, NextStep } from './finding.ts';
 import { iso } from './iso.ts';
-import type { LineKind } from './line-kinds.ts';
 
 /** How far a next step looks before and after a beginning. */
 const LOOK_AROUND_MS = 10_000;
@@ -14,15 +13,13 @@ export interface StepContext {
   analysisId: string;
   /** What was analysed, as the caller named it. */
   paths: string[];
-  /** Whether warnings or errors stand between two times, so that no step asks for what is not there. */
-  hasProblems: (fromMs: number, toMs: number) => boolean;
 }
 
 /** The calls worth making next for a finding: all nodes when it began, the lines around its proof, its request. */
 export function nextSteps(
   began: Pick<Hypothesis, 'startMs' | 'onset'> | undefined,
   evidence: readonly Evidence[],
-  { analysisId, paths, hasProblems }: StepContext,
+  { analysisId, paths }: StepContext,
 ): NextStep[] {
   const first = evidence[0];
   if (!first) return [];
@@ -31,16 +28,10 @@ export function nextSteps(
   const { startMs, onset } = began;
   const fromMs = Math.min(startMs - LOOK_AROUND_MS, onset?.earliestMs ?? startMs);
   const toMs = (onset?.latestMs ?? startMs) + LOOK_AROUND_MS;
-  const grave = hasProblems(fromMs, toMs);
   const atOnset: NextStep = {
     tool: 'query_logs',
-    arguments: {
-      analysis_id: analysisId,
-      since: iso(fromMs),
-      until: iso(toMs),
-      ...(grave && { levels: ['warn', 'error', 'fatal'] }),
-    },
-    why: grave ? 'warnings and errors of all nodes when it began' : 'what all nodes said when it began',
+    arguments: { analysis_id: analysisId, since: iso(fromMs), until: iso(toMs), format: 'lines' },
+    why: 'what all nodes logged when it began',
   };
   return [atOnset, around, ...traceStep(evidence, paths)];
 }
@@ -75,35 +66,13 @@ function aroundFirst(a: NextStep, b: NextStep): number {
   return Number('around' in b.arguments) - Number('around' in a.arguments);
 }
 
-/** Where nothing grave was found: the first complaint after a calm, and the kinds of warnings and errors, if there are any. */
-export function stepsWhereQuiet(
-  unexplained: Unexplained | undefined,
-  { nodes }: Analysis['summary'],
-  kinds: readonly LineKind[],
-  analysisId: string,
-): NextStep[] {
-  const byKind: NextStep = {
-    tool: 'query_logs',
-    arguments: { analysis_id: analysisId, levels: ['warn', 'error', 'fatal'], group_by: 'template' },
-    why: 'the kinds of warnings and errors that were taken for ordinary, if users saw a failure all the same',
-  };
-  const hasProblems = nodes.some(({ errors, warnings }) => errors + warnings > 0);
-  const first = unexplained
-    ? [linesAround(unexplained, analysisId, `where ${unexplained.node} began to repeat its complaint`)]
-    : firstComplaintStep(kinds, analysisId);
-  return [...first, ...(hasProblems ? [byKind] : [])];
-}
-
-function firstComplaintStep(kinds: readonly LineKind[], analysisId: string): NextStep[] {
-  const [first] = kinds
-    .filter(
-      ({ complains, unplanned, firstMs }) => complains && unplanned === 'first' && firstMs !== undefined,
-    )
-    .sort((a, b) => (a.firstMs ?? 0) - (b.firstMs ?? 0));
-  if (first === undefined) return [];
-  const { first: place, start } = first.row;
-  const why = `the first new complaint outside of starts and planned stops, at ${start}: begin here if users saw a failure all the same`;
-  return [linesAround(place, analysisId, why)];
+/** Where no finding is serious: the lines around the most important change. */
+export function stepsWhereQuiet(digest: DigestRows, analysisId: string): NextStep[] {
+  const first = digest.changes.find(
+    ({ row, routine, isError }) => row.count > 0 && (isError || routine !== 'start-up'),
+  )?.row;
+  const why = 'the lines around the most important change: begin here if users saw a failure';
+  return first ? [linesAround(first, analysisId, why)] : [];
 }
 
 function linesAround(

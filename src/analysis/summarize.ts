@@ -4,12 +4,14 @@ import { allFactsOf, type SpeakerScan } from '../scan/speaker-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
 import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
+import type { Ending } from './log-endings.ts';
 import { silenceOf } from './silence-of.ts';
 
 /** Counts over all files and nodes; where no cause is sure, their unusual silences too. */
 export function summarize(
   built: BuiltCase,
   reports: readonly FileReport[],
+  endings: ReadonlyMap<Node, Ending>,
   isSure: boolean,
 ): Analysis['summary'] {
   const formats = new Map<string, { files: number; lines: number }>();
@@ -36,7 +38,7 @@ export function summarize(
       .sort((a, b) => b.lines - a.lines),
     nodes: [...built.speakersOf].map(([node, speakers]) => {
       const silence = isSure ? undefined : silenceOf(built.input, node);
-      return { ...nodeSummary(node, speakers), ...(silence && { silence }) };
+      return { ...nodeSummary(node, speakers), ...endings.get(node), ...(silence && { silence }) };
     }),
   };
 }

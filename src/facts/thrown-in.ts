@@ -19,7 +19,7 @@ export function classThrownIn(event: Pick<LogEvent, 'rest'>): string | undefined
 /** Remembers a record by its first line, and with it the line that names its error. */
 export function sightingWithThrown(file: string, event: LogEvent): Sighting {
   const seen = sightingOf(file, event);
-  const at = event.rest?.findLastIndex((line) => THROWN.test(line)) ?? -1;
+  const at = (event.own ?? event).rest?.findLastIndex((line) => THROWN.test(line)) ?? -1;
   const text = event.rest?.[at];
   if (text !== undefined) seen.errorLine = makeSighting(file, lineIn(event, at + 1), event.timeMs, text);
   return seen;

@@ -98,6 +98,8 @@ export interface FileReport {
   events: number;
   /** Whether the file was read to its end and its last non-empty line has no line terminator. */
   endsMidLine: boolean;
+  /** Set where an error or a broken archive ended the reading early. */
+  isIncomplete?: true;
   /** Records in which no known header was recognised. */
   unparsed: number;
   /** Lines read by each format. */

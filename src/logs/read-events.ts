@@ -64,6 +64,7 @@ export async function readEvents(
   const report = reportOf(joiner, lines);
   return {
     ...report,
+    ...(lines.isIncomplete && { isIncomplete: true }),
     warnings: [
       ...lines.warnings,
       ...(status?.warnings ?? []),

@@ -4,6 +4,7 @@ import type { SignalMatch } from '../signals/signal.ts';
 import type { Template } from '../templates/template-miner.ts';
 import type { SpeakerScan } from './speaker-scan.ts';
 import type { Tally } from './tally.ts';
+import type { Variant } from './variants.ts';
 
 /** What is known of a kind of line after its first sighting. */
 export interface LineKind {
@@ -18,5 +19,11 @@ export interface LineKind {
   /** Whether it says that the process ends. */
   ends: boolean;
   tally: Tally;
+  /**
+   * By what the shape of a JSON record leaves out: its level and, with `hasTraceField`, the cause in its stack trace.
+   * Undefined where the table of variants was full.
+   */
+  variants: Map<string | undefined, Variant | undefined>;
+  hasTraceField: boolean;
   readRequest: RequestReader | undefined;
 }

@@ -3,10 +3,11 @@ import { LONG_LOG_BYTES } from '../facts/thinning.ts';
 import type { FileReport, LogEvent } from '../logs/event.ts';
 import type { LineGlimpser } from '../logs/line-glimpser.ts';
 import { requestReaderOf } from '../logs/requests/request-reader.ts';
+import { stackTraceOf } from '../logs/stack-trace.ts';
 import { isSaidOfNode } from '../logs/states/status-report.ts';
 import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
-import { type KeptTokens, keepTokens } from '../templates/shape.ts';
+import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import { Beginnings } from './beginnings.ts';
 import { Glimpses } from './glimpses/glimpses.ts';
@@ -38,6 +39,7 @@ import {
   tellEnd,
   unwordedSighting,
 } from './unworded-sighting.ts';
+import { countRecord, VariantTable } from './variants.ts';
 import { wordedSighting } from './worded-sighting.ts';
 import { wordsBefore } from './words-before.ts';
 
@@ -47,6 +49,7 @@ const NOTHING_NEW = 7;
 const STABLE_PID = 20;
 const MAX_PID_TURNS = 2;
 const MAX_KINDS = 100_000;
+const MAX_VARIANTS_OF_KIND = 256;
 
 /** The words of a vocabulary made ready for a pass; made once, shared by all scans. */
 export interface ScanVocabulary {
@@ -66,11 +69,12 @@ export class LogScan {
   readonly miner = new TemplateMiner();
   readonly #speakers: SpeakerTable;
   readonly speakers: ReadonlyMap<string, SpeakerScan>;
+  readonly variants = new VariantTable();
   readonly origins = new Map<number, TemplateOrigin>();
   /** Names of the files that stand newest first: their records come from the last line to the first. */
   readonly turnedFiles = new Set<string>();
   /** How many lines and records each file holds, whatever time was asked for. */
-  readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events'>>();
+  readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
   readonly vocabulary: ScanVocabulary;
   readonly #isLong: boolean;
   #kinds = new KindTable<LineKind>();
@@ -113,6 +117,7 @@ export class LogScan {
     if (speaker.records++ === 0) speaker.isSpokenFor = event.node !== undefined && isSaidOfNode(event.format);
     this.#records++;
     const kind = this.#kindOf(file, speaker, event);
+    this.#countVariant(speaker, event, kind);
     const hintsLeft = hintsLeftOf(kind, speaker);
     if (hintsLeft > 0) {
       const tellsNew = readNames(speaker.hints, event);
@@ -126,6 +131,19 @@ export class LogScan {
       speaker.bystanding.add(withOwnFields(event), kind.template.id);
       this.#state(speaker, event, kind);
     } else this.#follow(file, speaker, event, kind);
+  }
+
+  #countVariant(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+    const { variants, template, signals } = kind;
+    const key = kind.hasTraceField
+      ? `${event.level} ${shapeOf(stackTraceOf(event)?.cause ?? '')}`
+      : event.level;
+    let variant = variants.get(key);
+    if (variant === undefined && !variants.has(key)) {
+      variant = this.variants.of(event, template.id, template.text, signals);
+      if (variants.size < MAX_VARIANTS_OF_KIND) variants.set(key, variant);
+    }
+    if (variant !== undefined) countRecord(variant, speaker, event, this.#clockMs);
   }
 
   /** Takes in a record as one of the speaker's life. */
@@ -165,6 +183,7 @@ export class LogScan {
     const ids = this.miner.merge(other.miner);
     const idOf = (id: number): number => ids.get(id) ?? id;
     for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
+    this.variants.merge(other.variants, idOf);
     for (const file of other.turnedFiles) this.turnedFiles.add(file);
     for (const theirs of other.speakers.values()) {
       for (const facts of allFactsOf(theirs)) facts.remap(idOf);
@@ -203,7 +222,18 @@ export class LogScan {
     }
     const ends = tellEnd(signals);
     const readRequest = requestReaderOf(event);
-    const kind = { template, signals, capturing, plain, hintsLeft: new Map(), ends, tally, readRequest };
+    const kind: LineKind = {
+      template,
+      signals,
+      capturing,
+      plain,
+      hintsLeft: new Map(),
+      ends,
+      tally,
+      readRequest,
+      variants: new Map(),
+      hasTraceField: event.rest === undefined && stackTraceOf(event) !== undefined,
+    };
     if (this.#kinds.size >= MAX_KINDS) this.#kinds = new KindTable();
     this.#kinds.add(shape, kind);
     this.#addOrigin(template.id, templateOrigin(file, event));

@@ -69,6 +69,7 @@ export function sampleAnalysis(size: number, changes: Partial<Analysis> = {}): A
       pattern: 'node-crash',
       culprits: [`node-${i + 1}`],
       why: 'it went on writing while others could not reach it',
+      status: 'open',
       would_tell: 'a start banner after the gap',
     })),
     timeline: each((i) => ({

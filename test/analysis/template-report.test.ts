@@ -72,6 +72,7 @@ describe('the rare kinds of lines, beside a sure cause', () => {
     const analysis = await analyze(
       '30.5 warn "ledger looks odd"',
       '70.5 error "write failed: no space left on device"',
+      every(0.1, 70.6, 71, 'error "cannot create journal: no space left on device"'),
       '71.5 warn "tariff has no zone"',
       every(1, 72.5, 78, 'warn "cache entry looks odd"'),
     );
@@ -89,7 +90,7 @@ describe('the next step, where no failure is found', () => {
 
   it('leads to no line where all complaints are those of a start', async () => {
     const { next_steps } = await analyze();
-    expect(next_steps?.map((step) => 'around' in step.arguments)).toEqual([false]);
+    expect(next_steps).toBeUndefined();
   });
 });
 

@@ -1,5 +1,4 @@
-import { describe, expect, it } from 'vitest';
-import { unexplainedBurst } from '../../src/analysis/unexplained-burst.ts';
+import { expect, it } from 'vitest';
 import { diagnose } from '../../src/diagnosis/diagnose.ts';
 import { describeRule } from './describe-rule.ts';
 import { caseOf } from './diagnose-logs.ts';
@@ -73,16 +72,4 @@ describeRule('work that is numbered one by one', {
     },
   ],
   quiet: [{ name: 'the count begins anew', logs: orders((n) => (n > 40 ? n - 40 : n)) }],
-});
-
-describe('trouble that no rule knows', () => {
-  const burstOf = (line: string) => unexplainedBurst(diagnose([caseOf({ 'desk.log': amid('desk', line) })]));
-
-  it('is pointed at where errors begin to come in number', () => {
-    expect(burstOf('error "the moon is wrong"')).toMatchObject({ node: 'desk', file: 'desk.log', line: 99 });
-  });
-
-  it('is not made of warnings alone', () => {
-    expect(burstOf('warn "the moon is wrong"')).toBeUndefined();
-  });
 });

@@ -58,7 +58,7 @@ describe('the calls that an answer proposes', () => {
 describe('a question about a part', () => {
   it('is not answered as if the whole were healthy', async () => {
     const { verdict, omissions } = await analyze({ check: ['message-ordering'] });
-    expect(verdict).toMatch(/^No failure of the areas or nodes asked for \(\d+ findings outside of them\)/);
+    expect(verdict).toMatch(/^Root cause, outside the areas or nodes asked for: .*network-partition/);
     const see = omissions.find(({ what }) => what.startsWith('findings outside'))?.see;
     expect(see).toEqual({ tool: 'analyze_logs', arguments: { paths: ['rabbitmq-network-partition/logs'] } });
   });

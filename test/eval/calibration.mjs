@@ -65,18 +65,21 @@ async function judgedFindings(all) {
 
 function judge(jobs, answers) {
   return jobs.flatMap(({ incident, variant }, i) =>
-    answers[i].findings.map((finding) => {
-      const fault = faultOf(finding, incident, variant);
-      return {
-        ...finding,
-        incident: incident.name,
-        system: incident.system,
-        variant: variant.name,
-        right: fault !== undefined,
-        placed: fault !== undefined && hasCulprits(finding, fault, incident),
-        weight: 1,
-      };
-    }),
+    // A program error has a fixed confidence, and no traits to fit.
+    answers[i].findings
+      .filter(({ traits }) => traits !== undefined)
+      .map((finding) => {
+        const fault = faultOf(finding, incident, variant);
+        return {
+          ...finding,
+          incident: incident.name,
+          system: incident.system,
+          variant: variant.name,
+          right: fault !== undefined,
+          placed: fault !== undefined && hasCulprits(finding, fault, incident),
+          weight: 1,
+        };
+      }),
   );
 }
 

@@ -13,6 +13,7 @@ import { writerOf } from '../case/writer-of.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { isLate } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
+import { sortedByTime } from '../reading/sort-records.ts';
 import { chooseWindows } from './choose-windows.ts';
 import { overlap, type Window } from './time-index.ts';
 
@@ -84,11 +85,13 @@ async function readInto(
       const template = node && templateOf(kindText(event));
       if (own && node && template !== undefined) collectorOf(own, node, file.name).add(event, template);
     };
-    await readEvents(file, take, {
+    const sorted = file.needsSorting ? sortedByTime(take) : undefined;
+    await readEvents(file, sorted?.see ?? take, {
       isWanted,
       ...(timezone !== undefined && { timezone }),
       ...(context.signal && { signal: context.signal }),
     });
+    sorted?.end();
     for (const { whole, own } of parts)
       for (const [node, collector] of own) collectorOf(whole.collectors, node, file.name).merge(collector);
   }

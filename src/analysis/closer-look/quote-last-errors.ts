@@ -14,6 +14,9 @@ import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { isLate } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
 
+/** The note of the line that says why a process ended. */
+export const LAST_ERROR = 'error before its end';
+
 /** Findings for which a file is read once more. */
 const MOST_READ = 3;
 /** A last moment has no more lines, of all who write to its file. */
@@ -59,16 +62,7 @@ function wordedEnd({ pattern, proofs, culprits }: Hypothesis): Proof[] {
 
 function withErrors(fault: Hypothesis, [first, ...more]: readonly Proof[]): Hypothesis {
   if (first === undefined) return fault;
-  const named = `what its error names (${first.file}:${first.line})`;
-  const firstMove = {
-    lasting: `mend ${named}, or undo the last change`,
-    over: `see that ${named} is mended for good`,
-  };
-  return {
-    ...fault,
-    proofs: [{ ...first, note: 'error before its end' }, ...more, ...fault.proofs],
-    ...(fault.pattern === 'crash-loop' && fault.reason === undefined && { firstMove }),
-  };
+  return { ...fault, proofs: [{ ...first, note: LAST_ERROR }, ...more, ...fault.proofs] };
 }
 
 /** What the node wrote in its last moment; a line without a time is of the record before it. */

@@ -29,7 +29,7 @@ interface Stream {
 }
 
 /** The steps of a file's streams in one direction of time. */
-export class Steps {
+class Steps {
   count = 0;
   firstLine = 0;
   readonly #streams = new Set<Stream>();

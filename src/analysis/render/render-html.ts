@@ -1,6 +1,7 @@
 import { escapeMarkup } from '../../safety/escape-markup.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Finding, NextStep } from '../finding.ts';
+import { describeChange, describeEnding, describeNodes } from './describe-change.ts';
 import { timeSpan } from './time-span.ts';
 
 const STYLE = `
@@ -25,7 +26,7 @@ export function renderHtml(answer: AnalysisAnswer): string {
     node.errors,
     node.warnings,
     node.start ?? '',
-    node.end ?? '',
+    `${node.end ?? ''}${describeEnding(node)}`,
   ]);
   const timeline = (answer.timeline ?? []).map((entry) => [
     entry.time,
@@ -33,9 +34,26 @@ export function renderHtml(answer: AnalysisAnswer): string {
     entry.event,
     entry.finding ?? (entry.file ? `${entry.file}:${entry.line}` : ''),
   ]);
+  const changes = (answer.changes ?? []).map((row) => [
+    row.time ?? '',
+    [row.change, row.level ?? ''].join(' '),
+    row.count,
+    describeNodes(row),
+    `${row.file}:${row.line}`,
+    describeChange(row),
+  ]);
+  const peers = (answer.peers ?? []).map((row) => [
+    row.from,
+    row.to,
+    row.problem,
+    row.count,
+    row.time ?? '',
+    row.last ?? '',
+  ]);
   const others = (answer.ruled_out ?? []).map((other) => [
     other.pattern,
     (other.culprits ?? []).join(', '),
+    other.status,
     other.why,
     other.would_tell,
   ]);
@@ -56,8 +74,15 @@ export function renderHtml(answer: AnalysisAnswer): string {
     `<p>${escapeMarkup(`${summary.files} files under ${answer.root}, ${summary.lines} lines, ${summary.events} records${summary.start ? `, ${summary.start} to ${summary.end ?? '?'}` : ''}`)}</p>`,
     listHtml((answer.next_steps ?? []).map(stepText)),
     ...answer.findings.map(findingHtml),
+    tableHtml('What changed', ['Time', 'Change', 'Count', 'Nodes', 'Place', 'Line'], changes),
+    tableHtml(
+      'All other lines',
+      ['One of each template'],
+      (answer.other_lines ?? []).map((line) => [line]),
+    ),
+    tableHtml('Connection problems', ['From', 'To', 'Problem', 'Count', 'First', 'Last'], peers),
     tableHtml('Timeline', ['Time', 'Node', 'Event', 'Finding or line'], timeline),
-    tableHtml('Less likely', ['Pattern', 'Where', 'Why', 'Would tell'], others),
+    tableHtml('Alternatives', ['Pattern', 'Where', 'Status', 'Why', 'What separates them'], others),
     tableHtml('Nodes', ['Node', 'Files', 'Lines', 'Errors', 'Warnings', 'From', 'To'], nodes),
     tableHtml('Kinds of lines', ['Kind', 'Count', 'Template', 'First', 'Nodes'], templates),
     baselineHtml(answer.baseline),

@@ -1,13 +1,16 @@
 import type { AnalysisAnswer } from '../answer.ts';
 import type {
+  ChangeRow,
   Evidence,
   Finding,
   NextStep,
   NodeSummary,
+  PeerReport,
   Spell,
   TemplateRow,
   TimelineEntry,
 } from '../finding.ts';
+import { describeChange, describeEnding, describeNodes } from './describe-change.ts';
 import { renderBaseline } from './render-baseline.ts';
 import { renderOmissions } from './render-omissions.ts';
 import { timeSpan } from './time-span.ts';
@@ -21,7 +24,22 @@ export function renderMarkdown(answer: AnalysisAnswer): string {
   const parts = [`**${answer.verdict}**`, heading(answer, day)];
   for (const step of answer.next_steps ?? []) parts.push(renderStep(step));
   for (const finding of answer.findings) parts.push(renderFinding(finding, day));
-  if (answer.ruled_out) parts.push(section('Less likely', answer.ruled_out.map(renderRuledOut)));
+  if (answer.changes)
+    parts.push(
+      section(
+        'What changed',
+        answer.changes.map((row) => renderChange(row, day)),
+      ),
+    );
+  if (answer.other_lines) parts.push(section('All other lines, one of each template', answer.other_lines));
+  if (answer.peers)
+    parts.push(
+      section(
+        'Connection problems',
+        answer.peers.map((row) => renderPeer(row, day)),
+      ),
+    );
+  if (answer.ruled_out) parts.push(section('Alternatives', answer.ruled_out.map(renderRuledOut)));
   const story = answer.timeline?.map((entry) => renderEntry(entry, day));
   if (story) parts.push(section('Timeline', story));
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
@@ -61,12 +79,26 @@ function overview({ summary, templates }: AnalysisAnswer, day: string | undefine
       ? `, ${clockOf(node.start, day)} to ${node.end ? clockOf(node.end, day) : '?'}`
       : '';
     const files = node.files.length > 0 ? ` (${node.files.join(', ')})` : '';
-    return `${node.node}${files}: ${node.lines} lines, ${node.errors} errors, ${node.warnings} warnings${span}${tellSilence(node, day)}`;
+    return `${node.node}${files}: ${node.lines} lines, ${node.errors} errors, ${node.warnings} warnings${span}${tellSilence(node, day)}${describeEnding(node)}`;
   });
   return section('Logs read', [
     `${summary.files} files, ${summary.lines} lines (${summary.unparsed_lines} unparsed), ${summary.bytes} bytes, ${templates.total} templates; formats: ${formats}`,
     ...rows,
   ]);
+}
+
+function timesOf({ time, last }: Pick<ChangeRow, 'time' | 'last'>, day: string | undefined): string[] {
+  return time === undefined ? [] : [`${clockOf(time, day)}${last ? ` to ${clockOf(last, day)}` : ''}`];
+}
+
+function renderChange(row: ChangeRow, day: string | undefined): string {
+  const { change, level, count, file, line } = row;
+  const what = [...timesOf(row, day), change, ...(level ? [level] : []), `${count}×`].join(' ');
+  return `${what} ${describeNodes(row)} \`${file}:${line}\`: ${describeChange(row)}`;
+}
+
+function renderPeer(row: PeerReport, day: string | undefined): string {
+  return [`${row.from} → ${row.to}: ${row.problem} ${row.count}×`, ...timesOf(row, day)].join(', ');
 }
 
 function tellSilence({ silence }: NodeSummary, day: string | undefined): string {
@@ -132,7 +164,8 @@ function renderStep(step: NextStep): string {
 
 function renderRuledOut(other: NonNullable<AnalysisAnswer['ruled_out']>[number]): string {
   const where = other.culprits && other.culprits.length > 0 ? ` on ${other.culprits.join(', ')}` : '';
-  return `${other.pattern}${where}: ${other.why}. Would tell: ${other.would_tell}`;
+  const status = other.status === 'ruled out' ? 'ruled out: ' : '';
+  return `${other.pattern}${where}: ${status}${other.why}. What separates them: ${other.would_tell}`;
 }
 
 function renderTemplates({ templates }: AnalysisAnswer, day: string | undefined): string[] {

@@ -1,38 +1,46 @@
-import { cutText, quoteLine } from '../../safety/quote-line.ts';
-import type { Analysis, Finding, Unexplained } from '../finding.ts';
+import { shorten } from '../../changes/shorten.ts';
+import type { Analysis, DigestEntry, Finding } from '../finding.ts';
+import { PROGRAM_ERROR } from '../review/program-errors.ts';
 import { ORDERLY_STOP } from '../timeline/turns-of.ts';
 import { otherCauses, placeOf } from './other-causes.ts';
 import { timeSpan } from './time-span.ts';
 
-/** What an omission calls the findings that `check` or `nodes` left out. */
-export const OUTSIDE = 'findings outside the areas or nodes asked for';
-
 /** Most other causes that a verdict names. */
 const MOST_OTHERS = 5;
 const MOST_CONSEQUENCES = 2;
-const MOST_WORDS_CHARS = 100;
 const PROBABLE = 0.5;
-
-/** So many errors of a node, and such a share of its lines, are worth a word where nothing was found. */
-const MANY_ERRORS = 20;
-const MANY_SHARE = 0.05;
-const MANY_WARNINGS = 100;
-const NEARLY_ALL = 0.9;
+/** Most errors that a verdict quotes. */
+const MOST_QUOTED = 3;
+const LEAST_QUOTE_CHARS = 60;
 
 /**
- * Two or three sentences that answer "what broke first, where, when, how sure, and what to do", for a reader who stops
- * after them. At most about `most` characters: fewer other causes are named where there is less room, none is cut.
+ * A few sentences that answer "what broke first, where, when, how sure, and what to do", for a reader who stops after
+ * them. At most about `most` characters: fewer other causes and errors are named where there is less room.
  */
 export function verdictOf(analysis: Analysis, most = 800): string {
-  const { findings } = analysis;
+  const partial = analysis.unread === undefined ? '' : `Partial result: ${analysis.unread}. `;
+  return partial + conclusion(analysis, most - partial.length);
+}
+
+function conclusion(analysis: Analysis, most: number): string {
+  const { findings, outside, unexplained = [] } = analysis;
   const grave = findings.filter(isInVerdict);
+  if (outside !== undefined && outside.pattern !== PROGRAM_ERROR) return causeOutside(outside, grave[0]);
   const roots = grave.filter((finding) => finding.role === 'root-cause');
-  const [first, ...others] = roots.length > 0 ? roots : grave;
-  if (first === undefined) return nothingSure(analysis);
-  const what = `${sure(first)}: ${first.title} (${placeOf(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).`;
+  const [first, ...more] = roots.length > 0 ? roots : grave;
+  if (first === undefined || first.pattern === PROGRAM_ERROR) return noKnownCause(analysis, most);
+  const others = more.filter(({ pattern }) => pattern !== PROGRAM_ERROR);
+  const doubt =
+    unexplained.length === 0
+      ? ''
+      : ` It does not explain these new errors: ${quotes(unexplained, most / 3)}.`;
+  const what = `${sure(first)}: ${first.title} (${placeOf(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).${doubt}`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
-  const open = outlasting(first, grave);
+  const open = outlasting(
+    first,
+    grave.filter(({ pattern }) => pattern !== PROGRAM_ERROR),
+  );
   const rest = others.filter((other) => placeOf(other) !== placeOf(first) && !open.includes(other));
   for (let count = MOST_OTHERS; count >= 0; count--) {
     const whole =
@@ -76,35 +84,76 @@ function ledTo(cause: Finding, grave: readonly Finding[]): string {
   return titles.length === 0 ? '' : ` What followed: ${titles.slice(0, MOST_CONSEQUENCES).join('; ')}.`;
 }
 
-/** Where no finding is grave: what was read, what speaks against health all the same, and what was taken for planned. */
-function nothingSure(analysis: Analysis): string {
-  const { summary, findings, unexplained } = analysis;
-  const lead = findings.find(({ severity }) => severity === 'low');
-  const read = whatWasRead(analysis);
+/** The root cause lies outside the areas or nodes that were asked for. */
+function causeOutside(cause: Finding, listed: Finding | undefined): string {
+  const within = listed
+    ? `Within them: ${listed.title} (${placeOf(listed)}).`
+    : 'No serious finding lies within them.';
+  const what = `${cause.title} (${placeOf(cause)}${timeSpan(cause)}, confidence ${cause.confidence.toFixed(2)})`;
+  return `${sure(cause)}, outside the areas or nodes asked for: ${what}. ${within}`;
+}
+
+/** No pattern fits: what is new all the same. Only logs in which nothing is, and that were read whole, get an all-clear. */
+function noKnownCause(analysis: Analysis, most: number): string {
+  const { findings, digest, unexplained = [], unread } = analysis;
+  const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== PROGRAM_ERROR);
   const unsure = lead
     ? ` Unsure: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
     : '';
-  if (unexplained) return `${repeated(unexplained)} No known failure fits it well.${unsure}`;
-  const rest = plannedStops(analysis) || loudNodes(summary);
-  if (lead) return `No sure failure${read}.${unsure}${rest}`;
+  const rest = unsure + plannedStops(analysis);
+  const entries = digest?.changes ?? [];
+  const rows = (test: (entry: DigestEntry) => boolean): DigestEntry[] => entries.filter(test);
+  const notable: [what: string, rows: DigestEntry[]][] = [
+    ['these errors are new', unexplained],
+    ['these errors are new', rows(({ isError, routine }) => isError && !routine)],
+    ['these warnings are new', rows(({ isProblem, routine }) => isProblem && !routine)],
+    [
+      'these warnings or errors came only during planned restarts or handovers',
+      rows(({ isProblem, routine }) => isProblem && routine === 'planned'),
+    ],
+    [
+      'these errors or warnings are not new, but the logs may begin after the failure did',
+      rows(({ isProblem, routine }) => isProblem && routine !== 'baseline' && routine !== 'start-up'),
+    ],
+    [
+      'these errors occur only at the start of the logs',
+      rows(({ isError, routine }) => isError && routine === 'start-up'),
+    ],
+    ['no error or warning is new, but other lines changed', rows(({ routine }) => !routine)],
+  ];
+  const [what, found] = notable.find(([, found]) => found.length > 0) ?? [];
+  if (what !== undefined && found !== undefined) {
+    const opening = `No known failure pattern; ${what}: `;
+    return `${opening}${quotes(found, most - opening.length - rest.length)}.${rest}`;
+  }
+  if (lead || unread !== undefined) return `No known failure pattern${whatWasRead(analysis)}.${rest}`;
   const minor =
     findings.length === 0 ? '' : `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}`;
-  return `No failure${read}${minor}.${rest}`;
+  return `No failure found${whatWasRead(analysis)}${minor}.${rest}`;
 }
 
-function repeated({ node, start, count, file, line, words }: Unexplained): string {
-  const like = words === undefined ? '' : `, "${cutText(quoteLine(words, 800), MOST_WORDS_CHARS)}"`;
-  return `Read ${file}:${line} first: at ${start} ${node} began to repeat a complaint (${count} lines${like}).`;
+/** As many of some changes as fit into `most` characters, one at the least; the others are counted. */
+function quotes(rows: readonly DigestEntry[], most: number): string {
+  const all = rows.slice(0, MOST_QUOTED).map(({ row, brief }) => {
+    const { nodes, count, file, line, field, before, during } = row;
+    const amount = field === undefined ? `${count}x` : `${field} ${before} -> ${during}`;
+    const writer = file.includes(nodes[0] ?? '') ? '' : `${nodes[0]}, `;
+    const place = ` (${writer}${file}:${line}, ${amount})`;
+    return `"${shorten(brief, Math.max(LEAST_QUOTE_CHARS, Math.floor(most) - place.length))}"${place}`;
+  });
+  const told = (count: number): string =>
+    all.slice(0, count).join('; ') +
+    (rows.length > count ? ` and ${rows.length - count} more in changes` : '');
+  let count = all.length;
+  while (count > 1 && told(count).length >= most) count--;
+  return told(count);
 }
 
-function whatWasRead({ summary, omissions }: Analysis): string {
+function whatWasRead({ summary }: Analysis): string {
   const count = summary.nodes.length;
   const nodes = count === 0 ? '' : ` of ${count} node${count === 1 ? '' : 's'}`;
   const span = summary.start ? ` between ${summary.start} and ${summary.end ?? 'the end'}` : '';
-  const outside = omissions?.find(({ what }) => what === OUTSIDE)?.count;
-  const elsewhere =
-    outside === undefined ? '' : ` of the areas or nodes asked for (${outside} findings outside of them)`;
-  return `${elsewhere} found in ${summary.events} records${nodes}${span}`;
+  return ` in ${summary.events} records${nodes}${span}`;
 }
 
 function plannedStops({ timeline = [] }: Analysis): string {
@@ -113,24 +162,7 @@ function plannedStops({ timeline = [] }: Analysis): string {
   );
   if (stopped.size === 0) return '';
   const names = [...stopped].slice(0, 4).join(', ');
-  return ` Taken for planned: orderly stops of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
-}
-
-/** Errors in numbers that no finding accounts for: who logged them, so that the reader does not take silence for health. */
-function loudNodes({ nodes }: Analysis['summary']): string {
-  const loud = nodes
-    .filter(({ errors, lines }) => errors >= MANY_ERRORS && errors >= lines * MANY_SHARE)
-    .sort((a, b) => b.errors - a.errors)
-    .slice(0, 3)
-    .map(({ node, errors }) => `${node} (${errors})`);
-  if (loud.length > 0) return ` No known failure fits the errors of ${loud.join(', ')}: read them first.`;
-  const warning = nodes
-    .filter(({ warnings, lines }) => warnings >= MANY_WARNINGS && warnings >= lines * NEARLY_ALL)
-    .slice(0, 3)
-    .map(({ node, warnings }) => `${node} (${warnings})`);
-  return warning.length === 0
-    ? ''
-    : ` No known failure fits the warnings of ${warning.join(', ')}, which are nearly all that they wrote: read them first.`;
+  return ` Taken as planned: graceful shutdown of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
 }
 
 function again(first: Finding, others: readonly Finding[]): string {

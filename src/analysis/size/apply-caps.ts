@@ -1,7 +1,6 @@
 import { cutText, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Evidence, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
-import { hasSureCause } from '../has-sure-cause.ts';
 import { verdictOf } from '../render/verdict.ts';
 import { keepTimeline } from '../timeline/keep-timeline.ts';
 import { capBaseline } from './cap-baseline.ts';
@@ -25,7 +24,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps): { answer: Analysi
     verdict: verdict(analysis, Math.max(200, caps.prose)),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
-    findings: findings.map((finding) => cutFinding(finding, kept, caps, cuts)),
+    findings: withoutRepeats(findings, caps).map((finding) => cutFinding(finding, kept, caps, cuts)),
     ...(analysis.next_steps && { next_steps: analysis.next_steps.slice(0, caps.nextSteps) }),
     templates: { total: templates.total },
     summary: {
@@ -46,6 +45,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps): { answer: Analysi
       ...(finding !== undefined && kept.has(finding) && { finding }),
     }));
   }
+  if (analysis.peers) answer.peers = cuts.head('peers', analysis.peers, caps.peers).sort(byTime);
   if (analysis.ruled_out)
     answer.ruled_out = cuts.head('explanations ruled out', analysis.ruled_out, caps.ruledOut);
   for (const kind of ['rare', 'surging', 'new_since_baseline'] as const) {
@@ -97,20 +97,28 @@ class CutList {
 
 function keepFindings(findings: readonly Finding[], caps: SizeCaps, cuts: CutList): Finding[] {
   const minor = (finding: Finding) => finding.severity === 'low' || finding.severity === 'info';
-  const told = caps.doubtfulFindings ? findings : withoutDoubtful(findings);
+  const told = findings.filter(({ confidence }) => caps.everything || confidence >= DOUBTFUL);
   const shown = caps.minorFindings ? told : told.filter((finding, i) => i === 0 || !minor(finding));
   cuts.add('findings', findings.length - Math.min(shown.length, caps.findings));
   return shown.slice(0, caps.findings);
 }
 
-const DOUBTFUL = 0.25;
+/** A concise answer leaves out findings under this confidence. */
+const DOUBTFUL = 0.2;
 
-/** Beside a sure cause, what explains nothing and is rarely right is nearly always a misreading of that cause's signs. */
-function withoutDoubtful(findings: readonly Finding[]): readonly Finding[] {
-  if (!hasSureCause(findings)) return findings;
-  return findings.filter(
-    ({ role, severity, confidence }) => role !== 'background' || severity !== 'low' || confidence >= DOUBTFUL,
-  );
+/** In a concise answer a line is quoted by one finding, and only the first root cause carries the catalogue's advice. */
+function withoutRepeats(findings: readonly Finding[], caps: SizeCaps): readonly Finding[] {
+  if (caps.everything) return findings;
+  const first = findings.find(({ role }) => role === 'root-cause') ?? findings[0];
+  const quoted = new Set<string>();
+  return findings.map((finding) => {
+    const fresh = finding.evidence.filter(({ file, line }) => !quoted.has(`${file}:${line}`));
+    // A finding without any line could not be checked.
+    const evidence = fresh.length > 0 ? fresh : finding.evidence.slice(0, 1);
+    for (const { file, line } of evidence.slice(0, linesOf(finding, caps))) quoted.add(`${file}:${line}`);
+    const { recommendations, verify, ...bare } = finding;
+    return { ...(finding === first ? finding : bare), evidence };
+  });
 }
 
 function cutFinding(finding: Finding, kept: ReadonlySet<string>, caps: SizeCaps, cuts: CutList): Finding {
@@ -150,7 +158,7 @@ function linesOf({ role, severity }: Finding, caps: SizeCaps): number {
   return isLow ? Math.min(caps.lowEvidence, caps.minorEvidence) : caps.minorEvidence;
 }
 
-function byTime(a: Evidence, b: Evidence): number {
+function byTime(a: { time?: string }, b: { time?: string }): number {
   return compareText(a.time ?? '', b.time ?? '');
 }
 
@@ -174,18 +182,22 @@ function cutTemplate(row: TemplateRow, { quote }: SizeCaps): TemplateRow {
   return { ...row, template, first, nodes: row.nodes.slice(0, 6) };
 }
 
-/** Nodes that findings speak of first, then those with most errors; in the order they came. */
+/** Culprits first, then nodes whose log ends unusually, those that findings speak of, and those with most errors; in the order they came. */
 function keepNodes(nodes: readonly NodeSummary[], findings: readonly Finding[], most: number): NodeSummary[] {
   if (nodes.length <= most) return [...nodes];
+  const culprits = new Set(findings[0]?.culprits);
   const named = new Set(findings.flatMap((finding) => [...finding.culprits, ...finding.nodes]));
-  const weight = (node: NodeSummary) => (named.has(node.node) ? 1e9 : 0) + node.errors * 10 + node.warnings;
+  const weight = ({ node, last_line, errors, warnings }: NodeSummary): number =>
+    (Number(culprits.has(node)) * 4 + Number(last_line !== undefined) * 2 + Number(named.has(node))) * 1e9 +
+    errors * 10 +
+    warnings;
   const chosen = new Set([...nodes].sort((a, b) => weight(b) - weight(a)).slice(0, most));
   return nodes.filter((node) => chosen.has(node));
 }
 
 /** Lists that came out empty say nothing. */
 function dropEmpty(answer: AnalysisAnswer): AnalysisAnswer {
-  for (const key of ['ruled_out', 'warnings', 'next_steps'] as const)
+  for (const key of ['ruled_out', 'warnings', 'next_steps', 'peers'] as const)
     if (answer[key]?.length === 0) delete answer[key];
   for (const key of ['rare', 'surging', 'new_since_baseline'] as const) {
     if (answer.templates[key]?.length === 0) delete answer.templates[key];

@@ -2,9 +2,9 @@ import { jsonBytes } from '../../safety/json-bytes.ts';
 import { cutText } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Finding, Omission } from '../finding.ts';
-import { hasSureCause } from '../has-sure-cause.ts';
 import { applyCaps, type Cut } from './apply-caps.ts';
-import { CAP_STEPS, START_CAPS, tightenCaps, WHERE_UNSURE } from './size-caps.ts';
+import { wantedEntries, withDigest } from './fill-digest.ts';
+import { CAP_STEPS, START_CAPS, tightenCaps } from './size-caps.ts';
 
 export interface FitOptions {
   detail: 'concise' | 'full';
@@ -20,17 +20,28 @@ const MOST_BYTES = 40_000;
 const MARGIN_BYTES = 200;
 
 /**
- * An analysis cut to `maxBytes`: the least valuable parts go first (templates, the timeline, evidence beyond a few
- * lines, minor findings), and `omissions` says of each what is missing, how much, and which call shows it.
+ * An analysis cut to `maxBytes`. The other parts give way, the least valuable first (templates, node counts, the
+ * timeline, evidence beyond a few lines), until `changes` has its share of the room; it then takes all that is left.
+ * `omissions` says of each part what is missing, how much, and which call shows it.
  */
 export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer {
-  const isOpen = options.detail === 'concise' && !hasSureCause(analysis.findings);
-  let caps = { ...START_CAPS[options.detail], ...(isOpen && WHERE_UNSURE) };
+  const { digest } = analysis;
+  const { wanted, wantedBytes } = wantedEntries(digest, options);
+  let caps = START_CAPS[options.detail];
   for (const step of [{}, ...CAP_STEPS]) {
-    const tightened = tightenCaps(caps, step);
-    caps = tightened;
-    const answer = cutAnswer(analysis, applyCaps(analysis, caps), options);
-    if (jsonBytes(answer) <= options.maxBytes - MARGIN_BYTES) return answer;
+    caps = tightenCaps(caps, step);
+    const { answer, cuts } = applyCaps(analysis, caps);
+    const answerWith = (filled: AnalysisAnswer): AnalysisAnswer => {
+      const count = (digest?.total ?? 0) - (filled.changes?.length ?? 0);
+      return cutAnswer(
+        analysis,
+        { answer: filled, cuts: count > 0 ? [{ what: 'changes', count }, ...cuts] : cuts },
+        options,
+      );
+    };
+    const roomBytes = options.maxBytes - MARGIN_BYTES - jsonBytes(answerWith(answer));
+    if (roomBytes >= Math.min(wantedBytes, (options.maxBytes * caps.changesPercent) / 100))
+      return answerWith(digest ? withDigest(answer, digest, wanted, roomBytes) : answer);
   }
   const { answer } = applyCaps(analysis, caps);
   const omissions = [{ what: 'most of the answer; raise max_bytes', see: fullCall(options) }];

@@ -3,8 +3,8 @@ export interface SizeCaps {
   findings: number;
   /** Whether findings of severity low or info are shown. */
   minorFindings: boolean;
-  /** Whether background that is rarely right is shown beside a sure cause. */
-  doubtfulFindings: boolean;
+  /** Whether doubtful findings, lines quoted before and advice on more than the first root cause are shown too. */
+  everything: boolean;
   /** Lines a root cause, lines any other finding, and lines one of severity low or info. */
   evidence: number;
   minorEvidence: number;
@@ -24,6 +24,9 @@ export interface SizeCaps {
   nodeFiles: number;
   formats: number;
   warnings: number;
+  peers: number;
+  /** The share of the answer that the other parts must leave to `changes`, if it needs so much. */
+  changesPercent: number;
 }
 
 /** Where cutting begins. */
@@ -31,7 +34,7 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
   concise: {
     findings: 50,
     minorFindings: true,
-    doubtfulFindings: false,
+    everything: false,
     evidence: 5,
     minorEvidence: 3,
     lowEvidence: 1,
@@ -41,16 +44,18 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
     nextSteps: 3,
     ruledOut: 3,
     timeline: 30,
-    templates: 5,
+    templates: 2,
     nodes: 30,
     nodeFiles: 3,
     formats: 8,
     warnings: 8,
+    peers: 12,
+    changesPercent: 65,
   },
   full: {
     findings: 200,
     minorFindings: true,
-    doubtfulFindings: true,
+    everything: true,
     evidence: 40,
     minorEvidence: 40,
     lowEvidence: 40,
@@ -65,11 +70,10 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
     nodeFiles: 20,
     formats: 40,
     warnings: 40,
+    peers: 100,
+    changesPercent: 65,
   },
 };
-
-/** What a concise answer shows more where no cause is sure. */
-export const WHERE_UNSURE: Readonly<Partial<SizeCaps>> = { templates: 8, lowEvidence: 3 };
 
 /** What is given up, one step after the other, the least valuable first, until an answer fits. */
 export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
@@ -81,25 +85,25 @@ export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { minorEvidence: 6, lowEvidence: 3, ruledOut: 6 },
   { evidence: 10, warnings: 10 },
   { nodes: 40, nextSteps: 3, recommendations: 5 },
-  { templates: 5 },
-  { templates: 3 },
-  { timeline: 20, minorEvidence: 3 },
-  { evidence: 4, nodeFiles: 2 },
-  { nodes: 20 },
-  { minorEvidence: 2, lowEvidence: 1, timeline: 12 },
-  { templates: 2, quote: 240 },
-  { evidence: 3, nodes: 12 },
-  { timeline: 8, ruledOut: 2, nodeFiles: 1 },
-  { recommendations: 2, templates: 1 },
-  { minorFindings: false },
-  { minorEvidence: 1, prose: 400 },
-  { quote: 180, nextSteps: 1 },
-  { timeline: 4, templates: 0, nodes: 8 },
+  { templates: 3, peers: 20 },
+  { templates: 1, timeline: 20, minorEvidence: 3 },
+  { nodes: 20, nodeFiles: 2 },
+  { nodes: 12, timeline: 12, peers: 8 },
+  { minorEvidence: 2, lowEvidence: 1, nodes: 8 },
+  { evidence: 4, ruledOut: 2, nodeFiles: 1, recommendations: 3 },
+  { timeline: 8, nodes: 6, peers: 6, warnings: 4 },
+  { minorFindings: false, nextSteps: 1, recommendations: 2 },
+  { changesPercent: 50 },
+  { evidence: 3, minorEvidence: 1, quote: 240, nodes: 4 },
+  { changesPercent: 40 },
+  { prose: 400, quote: 180 },
+  { timeline: 4, templates: 0, peers: 3 },
+  { changesPercent: 25 },
   { findings: 10, warnings: 4 },
   { evidence: 2, ruledOut: 1 },
   // An incident that is left out is worse than any that is told briefly.
   { recommendations: 1, formats: 3, timeline: 0 },
-  { nodes: 5 },
+  { changesPercent: 15, peers: 0 },
   { findings: 8 },
   { findings: 6 },
   { findings: 5 },
@@ -110,6 +114,7 @@ export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { findings: 2, warnings: 1, formats: 1 },
   { findings: 1, nextSteps: 0, nodes: 2, prose: 160 },
   { nodes: 0, warnings: 0, quote: 100 },
+  { changesPercent: 0 },
 ];
 
 /** Both, where the step asks for less. */
@@ -136,4 +141,6 @@ const COUNTS = [
   'nodeFiles',
   'formats',
   'warnings',
+  'peers',
+  'changesPercent',
 ] as const satisfies readonly (keyof SizeCaps)[];

@@ -18,6 +18,8 @@ export interface Ranked {
   confidence: number;
   /** How many failed about its time, by an access log. */
   failedRequests?: number;
+  /** Set where its evidence does not justify an alarm. */
+  mostSeverity?: 'medium' | 'low';
   /** What the confidence is made of; absent before it is weighed. */
   traits?: Traits;
 }

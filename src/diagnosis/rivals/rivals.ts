@@ -9,6 +9,8 @@ import { leftOpen, refutationsOf } from './refutations.ts';
 export interface Rival {
   pattern: string;
   culprits: string[];
+  /** `open`: nothing in the logs contradicts it. */
+  status: 'ruled out' | 'open';
   why: string;
   wouldTell: string;
 }
@@ -20,7 +22,7 @@ const MOST_SOUGHT = 3;
 const WORTH_A_DOUBT = 0.3;
 /** Signals of less weight are stated in many failures. */
 const TELLING = 2;
-const UNNAMED = 'it is not ruled out: the logs do not say which node is at fault';
+const UNNAMED = 'not ruled out: the logs do not say which node is at fault';
 
 /**
  * What else the first root causes could have been: the patterns that the catalogue calls confusable, each with what
@@ -49,7 +51,7 @@ function rivalsOfCause(model: ClusterModel, cause: Hypothesis, found: ReadonlySe
   if (culprits.length === 0)
     return confusable
       .slice(0, MOST_EACH)
-      .map(({ pattern, tell }) => ({ pattern, culprits, why: UNNAMED, wouldTell: tell }));
+      .map(({ pattern, tell }) => ({ pattern, culprits, status: 'open', why: UNNAMED, wouldTell: tell }));
   return (
     confusable
       .filter(({ pattern }) => !found.has(pattern))
@@ -62,7 +64,11 @@ function rivalsOfCause(model: ClusterModel, cause: Hypothesis, found: ReadonlySe
             ? refuted
             : [...leftOpen(model, cause, pattern), tellLines(cause, signals, lines)];
         const isInDoubt = refuted.length === 0 && lines.length > 0 && !causes.includes(pattern);
-        return { rival: { pattern, culprits, why: why.join('; '), wouldTell: tell }, isInDoubt };
+        const rival: Rival =
+          refuted.length > 0
+            ? { pattern, culprits, status: 'ruled out', why: why.join('; '), wouldTell: tell }
+            : { pattern, culprits, status: 'open', why: `not ruled out: ${why.join('; ')}`, wouldTell: tell };
+        return { rival, isInDoubt };
       })
       // What some line speaks for that the cause does not explain comes first; the catalogue orders the rest.
       .sort((a, b) => Number(b.isInDoubt) - Number(a.isInDoubt))

@@ -31,6 +31,8 @@ export interface FoundFiles {
   /** By path, the pieces of a rotated log oldest first; empty files included. */
   files: LogFile[];
   warnings: string[];
+  /** How many files that may hold logs are not among them: unreadable, not allowed, or too many. */
+  unread: number;
 }
 
 /**
@@ -48,7 +50,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const found = await inspectAll(candidates, problems, signal);
   const logs = withoutOthers(found, collected, problems);
   const texts = withoutCopies(logs, (path) =>
-    problems.add('a copy of another file or of its beginning, left out', path),
+    problems.addSkipped('a copy of another file or of its beginning, left out', path),
   );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
 
@@ -56,6 +58,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   return {
     root,
     files: inReadingOrder(root, texts),
+    unread: problems.unread + collected.leftOut,
     warnings: [
       ...collected.empty,
       ...leftOutWarning(collected, maxFiles),
@@ -76,7 +79,8 @@ function withoutOthers(
   const root = commonFolder(texts.map(({ path }) => path));
   return texts.filter((file) => {
     const isOther = !named.has(file.path) && isNoLog(file, nameUnder(root, file.path));
-    if (isOther) problems.add('no log (settings, notes, code or metrics), left out unless named', file.path);
+    if (isOther)
+      problems.addSkipped('no log (settings, notes, code or metrics), left out unless named', file.path);
     return !isOther;
   });
 }

@@ -4,8 +4,17 @@ const PATHS_SHOWN = 3;
 export class GroupedWarnings {
   readonly #groups = new Map<string, { count: number; paths: string[] }>();
 
-  /** Notes that a path has the problem. */
+  /** How many paths that may hold logs were not read. */
+  unread = 0;
+
+  /** Notes that a path could not be read. */
   add(problem: string, path: string): void {
+    this.unread++;
+    this.addSkipped(problem, path);
+  }
+
+  /** Notes that a path was left out because nothing would be learnt from it. */
+  addSkipped(problem: string, path: string): void {
     const group = this.#groups.get(problem);
     if (group === undefined) this.#groups.set(problem, { count: 1, paths: [path] });
     else if (++group.count <= PATHS_SHOWN) group.paths.push(path);

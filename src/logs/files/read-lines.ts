@@ -30,6 +30,8 @@ export interface LinesReport {
   bytes: number;
   /** Whether the file was read to its end and its last non-empty line has no line terminator. */
   endsMidLine: boolean;
+  /** Whether an error or a broken archive ended the reading early. */
+  isIncomplete: boolean;
   /** Each names the file. */
   warnings: string[];
   /** Starts of some lines, in order, for `from`: about every 4096th, fewer in large files; none for compressed or UTF-16 text. */
@@ -71,6 +73,7 @@ export async function readLines(
   return {
     lines: splitter.lines,
     bytes,
+    isIncomplete: problem !== undefined,
     endsMidLine: problem === undefined && splitter.endsMidLine,
     warnings: warningsOf(file.name, splitter, problem, maxLineBytes),
     offsets: seekable ? splitter.offsets : [],

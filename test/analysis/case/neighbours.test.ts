@@ -23,7 +23,7 @@ describe('a neighbour of the server on a whole machine', () => {
   );
 
   it.each(['store', 'kafka'])(
-    'raises none in a log of its own either, on machines called %s',
+    'is only a new error, no partition, in a log of its own, on machines called %s',
     async (name) => {
       const machine = (host: string): Logs => ({
         [`${host}/syslog`]: journal(host),
@@ -32,18 +32,20 @@ describe('a neighbour of the server on a whole machine', () => {
           every(3, 60, 90, `ERROR ${host}: connect to 10.9.9.9:25: no route to host`),
         ),
       });
-      expect(await told({ ...machine(`${name}1`), ...machine(`${name}2`) })).toEqual([]);
+      expect(await told({ ...machine(`${name}1`), ...machine(`${name}2`) })).toEqual([
+        `program-error ${name}1 60`,
+      ]);
     },
   );
 
-  it('raises none under its well-known name, where the log of the machine is not there', async () => {
+  it('is only a new error under its well-known name, where the log of the machine is not there', async () => {
     const machine = (host: string): Logs => ({
       [`${host}/store/server.log`]: log4j(as('INFO', ...RUNNING), `9 INFO this is ${host}`),
       [`${host}/munin/munin-node.log`]: log4j(
         every(3, 60, 90, `ERROR ${host}: connect to 10.9.9.9:25: no route to host`),
       ),
     });
-    expect(await told({ ...machine('store1'), ...machine('store2') })).toEqual([]);
+    expect(await told({ ...machine('store1'), ...machine('store2') })).toEqual(['program-error store1 60']);
   });
 
   it('is no sign of life of a server that stands still', async () => {

@@ -83,10 +83,10 @@ describe('the other programs of a machine', () => {
     expect(findings[0]?.pattern).toBe('network-partition');
   });
 
-  it('are shown with their machine among the rare lines', async () => {
+  it('are listed with their machine among the changes', async () => {
     const rare = '60 sshd[7]: error: no more sessions';
-    const { templates } = await analysed({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
-    expect(templates?.rare?.find(({ template }) => template.includes('no more sessions'))?.nodes).toEqual([
+    const { digest } = await analysed({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
+    expect(digest?.changes.find(({ row }) => row.text.includes('no more sessions'))?.row.nodes).toEqual([
       'store1',
     ]);
   });

@@ -56,29 +56,6 @@ describe('renderMarkdown', () => {
     expect(text).toMatch(/^\*\*No failure found in 1980 records of 2 nodes between .*\*\*/);
   });
 
-  it('names who logged errors in numbers where nothing was found, and is silent about a few', () => {
-    const nothing = { findings: [], ruled_out: [], timeline: [] };
-    const { summary } = answerOf(1, nothing);
-    const withErrors = (errors: number): string => {
-      const nodes = [{ node: 'shop', files: ['shop.log'], lines: 1000, errors, warnings: 0 }];
-      return answerOf(1, { ...nothing, summary: { ...summary, nodes } }).verdict ?? '';
-    };
-    expect(withErrors(300)).toContain('No known failure fits the errors of shop (300)');
-    expect(withErrors(12)).not.toContain('fits the errors');
-    expect(withErrors(40)).not.toContain('fits the errors');
-  });
-
-  it('names who logged hardly anything but warnings, and is silent where they are a part of its log', () => {
-    const nothing = { findings: [], ruled_out: [], timeline: [] };
-    const { summary } = answerOf(1, nothing);
-    const withWarnings = (warnings: number): string => {
-      const nodes = [{ node: 'shop', files: ['shop.log'], lines: 1000, errors: 0, warnings }];
-      return answerOf(1, { ...nothing, summary: { ...summary, nodes } }).verdict ?? '';
-    };
-    expect(withWarnings(990)).toContain('No known failure fits the warnings of shop (990)');
-    expect(withWarnings(500)).not.toContain('fits the warnings');
-  });
-
   it('names separate causes once each', () => {
     const crash = { pattern: 'node-crash', culprits: ['node-2'], start: '2026-11-02T10:20:00.000Z' };
     const findings = [
@@ -148,7 +125,7 @@ describe('renderMarkdown', () => {
     const crash = { time: '2026-11-02T10:20:00.000Z', node: 'node-1', event: 'dies' };
     const quiet = { findings: [], ruled_out: [] };
     expect(answerOf(2, { ...quiet, timeline: [stop, crash] }).verdict).toMatch(
-      / Taken for planned: orderly stops of node-2\.$/,
+      / Taken as planned: graceful shutdown of node-2\.$/,
     );
     expect(answerOf(2, { ...quiet, timeline: [crash] }).verdict).not.toContain('planned');
   });
@@ -174,7 +151,9 @@ describe('renderMarkdown', () => {
 
   it('raises no alarm over minor findings', () => {
     const findings = [sampleFinding('F1', 1, { severity: 'low' })];
-    expect(answerOf(1, { findings }).verdict).toMatch(/^No sure failure found.* Unsure: node-3 was cut off/);
+    expect(answerOf(1, { findings }).verdict).toMatch(
+      /^No known failure pattern.* Unsure: node-3 was cut off/,
+    );
   });
 });
 

@@ -30,14 +30,13 @@ describe('fitSize', () => {
         options({ detail }),
       );
 
-    it('is only counted beside a sure cause', () => {
+    it('is only counted in a concise answer', () => {
       const { findings, omissions } = answerBeside(0.9, 'concise');
       expect(findings).toHaveLength(1);
       expect(omissions).toContainEqual(expect.objectContaining({ what: 'findings', count: 1 }));
     });
 
-    it('is shown beside an unsure cause, and in the full answer', () => {
-      expect(answerBeside(0.6, 'concise').findings).toHaveLength(2);
+    it('is shown in the full answer', () => {
       expect(answerBeside(0.9, 'full').findings).toHaveLength(2);
     });
   });

@@ -55,7 +55,7 @@ describe('what speaks against another explanation', () => {
 
   it('is what was looked for in vain, where nothing refutes it', () => {
     expect(against('disk-full', { 'store.log': app('store', SLOW_SYNCS) })).toBe(
-      'no line by or about store at that time is a sign of it (looked for: no space)',
+      'not ruled out: no line by or about store at that time is a sign of it (looked for: no space)',
     );
   });
 
@@ -63,7 +63,7 @@ describe('what speaks against another explanation', () => {
     const unresolved = every(2, 60, 80, 'error "lookup rates.internal: no such host"');
     const logs = { 'shop.log': app('shop', unresolved, '70.5 warn "dial tcp: connect: no route to host"') };
     expect(against('network-partition', logs)).toMatch(
-      /^one line by or about shop at that time \(shop\.log:\d+\) would fit it as well$/,
+      /^not ruled out: one line by or about shop at that time \(shop\.log:\d+\) would fit it as well$/,
     );
   });
 
@@ -71,12 +71,12 @@ describe('what speaks against another explanation', () => {
     const logs = {
       'shop.log': app('shop', every(2, 60, 90, 'error "cannot execute INSERT in a read-only transaction"')),
     };
-    expect(against('split-brain', logs)).toMatch(/^it is not ruled out/);
+    expect(against('split-brain', logs)).toMatch(/^not ruled out/);
   });
 
   it('leaves a cut open where a node was merely silent', () => {
     expect(against('network-partition', loneSilence.fires[1]?.logs)).toMatch(
-      /^desk-2 wrote nothing meanwhile/,
+      /^not ruled out: desk-2 wrote nothing meanwhile/,
     );
   });
 });

@@ -1,9 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildCase } from '../../../src/analysis/case/build-case.ts';
-import { unexplainedBurst } from '../../../src/analysis/unexplained-burst.ts';
-import { diagnose } from '../../../src/diagnosis/diagnose.ts';
-import { loadCatalogue } from '../../../src/patterns/load-catalogue.ts';
-import { diagnoseLogs, type Logs, scanLogs } from '../diagnose-logs.ts';
+import { diagnoseLogs, type Logs } from '../diagnose-logs.ts';
 import { atSecond } from '../write-log.ts';
 
 // Envoy is not in the lab: these lines are written after its default format. The other proxies are among the recordings.
@@ -115,30 +111,5 @@ describe('the access logs of a chain of services', () => {
       'cart-6d5f7c9b8-m8n2q.log': sidecar('stock', during(REFUSED)),
     });
     expect(causes).toMatchObject([{ pattern: 'node-crash', culprits: ['stock'] }]);
-  });
-});
-
-describe("a server's own access log", () => {
-  const unexplainedIn = (isBad: (n: number) => boolean) => {
-    const lines = Array.from({ length: 180 }, (_, n) => {
-      const time = new Date(atSecond(n)).toISOString().slice(11, 19);
-      return `198.51.100.7 - - [20/Nov/2026:${time} +0000] "GET / HTTP/1.1" ${isBad(n) ? 500 : 200} 16`;
-    });
-    return unexplainedBurst(
-      diagnose(buildCase(scanLogs({ 'shop.log': lines.join('\n') }), loadCatalogue()).systems),
-    );
-  };
-
-  it('says where server errors began that nothing explains', () => {
-    expect(unexplainedIn((n) => n >= 60 && n < 100)).toMatchObject({
-      node: 'shop',
-      count: 40,
-      line: 61,
-      words: 'GET / HTTP/1.1 500 16',
-    });
-  });
-
-  it('says nothing of those that come now and then', () => {
-    expect(unexplainedIn((n) => n % 8 === 0)).toBeUndefined();
   });
 });

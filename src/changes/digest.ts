@@ -1,0 +1,141 @@
+import { groupBy } from '../statistics/group-by.ts';
+import { FAILURE_WORDS, isAtLeast } from './gravity.ts';
+import { changeOf, groupsOf } from './groups.ts';
+import { newLines } from './new-lines.ts';
+import { stops, surges } from './rates.ts';
+import type { Change, DigestInput, Gravity } from './types.ts';
+import { movedValues } from './values.ts';
+
+/** What differs from normal in some logs, whatever a diagnosis makes of it. */
+export interface Digest {
+  /** Most important first: an answer shows as many as it has room for. */
+  changes: Change[];
+  /** One record of every other template, where there are so few that all might be shown. */
+  unchanged: Change[] | undefined;
+}
+
+const MAX_UNCHANGED = 100;
+
+/** Lists the templates that are new, surge or stop, and the values that moved. `extra`: changes against a baseline. */
+export function digestOf(input: DigestInput, extra: readonly Change[] = []): Digest {
+  const groups = groupsOf(input);
+  const fresh = newLines(groups, input);
+  const isNew = new Set(
+    fresh.flatMap(({ routine, templateId }) => (routine && routine !== 'planned' ? [] : [templateId])),
+  );
+  const surging = surges(input).filter(({ templateId }) => !isNew.has(templateId));
+  const others = [...surging, ...stops(groups, input), ...movedValues(input), ...extra];
+  const changes = byImportance([...fresh, ...acrossNodes(others)]);
+  const listed = new Set<unknown>(fresh.map(({ sample }) => sample));
+  const unchanged = groups.filter(({ episodes }) => !episodes.some(({ first }) => listed.has(first)));
+  return {
+    changes,
+    unchanged:
+      unchanged.length > MAX_UNCHANGED
+        ? undefined
+        : unchanged.map((group) => changeOf('new', group, group.episodes)),
+  };
+}
+
+/** The same change on several nodes is one, quoting the earliest. */
+function acrossNodes(changes: readonly Change[]): Change[] {
+  const alike = groupBy(
+    changes,
+    ({ change, templateId, value, count, sample }) =>
+      `${change} ${templateId ?? (count === 0 ? sample.line : '')} ${value?.field}`,
+  );
+  return [...alike.values()].flatMap((all) => {
+    const perNode = [...groupBy(all, ({ nodes }) => nodes[0]).values()].flatMap(([first]) => first ?? []);
+    const [first] = perNode.sort((a, b) => (a.startMs ?? 0) - (b.startMs ?? 0));
+    if (first === undefined) return [];
+    const nodes = [...new Set(perNode.flatMap((change) => change.nodes))];
+    return [{ ...first, nodes, count: perNode.reduce((sum, { count }) => sum + count, 0) }];
+  });
+}
+
+const BY_GRAVITY: Readonly<Record<Gravity, number>> = {
+  fatal: 100,
+  error: 90,
+  exception: 85,
+  warning: 65,
+  suspect: 55,
+  plain: 25,
+};
+const LEAST_BY_CHANGE: Readonly<Record<Change['change'], number>> = {
+  new: 0,
+  value: 45,
+  stopped: 40,
+  surge: 35,
+};
+const ROUTINE = -35;
+const PLANNED = -20;
+const ODD = 20;
+const REPEATS_START_UP = -8;
+const KNOWN_EVENT = 10;
+const VERBOSE = -15;
+/** Lines near the first new warning or error gain up to so much; half of it at this distance. */
+const NEAR_ONSET = { gain: 15, halfMs: 5_000 };
+/** What a change loses for each more important one with the same error, the same template, or from the same second of a log. */
+const REDUNDANT = { error: 25, template: 6, moment: 2 };
+
+/** So many templates with one exact timestamp are one report with a header on each line; its first lines stand for it. */
+const REPORT = { minLines: 6, linesKept: 2, loss: 70 };
+
+/** Orders changes by how much a reader needs them. Near-duplicates fall behind, so that one noisy error cannot fill an answer. */
+function byImportance(changes: readonly Change[]): Change[] {
+  const onsetMs = changes.reduce(
+    (first, { routine, gravity, startMs = first }) =>
+      routine === undefined && isAtLeast(gravity, 'warning') ? Math.min(first, startMs) : first,
+    Number.POSITIVE_INFINITY,
+  );
+  const scored = changes.map((change) => ({ change, score: scoreOf(change, onsetMs) }));
+  const descending = (a: (typeof scored)[number], b: (typeof scored)[number]): number =>
+    b.score - a.score || inTimeOrder(a.change, b.change);
+  const instants = groupBy(changes, ({ sample }) => `${sample.file} ${sample.timeMs}`);
+  const isInReport = ({ file, timeMs = 0 }: Change['sample']): boolean =>
+    timeMs % 1000 !== 0 && (instants.get(`${file} ${timeMs}`)?.length ?? 0) >= REPORT.minLines;
+  const seen = new Map<string, number>();
+  const repeats = (key: string): number => {
+    const before = seen.get(key) ?? 0;
+    seen.set(key, before + 1);
+    return before;
+  };
+  for (const entry of scored.sort(descending)) {
+    const { sample, detail, templateId, startMs } = entry.change;
+    if (sample.trace !== undefined) entry.score -= REDUNDANT.error * Math.min(2, repeats(`e ${detail}`));
+    else if (isInReport(sample) && repeats(`r ${sample.file} ${sample.timeMs}`) >= REPORT.linesKept)
+      entry.score -= FAILURE_WORDS.test(sample.message) ? REPORT.loss / 2 : REPORT.loss;
+    entry.score -= REDUNDANT.template * repeats(`t ${templateId}`);
+    if (startMs !== undefined)
+      entry.score -=
+        REDUNDANT.moment * Math.min(10, repeats(`m ${sample.file} ${Math.floor(startMs / 1000)}`));
+  }
+  return scored.sort(descending).map(({ change }) => change);
+}
+
+function scoreOf(change: Change, onsetMs: number): number {
+  const { gravity, routine, startMs, sample } = change;
+  const own = change.change === 'stopped' ? 0 : BY_GRAVITY[gravity];
+  const distanceMs = startMs === undefined ? Number.POSITIVE_INFINITY : Math.abs(startMs - onsetMs);
+  return (
+    Math.max(own, LEAST_BY_CHANGE[change.change]) +
+    (routine === 'planned'
+      ? PLANNED
+      : routine
+        ? ROUTINE
+        : NEAR_ONSET.gain / (1 + distanceMs / NEAR_ONSET.halfMs)) +
+    (change.isOdd ? ODD : 0) +
+    (change.repeatsStartUp ? REPEATS_START_UP : 0) +
+    (change.signals?.length && gravity === 'plain' ? KNOWN_EVENT : 0) +
+    (sample.level === 'debug' || sample.level === 'trace' ? VERBOSE : 0)
+  );
+}
+
+/** Orders changes as they happened; those without a time stand first, in the order of their files. */
+export function inTimeOrder(a: Change, b: Change): number {
+  return (
+    (a.startMs ?? 0) - (b.startMs ?? 0) ||
+    a.sample.file.localeCompare(b.sample.file) ||
+    a.sample.line - b.sample.line
+  );
+}

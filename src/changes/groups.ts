@@ -1,0 +1,91 @@
+import type { Episode, RecordSample, Variant } from '../scan/variants.ts';
+import { groupBy } from '../statistics/group-by.ts';
+import { gravityOf } from './gravity.ts';
+import { sampleOfLine } from './record-text.ts';
+import type { Change, DigestInput, Gravity, NodeLog } from './types.ts';
+
+/** An episode with the node that wrote it. */
+export interface NodeEpisode extends Episode {
+  node: NodeLog;
+}
+
+/** Records that a reader would call the same line, over all nodes. */
+export interface Group {
+  templateId: number;
+  variants: readonly Variant[];
+  /** In time order; never empty. */
+  episodes: [NodeEpisode, ...NodeEpisode[]];
+  gravity: Gravity;
+}
+
+/** A word with so few values is a state (`became leader`, `became follower`); with more it is a variable. */
+const MAX_STATES = 4;
+const MAX_DETAILS = 12;
+
+/** Folds variants into groups: by template, level and error, and by wording where a template has only a few. */
+export function groupsOf(input: DigestInput): Group[] {
+  const nodeOf = new Map(input.nodes.flatMap((node) => node.streams.map((key) => [key, node] as const)));
+  const templates = groupBy(
+    input.variants,
+    ({ templateId, level }) => `${input.finalId(templateId)} ${level}`,
+  );
+  return [...templates.values()].flatMap(split).flatMap((variants): Group[] => {
+    const [first, ...later] = variants
+      .flatMap(({ streams }) => [...streams])
+      .flatMap(([key, { episodes }]) => {
+        const node = nodeOf.get(key);
+        return node ? episodes.map((episode) => ({ ...episode, node })) : [];
+      })
+      .sort(byTime);
+    if (first === undefined) return [];
+    const signals = variants.flatMap((variant) => variant.signals);
+    const gravity = gravityOf(sampleOfEpisode(first), signals.some(input.isFailureSignal));
+    const templateId = input.finalId(variants[0]?.templateId ?? 0);
+    return [{ templateId, variants, episodes: [first, ...later], gravity }];
+  });
+}
+
+function split(variants: Variant[]): Variant[][] {
+  if (variants.length <= MAX_STATES) return variants.map((variant) => [variant]);
+  const byDetail = groupBy(variants, ({ detail, signals }) => `${detail} ${signals}`);
+  if (byDetail.size <= MAX_DETAILS) return [...byDetail.values()];
+  // Too many messages: the type of the exception, which stands first, still tells them apart.
+  const byType = groupBy(variants, ({ detail }) => detail.split(' ', 1)[0]);
+  return byType.size <= MAX_DETAILS ? [...byType.values()] : [variants];
+}
+
+/** The first record of an episode, parsed once. */
+function sampleOfEpisode(episode: Episode): RecordSample {
+  if ('text' in episode.first) episode.first = sampleOfLine(episode.first);
+  return episode.first;
+}
+
+function byTime(a: Episode, b: Episode): number {
+  return (a.startMs ?? 0) - (b.startMs ?? 0) || a.ordinal - b.ordinal;
+}
+
+/** Some episodes of a group as one change, quoting the first of them. */
+export function changeOf(
+  change: Change['change'],
+  { templateId, variants, gravity }: Group,
+  [first, ...later]: readonly [NodeEpisode, ...NodeEpisode[]],
+): Change {
+  const episodes = [first, ...later];
+  return {
+    change,
+    sample: sampleOfEpisode(first),
+    startMs: first.startMs,
+    endMs: first.endMs && episodes.reduce((latest, { endMs = 0 }) => Math.max(latest, endMs), 0),
+    nodes: [...new Set(episodes.map(({ node }) => node.name))],
+    count: countOf(episodes),
+    gravity,
+    templateId,
+    detail: variants[0]?.detail ?? '',
+    signals: variants[0]?.signals ?? [],
+  };
+}
+
+/** How many records some episodes hold. */
+export function countOf(episodes: readonly Episode[]): number {
+  return episodes.reduce((sum, { count }) => sum + count, 0);
+}

@@ -1,0 +1,102 @@
+import { groupBy } from '../statistics/group-by.ts';
+import { gravityOf, isAtLeast } from './gravity.ts';
+import { changeOf, type Group, type NodeEpisode } from './groups.ts';
+import { sampleOfKept, sampleOfLine } from './record-text.ts';
+import type { Change, DigestInput } from './types.ts';
+
+const PER_MINUTE = 'lines/min';
+/** A steady line was written at least so often, for so long, and for this share of its node's log before it stopped. */
+const STEADY = { records: 8, ms: 8_000, share: 0.5 };
+/** It has stopped after so many of its usual gaps, and no sooner than this. */
+const STOPPED = { gaps: 8, ms: 8_000 };
+
+/** Templates that were written all along and then came much more often, and requests that began to fail. */
+export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
+  return nodes.flatMap(({ name, facts }) =>
+    facts.flatMap((fact): Change[] => {
+      const [line] = fact.sightings;
+      if (line === undefined || (fact.kind !== 'burst' && fact.kind !== 'bad-requests')) return [];
+      const sample = sampleOfLine(line);
+      const { startMs, endMs, count } = fact;
+      const isPlanned = [startMs, endMs].every((timeMs) => phaseOf(name, timeMs) !== 'running');
+      const routine = isPlanned ? ('planned' as const) : undefined;
+      const common = {
+        routine,
+        change: 'surge' as const,
+        sample,
+        startMs,
+        endMs,
+        nodes: [name],
+        count,
+        detail: '',
+      };
+      if (fact.kind === 'bad-requests') {
+        const before = fact.usualShare === undefined ? 'unknown' : percent(fact.usualShare);
+        const field = fact.trouble === 'slow' ? 'slow requests' : 'failed requests';
+        const gravity = fact.trouble === 'slow' || fact.trouble === 'rejected' ? 'warning' : 'error';
+        const value = { field, before, during: percent(count / fact.among) };
+        return [{ ...common, gravity, templateId: undefined, value }];
+      }
+      const during = perMinute(count, endMs - startMs);
+      const value = { field: PER_MINUTE, before: String(Math.round(fact.usualPerMinute)), during };
+      return [{ ...common, gravity: gravityOf(sample), templateId: finalId(fact.templateId), value }];
+    }),
+  );
+}
+
+/** Steady lines that stopped, for good or for a while, although their node went on logging. */
+export function stops(groups: readonly Group[], { phaseOf }: DigestInput): Change[] {
+  // When an error stops, its own row says so.
+  const ordinary = groups.filter(({ gravity }) => !isAtLeast(gravity, 'warning'));
+  return ordinary.flatMap((group) =>
+    [...groupBy(group.episodes, ({ node }) => node)].flatMap(([node, episodes]): Change[] => {
+      const [steady, resumed] = joinedAtOwnPace(episodes).filter(({ count }) => count > 1);
+      if (steady?.startMs === undefined || steady.endMs === undefined || !isSteady(steady)) return [];
+      const { startMs, endMs, count } = steady;
+      const silentMs = (resumed?.startMs ?? node.endMs ?? endMs) - endMs;
+      if (silentMs < stoppedAfterMs(steady) || phaseOf(node.name, endMs) !== 'running') return [];
+      const after = resumed && perMinute(resumed.count, (resumed.endMs ?? 0) - (resumed.startMs ?? 0));
+      const value = { field: PER_MINUTE, before: perMinute(count, endMs - startMs), during: '0', after };
+      const change = changeOf('stopped', group, [steady]);
+      const last = node.records.get(group.templateId)?.findLast(({ event }) => event.timeMs === endMs);
+      const sample = last ? sampleOfKept(last) : change.sample;
+      return [{ ...change, sample, startMs: endMs, endMs: resumed?.startMs, value }];
+    }),
+  );
+}
+
+/** The scan cuts episodes at a fixed gap; a line that comes every minute is steady all the same. */
+function joinedAtOwnPace(episodes: readonly NodeEpisode[]): NodeEpisode[] {
+  const joined: NodeEpisode[] = [];
+  for (const episode of episodes) {
+    const last = joined.at(-1);
+    const gapMs = (episode.startMs ?? 0) - (last?.endMs ?? 0);
+    if (last === undefined || (last.count > 1 && gapMs >= stoppedAfterMs(last))) joined.push({ ...episode });
+    else {
+      last.count += episode.count;
+      last.endMs = Math.max(last.endMs ?? 0, episode.endMs ?? 0);
+    }
+  }
+  return joined;
+}
+
+function isSteady({ node, startMs = 0, endMs = 0, count }: NodeEpisode): boolean {
+  const lastedMs = endMs - startMs;
+  return (
+    count >= STEADY.records &&
+    lastedMs >= STEADY.ms &&
+    lastedMs >= (endMs - (node.startMs ?? 0)) * STEADY.share
+  );
+}
+
+function stoppedAfterMs({ startMs = 0, endMs = 0, count }: NodeEpisode): number {
+  return Math.max(STOPPED.ms, (STOPPED.gaps * (endMs - startMs)) / (count - 1));
+}
+
+function perMinute(count: number, ms: number): string {
+  return String(Number(((count * 60_000) / Math.max(1_000, ms)).toPrecision(2)));
+}
+
+function percent(share: number): string {
+  return `${Math.round(share * 100)}%`;
+}

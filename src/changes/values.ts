@@ -1,0 +1,198 @@
+import type { Fact } from '../facts/fact.ts';
+import { toValue } from '../facts/field-value.ts';
+import type { Pending } from '../facts/pending-record.ts';
+import { scanFields } from '../facts/text-fields.ts';
+import type { Quantity } from '../logs/quantity.ts';
+import { groupBy } from '../statistics/group-by.ts';
+import { median, quantile } from '../statistics/quantile.ts';
+import { fieldsOf, sampleOfKept, sampleOfLine } from './record-text.ts';
+import type { Change, DigestInput, NodeLog } from './types.ts';
+
+type Value = Quantity | string;
+
+/** A record with the values of its fields. */
+interface Row {
+  record: Pending;
+  values: Map<string, Value>;
+}
+
+/** Rows `from` up to `to` of a series differ from those before them. */
+interface Shift {
+  from: number;
+  to: number;
+}
+
+const MIN_ROWS = 6;
+const MAX_ROWS = 400;
+/** The work for all templates and nodes together. */
+const MAX_ROWS_IN_ALL = 60_000;
+const MIN_BEFORE = 3;
+const MIN_DURING = 2;
+/** A number has moved at so many times the top of its usual range, or such a fraction of the bottom. */
+const FACTOR = 4;
+const MIN_RISE_MS = 50;
+/** A field with more runs of equal values is a variable, not a state. */
+const MAX_STATE_RUNS = 5;
+const MAX_STATE_CHARS = 40;
+const MAX_SUBJECTS = 8;
+const MAX_FIELDS_OF_TEMPLATE = 2;
+const IDENTIFIER = /(?:\b|_)(?:id|pid|port|seq|offset|index|key|lsn|timestamp)$|[a-z]Id$|^#?\d*$/;
+
+/** Numbers and states that moved: before, during and after. */
+export function movedValues(input: DigestInput): Change[] {
+  const series = input.nodes.reduce((sum, { records }) => sum + records.size, 0);
+  const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_ROWS_IN_ALL / series));
+  return input.nodes.flatMap((node) => {
+    const measured = node.facts.flatMap((fact) => changeOfFact(fact, node, input));
+    const sampled = [...node.records].flatMap(([templateId, records]) =>
+      records.length < MIN_ROWS
+        ? []
+        : bySubject(evenly(records, maxRows).map(rowOf))
+            .flatMap((rows) => changesIn(rows, templateId, node))
+            .slice(0, MAX_FIELDS_OF_TEMPLATE),
+    );
+    return [...sampled, ...measured];
+  });
+}
+
+/** The scan follows numbers through logs of any length; only their first records are kept whole. */
+function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
+  if (fact.kind !== 'latency-shift' && fact.kind !== 'value-shift' && fact.kind !== 'growth') return [];
+  const line = fact.contrasts?.[0]?.[1] ?? fact.sightings.at(fact.kind === 'growth' ? -1 : 0);
+  if (line === undefined) return [];
+  const [before, during] =
+    fact.kind === 'latency-shift' ? [fact.usualMs, fact.shiftedMs] : [fact.from, fact.to];
+  const unit = fact.kind === 'latency-shift' ? 'ms' : fact.kind === 'growth' && fact.inBytes ? 'B' : '';
+  return [
+    {
+      change: 'value',
+      sample: sampleOfLine(line),
+      startMs: fact.startMs,
+      endMs: fact.endMs,
+      nodes: [node.name],
+      count: fact.kind === 'latency-shift' ? fact.count : fact.sightings.length,
+      gravity: 'plain',
+      templateId: finalId(fact.templateId),
+      detail: '',
+      value: {
+        field: fact.field,
+        before: show({ value: before, unit }),
+        during: show({ value: during, unit }),
+      },
+    },
+  ];
+}
+
+function evenly<Item>(items: readonly Item[], most: number): readonly Item[] {
+  const step = Math.min(1, most / items.length);
+  return items.filter((_, i) => Math.floor(i * step) > Math.floor((i - 1) * step));
+}
+
+function rowOf(record: Pending): Row {
+  const values = new Map<string, Value>();
+  scanFields(record.event.message, {
+    number: (name, value, unit) => values.set(name, { value, unit }),
+    word: (name, value) => values.set(name, value),
+  });
+  for (const [name, raw] of fieldsOf(record.event)) {
+    const value = toValue(typeof raw === 'boolean' ? String(raw) : raw);
+    if (value !== undefined)
+      values.set(name, typeof value === 'number' ? { value, unit: /ms$/i.test(name) ? 'ms' : '' } : value);
+  }
+  return { record, values };
+}
+
+/** Status lines often report on several subjects in turn (`host=pg1`, `host=pg2`): each is a series of its own. */
+function bySubject(rows: readonly Row[]): (readonly Row[])[] {
+  for (const [field, first] of rows[0]?.values ?? []) {
+    if (typeof first !== 'string') continue;
+    const subjects = groupBy(rows, ({ values }) => values.get(field));
+    const early = new Set(rows.slice(0, 2 * subjects.size).map(({ values }) => values.get(field)));
+    if (subjects.size > 1 && subjects.size <= MAX_SUBJECTS && early.size === subjects.size)
+      return [...subjects.values()];
+  }
+  return [rows];
+}
+
+function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Change[] {
+  return [...(all[0]?.values.keys() ?? [])].flatMap((field): Change[] => {
+    if (IDENTIFIER.test(field)) return [];
+    const rows = all.filter(({ values }) => values.has(field));
+    const values = rows.flatMap((row) => row.values.get(field) ?? []);
+    const shift = rows.length < MIN_ROWS ? undefined : (stateShift(values) ?? numberShift(values));
+    const first = shift && rows[shift.from]?.record;
+    if (shift === undefined || first === undefined) return [];
+    const { from, to } = shift;
+    const value = {
+      field,
+      before: typical(values.slice(0, from)),
+      during: typical(values.slice(from, to)),
+      after: to < values.length ? typical(values.slice(to)) : undefined,
+    };
+    return [
+      {
+        change: 'value',
+        sample: sampleOfKept(first),
+        startMs: first.event.timeMs,
+        endMs: rows[to - 1]?.record.event.timeMs,
+        nodes: [node.name],
+        count: to - from,
+        gravity: 'plain',
+        templateId,
+        detail: '',
+        value,
+      },
+    ];
+  });
+}
+
+/** A value that was constant, and then was another for a while. */
+function stateShift(values: readonly Value[]): Shift | undefined {
+  const texts = values.map((value) => (typeof value === 'string' ? value : String(value.value)));
+  const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : [i]));
+  const [, from, to = texts.length] = starts;
+  if (from === undefined || starts.length > MAX_STATE_RUNS) return undefined;
+  if (
+    values.some((value) => (typeof value === 'string' ? value.length > MAX_STATE_CHARS : value.unit !== ''))
+  )
+    return undefined;
+  const isLongKnown = from >= Math.max(MIN_BEFORE, texts.length / 10);
+  return isLongKnown && to - from >= MIN_DURING ? { from, to } : undefined;
+}
+
+/** The longest run of numbers far outside the range of the first quarter. Counters have none. */
+function numberShift(values: readonly Value[]): Shift | undefined {
+  const numbers = values.flatMap((value) => (typeof value === 'string' ? [] : Math.abs(value.value)));
+  if (numbers.length < values.length) return undefined;
+  const usual = numbers.slice(0, Math.max(MIN_BEFORE, Math.floor(numbers.length / 4)));
+  const rises = usual.filter((value, i) => value > (usual[i - 1] ?? value)).length;
+  if (rises >= 0.8 * (usual.length - 1)) return undefined;
+  const [low, high] = [quantile(usual, 0.1), quantile(usual, 0.9)];
+  const leastRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms')
+    ? MIN_RISE_MS
+    : 2;
+  const isOutside = (value: number): boolean =>
+    value > Math.max(high * FACTOR, high + leastRise) || (low > leastRise && value < low / FACTOR);
+  let best: Shift = { from: 0, to: 0 };
+  let from = MIN_BEFORE;
+  for (let i = MIN_BEFORE; i <= numbers.length; i++) {
+    const value = numbers[i];
+    if (value !== undefined && isOutside(value)) continue;
+    if (i - from > best.to - best.from) best = { from, to: i };
+    from = i + 1;
+  }
+  return best.to - best.from >= Math.max(MIN_DURING + 1, numbers.length / 40) ? best : undefined;
+}
+
+/** The median of numbers, or the last of some words. */
+function typical(values: readonly Value[]): string {
+  const last = values.at(-1) ?? '';
+  if (typeof last === 'string') return last;
+  const numbers = values.flatMap((value) => (typeof value === 'string' ? [] : value.value));
+  return show({ value: median(numbers), unit: last.unit });
+}
+
+/** A number with its unit, to four digits unless it is whole. */
+export function show({ value, unit }: Quantity): string {
+  return `${Number.isInteger(value) ? value : Number(value.toPrecision(4))}${unit}`;
+}

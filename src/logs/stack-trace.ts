@@ -1,0 +1,95 @@
+import type { LogEvent } from './event.ts';
+import { isPython, linksTraces, pythonErrorIn } from './formats/python-trace.ts';
+
+/** What a stack trace says, without its frames. */
+export interface StackTrace {
+  /** The line that names the exception that was logged. */
+  exception: string;
+  /** The line that names its deepest cause; the same as `exception` where there is no chain. */
+  cause: string;
+  /** Where `cause` stands in the record: 0 for its first line, also where the trace is a JSON field. */
+  causeOffset: number;
+  /** The innermost frame that is not the runtime's or a library's. */
+  frame: string | undefined;
+}
+
+const CAUSED_BY = /^\s{0,16}(?:Caused by: |\[cause\]: |---> )/;
+const EXCEPTION_LINE =
+  /^\s{0,8}[\w.$:\\]{0,200}(?:Exception|Error|Throwable|Fault)[\w$]{0,40}(?:[:;(]| \[| \(|$)/;
+/** A frame of Java, .NET or Node.js; of Python; of Go; of Ruby or PHP. */
+const FRAME = /^\s{1,16}at \S|^\s{1,8}File "|^\t\S{1,300}\.go:\d|^\s{1,8}from \S{1,300}:\d|^#\d{1,3} \//;
+const LIBRARY_FRAME =
+  /\bat (?:java|javax|jakarta|jdk|sun|com\.sun|scala|kotlin|System|Microsoft|org\.springframework|org\.junit|io\.netty)[./]|node:|node_modules|(?:site|dist)-packages|\/lib\/python|\/runtime\/|\/pkg\/mod\/|\/gems\/|\/vendor\/|<anonymous>\)?$/;
+const TRACE_FIELD = /stack|trace(?:back)?$|^exc|exception|^err(?:or)?$|throwable/i;
+const MAX_LINE_CHARS = 1_000;
+
+/** Whether a line is a frame of a stack trace. */
+export function isFrame(line: string): boolean {
+  return FRAME.test(line);
+}
+
+/** The stack trace of a record, from its continuation lines or from a JSON field; undefined where it has none. */
+export function stackTraceOf(event: LogEvent): StackTrace | undefined {
+  const { raw, rest } = event.own ?? event;
+  if (rest !== undefined) return summarize([event.format === 'crash' ? raw : event.message, ...rest]);
+  const text = traceField(event.fields ?? {}, 0) ?? event.message;
+  if (!text.includes('\n')) return undefined;
+  const lines = text.split('\n');
+  // Go's loggers put only the frames into the field.
+  const hasError = text === event.message || /\s|Error|Exception/.test(lines[0] ?? '');
+  const trace = summarize(hasError ? lines : [event.message, ...lines]);
+  return trace && { ...trace, causeOffset: 0 };
+}
+
+function traceField(fields: object, depth: number): string | undefined {
+  for (const [key, value] of Object.entries(fields)) {
+    if (typeof value === 'string' && value.includes('\n') && TRACE_FIELD.test(key)) return value;
+    const nested = depth < 2 && typeof value === 'object' && value !== null && traceField(value, depth + 1);
+    if (nested) return nested;
+  }
+  return undefined;
+}
+
+function summarize(lines: readonly string[]): StackTrace | undefined {
+  const { outer, deepest, frames } = lines.some(isPython) ? pythonChain(lines) : causedByChain(lines);
+  if (outer < 0) return undefined;
+  const own = frames.filter(isFrame);
+  const frame = own.find((line) => !LIBRARY_FRAME.test(line)) ?? own[0];
+  const textAt = (index: number): string =>
+    (lines[index] ?? '').replace(CAUSED_BY, '').trim().slice(0, MAX_LINE_CHARS);
+  return {
+    exception: textAt(outer),
+    cause: textAt(deepest),
+    causeOffset: deepest,
+    frame: frame?.trim().replace(/^at /, '').slice(0, MAX_LINE_CHARS),
+  };
+}
+
+/** Line indexes of the outermost exception and its deepest cause, and the frames of that cause, innermost first. */
+interface Chain {
+  outer: number;
+  deepest: number;
+  frames: readonly string[];
+}
+
+/** Python prints the cause first, and the innermost frame last. */
+function pythonChain(lines: readonly string[]): Chain {
+  const outer = pythonErrorIn(lines);
+  const link = lines.findIndex(linksTraces);
+  const first = link < 0 ? -1 : pythonErrorIn(lines.slice(0, link));
+  const deepest = first < 0 ? outer : first;
+  return { outer, deepest, frames: lines.slice(0, deepest).reverse() };
+}
+
+/** Other runtimes print the cause last, and the innermost frame first. */
+function causedByChain(lines: readonly string[]): Chain {
+  const firstFrame = lines.findIndex(isFrame);
+  const named = lines.findIndex((line, i) => i > 0 && EXCEPTION_LINE.test(line));
+  const isNamedFirst = named >= 0 && (firstFrame < 0 || named < firstFrame);
+  const outer = isNamedFirst ? named : firstFrame > 0 ? 0 : -1;
+  const deepest = Math.max(
+    outer,
+    lines.findLastIndex((line) => CAUSED_BY.test(line)),
+  );
+  return { outer, deepest, frames: [...lines.slice(deepest), ...lines.slice(0, deepest)] };
+}

@@ -1,0 +1,206 @@
+import { makeSighting, type Sighting } from '../facts/sighting.ts';
+import { isPlausibleTime } from '../facts/time-bins.ts';
+import type { Level, LogEvent } from '../logs/event.ts';
+import { isFrame, type StackTrace, stackTraceOf } from '../logs/stack-trace.ts';
+import { formOf } from '../templates/message-form.ts';
+import { quotedOf } from './quoted-of.ts';
+
+/** One record, reduced to what a reader needs of it. */
+export interface RecordSample
+  extends Pick<LogEvent, 'line' | 'timeMs' | 'level' | 'node' | 'component' | 'fields'> {
+  file: string;
+  message: string;
+  trace: StackTrace | undefined;
+  /** Its continuation lines, where they are no stack trace. */
+  continuation: readonly string[];
+  /** The physical line that names its error, else its first: what a finding may quote verbatim. */
+  quote: Sighting;
+}
+
+/** Records of one variant in one log stream without a long gap between them. */
+export interface Episode {
+  /** Its first record; of a JSON record only the line, which takes far less memory and can be parsed again. */
+  first: RecordSample | Sighting;
+  /** Position of the first record in its stream, from 1. */
+  ordinal: number;
+  /** A record without a time has that of the record before it; undefined where there is none. */
+  startMs: number | undefined;
+  endMs: number | undefined;
+  count: number;
+}
+
+/**
+ * Records with the same level, message form and error. It is finer than a template, which would hide a new exception
+ * behind a message that is logged every day.
+ */
+export interface Variant {
+  /** Equal for the same variant in another scan. */
+  key: string;
+  templateId: number;
+  level: Level | undefined;
+  /** The form of its deepest cause, error field or continuation lines; empty where it has none. */
+  detail: string;
+  signals: readonly string[];
+  /** By the key of the log stream. */
+  streams: Map<string, Occurrences>;
+}
+
+/** When one log stream wrote a variant. */
+interface Occurrences {
+  episodes: Episode[];
+  /** A longer gap begins a new episode. It doubles whenever there are too many. */
+  gapMs: number;
+}
+
+const MAX_VARIANTS = 20_000;
+/** Errors have room of their own, so that a flood of other templates cannot hide them. */
+const MAX_ERROR_VARIANTS = 5_000;
+const MAX_EPISODES = 12;
+const FIRST_GAP_MS = 3_000;
+const MAX_MESSAGE_CHARS = 2_000;
+const CONTINUATION_LINES = 12;
+const DETAIL_LINES = 3;
+const DETAIL_TOKENS = 40;
+/** Formats whose line holds the whole record, with nothing taken from an envelope around it. */
+const PLAIN_JSON = new Set(['json', 'pino', 'zap-json']);
+const ERROR_FIELD = /^(?:err|error|exception|cause|reason)(?:[._]?(?:message|msg|type|code))?$/i;
+
+/** The variants of a scan with their episodes, in bounded memory. Tables merge in any order. */
+export class VariantTable {
+  readonly byKey = new Map<string, Variant>();
+  /** Whether records went uncounted because the table was full. */
+  isFull = false;
+
+  /** Finds or makes the variant of a record; undefined where the table is full. */
+  of(event: LogEvent, templateId: number, form: string, signals: readonly string[]): Variant | undefined {
+    const { level } = event;
+    const detail = detailOf(event);
+    const key = `${level ?? ''}\0${form}\0${detail}`;
+    return this.#adopt({ key, templateId, level, detail, signals, streams: new Map() });
+  }
+
+  /** Takes in another table; `idOf` gives the ids of its templates in this scan. */
+  merge(other: VariantTable, idOf: (templateId: number) => number): void {
+    this.isFull ||= other.isFull;
+    for (const theirs of other.byKey.values()) {
+      const ours = this.#adopt({ ...theirs, templateId: idOf(theirs.templateId), streams: new Map() });
+      for (const [stream, { episodes, gapMs }] of theirs.streams) {
+        const known = ours?.streams.get(stream)?.episodes ?? [];
+        ours?.streams.set(stream, { episodes: [...known, ...episodes], gapMs });
+      }
+    }
+  }
+
+  #adopt(variant: Variant): Variant | undefined {
+    const known = this.byKey.get(variant.key);
+    if (known !== undefined) return known;
+    const isError = variant.level === 'error' || variant.level === 'fatal';
+    if (this.byKey.size >= MAX_VARIANTS + (isError ? MAX_ERROR_VARIANTS : 0)) {
+      this.isFull = true;
+      return undefined;
+    }
+    this.byKey.set(variant.key, variant);
+    return variant;
+  }
+}
+
+/** Counts the latest record of a log stream. `clockMs`: its time, or that of the last record that had one. */
+export function countRecord(
+  variant: Variant,
+  stream: { key: string; file: string; records: number },
+  event: LogEvent,
+  clockMs: number | undefined,
+): void {
+  const timeMs = clockMs !== undefined && isPlausibleTime(clockMs) ? clockMs : undefined;
+  let own = variant.streams.get(stream.key);
+  if (own === undefined) {
+    own = { episodes: [], gapMs: FIRST_GAP_MS };
+    variant.streams.set(stream.key, own);
+  }
+  const last = own.episodes[own.episodes.length - 1];
+  if (last !== undefined && (timeMs === undefined || timeMs - (last.endMs ?? timeMs) <= own.gapMs)) {
+    last.count++;
+    if (timeMs !== undefined && timeMs > (last.endMs ?? 0)) last.endMs = timeMs;
+    return;
+  }
+  const first = firstOf(stream.file, event, last);
+  own.episodes.push({ first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 });
+  while (own.episodes.length > MAX_EPISODES) coarsen(own);
+}
+
+function firstOf(file: string, event: LogEvent, before: Episode | undefined): Episode['first'] {
+  const { line, timeMs, raw, rest, own } = event;
+  if (
+    rest === undefined &&
+    own === undefined &&
+    PLAIN_JSON.has(event.format) &&
+    raw.startsWith('{') &&
+    raw.length <= MAX_MESSAGE_CHARS
+  )
+    return { file, line, timeMs, text: raw };
+  const sample = sampleOf(file, event);
+  // The fast path does not read the logger's name.
+  if (before !== undefined && 'component' in before.first) sample.component ??= before.first.component;
+  return sample;
+}
+
+function coarsen(own: Occurrences): void {
+  own.gapMs *= 2;
+  const joined: Episode[] = [];
+  for (const episode of own.episodes) {
+    const last = joined.at(-1);
+    if (last === undefined || (episode.startMs ?? 0) - (last.endMs ?? 0) > own.gapMs) joined.push(episode);
+    else {
+      last.count += episode.count;
+      last.endMs = episode.endMs;
+    }
+  }
+  own.episodes = joined;
+}
+
+/** Reduces a record to a sample. */
+export function sampleOf(file: string, event: LogEvent): RecordSample {
+  const { line, timeMs, level, node, component } = event;
+  const trace = stackTraceOf(event);
+  const quoted = quotedOf(event, trace?.causeOffset ?? 0);
+  return {
+    file,
+    line,
+    timeMs,
+    level,
+    node,
+    component,
+    message: event.message.slice(0, MAX_MESSAGE_CHARS),
+    fields: event.own?.lacksFields ? undefined : event.fields,
+    trace,
+    continuation: trace === undefined ? continuationOf(event) : [],
+    quote: makeSighting(file, quoted.line, timeMs, quoted.text),
+  };
+}
+
+function continuationOf(event: LogEvent): string[] {
+  return ((event.own ?? event).rest ?? [])
+    .filter((line) => /[a-z]{2}/i.test(line) && !isFrame(line) && line.trim() !== event.message)
+    .slice(0, CONTINUATION_LINES)
+    .map((line) => line.trim().slice(0, MAX_MESSAGE_CHARS));
+}
+
+function detailOf(event: LogEvent): string {
+  const trace = stackTraceOf(event);
+  const texts =
+    trace && trace.cause !== event.message
+      ? [trace.cause]
+      : [...errorFields(event), ...continuationOf(event)];
+  return texts
+    .slice(0, DETAIL_LINES)
+    .map((text) => formOf(text).tokens.slice(0, DETAIL_TOKENS).join(' '))
+    .join(' ');
+}
+
+function errorFields({ fields = {}, message }: LogEvent): string[] {
+  return Object.entries(fields).flatMap(([key, value]) => {
+    if (!ERROR_FIELD.test(key) || value === message) return [];
+    const parts: unknown[] = typeof value === 'object' && value !== null ? Object.values(value) : [value];
+    return parts.filter((part): part is string => typeof part === 'string' && part !== '');
+  });
+}
