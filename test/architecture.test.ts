@@ -55,7 +55,11 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
   [/^yaml$/, /^patterns\//, 'the built program parses no YAML'],
   [/^better-sqlite3$/, /^store\//, 'only the store speaks SQL'],
   [/^env-paths$/, /^store\//, 'the store knows where it is'],
-  [/^fzstd$/, /^logs\/files\//, 'bytes are read in one place'],
+  [
+    /^(fzstd|xxhash-wasm|unbzip2-stream|xz-decompress|yauzl|tar\/.*)$/,
+    /^logs\/files\//,
+    'bytes are read in one place',
+  ],
   [/^node:readline/, /^$/, 'too slow for logs: src/logs/files reads lines'],
   [/^node:child_process$/, /^$/, 'nothing is started'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'nothing goes over the network'],

@@ -1,3 +1,5 @@
+import type { Content } from './files/content.ts';
+
 /** Severity of a record, lowest first. `log`, `notice` and `information` count as `info`; `critical`, `panic`, `emerg` and `alert` as `fatal`. */
 export type Level = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 
@@ -61,8 +63,10 @@ export function lineIn({ line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>, 
 
 /** A log file that was found under the paths a caller gave. */
 export interface LogFile {
-  /** Absolute path. */
+  /** Absolute path; of an archive member, the archive's path and its own; of a pipe, the path that was given. */
   path: string;
+  /** Where its bytes are read from; without it, from `path`. */
+  content?: Content;
   /** Path relative to the root of the analysis, with forward slashes. */
   name: string;
   bytes: number;

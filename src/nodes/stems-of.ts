@@ -53,7 +53,7 @@ export function stemOf(source: string): string {
   const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM, '');
   return (
     base
-      .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|ya?ml|gz|zst)(?=\.|$)/gi, '')
+      .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|ya?ml|gz|zst|bz2|xz)(?=\.|$)/gi, '')
       .replace(/[._-]?(?:stdout|stderr)$/i, '')
       .replace(CONTAINER, '$1') || base
   );

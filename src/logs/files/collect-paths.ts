@@ -1,9 +1,9 @@
 import { realpath, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
-import { isAbsolute, join, posix, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { UserError } from '../user-error.ts';
 import { errorCode, reasonOf } from './file-error.ts';
-import { type GlobPattern, isGlob, parseGlob } from './glob-pattern.ts';
+import { type GlobPattern, isGlob, matchesPath, parseGlob } from './glob-pattern.ts';
 import type { GroupedWarnings } from './grouped-warnings.ts';
 import { describeSurroundings, missingPathError } from './missing-path.ts';
 import { type WalkedFile, walkFolder } from './walk-folder.ts';
@@ -20,6 +20,24 @@ export interface CollectOptions {
 export interface Candidate extends WalkedFile {
   /** The caller named it, rather than a folder or a glob it is under. */
   named: boolean;
+  /** The parts of this archive that the paths lead to; absent where the whole file is meant. */
+  parts?: ArchivePart[];
+}
+
+/** What a path such as `bundle.zip/node1` or `bundle.zip/node?` selects. */
+export interface ArchivePart {
+  /** The path as the caller wrote it. */
+  given: string;
+  /** The member or folder in the archive, with forward slashes; empty for its top. */
+  inner: string;
+  /** Applies below `inner`. */
+  pattern: GlobPattern | undefined;
+}
+
+/** Whether a part selects the member of this name. */
+export function isInPart(name: string, { inner, pattern }: ArchivePart): boolean {
+  if (inner !== '' && !`${name}/`.startsWith(`${inner}/`)) return false;
+  return pattern === undefined || matchesPath(pattern, name.slice(inner === '' ? 0 : inner.length + 1));
 }
 
 export interface Collected {
@@ -67,7 +85,9 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
   }
   const better = known.linked === linked ? path < known.path : !linked;
   const named = known.named || candidate.named;
-  collected.candidates.set(realPath, { ...(better ? candidate : known), named });
+  const { parts: _, ...kept } = better ? candidate : known;
+  const parts = known.parts && candidate.parts && [...known.parts, ...candidate.parts];
+  collected.candidates.set(realPath, { ...kept, named, ...(parts && { parts }) });
 }
 
 async function* filesOf(given: string, options: CollectOptions): AsyncGenerator<Candidate> {
@@ -96,8 +116,9 @@ async function* filesAt(
 ): AsyncGenerator<Candidate> {
   const { mayRead, signal, problems } = options;
   if (mayRead?.(path) === false) throw outsideError(given, options.baseFolder);
-  if (pattern !== undefined && !(await exists(path))) return;
-  const realPath = await realPathOf(given, path, options);
+  const outer = (await fileAbove(path)) ?? path;
+  if (pattern !== undefined && !(await exists(outer))) return;
+  const realPath = await realPathOf(given, outer, options);
   if (mayRead?.(realPath) === false) throw outsideError(given, options.baseFolder);
   const stats = await stat(realPath);
   if (stats.isDirectory()) {
@@ -105,8 +126,25 @@ async function* filesAt(
     const walk = walkFolder(path, realPath, { ...(pattern && { pattern }), mayRead, signal, onProblem });
     for await (const file of walk) yield { ...file, named: false };
   } else if (stats.isFile()) {
-    if (pattern === undefined) yield { path, realPath, linked: false, named: true };
+    const inner = relative(outer, path).replaceAll(sep, '/');
+    const isWhole = inner === '' && pattern === undefined;
+    yield {
+      path: outer,
+      realPath,
+      linked: false,
+      named: true,
+      ...(!isWhole && { parts: [{ given, inner, pattern }] }),
+    };
   } else problems.add('not a regular file (a FIFO, socket or device), not opened', path);
+}
+
+/** The file that a path goes through as if it were a folder; it may be an archive. */
+async function fileAbove(path: string): Promise<string | undefined> {
+  for (let at = path; at !== dirname(at); at = dirname(at)) {
+    const stats = await stat(at).catch(() => undefined);
+    if (stats !== undefined) return stats.isFile() ? at : undefined;
+  }
+  return undefined;
 }
 
 function absolutePath(given: string, baseFolder: string): string {
@@ -135,9 +173,6 @@ async function realPathOf(given: string, path: string, options: CollectOptions):
 }
 
 function emptyMessage(given: string, options: CollectOptions): string {
-  if (given.length > LONGEST_PATH) {
-    throw new UserError(`A path is ${given.length} characters long; at most ${LONGEST_PATH} are allowed.`);
-  }
   const path = absolutePath(given, options.baseFolder);
   if (!isGlob(given)) return `${given} holds no files to read.`;
   const pattern = patternsOf(given, options.baseFolder)[0];

@@ -1,32 +1,143 @@
-export type Compression = 'gzip' | 'zstd';
+import { Readable, Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { constants, createGunzip, gunzipSync } from 'node:zlib';
+import { decompressZstd, zstdHead } from './zstd.ts';
 
-const LARGEST_ZSTD_WINDOW_BYTES = 128 * 1024 * 1024;
+export type Compression = 'gzip' | 'zstd' | 'bzip2' | 'xz';
 
-/** The compression that the first bytes of a file tell (RFC 1952, RFC 8878); the file's name has no say in it. */
+/** Takes decompressed bytes, valid only during the call; `false` stops reading. It must not throw. */
+export type ChunkSink = (chunk: Buffer) => boolean;
+
+/** Compressed bytes in buffers that the decoder may keep. */
+type Chunks = AsyncIterable<Buffer>;
+
+const XZ_MAGIC = Buffer.from('\xfd7zXZ\0', 'latin1');
+/** The stream header, and the header of a first block or of the end. */
+const BZIP2_START = /^BZh[1-9](?:1AY&SY|\x17rE8P\x90)/;
+const INFLATED_CHUNK_BYTES = 256 * 1024;
+/** A multiple of four, as every xz stream's length is. */
+const XZ_BOUNDARY_BYTES = 8;
+
+/** The compression that the first bytes of a file indicate; the file's name is not considered. */
 export function detectCompression(head: Buffer): Compression | undefined {
   if (head.length < 4) return undefined;
   if (head[0] === 0x1f && head[1] === 0x8b && head[2] === 8) return 'gzip';
   const magic = head.readUInt32LE(0);
   if (magic === 0xfd2fb528 || magic >>> 4 === 0x184d2a5) return 'zstd';
-  return undefined;
+  if (head.subarray(0, XZ_MAGIC.length).equals(XZ_MAGIC)) return 'xz';
+  return BZIP2_START.test(head.toString('latin1', 0, 10)) ? 'bzip2' : undefined;
 }
 
 /**
- * Whether a zstd frame asks for a larger window than the 128 MiB that the `zstd` tool allows by default:
- * decoders allocate the window as the header says, so that a few forged bytes could claim gigabytes (RFC 8878, 3.1.1.1).
+ * Decompresses in bounded memory, concatenated streams included.
+ * @throws where the data is truncated or corrupt, after the sink has got what could be decoded
  */
-export function zstdWindowTooLarge(head: Buffer): boolean {
-  if (head.length < 18 || head.readUInt32LE(0) !== 0xfd2fb528) return false;
-  const descriptor = head.readUInt8(4);
-  const singleSegment = (descriptor & 0x20) !== 0;
-  if (!singleSegment) {
-    const window = head.readUInt8(5);
-    const base = 2 ** (10 + (window >>> 3));
-    return base + (base / 8) * (window & 7) > LARGEST_ZSTD_WINDOW_BYTES;
+export function decompress(compression: Compression, chunks: Chunks, sink: ChunkSink): Promise<void> {
+  return DECODERS[compression](chunks, sink);
+}
+
+/** What the first bytes of a gzip or zstd file decode to; empty where they are corrupt, which reading reports. */
+export function decompressHead(compression: 'gzip' | 'zstd', head: Buffer): Buffer {
+  if (compression === 'zstd') return zstdHead(head);
+  try {
+    return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH });
+  } catch {
+    return Buffer.alloc(0);
   }
-  const contentSizeField = descriptor >>> 6;
-  const at = 5 + ([0, 1, 2, 4][descriptor & 3] ?? 0);
-  if (contentSizeField === 2) return head.readUInt32LE(at) > LARGEST_ZSTD_WINDOW_BYTES;
-  if (contentSizeField === 3) return head.readBigUInt64LE(at) > BigInt(LARGEST_ZSTD_WINDOW_BYTES);
-  return false;
+}
+
+const DECODERS: Readonly<Record<Compression, (chunks: Chunks, sink: ChunkSink) => Promise<void>>> = {
+  gzip: decompressGzip,
+  zstd: decompressZstd,
+  bzip2: decompressBzip2,
+  xz: decompressXz,
+};
+
+async function decompressGzip(chunks: Chunks, sink: ChunkSink): Promise<void> {
+  const stop = new AbortController();
+  const output = new Writable({
+    write(chunk: Buffer, _encoding, done) {
+      if (!stop.signal.aborted && !sink(chunk)) stop.abort();
+      done();
+    },
+  });
+  const input = Readable.from(chunks, { objectMode: true, highWaterMark: 1 });
+  try {
+    await pipeline(input, createGunzip({ chunkSize: INFLATED_CHUNK_BYTES }), output, { signal: stop.signal });
+  } catch (error) {
+    if (!stop.signal.aborted) throw error;
+  }
+}
+
+const STOPPED = new Error('stopped');
+
+/** The library decodes inside `write` and `end`, and turns what a listener throws into an `error` event. */
+async function decompressBzip2(chunks: Chunks, sink: ChunkSink): Promise<void> {
+  const { default: createBunzip2 } = await import('unbzip2-stream');
+  const decoder = createBunzip2();
+  let failure: { error: unknown } | undefined;
+  decoder.on('error', (error: unknown) => {
+    failure ??= { error };
+  });
+  decoder.on('data', (chunk: Buffer) => {
+    if (!sink(chunk)) throw STOPPED;
+  });
+  for await (const chunk of chunks) {
+    decoder.write(chunk);
+    if (failure !== undefined) break;
+  }
+  if (failure === undefined) decoder.end();
+  if (failure === undefined || failure.error === STOPPED) return;
+  // Reading past the last byte shows as a TypeError.
+  throw failure.error instanceof TypeError ? new Error('unexpected end of file') : failure.error;
+}
+
+/** The library stops at the end of the first stream, so each stream of the file gets a decoder of its own. */
+async function decompressXz(chunks: Chunks, sink: ChunkSink): Promise<void> {
+  const { default: xz } = await import('xz-decompress');
+  const parts = splitXzStreams(chunks);
+  let next = await parts.next();
+  while (!next.done) {
+    let isFirst = true;
+    const input = new ReadableStream<Uint8Array>(
+      {
+        async pull(controller) {
+          if (!isFirst) next = await parts.next();
+          if (next.done || (next.value.startsStream && !isFirst)) controller.close();
+          else controller.enqueue(next.value.bytes);
+          isFirst = false;
+        },
+      },
+      { highWaterMark: 0 },
+    );
+    const current = next;
+    for await (const chunk of new xz.XzReadableStream(input)) {
+      if (chunk.length > 0 && !sink(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length))) return;
+    }
+    while (!next.done && (next === current || !next.value.startsStream)) next = await parts.next();
+  }
+}
+
+/** Cuts xz data where a stream header stands at a multiple of four bytes. */
+async function* splitXzStreams(
+  chunks: Chunks,
+): AsyncGenerator<{ bytes: Buffer; startsStream: boolean }, void> {
+  let rest: Buffer = Buffer.alloc(0);
+  const part = (bytes: Buffer, from: number, to: number): { bytes: Buffer; startsStream: boolean } => ({
+    bytes: bytes.subarray(from, to),
+    startsStream: bytes.subarray(from, from + XZ_MAGIC.length).equals(XZ_MAGIC),
+  });
+  for await (const chunk of chunks) {
+    const bytes = Buffer.concat([rest, chunk]);
+    const end = Math.max(0, bytes.length - XZ_BOUNDARY_BYTES) & ~3;
+    let from = 0;
+    for (let at = bytes.indexOf(XZ_MAGIC, 1); at > 0 && at < end; at = bytes.indexOf(XZ_MAGIC, at + 1)) {
+      if (at % 4 !== 0) continue;
+      yield part(bytes, from, at);
+      from = at;
+    }
+    if (end > from) yield part(bytes, from, end);
+    rest = bytes.subarray(end);
+  }
+  if (rest.length > 0) yield part(rest, 0, rest.length);
 }

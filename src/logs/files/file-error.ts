@@ -16,6 +16,10 @@ export function reasonOf(error: unknown): string {
     case 'EMFILE':
     case 'ENFILE':
       return 'too many files are open';
+    case 'ENOSPC':
+      return 'the disk is full';
+    case 'EBADF':
+      return 'it is not open';
     case 'EIO':
       return 'the disk reports an error';
     default:

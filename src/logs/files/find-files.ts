@@ -1,26 +1,30 @@
-import { dirname, relative, sep } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
+import { dirname, join, relative, sep } from 'node:path';
 import type { LogFile } from '../event.ts';
 import { UserError } from '../user-error.ts';
-import { type Candidate, type Collected, collectPaths } from './collect-paths.ts';
-import { reasonOf } from './file-error.ts';
+import { type Collected, collectPaths } from './collect-paths.ts';
+import { bufferContent } from './content.ts';
 import { GroupedWarnings } from './grouped-warnings.ts';
-import { inspectFile } from './inspect-file.ts';
 import { isNoLog } from './is-no-log.ts';
+import { InputOpener, type TextFile } from './open-inputs.ts';
+import { descriptorOf, pipeName } from './pipes.ts';
 import { compareRotations, type Rotation, readRotation } from './rotation.ts';
 import { withoutCopies } from './without-copies.ts';
 
 const DEFAULT_MAX_FILES = 20_000;
-/** Files looked at before others get their turn. */
-const INSPECTED_AT_ONCE = 64;
+/** The share of a time budget that unpacking may take; the rest is for reading. */
+const UNPACKING_SHARE = 0.6;
+const ARCHIVE_EXTENSION = /\.(?:zip|tar(?:\.(?:gz|bz2|xz|zst))?|t[gx]z|tbz2?|tzst)(?=\/)/gi;
+const PASTED = 'pasted';
 const REASONS_SHOWN = 5;
 
 export interface FindOptions {
   /** Folder that relative paths are resolved against. */
   baseFolder: string;
-  /** Whether a path, as given and with links resolved, may be read; absent: all that the process may read. */
+  /** Whether a path, as given and with links resolved, may be read; absent: all that the process may read, its standard input included. */
   mayRead?: (realPath: string) => boolean;
   signal?: AbortSignal;
+  /** `performance.now()` value at which the caller has to answer; unpacking stops well before it. */
+  deadlineMs?: number;
   /** Files beyond this number are left out, and a warning says how many; default 20,000. */
   maxFiles?: number;
 }
@@ -36,91 +40,107 @@ export interface FoundFiles {
 }
 
 /**
- * Finds the logs under paths: files, folders (with all below them) and globs. What is no text is passed over; settings and notes,
- * archives that cannot be read and links out of the allowed folders with a warning; a file reached in two ways is one, and so
- * are copies of it.
+ * Finds the logs under paths: files, folders (with all below them), globs, archives and paths into them, and pipes
+ * (`-`, `/dev/stdin`, `/dev/fd/N`). What is no text is passed over; settings and notes, archives that cannot be read and
+ * links out of the allowed folders with a warning; a file reached in two ways is one, and so are copies of it.
  * @throws UserError where a path is missing or outside the allowed folders, or nothing at all can be read
  */
 export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
   if (paths.length === 0) throw new UserError('No paths given. Give at least one file, folder or glob.');
   const { baseFolder, mayRead, signal, maxFiles = DEFAULT_MAX_FILES } = options;
+  const pipes = new Set(paths.filter((path) => descriptorOf(path) !== undefined));
+  if (pipes.size > 0 && mayRead !== undefined) {
+    throw new UserError(
+      'Standard input and pipes are read on the command line only. Give a file under the allowed folders, or pass the lines as "text" to analyze_logs.',
+    );
+  }
   const problems = new GroupedWarnings();
-  const collected = await collectPaths(paths, { baseFolder, mayRead, signal, maxFiles, problems });
-  const candidates = [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1));
-  const found = await inspectAll(candidates, problems, signal);
-  const logs = withoutOthers(found, collected, problems);
-  const texts = withoutCopies(logs, (path) =>
+  const onDisk = paths.filter((path) => !pipes.has(path));
+  const collected = await collectPaths(onDisk, { baseFolder, mayRead, signal, maxFiles, problems });
+  const nowMs = performance.now();
+  const deadlineMs = nowMs + ((options.deadlineMs ?? Infinity) - nowMs) * UNPACKING_SHARE;
+  const opener = new InputOpener({ mayRead, signal, deadlineMs, problems });
+  for (const candidate of [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1)))
+    await opener.addFile(candidate);
+  for (const path of pipes) await opener.addPipe(path);
+  collected.leftOut += opener.texts.splice(maxFiles).length;
+
+  const texts = withoutCopies(withoutOthers(opener.texts, problems), (path) =>
     problems.addSkipped('a copy of another file or of its beginning, left out', path),
   );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
 
-  const root = commonFolder(texts.map((file) => file.path));
+  const origins = texts.flatMap(({ origin, pipe }) => (pipe === undefined ? origin : []));
+  const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
+  const nameOf = (path: string): string => pipedName(path, pipes) ?? nameUnder(root, path);
   return {
     root,
-    files: inReadingOrder(root, texts),
+    files: inReadingOrder(texts, nameOf),
     unread: problems.unread + collected.leftOut,
-    warnings: [
-      ...collected.empty,
-      ...leftOutWarning(collected, maxFiles),
-      ...problems.lines((path) => nameUnder(root, path)),
-    ],
+    warnings: [...collected.empty, ...leftOutWarning(collected, maxFiles), ...problems.lines(nameOf)],
   };
 }
 
-type TextFile = Pick<LogFile, 'path' | 'bytes' | 'modifiedMs'>;
+/** Pasted log lines as the only file, named `pasted`. They are kept in memory. */
+export function pastedFiles(text: string, baseFolder: string): FoundFiles {
+  if (text.trim() === '') throw new UserError('"text" is empty. Give the log lines themselves, or "paths".');
+  const bytes = Buffer.from(text.endsWith('\n') ? text : `${text}\n`);
+  const modifiedMs = Date.now();
+  const content = bufferContent(bytes, modifiedMs);
+  const file = { path: PASTED, name: PASTED, source: PASTED, bytes: bytes.length, modifiedMs, content };
+  return { root: baseFolder, files: [file], warnings: [], unread: 0 };
+}
 
 /** Leaves out the texts that are no logs, unless the caller named them. */
-function withoutOthers(
-  texts: readonly TextFile[],
-  { candidates }: Collected,
-  problems: GroupedWarnings,
-): TextFile[] {
-  const named = new Set([...candidates.values()].flatMap(({ path, named }) => (named ? path : [])));
-  const root = commonFolder(texts.map(({ path }) => path));
+function withoutOthers(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+  const { nameOf } = asUnpacked(texts);
   return texts.filter((file) => {
-    const isOther = !named.has(file.path) && isNoLog(file, nameUnder(root, file.path));
+    const isOther = !file.named && isNoLog(file, nameOf(file));
     if (isOther)
       problems.addSkipped('no log (settings, notes, code or metrics), left out unless named', file.path);
     return !isOther;
   });
 }
 
-async function inspectAll(
-  candidates: readonly Candidate[],
-  problems: GroupedWarnings,
-  signal: AbortSignal | undefined,
-): Promise<TextFile[]> {
-  const texts: TextFile[] = [];
-  for (const [index, candidate] of candidates.entries()) {
-    if (index % INSPECTED_AT_ONCE === 0) await setImmediate();
-    signal?.throwIfAborted();
-    const text = inspectOne(candidate, problems);
-    if (text !== undefined) texts.push(text);
-  }
-  return texts;
+/**
+ * Names the files as if each archive had been unpacked to a folder of its name. Nodes and rotation are derived from
+ * these names, so that an archive gives the same answer as its content.
+ */
+function asUnpacked(texts: readonly TextFile[]): { root: string; nameOf: (file: TextFile) => string } {
+  const origins = texts.flatMap(({ origin, pipe }) => (pipe === undefined ? origin : []));
+  const pipeFolder = commonFolder(origins);
+  const pathOf = ({ path, origin, pipe }: TextFile): string =>
+    pipe === undefined ? path : join(pipeFolder, pipe, path.slice(origin.length));
+  const root = commonFolder(texts.map(pathOf));
+  const nameOf = (file: TextFile): string => {
+    const name = nameUnder(root, pathOf(file));
+    return file.path === file.origin ? name : name.replace(ARCHIVE_EXTENSION, '');
+  };
+  return { root: root.replaceAll(sep, '/'), nameOf };
 }
 
-function inspectOne(candidate: Candidate, problems: GroupedWarnings): TextFile | undefined {
-  const { path, named } = candidate;
-  try {
-    const { bytes, modifiedMs, refused, worthSaying } = inspectFile(path);
-    if (refused === undefined) return { path, bytes, modifiedMs };
-    if (named || worthSaying) problems.add(refused, path);
-  } catch (error) {
-    problems.add(`not read, ${reasonOf(error)}`, path);
-  }
-  return undefined;
-}
-
-function inReadingOrder(root: string, texts: readonly TextFile[]): LogFile[] {
-  const files = texts.map((text) => ({ ...text, name: nameUnder(root, text.path) }));
-  const names = new Set(files.map((file) => file.name));
-  const ranked: { file: LogFile; rotation: Rotation }[] = files.map((file) => {
-    const rotation = readRotation(file.name, (name) => names.has(name), root.replaceAll(sep, '/'));
-    return { file: { ...file, source: rotation.source }, rotation };
+function inReadingOrder(texts: readonly TextFile[], nameOf: (path: string) => string): LogFile[] {
+  const unpacked = asUnpacked(texts);
+  const names = new Set(texts.map(unpacked.nameOf));
+  const ranked: { file: LogFile; rotation: Rotation }[] = texts.map((text) => {
+    const { path, content, bytes, modifiedMs } = text;
+    const rotation = readRotation(unpacked.nameOf(text), (name) => names.has(name), unpacked.root);
+    return {
+      file: { path, content, bytes, modifiedMs, name: nameOf(path), source: rotation.source },
+      rotation,
+    };
   });
   ranked.sort((a, b) => compareRotations(a.rotation, b.rotation));
   return ranked.map(({ file }) => file);
+}
+
+/** The name of a pipe's data, or of a member of the archive that came through it; undefined for other paths. */
+function pipedName(path: string, pipes: ReadonlySet<string>): string | undefined {
+  for (const pipe of pipes) {
+    if (path === pipe || path.startsWith(pipe + sep))
+      return pipeName(descriptorOf(pipe) ?? 0) + path.slice(pipe.length).replaceAll(sep, '/');
+  }
+  return undefined;
 }
 
 function commonFolder(paths: readonly string[]): string {
@@ -150,9 +170,11 @@ function nothingToRead(
   problems: GroupedWarnings,
 ): UserError {
   const reasons = [...collected.empty.slice(0, REASONS_SHOWN), ...problems.lines((path) => path)];
-  if (texts.length > 0) reasons.push(`Of the files found, ${texts.length} are text, but empty.`);
+  if (texts.length > 0 && texts.every(({ pipe }) => pipe !== undefined))
+    reasons.push('The pipe is empty: check that the command before it prints the logs to standard output.');
+  else if (texts.length > 0) reasons.push(`Of the files found, ${texts.length} are text, but empty.`);
   else if (reasons.length === 0)
-    reasons.push(`None of the ${collected.candidates.size} files found is text.`);
+    reasons.push(`None of the ${Math.max(1, collected.candidates.size)} files found is text or holds any.`);
   const shown = paths.slice(0, REASONS_SHOWN).join(', ') + (paths.length > REASONS_SHOWN ? ', ...' : '');
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }

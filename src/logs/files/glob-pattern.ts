@@ -58,6 +58,15 @@ export function isMatched(pattern: GlobPattern, places: ReadonlySet<number>): bo
   return places.has(pattern.names.length);
 }
 
+/** Whether the pattern matches a relative path with forward slashes, or a folder that the path is in. */
+export function matchesPath(pattern: GlobPattern, path: string): boolean {
+  let places = startPlaces(pattern);
+  return path.split('/').some((name) => {
+    places = nextPlaces(pattern, places, name);
+    return isMatched(pattern, places);
+  });
+}
+
 /** `**` also stands for no folder at all. */
 function withEmptyStars(pattern: GlobPattern, places: Set<number>): Set<number> {
   for (const place of places) if (pattern.names[place] === '**') places.add(place + 1);

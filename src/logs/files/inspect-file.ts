@@ -1,107 +1,89 @@
-import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
-import { gunzipSync, constants as zlib } from 'node:zlib';
-import { Decompress } from 'fzstd';
-import { detectCompression, zstdWindowTooLarge } from './compression.ts';
-import { detectEncoding, HEAD_BYTES } from './encoding.ts';
+import { decompressHead, detectCompression } from './compression.ts';
+import { type Located, type OpenContent, openContent, readPart } from './content.ts';
+import { HEAD_BYTES, isText } from './encoding.ts';
 
 /** What a file is, as far as its first bytes tell. */
 export interface Inspection {
   bytes: number;
   modifiedMs: number;
-  /** Why it is not read, worded to follow its name; undefined for text. */
+  /** Changes with the file; absent for what is no file on disk. */
+  version: string | undefined;
+  /** Set where it must be unpacked to be read: `stream` is a tar archive, or compressed data that is not plain gzip or zstd text. */
+  packed?: 'zip' | 'stream';
+  /** Why it is not read, worded to follow its name; undefined for text and archives. */
   refused?: string;
   /** Whether a person would want to know that it was passed over: yes for an archive of logs, no for a picture. */
   worthSaying?: boolean;
 }
 
-/** A zstd block holds at most 128 KiB; two of them show enough. */
-const ZSTD_HEAD_BYTES = 256 * 1024;
+type Judgement = Pick<Inspection, 'packed' | 'refused' | 'worthSaying'>;
 
-const BINARY = 'binary, not text';
+/** A zstd block holds at most 128 KiB. */
+const ZSTD_HEAD_BYTES = 132 * 1024;
+const BINARY: Judgement = { refused: 'binary, not text' };
+/** Zip files that hold a program or a document, not logs. */
+const ZIPPED_PROGRAM = /\.(?:[jwea]ar|whl|egg|apk|nupkg|vsix|docx|pptx|odt|odp)$/i;
+const SPREADSHEET = /\.(?:xlsx|xlsm|ods)$/i;
 
 /** Containers of logs that are not read, by their first bytes, and what to do with them. */
-const CONTAINERS: readonly { at: number; magic: string; advice: string }[] = [
-  { at: 0, magic: 'BZh', advice: 'bzip2 is not read: decompress it first (bunzip2)' },
-  { at: 0, magic: '\xfd7zXZ\0', advice: 'xz is not read: decompress it first (unxz)' },
-  { at: 0, magic: '\x04\x22\x4d\x18', advice: 'lz4 is not read: decompress it first (unlz4)' },
-  { at: 0, magic: 'PK\x03\x04', advice: 'zip archives are not read: unpack it first (unzip)' },
-  { at: 0, magic: '7z\xbc\xaf\x27\x1c', advice: '7z archives are not read: unpack it first' },
-  { at: 257, magic: 'ustar', advice: 'tar archives are not read: unpack it first (tar xf)' },
+const UNSUPPORTED: readonly { magic: string; advice: string }[] = [
+  { magic: '\x04\x22\x4d\x18', advice: 'lz4 is not read: decompress it first (unlz4)' },
+  { magic: '7z\xbc\xaf\x27\x1c', advice: '7z archives are not read: unpack it first' },
+  { magic: 'Rar!\x1a\x07', advice: 'rar archives are not read: unpack it first' },
   {
-    at: 0,
     magic: 'LPKSHHRH',
     advice: 'systemd journals are not read: export it first (journalctl --file FILE -o export)',
   },
-  {
-    at: 0,
-    magic: 'ElfFile\0',
-    advice: 'Windows event logs are not read: export it as text first (wevtutil qe)',
-  },
+  { magic: 'ElfFile\0', advice: 'Windows event logs are not read: export it as text first (wevtutil qe)' },
 ];
 
 /**
- * Opens a file and looks at its first bytes, decompressed where they are gzip or zstd; synchronous, since four trips through
- * the thread pool cost ten times as much. Never waits on a FIFO.
- * @throws the error of the file system where it cannot be opened
+ * Opens a file and looks at its first bytes, decompressed where they are gzip or zstd.
+ * @throws where it cannot be opened
  */
-export function inspectFile(path: string): Inspection {
-  const file = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
+export function inspectFile(file: Located): Inspection {
+  const content = openContent(file);
   try {
-    const stats = fstatSync(file);
-    const found: Inspection = { bytes: stats.size, modifiedMs: stats.mtimeMs };
-    if (!stats.isFile()) return { ...found, refused: 'not a regular file', worthSaying: true };
-    const head = readPart(file, 0, HEAD_BYTES);
-    const compression = detectCompression(head);
-    if (compression === 'zstd') return { ...found, ...judge(zstdHead(readPart(file, 0, ZSTD_HEAD_BYTES))) };
-    if (compression === 'gzip') return { ...found, ...judge(gzipHead(head)) };
-    // A file that begins with a hole shows at its end what it is.
-    const telling = isHole(head) ? readPart(file, Math.max(0, stats.size - HEAD_BYTES), HEAD_BYTES) : head;
-    return isHole(telling) && stats.size > 0
-      ? { ...found, refused: BINARY }
-      : { ...found, ...judge(telling) };
+    const { size: bytes, modifiedMs, version } = content;
+    return { bytes, modifiedMs, version, ...judgeContent(content, file.path) };
   } finally {
-    closeSync(file);
+    content.close();
   }
 }
 
-function readPart(file: number, position: number, length: number): Buffer {
-  const buffer = Buffer.allocUnsafe(length);
-  return buffer.subarray(0, readSync(file, buffer, 0, length, position));
+/** About `length` bytes from the start, decompressed where they are gzip or zstd. */
+export function readHead(content: OpenContent, length: number): { head: Buffer; isCompressed: boolean } {
+  const head = readPart(content, 0, length);
+  const compression = detectCompression(head);
+  if (compression !== 'gzip' && compression !== 'zstd') return { head, isCompressed: false };
+  const packed = compression === 'gzip' ? head : readPart(content, 0, ZSTD_HEAD_BYTES);
+  return { head: decompressHead(compression, packed).subarray(0, length), isCompressed: true };
+}
+
+/** Whether these are the first bytes of a tar archive (POSIX or GNU). */
+export function isTar(head: Buffer): boolean {
+  return /^ustar(?:\0| {2}\0)/.test(head.toString('latin1', 257, 265));
+}
+
+function judgeContent(content: OpenContent, path: string): Judgement {
+  const { head, isCompressed } = readHead(content, HEAD_BYTES);
+  const start = head.toString('latin1', 0, 8);
+  if (start.startsWith('PK\x03\x04')) return isCompressed ? { packed: 'stream' } : judgeZip(path);
+  if (isTar(head) || detectCompression(head) !== undefined) return { packed: 'stream' };
+  const unsupported = UNSUPPORTED.find(({ magic }) => start.startsWith(magic));
+  if (unsupported !== undefined) return { refused: unsupported.advice, worthSaying: true };
+  if (isCompressed || !isHole(head)) return isText(head) ? {} : BINARY;
+  // A file that begins with a hole shows at its end what it is.
+  const tail = readPart(content, Math.max(0, content.size - HEAD_BYTES), HEAD_BYTES);
+  return content.size > 0 && (isHole(tail) || !isText(tail)) ? BINARY : {};
+}
+
+function judgeZip(path: string): Judgement {
+  if (SPREADSHEET.test(path))
+    return { refused: 'spreadsheets are not read: save the sheet as CSV first', worthSaying: true };
+  return ZIPPED_PROGRAM.test(path) ? BINARY : { packed: 'zip' };
 }
 
 function isHole(bytes: Buffer): boolean {
-  for (const byte of bytes) if (byte !== 0) return false;
-  return true;
-}
-
-function judge(head: Buffer): Pick<Inspection, 'refused' | 'worthSaying'> {
-  for (const { at, magic, advice } of CONTAINERS) {
-    if (head.toString('latin1', at, at + magic.length) === magic)
-      return { refused: advice, worthSaying: true };
-  }
-  if (detectEncoding(head.subarray(0, HEAD_BYTES)) === 'binary') return { refused: BINARY };
-  return {};
-}
-
-/** The start of what is compressed; nothing where it is broken, which reading will say better. */
-function gzipHead(head: Buffer): Buffer {
-  try {
-    return gunzipSync(head, { finishFlush: zlib.Z_SYNC_FLUSH });
-  } catch {
-    return Buffer.alloc(0);
-  }
-}
-
-/** The same of zstd: its first block. */
-function zstdHead(head: Buffer): Buffer {
-  if (zstdWindowTooLarge(head)) return Buffer.alloc(0);
-  const blocks: Uint8Array[] = [];
-  try {
-    new Decompress((block) => {
-      if (blocks.length === 0) blocks.push(block);
-    }).push(head);
-  } catch {
-    // What came before the fault is enough.
-  }
-  return Buffer.concat(blocks);
+  return bytes.every((byte) => byte === 0);
 }

@@ -16,7 +16,7 @@ const TIMED_SHARE = 0.25;
  * them has happened.
  * @param name its path below the folder that holds all files
  */
-export function isNoLog(file: Pick<LogFile, 'path' | 'bytes'>, name: string): boolean {
+export function isNoLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
   if (/\.log$/.test(name) || isStatusReport(file)) return false;
   const head = headOf(file);
   if (!OTHER.test(name)) return METRICS.test(head);

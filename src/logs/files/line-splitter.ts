@@ -6,6 +6,9 @@ const LINES_BETWEEN_OFFSETS = 4096;
 const MOST_OFFSETS = 4096;
 /** Fewer NULs amid a line may be what a program printed of a buffer. */
 const HOLE = Buffer.alloc(256);
+/** A line is JSON if an object begins in its first bytes; a collector's prefix may stand before it. */
+const JSON_START = /\{\s?"/;
+const JSON_PREFIX_BYTES = 256;
 
 /** Where a line starts, in bytes from the start of the file. */
 export interface LineOffset {
@@ -34,7 +37,7 @@ export interface LineNote {
 /**
  * Cuts a stream of UTF-8 bytes into lines, each decoded into a string of its own (not a slice of a large one,
  * which would hold all of it in memory). Lines end at LF; carriage returns before it are dropped, and so are a
- * byte order mark at the start of line 1 and NULs at the start of any; of a line with a hole, what stands behind it is the line, if anything does. Holds at most `maxLineBytes` of an unfinished line.
+ * byte order mark at the start of line 1 and NULs at the start of any; of a line with a hole, what stands behind it is the line, if anything does. Holds at most `maxLineBytes` of an unfinished line, or `maxJsonLineBytes` if it is JSON.
  */
 export class LineSplitter {
   /** Lines handed on so far. */
@@ -44,12 +47,14 @@ export class LineSplitter {
   /** Line starts for seeking, at most one a chunk and thinned to a bounded number. */
   offsets: LineOffset[] = [];
   readonly cutLines: LineNote = { count: 0, first: 0 };
+  readonly cutJsonLines: LineNote = { count: 0, first: 0 };
   readonly badLines: LineNote = { count: 0, first: 0 };
   /** Lines with a hole, but for one at the very beginning. */
   readonly holedLines: LineNote = { count: 0, first: 0 };
   readonly #onLine: LineReceiver;
   readonly #firstLine: number;
   readonly #maxLineBytes: number;
+  readonly #maxJsonLineBytes: number;
   readonly #taker: LineTaker | undefined;
   /** Offset of the next chunk. */
   #position: number;
@@ -61,11 +66,18 @@ export class LineSplitter {
 
   constructor(
     onLine: LineReceiver,
-    start: { maxLineBytes: number; line: number; offset: number; taker?: LineTaker | undefined },
+    start: {
+      maxLineBytes: number;
+      maxJsonLineBytes?: number;
+      line: number;
+      offset: number;
+      taker?: LineTaker | undefined;
+    },
   ) {
     this.#taker = start.taker;
     this.#onLine = onLine;
     this.#maxLineBytes = start.maxLineBytes;
+    this.#maxJsonLineBytes = start.maxJsonLineBytes ?? start.maxLineBytes;
     this.#firstLine = start.line;
     this.#position = start.offset;
     this.#carry = Buffer.allocUnsafe(1024);
@@ -75,7 +87,7 @@ export class LineSplitter {
   push(chunk: Buffer): boolean {
     const base = this.#position;
     this.#position += chunk.length;
-    this.#hasNul = chunk.includes(0) || this.#carry.subarray(0, this.#carried).includes(0);
+    this.#hasNul = chunk.includes(0) || (this.#hasNul && this.#carry.subarray(0, this.#carried).includes(0));
     let start = 0;
     if (this.#carried > 0) {
       const first = chunk.indexOf(LINE_FEED);
@@ -119,8 +131,11 @@ export class LineSplitter {
     let start = line === 1 && startsWithMark(bytes, first) ? first + 3 : first;
     if (this.#hasNul) [start, end] = this.#besideHoles(bytes, start, end, line);
     if (end - start > this.#maxLineBytes) {
-      end = characterBoundary(bytes, start, start + this.#maxLineBytes);
-      note(this.cutLines, line);
+      const limit = this.#limitOf(bytes, start);
+      if (end - start > limit) {
+        end = characterBoundary(bytes, start, start + limit);
+        note(limit > this.#maxLineBytes ? this.cutJsonLines : this.cutLines, line);
+      }
     }
     if (encoding !== undefined && this.#taker?.take(bytes, start, end, line) === true) return true;
     if (encoding !== undefined) return this.#onLine(bytes.toString(encoding, start, end), line) !== false;
@@ -128,6 +143,12 @@ export class LineSplitter {
     if (isUtf8(text)) return this.#onLine(text.toString('utf8'), line) !== false;
     note(this.badLines, line);
     return this.#onLine(decodeLossy(text), line) !== false;
+  }
+
+  /** The limit for a line that is longer than `maxLineBytes`. */
+  #limitOf(bytes: Buffer, start: number): number {
+    const beginning = bytes.toString('latin1', start, start + JSON_PREFIX_BYTES);
+    return JSON_START.test(beginning) ? this.#maxJsonLineBytes : this.#maxLineBytes;
   }
 
   /** A machine that loses power leaves half a record, a hole, and the first record of the next start in one line. */
@@ -149,7 +170,9 @@ export class LineSplitter {
   /** Keeps the bytes from `from` as part of an unfinished line; one more than is allowed, so that its excess shows. */
   #keep(bytes: Buffer, from: number): void {
     const start = this.#carried === 0 ? afterNuls(bytes, from, bytes.length) : from;
-    const length = Math.min(bytes.length - start, this.#maxLineBytes + 1 - this.#carried);
+    // Whether the line is JSON is known only once its beginning is here.
+    const limit = this.#carried > this.#maxLineBytes ? this.#limitOf(this.#carry, 0) : this.#maxJsonLineBytes;
+    const length = Math.min(bytes.length - start, limit + 1 - this.#carried);
     if (length <= 0) return;
     const needed = this.#carried + length;
     if (needed > this.#carry.length) {

@@ -1,17 +1,18 @@
-import { constants } from 'node:fs';
-import { type FileHandle, open } from 'node:fs/promises';
-import { Readable, Writable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { createGunzip } from 'node:zlib';
-import { Decompress } from 'fzstd';
-import { type Compression, detectCompression, zstdWindowTooLarge } from './compression.ts';
+import { type ChunkSink, type Compression, decompress, detectCompression } from './compression.ts';
+import { type Located, type OpenContent, openContent, readPart } from './content.ts';
+import { Utf8Converter } from './encoding.ts';
 import { reasonOf } from './file-error.ts';
 
 /** Measured: larger is no faster, a quarter of it costs a fifth more. */
 const CHUNK_BYTES = 1024 * 1024;
-const INFLATED_CHUNK_BYTES = 256 * 1024;
-/** A few compressed bytes may stand for a hundred thousand times as many: take them in small bites. */
-const ZSTD_CHUNK_BYTES = 16 * 1024;
+/** Decoders that run on the main thread take small chunks, so that other requests get their turn. */
+const COMPRESSED_CHUNK_BYTES: Readonly<Record<Compression, number>> = {
+  gzip: CHUNK_BYTES,
+  zstd: 16 * 1024,
+  bzip2: 16 * 1024,
+  xz: 16 * 1024,
+};
+const MAGIC_BYTES = 16;
 
 export interface ReadBytesOptions {
   /** Where to begin in an uncompressed file; compressed ones are read from their start. */
@@ -22,158 +23,118 @@ export interface ReadBytesOptions {
 }
 
 /** Takes decompressed bytes, valid only during the call; `false` stops reading. */
-export type ByteSink = (chunk: Buffer, compression: Compression | undefined) => boolean;
+type ByteSink = (chunk: Buffer, isCompressed: boolean) => boolean;
 
 /**
- * Reads a regular file up to the size it had at the start and hands on its bytes, decompressed where its first bytes
- * are those of gzip or zstd. Memory is bounded whatever the size.
- * @returns what went wrong, worded to follow the file's name, or undefined: a corrupt or truncated archive, a file that shrank or cannot be opened
+ * Reads a file up to the size it had at the start and hands on its bytes, decompressed where its first bytes are those
+ * of gzip, zstd, bzip2 or xz. Memory is bounded whatever the size.
+ * @returns what went wrong, worded to follow the file's name, or undefined: corrupt or truncated data, a file that shrank or cannot be opened
  * @throws the reason of the signal when aborted, and what the sink throws
  */
 export async function readBytes(
-  path: string,
+  file: Located,
   sink: ByteSink,
   options: ReadBytesOptions = {},
 ): Promise<string | undefined> {
   options.signal?.throwIfAborted();
   let thrown: { error: unknown } | undefined;
-  const guarded: ByteSink = (chunk, compression) => {
+  let compression: Compression | undefined;
+  const guarded: ChunkSink = (chunk) => {
     try {
-      return sink(chunk, compression);
+      options.signal?.throwIfAborted();
+      return thrown === undefined && sink(chunk, compression !== undefined);
     } catch (error) {
       thrown = { error };
       return false;
     }
   };
-  const problem = await openAndRead(path, guarded, options);
+  let content: OpenContent | undefined;
+  let problem: string | undefined;
+  try {
+    content = openContent(file);
+    compression = detectCompression(readPart(content, 0, MAGIC_BYTES));
+    if (compression === undefined) problem = await readPlain(content, guarded, options);
+    else await readCompressed(content, compression, guarded, options);
+  } catch (error) {
+    options.signal?.throwIfAborted();
+    if (content === undefined) problem = `could not be read: ${reasonOf(error)}`;
+    else if (compression === undefined) problem = `could not be read to its end: ${reasonOf(error)}`;
+    else
+      problem = `is truncated or corrupt (${compression}: ${reasonOf(error)}); what could be decompressed was read`;
+  } finally {
+    content?.close();
+  }
   if (thrown !== undefined) throw thrown.error;
   return problem;
 }
 
-async function openAndRead(
-  path: string,
-  sink: ByteSink,
-  options: ReadBytesOptions,
+/**
+ * Reads as `readBytes` does, but hands on UTF-8 with line feeds whatever the file's encoding and line ends. The sink's
+ * second argument says whether positions in the text so far are positions in the file.
+ */
+export async function readText(
+  file: Located,
+  sink: (chunk: Buffer, isVerbatim: boolean) => boolean,
+  options: ReadBytesOptions = {},
 ): Promise<string | undefined> {
-  let handle: FileHandle | undefined;
-  try {
-    // Without O_NONBLOCK, opening a FIFO waits for a writer.
-    handle = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-    const stats = await handle.stat();
-    if (!stats.isFile()) return 'is not a regular file and was not read';
-    return await readHandle(handle, stats.size, sink, options);
-  } catch (error) {
-    options.signal?.throwIfAborted();
-    return `could not be read to its end: ${reasonOf(error)}`;
-  } finally {
-    await handle?.close();
-  }
-}
-
-async function readHandle(
-  handle: FileHandle,
-  size: number,
-  sink: ByteSink,
-  options: ReadBytesOptions,
-): Promise<string | undefined> {
-  const head = Buffer.alloc(18);
-  await handle.read(head, 0, head.length, 0);
-  switch (detectCompression(head)) {
-    case 'gzip':
-      return readGzip(handle, size, sink, options);
-    case 'zstd':
-      if (zstdWindowTooLarge(head)) return 'needs more than 128 MiB to decompress; decompress it first';
-      return readZstd(handle, size, sink, options);
-    default: {
-      const source = rawChunks(handle, size, CHUNK_BYTES, options);
-      for await (const chunk of source) if (!sink(chunk, undefined)) return undefined;
-      return shrunk(size, await handle.stat());
-    }
-  }
-}
-
-/** Yields the bytes between the offset and `size`, each time in the same buffer. */
-async function* rawChunks(
-  handle: FileHandle,
-  size: number,
-  chunkBytes: number,
-  options: ReadBytesOptions,
-): AsyncGenerator<Buffer, void> {
-  const buffer = Buffer.allocUnsafe(Math.min(chunkBytes, size));
-  let position = options.offset ?? 0;
-  while (position < size) {
-    options.signal?.throwIfAborted();
-    const wanted = Math.min(buffer.length, size - position);
-    const { bytesRead } = await handle.read(buffer, 0, wanted, position);
-    if (bytesRead === 0) return;
-    position += bytesRead;
-    options.onBytes?.(bytesRead);
-    yield buffer.subarray(0, bytesRead);
-  }
-}
-
-function shrunk(size: number, now: { size: number }): string | undefined {
-  if (now.size >= size) return undefined;
-  return 'became shorter while it was read (rotated or truncated); what was there was read';
-}
-
-async function readGzip(
-  handle: FileHandle,
-  size: number,
-  sink: ByteSink,
-  options: ReadBytesOptions,
-): Promise<string | undefined> {
-  const stop = new AbortController();
-  const fresh = async function* (): AsyncGenerator<Buffer, void> {
-    const source = rawChunks(handle, size, CHUNK_BYTES, { ...options, offset: 0 });
-    // The inflater reads in another thread: it needs bytes that the next read leaves alone.
-    for await (const chunk of source) yield Buffer.from(chunk);
-  };
-  const output = new Writable({
-    write(chunk: Buffer, _encoding, done) {
-      if (!sink(chunk, 'gzip')) stop.abort();
-      done();
-    },
-  });
-  try {
-    const gunzip = createGunzip({ chunkSize: INFLATED_CHUNK_BYTES });
-    await pipeline(Readable.from(fresh(), { objectMode: true, highWaterMark: 1 }), gunzip, output, {
-      signal: stop.signal,
-    });
-    return undefined;
-  } catch (error) {
-    options.signal?.throwIfAborted();
-    return stop.signal.aborted ? undefined : brokenArchive('gzip', error);
-  }
-}
-
-async function readZstd(
-  handle: FileHandle,
-  size: number,
-  sink: ByteSink,
-  options: ReadBytesOptions,
-): Promise<string | undefined> {
+  const converter = new Utf8Converter((options.offset ?? 0) > 0);
+  let isPlain = true;
   let wanted = true;
-  const decompressor = new Decompress((block) => {
-    if (wanted && block.length > 0) {
-      wanted = sink(Buffer.from(block.buffer, block.byteOffset, block.byteLength), 'zstd');
-    }
-  });
-  const source = rawChunks(handle, size, ZSTD_CHUNK_BYTES, { ...options, offset: 0 });
-  try {
-    // The decompressor keeps what it cannot decode yet: it needs bytes that the next read leaves alone.
-    for await (const chunk of source) {
-      decompressor.push(Buffer.from(chunk));
-      if (!wanted) return undefined;
-    }
-    decompressor.push(new Uint8Array(0), true);
-    return undefined;
-  } catch (error) {
-    options.signal?.throwIfAborted();
-    return brokenArchive('zstd', error);
-  }
+  const give = (text: Buffer): boolean => {
+    wanted = text.length === 0 || sink(text, isPlain && converter.isVerbatim);
+    return wanted;
+  };
+  const problem = await readBytes(
+    file,
+    (chunk, isCompressed) => {
+      isPlain = !isCompressed;
+      return give(converter.push(chunk));
+    },
+    options,
+  );
+  if (wanted) give(converter.end());
+  return problem;
 }
 
-function brokenArchive(compression: Compression, error: unknown): string {
-  return `is truncated or corrupt (${compression}: ${reasonOf(error)}); what could be decompressed was read`;
+async function readPlain(
+  content: OpenContent,
+  sink: ChunkSink,
+  options: ReadBytesOptions,
+): Promise<string | undefined> {
+  const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, content.size));
+  for (let position = options.offset ?? 0; position < content.size; ) {
+    const chunk = await content.read(buffer, position);
+    if (chunk.length === 0)
+      return 'became shorter while it was read (rotated or truncated); what was there was read';
+    position += chunk.length;
+    options.onBytes?.(chunk.length);
+    if (!sink(chunk)) break;
+  }
+  return undefined;
+}
+
+async function readCompressed(
+  content: OpenContent,
+  compression: Compression,
+  sink: ChunkSink,
+  options: ReadBytesOptions,
+): Promise<void> {
+  async function* chunks(): AsyncGenerator<Buffer, void> {
+    for (let position = 0; position < content.size; ) {
+      options.signal?.throwIfAborted();
+      const length = Math.min(COMPRESSED_CHUNK_BYTES[compression], content.size - position);
+      const chunk = await content.read(Buffer.allocUnsafe(length), position);
+      if (chunk.length === 0) return;
+      position += chunk.length;
+      options.onBytes?.(chunk.length);
+      yield chunk;
+    }
+  }
+  const source = chunks();
+  try {
+    await decompress(compression, source, sink);
+  } finally {
+    // Waits for a read that is still under way: the file is closed next.
+    await source.return();
+  }
 }

@@ -1,5 +1,4 @@
 import type { LogFile } from '../event.ts';
-import { utf8Converter } from './encoding.ts';
 import {
   type LineNote,
   type LineOffset,
@@ -7,12 +6,14 @@ import {
   LineSplitter,
   type LineTaker,
 } from './line-splitter.ts';
-import { readBytes } from './read-bytes.ts';
+import { readText } from './read-bytes.ts';
 
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
+/** One line of JSON may hold a batch of records, or the whole answer of a log store. */
+const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
 
 export interface ReadLinesOptions {
-  /** Longer lines are cut, and the report says so; default 64 KiB. */
+  /** Longer lines are cut, and the report says so; default 64 KiB, and 64 MiB for lines of JSON. */
   maxLineBytes?: number;
   signal?: AbortSignal;
   /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
@@ -26,7 +27,7 @@ export interface ReadLinesOptions {
 export interface LinesReport {
   /** Lines handed on. */
   lines: number;
-  /** Bytes read, decompressed. */
+  /** Bytes read, decompressed and as UTF-8. */
   bytes: number;
   /** Whether the file was read to its end and its last non-empty line has no line terminator. */
   endsMidLine: boolean;
@@ -34,13 +35,13 @@ export interface LinesReport {
   isIncomplete: boolean;
   /** Each names the file. */
   warnings: string[];
-  /** Starts of some lines, in order, for `from`: about every 4096th, fewer in large files; none for compressed or UTF-16 text. */
+  /** Starts of some lines, in order, for `from`: about every 4096th, fewer in large files; none for text that is compressed, UTF-16 or has CR line ends. */
   offsets: LineOffset[];
 }
 
 /**
- * Reads a log line by line in bounded memory: UTF-8 (invalid bytes kept readable), UTF-16 by mark or pattern, gzip and
- * zstd by their first bytes. Line ends, a byte order mark and holes (with the torn record before one) are dropped, stray NULs stay; a last line without an end counts.
+ * Reads a log line by line in bounded memory: UTF-8 (invalid bytes kept readable), UTF-16 by mark or pattern, compressed
+ * data by its first bytes. Line ends, a byte order mark and holes (with the torn record before one) are dropped, stray NULs stay; a last line without an end counts.
  * Each text is a string of its own, so that holding on to a line holds that line alone.
  * A broken archive, a file that shrinks or cannot be opened gives what was readable and a warning.
  * @param onLine takes the text and its number in the file, from 1; `false` stops reading
@@ -53,17 +54,21 @@ export async function readLines(
 ): Promise<LinesReport> {
   const start = options.from ?? { offset: 0, line: 1 };
   const maxLineBytes = options.maxLineBytes ?? DEFAULT_MAX_LINE_BYTES;
-  const splitter = new LineSplitter(onLine, { ...start, maxLineBytes, taker: options.taker });
-  const toUtf8 = start.offset === 0 ? utf8Converter() : (chunk: Buffer) => chunk;
+  const maxJsonLineBytes = options.maxLineBytes ?? MAX_JSON_LINE_BYTES;
+  const splitter = new LineSplitter(onLine, {
+    ...start,
+    maxLineBytes,
+    maxJsonLineBytes,
+    taker: options.taker,
+  });
   let bytes = 0;
   let seekable = true;
   let wanted = true;
-  const problem = await readBytes(
-    file.path,
-    (chunk, compression) => {
-      bytes += chunk.length;
-      const text = toUtf8(chunk);
-      if (compression !== undefined || text !== chunk) seekable = false;
+  const problem = await readText(
+    file,
+    (text, isVerbatim) => {
+      bytes += text.length;
+      seekable &&= isVerbatim;
       wanted = splitter.push(text);
       return wanted;
     },
@@ -73,9 +78,9 @@ export async function readLines(
   return {
     lines: splitter.lines,
     bytes,
-    isIncomplete: problem !== undefined,
+    isIncomplete: problem !== undefined || splitter.cutJsonLines.count > 0,
     endsMidLine: problem === undefined && splitter.endsMidLine,
-    warnings: warningsOf(file.name, splitter, problem, maxLineBytes),
+    warnings: warningsOf(file.name, splitter, problem, maxLineBytes, maxJsonLineBytes),
     offsets: seekable ? splitter.offsets : [],
   };
 }
@@ -85,11 +90,16 @@ function warningsOf(
   splitter: LineSplitter,
   problem: string | undefined,
   maxLineBytes: number,
+  maxJsonLineBytes: number,
 ): string[] {
   const warnings: string[] = [];
   if (problem !== undefined) warnings.push(`${name} ${problem}`);
-  const { cutLines, badLines, holedLines } = splitter;
+  const { cutLines, cutJsonLines, badLines, holedLines } = splitter;
   if (cutLines.count > 0) warnings.push(`${name}: ${countLines(cutLines)} cut at ${maxLineBytes} bytes`);
+  if (cutJsonLines.count > 0)
+    warnings.push(
+      `${name}: ${countLines(cutJsonLines)} cut at ${maxJsonLineBytes} bytes; the JSON records there are lost`,
+    );
   if (badLines.count > 0) {
     warnings.push(
       `${name}: ${countLines(badLines)} not valid UTF-8; their text may differ from what was written`,

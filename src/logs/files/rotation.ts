@@ -9,7 +9,7 @@ export interface Rotation {
   rank: [generation: number, date: string, index: number];
 }
 
-const COMPRESSED = /\.(?:gz|zst|zstd)$/i;
+const COMPRESSED = /\.(?:gz|zst|zstd|bz2|xz)$/i;
 /** A day, perhaps with a time of day and a running number, set off from the rest of the name: `-2026-11-01T10-20-30.123`, `.20261101`, `_2026-11-01.3`. */
 const DATED =
   /(?:^|[-._@])(20\d\d([-_.]?)[01]\d\2[0-3]\d(?:[T_.-]?[0-2]\d(?:[-_:.]?[0-5]\d(?:[-_:.]?[0-5]\d(?:[.,]\d{1,9})?)?)?Z?)?)(?:[.-](\d{1,3}))?(?=$|[-._@])/;

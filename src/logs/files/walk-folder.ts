@@ -4,7 +4,12 @@ import { join } from 'node:path';
 import { reasonOf } from './file-error.ts';
 import { type GlobPattern, isMatched, nextPlaces, startPlaces } from './glob-pattern.ts';
 
-const FOLDERS_PASSED_OVER = new Set(['.git', '.hg', '.svn', 'node_modules']);
+const FOLDERS_PASSED_OVER = new Set(['.git', '.hg', '.svn', 'node_modules', '__MACOSX']);
+
+/** Whether a folder of this name holds no logs: version control, packages, Finder's metadata in zip files. */
+export function isPassedOver(name: string): boolean {
+  return FOLDERS_PASSED_OVER.has(name);
+}
 
 /** A regular file met on the way. */
 export interface WalkedFile {
@@ -77,7 +82,7 @@ async function resolveEntry(entry: Dirent, stop: Stop, options: WalkOptions): Pr
   const { linked } = stop;
   const realPath = join(stop.realPath, entry.name);
   if (entry.isFile()) return { kind: 'file', path, realPath, linked };
-  if (entry.isDirectory() && !FOLDERS_PASSED_OVER.has(entry.name)) {
+  if (entry.isDirectory() && !isPassedOver(entry.name)) {
     return { kind: 'folder', path, realPath, linked };
   }
   return undefined;

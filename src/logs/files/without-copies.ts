@@ -8,7 +8,7 @@ const MIN_BEGINNING = 2_048;
 /** Thousands of logs may begin with one banner: each is held against the nearest in size alone. */
 const MOST_COMPARED = 8;
 
-type Sized = Pick<LogFile, 'path' | 'bytes'>;
+type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
 
 /**
  * Leaves out files that hold the same as another, or as its beginning: logs that were collected twice, perhaps while they

@@ -19,7 +19,7 @@ const INSPECTED = /^\[\r?\n {1,8}\{\r?\n {1,16}"Id": "[0-9a-f]{64}",\r?\n {1,16}
 const MOST_BYTES = 64 * 2 ** 20;
 
 /** Whether a file begins with what `kubectl` or `docker inspect` print of objects. That is no log, and tells what no log does: why a container ended. */
-export function isStatusReport(file: Pick<LogFile, 'path' | 'bytes'>): boolean {
+export function isStatusReport(file: Pick<LogFile, 'path' | 'bytes' | 'content'>): boolean {
   return file.bytes <= MOST_BYTES && beginsWithStatus(headOf(file));
 }
 

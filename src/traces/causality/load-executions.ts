@@ -62,7 +62,7 @@ async function readText(file: LogFile, warnings: string[], signal: AbortSignal |
   const parts: Buffer[] = [];
   let bytes = 0;
   const problem = await readBytes(
-    file.path,
+    file,
     (chunk) => {
       parts.push(Buffer.from(chunk));
       bytes += chunk.length;

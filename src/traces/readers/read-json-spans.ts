@@ -76,7 +76,7 @@ export async function readJsonSpans(
     NAMES,
   );
   const problem = await readBytes(
-    file.path,
+    file,
     (chunk) => {
       cutter.push(chunk);
       return options.isLate?.() !== true;

@@ -10,7 +10,7 @@ const HEAD_BYTES = 64 * 1024;
 export async function sniffFile(file: LogFile): Promise<{ kind: FileKind; head: string }> {
   const parts: Buffer[] = [];
   let length = 0;
-  await readBytes(file.path, (chunk) => {
+  await readBytes(file, (chunk) => {
     parts.push(Buffer.from(chunk.subarray(0, HEAD_BYTES - length)));
     length += chunk.length;
     return length < HEAD_BYTES;

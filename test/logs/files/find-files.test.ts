@@ -162,19 +162,16 @@ describe('findFiles', () => {
   });
 
   it('says what to do with archives that are not read', async () => {
-    const tar = Buffer.alloc(1024);
-    tar.write('a.log');
-    tar.write('ustar', 257);
     const folder = temporaryFolder({
       'a.log': 'x',
-      'b.tar.gz': gzipSync(tar),
-      'c.log.bz2': 'BZh91AY&SY\x01\x02',
+      'b.7z': Buffer.from('7z\xbc\xaf\x27\x1c', 'latin1'),
+      'c.log.lz4': '\x04\x22\x4d\x18',
     });
     const found = await findFiles(['.'], { baseFolder: folder });
     expect(found.files.map((file) => file.name)).toEqual(['a.log']);
     expect(found.warnings).toEqual([
-      expect.stringMatching(/^b\.tar\.gz: tar archives are not read: unpack/),
-      expect.stringMatching(/^c\.log\.bz2: bzip2 is not read: decompress/),
+      expect.stringMatching(/^b\.7z: 7z archives are not read: unpack/),
+      expect.stringMatching(/^c\.log\.lz4: lz4 is not read: decompress/),
     ]);
   });
 

@@ -265,3 +265,21 @@ describe('readLines', () => {
     }
   });
 });
+
+describe('long lines of JSON', () => {
+  const record = JSON.stringify({ message: 'x'.repeat(3_000_000) });
+
+  it.each(['', '2026-11-03T13:00:04Z stdout F '])('are read whole after the prefix %j', async (prefix) => {
+    const { texts, warnings } = await read(`first\n${prefix}${record}\n${'y'.repeat(3_000_000)}\nlast\n`);
+    expect(texts.map((text) => text.length)).toEqual([5, prefix.length + record.length, 65_536, 4]);
+    expect(warnings).toEqual(['a.log: line 3 is cut at 65536 bytes']);
+  });
+
+  it('make the result partial where they exceed 64 MiB', async () => {
+    const { warnings, isIncomplete } = await read(`{"message":"${'x'.repeat(64 * 2 ** 20)}"}\nlast\n`);
+    expect(warnings).toEqual([
+      expect.stringMatching(/line 1 is cut at 67108864 bytes; the JSON records there are lost/),
+    ]);
+    expect(isIncomplete).toBe(true);
+  });
+});

@@ -1,0 +1,102 @@
+import { posix } from 'node:path';
+import type { Located } from '../content.ts';
+import { type Inspection, inspectFile } from '../inspect-file.ts';
+import { type Spool, SpoolError } from '../spool.ts';
+import { isPassedOver } from '../walk-folder.ts';
+import { type Member, type MemberProblem, MemberWriter, OutOfTime, UnpackLimits } from './members.ts';
+import { unpackStream } from './stream.ts';
+import { unpackZip } from './zip.ts';
+
+/** The files of an archive and of the archives in it. */
+export interface Unpacked {
+  members: Member[];
+  problems: MemberProblem[];
+}
+
+export interface UnpackOptions {
+  spool: Spool;
+  signal: AbortSignal | undefined;
+  /** `performance.now()` value past which unpacking stops and gives what it has. */
+  deadlineMs: number;
+}
+
+interface Run extends Unpacked {
+  spool: Spool;
+  limits: UnpackLimits;
+  isLate: boolean;
+}
+
+/** A zip of tar files that hold `.xz` logs has three levels. */
+const MAX_DEPTH = 4;
+
+/** Archives that were unpacked before, by `Inspection.version`, for as long as an analysis keeps their spool alive. */
+const unpackedBefore = new Map<string, WeakRef<Unpacked>>();
+const keptWithSpool = new WeakMap<Spool, Unpacked[]>();
+
+/**
+ * Unpacks an archive or compressed file into the spool. One that exceeds a limit gives no members and one problem;
+ * a damaged one gives what could be read.
+ * @throws the reason of the signal when aborted
+ */
+export async function unpack(
+  file: Located,
+  inspection: Inspection,
+  options: UnpackOptions,
+): Promise<Unpacked> {
+  const { spool, signal, deadlineMs } = options;
+  const { version } = inspection;
+  for (const [key, kept] of unpackedBefore) if (kept.deref() === undefined) unpackedBefore.delete(key);
+  const known = version === undefined ? undefined : unpackedBefore.get(version)?.deref();
+  if (known !== undefined) return known;
+
+  const start = spool.size;
+  const limits = new UnpackLimits(spool, inspection.bytes, signal, deadlineMs);
+  const run: Run = { members: [], problems: [], spool, limits, isLate: false };
+  try {
+    await unpackLevel(file, inspection, '', 1, run);
+  } catch (error) {
+    spool.truncate(start);
+    if (!(error instanceof SpoolError)) throw error;
+    return { members: [], problems: [{ name: '', problem: `not read, ${error.message}` }] };
+  }
+  const unpacked: Unpacked = { members: run.members, problems: run.problems };
+  if (version !== undefined && !run.isLate) {
+    const kept = keptWithSpool.get(spool) ?? [];
+    kept.push(unpacked);
+    keptWithSpool.set(spool, kept);
+    unpackedBefore.set(version, new WeakRef(unpacked));
+  }
+  return unpacked;
+}
+
+async function unpackLevel(
+  file: Located,
+  { packed, modifiedMs }: Inspection,
+  prefix: string,
+  depth: number,
+  run: Run,
+): Promise<void> {
+  const writer = new MemberWriter(run.spool, modifiedMs);
+  try {
+    await (packed === 'zip' ? unpackZip : unpackStream)(file, writer, run.limits);
+  } catch (error) {
+    if (!(error instanceof OutOfTime)) throw error;
+    run.isLate = true;
+    writer.report('not unpacked in full within the time budget: unpack it yourself and give the folder');
+  }
+  const under = (name: string): string => (name === '' ? prefix : posix.join(prefix, name));
+  for (const { name, problem } of writer.problems) run.problems.push({ name: under(name), problem });
+  for (const { name: own, content } of writer.finish()) {
+    if (own.split('/').some(isPassedOver)) continue;
+    const name = under(own);
+    const member = { path: name || file.path, content };
+    const inspection = inspectFile(member);
+    if (inspection.packed === undefined) run.members.push({ name, content });
+    else if (depth < MAX_DEPTH) await unpackLevel(member, inspection, name, depth + 1, run);
+    else
+      run.problems.push({
+        name,
+        problem: `not read, archives are nested more than ${MAX_DEPTH} deep: unpack it first`,
+      });
+  }
+}

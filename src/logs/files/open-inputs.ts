@@ -1,0 +1,118 @@
+import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { UserError } from '../user-error.ts';
+import type { Unpacked } from './archives/unpack.ts';
+import { type ArchivePart, type Candidate, isInPart } from './collect-paths.ts';
+import { type Content, fileContent } from './content.ts';
+import { reasonOf } from './file-error.ts';
+import type { GroupedWarnings } from './grouped-warnings.ts';
+import { type Inspection, inspectFile } from './inspect-file.ts';
+import { descriptorOf, pipeName, readPipe } from './pipes.ts';
+import { Spool } from './spool.ts';
+
+/** A text that a path led to: a file, an archive member or the data of a pipe. */
+export interface TextFile {
+  path: string;
+  content: Content;
+  bytes: number;
+  modifiedMs: number;
+  /** The caller named it, rather than a folder, glob or archive that it is in. */
+  named: boolean;
+  /** The file on disk or the pipe that it came from. */
+  origin: string;
+  /** For data from a pipe, the name that stands for `origin` in answers. */
+  pipe?: string;
+}
+
+export interface InputOptions {
+  mayRead: ((realPath: string) => boolean) | undefined;
+  signal: AbortSignal | undefined;
+  /** `performance.now()` value past which no more is unpacked. */
+  deadlineMs: number;
+  problems: GroupedWarnings;
+}
+
+type Input = Omit<TextFile, 'bytes' | 'modifiedMs'>;
+
+/** Files looked at before other requests get their turn. */
+const INSPECTED_AT_ONCE = 64;
+const MEMBERS_SHOWN = 5;
+
+/** Finds the texts in files and pipes, unpacking archives. What cannot be read is noted in `problems`. */
+export class InputOpener {
+  readonly texts: TextFile[] = [];
+  readonly #options: InputOptions;
+  readonly #spool = new Spool();
+  #inspected = 0;
+
+  constructor(options: InputOptions) {
+    this.#options = options;
+  }
+
+  /** @throws UserError where a path into an archive leads to nothing */
+  async addFile({ path, named, parts }: Candidate): Promise<void> {
+    await this.#add({ path, origin: path, named, content: fileContent(path, this.#options.mayRead) }, parts);
+  }
+
+  /** @throws UserError where the pipe cannot be read */
+  async addPipe(path: string): Promise<void> {
+    const descriptor = descriptorOf(path) ?? 0;
+    const content = await readPipe(path, descriptor, this.#spool);
+    await this.#add({ path, origin: path, named: true, content, pipe: pipeName(descriptor) });
+  }
+
+  async #add(input: Input, parts?: readonly ArchivePart[]): Promise<void> {
+    const { signal, problems } = this.#options;
+    if (this.#inspected++ % INSPECTED_AT_ONCE === 0) await setImmediate();
+    signal?.throwIfAborted();
+    let inspection: Inspection;
+    try {
+      inspection = inspectFile(input);
+    } catch (error) {
+      problems.add(`not read, ${reasonOf(error)}`, input.path);
+      return;
+    }
+    const { bytes, modifiedMs, packed, refused, worthSaying } = inspection;
+    if (packed !== undefined) await this.#addArchive(input, inspection, parts);
+    else if (parts?.[0] !== undefined)
+      throw new UserError(
+        `No such file or folder: ${parts[0].given}. ${input.path} is a file, and no archive.`,
+      );
+    else if (refused === undefined) this.texts.push({ ...input, bytes, modifiedMs });
+    else if (input.named || worthSaying) problems.add(refused, input.path);
+  }
+
+  async #addArchive(archive: Input, inspection: Inspection, parts?: readonly ArchivePart[]): Promise<void> {
+    const { signal, deadlineMs, problems } = this.#options;
+    // The archive libraries are loaded only when an archive is met.
+    const { unpack } = await import('./archives/unpack.ts');
+    let unpacked: Unpacked;
+    try {
+      unpacked = await unpack(archive, inspection, { spool: this.#spool, signal, deadlineMs });
+    } catch (error) {
+      signal?.throwIfAborted();
+      problems.add(`not read, ${reasonOf(error)}`, archive.path);
+      return;
+    }
+    const pathOf = (name: string): string => (name === '' ? archive.path : join(archive.path, name));
+    const isWanted = (name: string): boolean => parts?.some((part) => isInPart(name, part)) ?? true;
+    const holdsWanted = (name: string): boolean =>
+      name === '' || isWanted(name) || parts?.some(({ inner }) => inner.startsWith(`${name}/`)) === true;
+    const faults = unpacked.problems.filter(({ name }) => holdsWanted(name));
+    for (const { name, problem } of faults) problems.add(problem.replace(/^is /, ''), pathOf(name));
+    if (faults.length === 0) for (const part of parts ?? []) checkPart(part, archive.path, unpacked);
+    for (const { name, content } of unpacked.members) {
+      const named = name === '' ? archive.named : parts?.some(({ inner }) => inner === name) === true;
+      if (isWanted(name)) await this.#add({ ...archive, path: pathOf(name), content, named });
+    }
+  }
+}
+
+function checkPart(part: ArchivePart, archive: string, { members }: Unpacked): void {
+  if (members.some(({ name }) => isInPart(name, part))) return;
+  const shown = members.slice(0, MEMBERS_SHOWN).map(({ name }) => name || 'one compressed file');
+  const more = members.length > shown.length ? ` and ${members.length - shown.length} more` : '';
+  throw new UserError(
+    `No file matches ${part.given}. ${archive} holds ${shown.join(', ') || 'no files'}${more}.`,
+  );
+}

@@ -1,0 +1,52 @@
+import { renameSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { findFiles } from '../../../src/logs/files/find-files.ts';
+import { readLines } from '../../../src/logs/files/read-lines.ts';
+import { headOf, tailOf } from '../../../src/logs/formats/file-ends.ts';
+import { isAllowed } from '../../../src/safety/allowed-paths.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+async function foundThenChanged(change: (allowed: string, outside: string) => void) {
+  const allowed = temporaryFolder({ 'n1/app.log': 'public\n', 'other.log': 'other\n' });
+  const outside = temporaryFolder({ 'app.log': 'private\n' });
+  const { files } = await findFiles(['n1'], { baseFolder: allowed, mayRead: isAllowed([allowed]) });
+  change(allowed, outside);
+  const lines: string[] = [];
+  const warnings: string[] = [];
+  for (const file of files)
+    warnings.push(...(await readLines(file, (line) => void lines.push(line))).warnings);
+  return { lines, warnings, ends: files.flatMap((file) => [headOf(file), tailOf(file)]) };
+}
+
+describe('a file that was found earlier', () => {
+  const refused = {
+    lines: [],
+    ends: ['', ''],
+    warnings: ['app.log could not be read: it leads outside the allowed folders'],
+  };
+
+  it('is not read after it has become a link out of the allowed folders', async () => {
+    const result = await foundThenChanged((allowed, outside) => {
+      rmSync(join(allowed, 'n1/app.log'));
+      symlinkSync(join(outside, 'app.log'), join(allowed, 'n1/app.log'));
+    });
+    expect(result).toEqual(refused);
+  });
+
+  it('is not read after its folder has become such a link', async () => {
+    const result = await foundThenChanged((allowed, outside) => {
+      renameSync(join(allowed, 'n1'), join(allowed, 'moved'));
+      symlinkSync(outside, join(allowed, 'n1'));
+    });
+    expect(result).toEqual(refused);
+  });
+
+  it('is read through a link that stays inside', async () => {
+    const result = await foundThenChanged((allowed) => {
+      rmSync(join(allowed, 'n1/app.log'));
+      symlinkSync(join(allowed, 'other.log'), join(allowed, 'n1/app.log'));
+    });
+    expect(result).toMatchObject({ lines: ['other'], warnings: [] });
+  });
+});
