@@ -150,7 +150,7 @@ async function mended<Answer>(code: number, answer: () => Promise<Answer>): Prom
 
 const callParams = z.object({
   name: z.string(),
-  arguments: z.unknown(),
+  arguments: z.unknown().optional(),
   _meta: z.object({ progressToken: z.union([z.string(), z.number()]).optional() }).optional(),
 });
 

@@ -1,8 +1,10 @@
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
+import { ErrorCode, type JSONRPCMessage } from '@modelcontextprotocol/sdk/types.js';
 import { allowedFolders, isAllowed } from '../safety/allowed-paths.ts';
 import { buildServer } from '../server.ts';
 import { log } from '../tools/logger.ts';
 import { packageVersion } from './package-version.ts';
+import { limitRequests, MAX_REQUEST_BYTES, type OversizedRequest } from './request-limit.ts';
 
 /** Hosts end a call at about 60 s; past this it answers with what it has. */
 const DEFAULT_BUDGET_MS = 45_000;
@@ -23,12 +25,18 @@ export async function serve(folders: readonly string[]): Promise<void> {
     mayRead: isAllowed(allowed),
     budgetMs: budgetMs > 0 ? budgetMs : DEFAULT_BUDGET_MS,
   });
-  const transport = new StdioServerTransport();
+  // The SDK's transport closes for good at its own size limit, so it only gets whole lines that are within ours.
+  const requests = limitRequests((request) => void sendUncounted(tooLarge(request)));
+  const transport = new StdioServerTransport(requests, process.stdout, {
+    maxBufferSize: MAX_REQUEST_BYTES + 1,
+  });
+  const sendUncounted = transport.send.bind(transport);
   let waiting = 0;
   await server.connect(transport);
   countRequests(transport, (change) => {
     waiting += change;
   });
+  process.stdin.on('error', (error) => transport.onerror?.(error)).pipe(requests);
 
   const end = (code: number): void => {
     void server.close().finally(() => process.exit(code));
@@ -51,6 +59,15 @@ export async function serve(folders: readonly string[]): Promise<void> {
   process.on('uncaughtException', (error) => {
     void log('error', 'uncaught exception', { err: error }).finally(() => process.exit(1));
   });
+}
+
+function tooLarge({ id, bytes }: OversizedRequest): JSONRPCMessage {
+  const message = `The request has ${bytes} bytes; the limit is ${MAX_REQUEST_BYTES} (${MAX_REQUEST_BYTES / 2 ** 20} MiB). Save large input to a file in an allowed folder and pass its path.`;
+  return {
+    jsonrpc: '2.0',
+    ...(id !== undefined && { id }),
+    error: { code: ErrorCode.InvalidRequest, message },
+  };
 }
 
 /** Counts requests that have come in and not been answered: +1 for each request, -1 for each answer. */

@@ -2,6 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { MAX_REQUEST_BYTES } from '../../src/commands/request-limit.ts';
 import { CLI, startServer, temporaryFolder } from './start-server.ts';
 
 const INITIALIZE = {
@@ -138,6 +139,49 @@ describe('a malformed call', () => {
       expect(JSON.parse(answer)).toMatchObject({ result: { isError: true } });
     },
   );
+});
+
+describe('a call without arguments', () => {
+  it('is answered like one with empty arguments, by every tool', async () => {
+    const { client, call } = await startServer(temporaryFolder());
+    for (const { name } of (await client.listTools()).tools)
+      expect(await client.callTool({ name }), name).toEqual(await call(name, {}));
+    expect((await client.callTool({ name: 'memory_stats' })).isError).not.toBe(true);
+  });
+});
+
+describe('a request above the size limit', () => {
+  it('gets an error, and later calls are served', async () => {
+    const { call } = await startServer(temporaryFolder());
+    await expect(call('memory_create', { content: 'x'.repeat(11_000_000) })).rejects.toThrow(
+      /-32600.*the limit is 10485760/,
+    );
+    expect((await call('memory_stats', {})).isError).not.toBe(true);
+  });
+
+  it('is one byte longer than the largest that is served', async () => {
+    const { child, exited, said, send, until } = spawnServer(temporaryFolder());
+    const ping = (id: number, bytes: number) =>
+      JSON.stringify({ jsonrpc: '2.0', id, method: 'ping' }).padEnd(bytes);
+    send(
+      [ping(1, MAX_REQUEST_BYTES), ping(2, MAX_REQUEST_BYTES + 1), 'x'.repeat(30_000_000), ping(3, 0)].join(
+        '\n',
+      ),
+    );
+    await until((out) => out.includes('"id":3'));
+    child.stdin.end();
+    expect(await exited).toBe(0);
+    const answers = said.out
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    expect(answers.map(({ id, error }) => `${id} ${error?.code ?? 'ok'}`).sort()).toEqual([
+      '1 ok',
+      '2 -32600',
+      '3 ok',
+      'undefined -32600',
+    ]);
+  });
 });
 
 describe('a long call', () => {
