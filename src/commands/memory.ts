@@ -9,7 +9,8 @@ import { memorySearchTool } from '../tools/memory-search.ts';
 import { memoryStatsTool } from '../tools/memory-stats.ts';
 import { memoryUpdateTool } from '../tools/memory-update.ts';
 import { type CommandInput, defineCommand } from './define-command.ts';
-import { exportToFile, importFromFile } from './memory-transfer.ts';
+import { exportToFile } from './memory-export.ts';
+import { importFromFile } from './memory-import.ts';
 import { runTool } from './run-tool.ts';
 
 const TOOLS: Readonly<Record<string, ToolSpec>> = {
@@ -120,7 +121,7 @@ export const command = defineCommand({
   },
   async run(input, terminal) {
     const [verb = '', ...rest] = input.positionals;
-    if (verb === 'export') return exportToFile(rest[0], terminal);
+    if (verb === 'export') return exportToFile(rest[0] ?? '-', terminal);
     if (verb === 'import') return importFromFile(rest[0], terminal, input.flag('json'));
     const tool = TOOLS[verb];
     if (tool === undefined) throw new UserError(unknownVerb(verb));

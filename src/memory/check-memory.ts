@@ -2,7 +2,8 @@ import { existsSync, statSync } from 'node:fs';
 import { UserError } from '../logs/user-error.ts';
 import { checkStore } from '../store/check-store.ts';
 import { loadDriver } from '../store/load-driver.ts';
-import { filesSetAside } from '../store/set-aside.ts';
+import { whyReadOnly } from '../store/read-only.ts';
+import { filesSetAside, salvageAdvice } from '../store/set-aside.ts';
 import { storePlace } from '../store/store-path.ts';
 import { countMemories } from '../store/word-index.ts';
 import { readMemory } from './use-memory.ts';
@@ -44,19 +45,25 @@ async function describe(path: string): Promise<MemoryCheck> {
   if (found?.value.readOnly !== undefined) parts.push(`read-only: ${found.value.readOnly}`);
   const isOpen = process.platform !== 'win32' && (statSync(path).mode & 0o077) !== 0;
   if (isOpen) parts.push(`others may read it: chmod 600 '${path}'`);
-  return { ok: !isOpen, text: [...parts, ...(found?.warnings ?? [])].join('; ') };
+  return {
+    ok: !isOpen || found?.value.readOnly !== undefined,
+    text: [...parts, ...(found?.warnings ?? [])].join('; '),
+  };
 }
 
 function recovery(path: string, state: 'index-damaged' | 'damaged', details: readonly string[]): string {
   const what = details.join('; ').slice(0, 300);
+  const readOnly = whyReadOnly(path);
+  if (readOnly !== undefined)
+    return `memory: ${path} is damaged (${what}) and cannot be repaired in place: ${readOnly}. ${salvageAdvice(path)}`;
   if (state === 'index-damaged')
     return `memory: the search index of ${path} is damaged (${what}); the next search builds it anew`;
-  return `memory: ${path} is damaged (${what}). The next use sets it aside and begins anew. To save what can be read first: stop the servers, copy the file with its -wal to another name, then DSDEBUG_DB=COPY dsdebug memory export > saved.jsonl and dsdebug memory import saved.jsonl`;
+  return `memory: ${path} is damaged (${what}). The next use sets it aside and begins anew. ${salvageAdvice(path)}`;
 }
 
 function setAsideChecks(path: string): MemoryCheck[] {
   return filesSetAside(path).map((name) => ({
     ok: true,
-    text: `memory: a damaged file was set aside: ${name}. To save what can be read: DSDEBUG_DB='${name}' dsdebug memory export > saved.jsonl, then dsdebug memory import saved.jsonl; delete it when nothing more is wanted`,
+    text: `memory: a damaged file was set aside: ${name}. ${salvageAdvice(name)}; delete it when nothing more is wanted`,
   }));
 }

@@ -1,15 +1,31 @@
 import { z } from 'zod';
+import type { HistoryEntry } from '../store/history-rows.ts';
 import type { MemoryRecord, NewRecord } from '../store/memory-record.ts';
 import { MEMORY_TYPES, OUTCOMES, STATUSES } from '../store/memory-record.ts';
-import { safeLine } from './clean-input.ts';
+import { safeJson, safeLine } from './clean-input.ts';
 import { distinctLinks, readEvidence, readPhrases, readTags, readTitle, readWord } from './memory-draft.ts';
-import { readContent } from './read-content.ts';
+import { isObject, readContent } from './read-content.ts';
 import { readLink } from './read-links.ts';
 
 const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 const texts = z.array(z.string()).default([]);
 
-/** One line of an export. */
+const historyEntry = z.strictObject({
+  at: time,
+  action: z.string().regex(/^[a-z-]{1,40}$/, 'must be a word such as created or updated'),
+  details: z.unknown().refine(hasValidTimes, 'holds a time that is out of range').optional(),
+});
+
+/** Former times are kept as epoch milliseconds and must be printable as dates. */
+function hasValidTimes(details: unknown): boolean {
+  const was = isObject(details) && isObject(details.was) ? details.was : {};
+  return Object.entries(was).every(
+    ([name, value]) =>
+      !name.endsWith('_ms') || typeof value !== 'number' || !Number.isNaN(new Date(value).getTime()),
+  );
+}
+
+/** One line of an export. Format 1 has no `history`. */
 const line = z.strictObject({
   id: z.string().regex(/^mem-[0-9a-f]{12}$/, 'must look like mem-0123456789ab'),
   type: z.enum(MEMORY_TYPES),
@@ -35,10 +51,17 @@ const line = z.strictObject({
   superseded_by: z.string().optional(),
   helped: z.int().min(0).default(0),
   misled: z.int().min(0).default(0),
+  history: z.array(historyEntry).default([]),
 });
 
-/** A memory as one JSON line. */
-export function toLine(record: MemoryRecord): string {
+/** What one line of an export holds; the history is oldest first. */
+export interface ExportedMemory {
+  record: NewRecord;
+  history: HistoryEntry[];
+}
+
+/** A memory and its history as one JSON line. */
+export function toLine(record: MemoryRecord, history: readonly HistoryEntry[]): string {
   const iso = (timeMs: number | undefined): string | undefined =>
     timeMs === undefined ? undefined : new Date(timeMs).toISOString();
   const given: z.input<typeof line> = {
@@ -64,15 +87,20 @@ export function toLine(record: MemoryRecord): string {
     superseded_by: record.superseded_by,
     helped: record.helped,
     misled: record.misled,
+    history: history.map(({ at_ms, action, details }) => ({
+      at: new Date(at_ms).toISOString(),
+      action,
+      details,
+    })),
   };
   return JSON.stringify(given);
 }
 
 /** The memory of an exported line, cleaned and masked anew. Throws where it is no such line. */
-export function fromLine(text: string): NewRecord {
+export function fromLine(text: string): ExportedMemory {
   const parsed = line.parse(JSON.parse(text));
   const content = readContent(parsed.content);
-  return {
+  const record: NewRecord = {
     id: parsed.id,
     type: parsed.type,
     title: readTitle(parsed.title),
@@ -84,8 +112,9 @@ export function fromLine(text: string): NewRecord {
     project: readWord(parsed.project),
     system: readWord(parsed.system),
     symptoms: readPhrases(parsed.symptoms),
-    ruled_out: readPhrases(parsed.ruled_out),
-    evidence: readEvidence(parsed.evidence),
+    // These two can grow beyond what one call may give, so they are read item by item.
+    ruled_out: [...new Set(parsed.ruled_out.flatMap((phrase) => readPhrases([phrase])))],
+    evidence: parsed.evidence.flatMap((item) => readEvidence([item])),
     created_ms: parsed.created_at,
     updated_ms: parsed.updated_at,
     started_ms: parsed.started_at,
@@ -97,4 +126,10 @@ export function fromLine(text: string): NewRecord {
     tags: readTags(parsed.tags),
     links: distinctLinks(parsed.links.map(readLink)),
   };
+  const history = parsed.history.map(({ at, action, details }) => ({
+    at_ms: at,
+    action,
+    details: safeJson(details),
+  }));
+  return { record, history };
 }

@@ -1,10 +1,10 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../logs/user-error.ts';
 import { loadDriver } from '../store/load-driver.ts';
 import { openStore, repair, type Store } from '../store/open.ts';
-import { isSetAside } from '../store/set-aside.ts';
+import { whyReadOnly } from '../store/read-only.ts';
 import { type StoreFault, storeFault } from '../store/store-fault.ts';
 import { type StorePlace, storePlace } from '../store/store-path.ts';
 
@@ -40,7 +40,9 @@ export async function changeMemory<T>(work: (store: Store) => T): Promise<Memory
   const place = await storePlace();
   return run(place, (store) => {
     if (store.readOnly !== undefined)
-      throw new UserError(`The memory at ${store.path} can only be read: ${store.readOnly}.`);
+      throw new UserError(
+        `The memory at ${store.path} can only be read: ${store.readOnly}. Nothing was changed. To store memories, set DSDEBUG_DB to a writable file; dsdebug memory export and import copy these into it.`,
+      );
     return store.db.transaction(() => work(store)).immediate();
   });
 }
@@ -61,11 +63,11 @@ async function run<T>(place: StorePlace, work: (store: Store) => T, quietly = fa
       if (fault === 'busy' && busy < BUSY_TRIES) {
         busy += 1;
         await sleep(50 * Math.random());
-      } else if (fault === 'damaged' && !repaired && !isSetAside(place.path)) {
+      } else if (fault === 'damaged' && !repaired && whyReadOnly(place.path) === undefined) {
         repaired = true;
         await closeMemory();
         repairs = await repair(await loadDriver(), place.path);
-      } else throw new UserError(explain(fault, place.path, error));
+      } else throw new UserError(explainFault(fault, place.path, error));
     }
   }
 }
@@ -74,7 +76,7 @@ async function run<T>(place: StorePlace, work: (store: Store) => T, quietly = fa
 async function currentStore(place: StorePlace): Promise<Store> {
   const known = await opened.get(place.path);
   if (known !== undefined) {
-    if (statSync(place.path, { throwIfNoEntry: false })?.ino === known.inode) return known;
+    if (known.isCurrent()) return known;
     await closeMemory();
   }
   const opening = openStore(place);
@@ -96,7 +98,8 @@ export async function closeMemory(): Promise<void> {
   }
 }
 
-function explain(fault: StoreFault, path: string, error: unknown): string {
+/** The message for a fault of the database at `path`, with what to do about it. */
+export function explainFault(fault: StoreFault, path: string, error: unknown): string {
   const said = error instanceof Error ? error.message : String(error);
   switch (fault) {
     case 'busy':

@@ -2,6 +2,7 @@ import type { Database } from 'better-sqlite3';
 import { z } from 'zod';
 import { type MemoryRecord, memoryRow, type NewRecord } from './memory-record.ts';
 import { statement } from './statement.ts';
+import { unlessDamaged } from './store-fault.ts';
 
 /** Every column of a memory, with its tags and links as JSON lists in a fixed order. */
 const WHOLE = `SELECT m.*,
@@ -51,43 +52,21 @@ export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[]
   return seqs.flatMap((seq) => found.get(seq) ?? []);
 }
 
-/** The memories after a row number, oldest first. */
-export function findAfter(db: Database, seq: number, limit: number): MemoryRecord[] {
-  const rows = statement(db, `${WHOLE} WHERE m.seq > ? ORDER BY m.seq LIMIT ?`).all(seq, limit);
-  return rows.map((row) => memoryRow.parse(row));
-}
+/** The id index and the table each list every row; damage to one leaves the other. */
+const ROW_SOURCES = ['memories INDEXED BY sqlite_autoindex_memories_1', 'memories NOT INDEXED'];
+/** Row numbers that are tried where damage hides which exist. */
+const MAX_GUESSED_ROWS = 100_000;
 
-/**
- * The memories of the next `count` row numbers of a damaged file, as far as each can be read, and how many could not.
- * Undefined where no row number is left.
- */
-export function salvageAfter(
-  db: Database,
-  seq: number,
-  count: number,
-): { found: MemoryRecord[]; lost: number; last: number } | undefined {
-  const known = attempt(() => Number(statement(db, 'SELECT max(seq) FROM memories').pluck().get()));
-  const end = Math.min(known ?? MOST_GUESSED_ROWS, seq + count);
-  if (seq >= end) return undefined;
-  const found: MemoryRecord[] = [];
-  let lost = 0;
-  for (let next = seq + 1; next <= end; next += 1) {
-    const records = attempt(() => findBySeq(db, [next]));
-    if (records === undefined) lost += 1;
-    else found.push(...records);
+/** The row numbers of all memories, ascending; where damage hides them, the numbers that are worth trying. */
+export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
+  const lists: unknown[][] = [];
+  for (const source of ROW_SOURCES) {
+    const seqs = unlessDamaged(() => statement(db, `SELECT seq FROM ${source}`).pluck().all());
+    if (seqs !== undefined) lists.push(seqs);
   }
-  return { found, lost, last: end };
-}
-
-/** Row numbers that are tried where not even the last can be told. */
-const MOST_GUESSED_ROWS = 100_000;
-
-function attempt<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
+  if (lists.length === 0)
+    return { seqs: Array.from({ length: MAX_GUESSED_ROWS }, (_, i) => i + 1), isExact: false };
+  return { seqs: [...new Set(lists.flat().map(Number))].sort((a, b) => a - b), isExact: true };
 }
 
 /** Titles by id, of those that exist. */

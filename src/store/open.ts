@@ -1,27 +1,16 @@
-import {
-  accessSync,
-  chmodSync,
-  closeSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  openSync,
-  readSync,
-  statSync,
-} from 'node:fs';
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type Sqlite from 'better-sqlite3';
 import { UserError } from '../logs/user-error.ts';
-import { checkStore } from './check-store.ts';
+import { checkStore, type Soundness } from './check-store.ts';
 import { loadDriver } from './load-driver.ts';
 import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrate.ts';
-import { isSetAside, setAside } from './set-aside.ts';
+import { BUSY_TIMEOUT_MS, connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
+import { salvageAdvice, setAside } from './set-aside.ts';
 import { storeFault } from './store-fault.ts';
 import type { StorePlace } from './store-path.ts';
 
-/** How long a statement waits for another process. */
-const BUSY_TIMEOUT_MS = 5000;
 /** How long opening goes on trying where SQLite does not wait by itself (the change to WAL). */
 const OPEN_RETRY_MS = 5000;
 const JOURNAL_LIMIT_BYTES = 16 * 1024 * 1024;
@@ -38,8 +27,8 @@ export interface Store {
   readOnly?: string;
   /** What the user should know of the file, each said once. */
   notices: string[];
-  /** Which file this is: another one may since have taken its name. */
-  inode: number;
+  /** False once the file was replaced or removed, or a read-only connection is out of date. */
+  isCurrent(): boolean;
 }
 
 /**
@@ -60,10 +49,31 @@ export async function openStore(place: StorePlace): Promise<Store> {
         await sleep(20 + Math.random() * 50);
         continue;
       }
-      if (fault !== 'damaged' || repairs > 1 || isSetAside(place.path)) throw error;
+      if (fault !== 'damaged' || repairs > 1 || whyReadOnly(place.path) !== undefined) throw error;
       repairs += 1;
       notices.push(...(await repair(Database, place.path)));
     }
+  }
+}
+
+/**
+ * Opens an existing memory in one read transaction, which lasts until the caller closes it, and checks its integrity.
+ * Creates, migrates and repairs nothing. Throws a `UserError` for a file that is no memory.
+ */
+export async function openForExport(
+  place: StorePlace,
+): Promise<{ db: Sqlite.Database; soundness: Soundness }> {
+  refuseForeign(place);
+  const Database = await loadDriver();
+  const soundness = checkStore(Database, place.path);
+  const db = connectReadOnly(Database, place.path, soundness.state === 'damaged');
+  try {
+    db.exec('BEGIN');
+    requireMemory(db, place.path);
+    return { db, soundness };
+  } catch (error) {
+    db.close();
+    throw error;
   }
 }
 
@@ -82,18 +92,14 @@ export async function repair(Database: typeof Sqlite, path: string): Promise<str
   const name = await setAside(path, () => checkStore(Database, path).state === 'damaged');
   if (name === undefined) return [];
   return [
-    `The memory file was damaged (${details.join('; ').slice(0, 200)}). It is kept as ${name}; a new, empty memory was begun. To save what can be read: DSDEBUG_DB='${name}' dsdebug memory export > saved.jsonl, then dsdebug memory import saved.jsonl`,
+    `The memory file was damaged (${details.join('; ').slice(0, 200)}). It is kept as ${name}; a new, empty memory was begun. ${salvageAdvice(name)}`,
   ];
 }
 
 function openOnce(Database: typeof Sqlite, path: string, notices: string[]): Store {
-  makePrivate(path);
-  const readOnly = isSetAside(path)
-    ? 'it is a damaged file that was set aside'
-    : isWritable(path)
-      ? undefined
-      : 'this user may not write the file';
+  const readOnly = whyReadOnly(path);
   if (readOnly !== undefined) return openReadOnly(Database, path, readOnly, notices);
+  makePrivate(path);
   const db = new Database(path, { timeout: BUSY_TIMEOUT_MS });
   try {
     const version = schemaVersion(db);
@@ -105,7 +111,7 @@ function openOnce(Database: typeof Sqlite, path: string, notices: string[]): Sto
     }
     const journalMode = setUp(db, notices);
     migrate(db);
-    return { db, path, journalMode, notices, inode: statSync(path).ino };
+    return { db, path, journalMode, notices, isCurrent: watchInode(path) };
   } catch (error) {
     db.close();
     throw error;
@@ -113,17 +119,26 @@ function openOnce(Database: typeof Sqlite, path: string, notices: string[]): Sto
 }
 
 function openReadOnly(Database: typeof Sqlite, path: string, why: string, notices: string[]): Store {
-  const db = new Database(path, { readonly: true, fileMustExist: true, timeout: BUSY_TIMEOUT_MS });
+  const isSameFile = watchInode(path);
+  const access = whyReadOnly(path);
+  const version = fileVersion(path);
+  const db = connectReadOnly(Database, path);
   try {
-    db.pragma('trusted_schema = OFF');
-    if (schemaVersion(db) === 0)
-      throw new UserError(`The memory at ${path} is empty, and nothing can be written: ${why}.`);
+    requireMemory(db, path);
     const journalMode = String(db.pragma('journal_mode', { simple: true }));
-    return { db, path, journalMode, readOnly: why, notices, inode: statSync(path).ino };
+    const isCurrent = (): boolean =>
+      isSameFile() && whyReadOnly(path) === access && (!db.memory || fileVersion(path) === version);
+    return { db, path, journalMode, readOnly: why, notices, isCurrent };
   } catch (error) {
     db.close();
     throw error;
   }
+}
+
+/** A test of whether `path` still names the file that it names now. */
+function watchInode(path: string): () => boolean {
+  const { ino } = statSync(path);
+  return () => statSync(path, { throwIfNoEntry: false })?.ino === ino;
 }
 
 /** Pragmas in an order that matters: the timeout first, for the change to WAL may have to wait. Returns the journal mode. */
@@ -169,13 +184,16 @@ function isOwn(path: string): boolean {
   return process.getuid !== undefined && statSync(path).uid === process.getuid();
 }
 
-function isWritable(path: string): boolean {
+/** Whether a file starts with SQLite's header. Closing it drops this process's locks: call it before connecting. */
+export function isSqliteFile(path: string): boolean {
+  const file = openSync(path, 'r');
+  const head = Buffer.alloc(15);
   try {
-    accessSync(path, constants.W_OK);
-    return true;
-  } catch {
-    return false;
+    readSync(file, head, 0, head.length, 0);
+  } finally {
+    closeSync(file);
   }
+  return head.toString('latin1') === 'SQLite format 3';
 }
 
 /** A file that somebody named by mistake is not ours to set aside. */
@@ -184,16 +202,17 @@ function refuseForeign({ path, isDefault }: StorePlace): void {
   if (stat?.isDirectory())
     throw new UserError(`${path} is a folder; DSDEBUG_DB must name a file, such as ${path}/memory.db`);
   if (!stat || stat.size === 0 || isDefault || /\.(?:db|sqlite3?)(?:\.corrupt-\w+)?$/i.test(path)) return;
-  const file = openSync(path, 'r');
-  const head = Buffer.alloc(15);
-  try {
-    readSync(file, head, 0, 15, 0);
-  } finally {
-    closeSync(file);
-  }
-  if (head.toString('latin1') === 'SQLite format 3') return;
+  if (isSqliteFile(path)) return;
   throw new UserError(
     `${path} is not a SQLite database and was left as it is; DSDEBUG_DB must name a memory or a file that does not exist yet`,
+  );
+}
+
+function requireMemory(db: Sqlite.Database, path: string): void {
+  refuseOtherPrograms(db, path);
+  if (schemaVersion(db) > 0) return;
+  throw new UserError(
+    `The file ${path} is empty and holds no memory; check that DSDEBUG_DB names the right file.`,
   );
 }
 

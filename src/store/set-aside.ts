@@ -24,6 +24,11 @@ export function isSetAside(path: string): boolean {
   return basename(path).includes(SET_ASIDE_MARK);
 }
 
+/** The commands that save what can be read of a damaged database. */
+export function salvageAdvice(path: string): string {
+  return `To save what can be read: DSDEBUG_DB='${path.replaceAll("'", "'\\''")}' dsdebug memory export > saved.jsonl, then dsdebug memory import saved.jsonl`;
+}
+
 /**
  * Renames a damaged database, with its `-wal` and `-shm`, to `<name>.corrupt-<time>`; deletes nothing. Processes that
  * find the same damage take turns by a lock file, and the later one asks `isDamaged` again, so that nobody sets aside

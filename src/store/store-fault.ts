@@ -16,3 +16,13 @@ export function storeFault(error: unknown): StoreFault | undefined {
   if (code === 'ENOSPC' || code === 'EDQUOT') return 'full';
   return FAULTS.find(([pattern]) => pattern.test(code))?.[1];
 }
+
+/** The result of `read`; undefined where SQLite finds damage, or a table or stored value is garbled. Other faults throw. */
+export function unlessDamaged<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if ((storeFault(error) ?? 'damaged') !== 'damaged') throw error;
+    return undefined;
+  }
+}

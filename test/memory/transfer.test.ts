@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createMemory } from '../../src/memory/create-memory.ts';
+import { deleteMemory } from '../../src/memory/delete-memory.ts';
+import { exportMemories } from '../../src/memory/export-memories.ts';
 import { getMemories } from '../../src/memory/get-memory.ts';
+import { importMemories } from '../../src/memory/import-memories.ts';
 import { searchMemory } from '../../src/memory/search-memory.ts';
-import { exportMemories, importMemories } from '../../src/memory/transfer.ts';
 import { updateMemory } from '../../src/memory/update-memory.ts';
 import { temporaryMemory } from './temporary-memory.ts';
 
@@ -107,5 +109,85 @@ describe('export and import', () => {
     temporaryMemory();
     await importMemories(each([line.replace('"content":"harmless"', '"content":"password=hunter2secret"')]));
     expect((await exported()).join()).not.toContain('hunter2secret');
+  });
+});
+
+describe('the history', () => {
+  const historyOf = async (id: string) => (await getMemories([id])).memories[0]?.history ?? [];
+  const actionsOf = async (id: string) => (await historyOf(id)).map(({ action }) => action).reverse();
+
+  /** A memory that was updated once and got the same feedback twice in one millisecond. */
+  async function withHistory(): Promise<{ id: string; line: string }> {
+    temporaryMemory();
+    const { id } = (await createMemory({ content: 'first' }, 1000)).memory;
+    await updateMemory({ id, content: 'second', note: 'corrected' }, 2000);
+    await updateMemory({ id, feedback: 'helped' }, 3000);
+    await updateMemory({ id, feedback: 'helped' }, 3000);
+    const [line = ''] = await exported();
+    return { id, line };
+  }
+
+  it('is restored, and not repeated by a second import', async () => {
+    const { id, line } = await withHistory();
+    const before = await historyOf(id);
+    temporaryMemory();
+    expect(await importMemories(each([line, line]))).toMatchObject({ added: 1, unchanged: 1 });
+    expect(await historyOf(id)).toEqual(before);
+    expect(before).toHaveLength(4);
+  });
+
+  it('is exported whole, beyond what memory_get shows', async () => {
+    const { id } = await withHistory();
+    for (let i = 0; i < 30; i += 1) await updateMemory({ id, note: `note ${i}` }, 4000 + i);
+    const [line = ''] = await exported();
+    expect(JSON.parse(line).history).toHaveLength(34);
+  });
+
+  it('is added to a memory that came from a format 1 export', async () => {
+    const { id, line } = await withHistory();
+    temporaryMemory();
+    await importMemories(each([JSON.stringify({ ...JSON.parse(line), history: undefined })]), 5000);
+    expect(await actionsOf(id)).toEqual(['imported']);
+    expect(await importMemories(each([line]))).toMatchObject({ updated: 1 });
+    expect(await actionsOf(id)).toEqual(['created', 'updated', 'helped', 'helped', 'imported']);
+  });
+
+  it('shows that a deleted memory was imported again', async () => {
+    const { id, line } = await withHistory();
+    await deleteMemory(id, 4000);
+    await importMemories(each([line]), 5000);
+    expect(await actionsOf(id)).toEqual(['created', 'updated', 'helped', 'helped', 'deleted', 'imported']);
+  });
+
+  it('is masked on import, and still matches afterwards', async () => {
+    const { id, line } = await withHistory();
+    const leaking = line.replace('corrected', 'password=hunter2secret');
+    temporaryMemory();
+    expect(await importMemories(each([leaking, leaking]))).toMatchObject({ added: 1, unchanged: 1 });
+    expect(JSON.stringify(await historyOf(id))).toContain('password=[REDACTED]');
+  });
+
+  it.each([
+    { at: 'noon', action: 'created' },
+    { at: '2026-01-01T00:00:00Z', action: 'two\nlines' },
+    { at: '2026-01-01T00:00:00Z', action: 'updated', details: { was: { ended_ms: 1e30 } } },
+  ])('is refused with the entry %j', async (entry) => {
+    const { line } = await withHistory();
+    const { faults } = await importMemories(
+      each([JSON.stringify({ ...JSON.parse(line), history: [entry] })]),
+    );
+    expect(faults).toEqual([expect.stringContaining('history.0')]);
+  });
+});
+
+describe('a memory that updates have grown', () => {
+  it('is imported with more evidence than one call may give', async () => {
+    temporaryMemory();
+    const { id } = (await createMemory({ content: 'x' })).memory;
+    for (let line = 1; line <= 60; line += 1) await updateMemory({ id, evidence: [{ file: 'a.log', line }] });
+    const lines = await exported();
+    temporaryMemory();
+    expect(await importMemories(each(lines))).toMatchObject({ added: 1, faults: [] });
+    expect(await exported()).toEqual(lines);
   });
 });

@@ -11,10 +11,10 @@ import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkMemory } from '../../src/memory/check-memory.ts';
 import { createMemory } from '../../src/memory/create-memory.ts';
+import { exportMemories } from '../../src/memory/export-memories.ts';
 import { getMemories } from '../../src/memory/get-memory.ts';
 import { memoryStats } from '../../src/memory/memory-stats.ts';
 import { searchMemory } from '../../src/memory/search-memory.ts';
-import { exportMemories } from '../../src/memory/transfer.ts';
 import { closeMemory, readMemory } from '../../src/memory/use-memory.ts';
 import { loadDriver } from '../../src/store/load-driver.ts';
 import { chooseJournal, type Store } from '../../src/store/open.ts';
@@ -72,6 +72,21 @@ describe('a database', () => {
     expect(found.warnings).toEqual([expect.stringMatching(/reading only.*newer dsdebug \(schema 99/)]);
     await expect(createMemory({ content: 'y' })).rejects.toThrow(/only be read.*newer dsdebug/);
     expect(await doctor()).toContain('read-only: it was written by a newer dsdebug');
+  });
+
+  it('that is read from a snapshot shows later changes of the file', async () => {
+    const { path } = temporaryMemory();
+    await createMemory({ content: 'The quorum was lost.' });
+    await closeMemory();
+    const readOnly = `${path}.corrupt-1`;
+    renameSync(path, readOnly);
+    process.env.DSDEBUG_DB = readOnly;
+    expect((await search('quorum')).hits).toHaveLength(1);
+    expect(readdirSync(dirname(path))).toEqual(['memory.db.corrupt-1']);
+    const writer = new Database(readOnly);
+    writer.exec("UPDATE memories SET title = 'Changed'");
+    expect((await search('quorum')).hits[0]?.memory.title).toBe('Changed');
+    writer.close();
   });
 
   it('of another program is left as it is', async () => {

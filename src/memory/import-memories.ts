@@ -1,66 +1,19 @@
 import { z } from 'zod';
 import { UserError } from '../logs/user-error.ts';
-import { addHistory } from '../store/history-rows.ts';
-import type { NewRecord } from '../store/memory-record.ts';
-import {
-  dropDangling,
-  findAfter,
-  findMemory,
-  insertMemory,
-  salvageAfter,
-  updateMemory,
-} from '../store/memory-rows.ts';
+import { addHistory, historyOf, mergeHistory } from '../store/history-rows.ts';
+import { dropDangling, findMemory, insertMemory, updateMemory } from '../store/memory-rows.ts';
 import type { Store } from '../store/open.ts';
-import { storeFault } from '../store/store-fault.ts';
 import { indexMemory } from '../store/word-index.ts';
 import { indexText } from './index-text.ts';
-import { fromLine, toLine } from './transfer-record.ts';
-import { changeMemory, readMemory } from './use-memory.ts';
+import { type ExportedMemory, fromLine } from './transfer-record.ts';
+import { changeMemory } from './use-memory.ts';
 
-const EXPORT_BATCH = 500;
 const IMPORT_BATCH = 200;
 const MAX_FAULTS = 20;
 
-/**
- * Writes every memory as a JSON line, oldest first, in pieces. Of a damaged file it writes what can be read.
- * Returns how many, and what the user should know of the file.
- */
-export async function exportMemories(
-  write: (text: string) => void,
-): Promise<{ count: number; warnings: string[] }> {
-  const warnings: string[] = [];
-  let count = 0;
-  let lost = 0;
-  let seq = 0;
-  for (;;) {
-    const after = seq;
-    const read = await readMemory((store) => readBatch(store, after));
-    warnings.push(...(read?.warnings ?? []));
-    const batch = read?.value;
-    if (batch === undefined) break;
-    write(batch.found.map((record) => `${toLine(record)}\n`).join(''));
-    count += batch.found.length;
-    lost += batch.lost;
-    seq = batch.last;
-  }
-  if (lost > 0) warnings.push(`${lost} memories of the damaged file could not be read`);
-  return { count, warnings };
-}
-
-function readBatch({ db }: Store, after: number): ReturnType<typeof salvageAfter> {
-  try {
-    const found = findAfter(db, after, EXPORT_BATCH);
-    const last = found.at(-1)?.seq;
-    return last === undefined ? undefined : { found, lost: 0, last };
-  } catch (error) {
-    if (storeFault(error) !== 'damaged') throw error;
-    return salvageAfter(db, after, EXPORT_BATCH);
-  }
-}
-
 export interface ImportAnswer {
   added: number;
-  /** Known already, and older than the line. */
+  /** Known already, and older than the line or without part of its history. */
   updated: number;
   /** Known already. */
   unchanged: number;
@@ -71,8 +24,8 @@ export interface ImportAnswer {
 }
 
 /**
- * Reads exported lines into the memory. A memory that is known stays, unless the line is of a later time; so importing
- * twice changes nothing. A line that is none is named and the rest goes on. Each batch is one transaction.
+ * Reads exported lines into the memory. A known memory keeps its fields unless the line is newer, and histories are
+ * merged, so importing twice changes nothing. An invalid line is reported and skipped. Each batch is one transaction.
  */
 export async function importMemories(
   lines: AsyncIterable<string>,
@@ -86,7 +39,7 @@ export async function importMemories(
     faultCount: 0,
     warnings: [],
   };
-  let batch: NewRecord[] = [];
+  let batch: ExportedMemory[] = [];
   let number = 0;
   const flush = async (): Promise<void> => {
     const records = batch;
@@ -117,14 +70,22 @@ export async function importMemories(
   return answer;
 }
 
-function storeOne(store: Store, record: NewRecord, nowMs: number): 'added' | 'updated' | 'unchanged' {
+function storeOne(
+  store: Store,
+  { record, history }: ExportedMemory,
+  nowMs: number,
+): 'added' | 'updated' | 'unchanged' {
   const known = findMemory(store.db, record.id);
-  if (known !== undefined && known.updated_ms >= record.updated_ms) return 'unchanged';
+  const wasDeleted = known === undefined && historyOf(store.db, record.id, 1).length > 0;
+  const newEntries = mergeHistory(store.db, record.id, history);
+  if (known !== undefined && known.updated_ms >= record.updated_ms)
+    return newEntries > 0 ? 'updated' : 'unchanged';
   let seq = known?.seq;
   if (seq === undefined) seq = insertMemory(store.db, record);
   else updateMemory(store.db, { ...record, seq });
   indexMemory(store.db, seq, indexText(record));
-  addHistory(store.db, record.id, nowMs, 'imported');
+  // A restored history explains the memory's state by itself, unless it ends in a deletion.
+  if (history.length === 0 || wasDeleted) addHistory(store.db, record.id, nowMs, 'imported');
   return known === undefined ? 'added' : 'updated';
 }
 

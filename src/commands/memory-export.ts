@@ -1,0 +1,120 @@
+import {
+  type BigIntStats,
+  closeSync,
+  existsSync,
+  fstatSync,
+  fsyncSync,
+  lstatSync,
+  openSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { UserError } from '../logs/user-error.ts';
+import { type ExportResult, exportMemories } from '../memory/export-memories.ts';
+import { isSqliteFile } from '../store/open.ts';
+import { filesSetAside, isSetAside, salvageAdvice } from '../store/set-aside.ts';
+import { storePlace } from '../store/store-path.ts';
+import type { Terminal } from './define-command.ts';
+import { textLines } from './text-lines.ts';
+import { replaceFile, writeAll } from './write-whole.ts';
+
+const STDOUT = 1;
+const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];
+
+/**
+ * Writes all memories as JSON lines to a file, or to stdout for `-`. Returns the exit status. Throws a `UserError`, and
+ * leaves an existing file as it was, unless the export is complete and on disk.
+ */
+export async function exportToFile(path: string, terminal: Terminal): Promise<number> {
+  const { path: database } = await storePlace();
+  const name = path === '-' ? 'standard output' : path;
+  try {
+    const result = await writeExport(path, name, database);
+    if (result.damage !== undefined) {
+      terminal.err(
+        `dsdebug: The export is partial: ${result.count} memories were saved from the damaged file ${database} (${result.damage}). Do not replace a backup with it; dsdebug memory import merges both.\n`,
+      );
+      // Salvage is the only use of a file that was set aside. Any other export must fail the script that backs up.
+      return isSetAside(database) ? 0 : 2;
+    }
+    if (path !== '-') terminal.err(`${result.count} memories written to ${path}\n`);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    throw new UserError(
+      `cannot write the export to ${name} (${error.message}); no backup was made. Expected a writable destination with enough free space; fix that or export to another file.`,
+    );
+  }
+}
+
+async function writeExport(path: string, name: string, database: string): Promise<ExportResult> {
+  const stdout = fstatSync(STDOUT, { bigint: true });
+  const target = path === '-' ? stdout : statOf(path);
+  const isStdout = isSameFile(target, stdout);
+  const file = isStdout || (target !== undefined && !target.isFile()) ? undefined : followLinks(path);
+  const isDatabase = databaseFiles(database).some((own) => own === file || isSameFile(target, statOf(own)));
+  if (isDatabase || (file !== undefined && target !== undefined && isSqliteFile(file))) {
+    throw new UserError(
+      `${name} is ${isDatabase ? 'a file of the memory database itself' : 'a SQLite database'}; nothing was written. Export to another file, such as memory.jsonl.`,
+    );
+  }
+  if (file !== undefined) {
+    return replaceFile(file, async (fd) => {
+      const result = await exportMemories((text) => writeAll(fd, text));
+      await refuseLoss(result, file, database);
+      return result;
+    });
+  }
+  // Standard output, a device or a named pipe cannot be replaced.
+  const fd = isStdout ? STDOUT : openSync(path, 'w');
+  try {
+    const result = await exportMemories((text) => writeAll(fd, text));
+    if (target?.isFile()) fsyncSync(fd);
+    return result;
+  } finally {
+    if (!isStdout) closeSync(fd);
+  }
+}
+
+/** Throws where an export must not become `file`: it is partial, or the memory has lost what an earlier backup holds. */
+async function refuseLoss({ count, damage }: ExportResult, file: string, database: string): Promise<void> {
+  const exists = existsSync(file);
+  if (damage !== undefined && (exists || !isSetAside(database))) {
+    throw new UserError(
+      `The memory at ${database} is damaged (${damage}); ${file} was ${exists ? 'left as it is' : 'not written'}. ${salvageAdvice(database)}`,
+    );
+  }
+  if (!exists) return;
+  const [setAside] = filesSetAside(database);
+  if (count > 0 && setAside === undefined) return;
+  let lines = 0;
+  for await (const line of textLines(file)) if (line.trim() !== '') lines += 1;
+  if (count >= lines) return;
+  const cause = setAside === undefined ? '' : `, after a damaged file was set aside as ${setAside}`;
+  throw new UserError(
+    `${file} has ${lines} lines but the memory at ${database} holds only ${count} memories${cause}; the file was left as it is. Restore it with dsdebug memory import, or export to another file.`,
+  );
+}
+
+/** The real paths of a database and of the files that SQLite keeps beside it, whether they exist or not. */
+function databaseFiles(database: string): string[] {
+  const real = existsSync(database) ? realpathSync(database) : database;
+  return DATABASE_SUFFIXES.map((suffix) => real + suffix);
+}
+
+/** The real path that writing to `path` reaches, also through a link to a file that does not exist yet. */
+function followLinks(path: string): string {
+  const real = join(realpathSync.native(dirname(path)), basename(path));
+  const isLink = lstatSync(real, { throwIfNoEntry: false })?.isSymbolicLink();
+  return isLink ? followLinks(resolve(dirname(real), readlinkSync(real))) : real;
+}
+
+function statOf(path: string): BigIntStats | undefined {
+  return statSync(path, { bigint: true, throwIfNoEntry: false });
+}
+
+function isSameFile(a: BigIntStats | undefined, b: BigIntStats | undefined): boolean {
+  return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino;
+}

@@ -1,0 +1,21 @@
+import { UserError } from '../logs/user-error.ts';
+import { importMemories } from '../memory/import-memories.ts';
+import type { Terminal } from './define-command.ts';
+import { textLines } from './text-lines.ts';
+
+/** Reads exported lines into the memory, from a file or from stdin. Status 2 where a line was left out. */
+export async function importFromFile(
+  path: string | undefined,
+  terminal: Terminal,
+  json: boolean,
+): Promise<number> {
+  if (path === undefined) throw new UserError('which file? dsdebug memory import FILE (- reads stdin)');
+  const { added, updated, unchanged, faults, faultCount, warnings } = await importMemories(textLines(path));
+  if (json) {
+    const answer = { added, updated, unchanged, left_out: faultCount, faults, warnings };
+    terminal.out(`${JSON.stringify(answer)}\n`);
+  } else
+    terminal.out(`${added} added, ${updated} updated, ${unchanged} known already, ${faultCount} left out\n`);
+  for (const warning of [...faults, ...warnings]) terminal.err(`dsdebug: ${warning}\n`);
+  return faultCount > 0 ? 2 : 0;
+}
