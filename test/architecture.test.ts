@@ -56,7 +56,7 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
   [/^better-sqlite3$/, /^store\//, 'only the store speaks SQL'],
   [/^env-paths$/, /^store\//, 'the store knows where it is'],
   [
-    /^(fzstd|xxhash-wasm|unbzip2-stream|xz-decompress|yauzl|tar\/.*)$/,
+    /^(fzstd|xxhash-wasm|unbzip2-stream\/.*|xz-decompress|yauzl|tar\/.*)$/,
     /^logs\/files\//,
     'bytes are read in one place',
   ],
@@ -78,7 +78,7 @@ interface SourceFile {
 
 const source = fileURLToPath(new URL('../src/', import.meta.url));
 const files: SourceFile[] = readdirSync(source, { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.ts'))
+  .filter((name) => name.endsWith('.ts') && !name.endsWith('.d.ts'))
   .map((name) => {
     const text = readFileSync(join(source, name), 'utf8');
     return { name, text, imports: importsOf(text) };

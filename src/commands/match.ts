@@ -1,9 +1,12 @@
-import { readFile } from 'node:fs/promises';
-import { text } from 'node:stream/consumers';
+import { findFiles } from '../logs/files/find-files.ts';
+import { readLines } from '../logs/files/read-lines.ts';
 import { UserError } from '../logs/user-error.ts';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
-import { defineCommand } from './define-command.ts';
+import { defineCommand, type Terminal } from './define-command.ts';
 import { runTool } from './run-tool.ts';
+
+/** Half of the longest string that Node can hold. */
+const MAX_EXCERPT_CHARS = 256 * 2 ** 20;
 
 export const command = defineCommand({
   name: 'match',
@@ -22,7 +25,7 @@ export const command = defineCommand({
     const logs = input.text('logs');
     const args = {
       symptoms: symptoms === '' ? null : symptoms,
-      logs: logs === undefined ? null : await readExcerpt(logs),
+      logs: logs === undefined ? null : await readExcerpt(logs, terminal),
       category: input.text('category') ?? null,
       limit: input.text('limit') ?? null,
       max_bytes: input.text('max-bytes') ?? null,
@@ -32,12 +35,19 @@ export const command = defineCommand({
   },
 });
 
-async function readExcerpt(file: string): Promise<string> {
-  if (file === '-') return text(process.stdin);
-  try {
-    return await readFile(file, 'utf8');
-  } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
-    throw new UserError(`cannot read the excerpt: ${why}. Expected --logs FILE, or - for standard input`);
+async function readExcerpt(path: string, terminal: Terminal): Promise<string> {
+  const { files, warnings } = await findFiles([path], { baseFolder: process.cwd() });
+  const lines: string[] = [];
+  let chars = 0;
+  for (const file of files) {
+    const report = await readLines(file, (line) => {
+      chars += line.length + 1;
+      if (chars > MAX_EXCERPT_CHARS)
+        throw new UserError(`${path} is too long for an excerpt. Use dsdebug analyze for whole logs.`);
+      lines.push(line);
+    });
+    warnings.push(...report.warnings);
   }
+  for (const warning of warnings) terminal.err(`dsdebug: ${warning}\n`);
+  return lines.join('\n');
 }

@@ -15,7 +15,7 @@ const XZ_MAGIC = Buffer.from('\xfd7zXZ\0', 'latin1');
 /** The stream header, and the header of a first block or of the end. */
 const BZIP2_START = /^BZh[1-9](?:1AY&SY|\x17rE8P\x90)/;
 const INFLATED_CHUNK_BYTES = 256 * 1024;
-/** A multiple of four, as every xz stream's length is. */
+/** Held back at the end of a chunk, so that a stream header across two chunks is found. */
 const XZ_BOUNDARY_BYTES = 8;
 
 /** The compression that the first bytes of a file indicate; the file's name is not considered. */
@@ -49,7 +49,7 @@ export function decompressHead(compression: 'gzip' | 'zstd', head: Buffer): Buff
 const DECODERS: Readonly<Record<Compression, (chunks: Chunks, sink: ChunkSink) => Promise<void>>> = {
   gzip: decompressGzip,
   zstd: decompressZstd,
-  bzip2: decompressBzip2,
+  bzip2: async (chunks, sink) => (await import('./bzip2.ts')).decompressBzip2(chunks, sink),
   xz: decompressXz,
 };
 
@@ -67,29 +67,6 @@ async function decompressGzip(chunks: Chunks, sink: ChunkSink): Promise<void> {
   } catch (error) {
     if (!stop.signal.aborted) throw error;
   }
-}
-
-const STOPPED = new Error('stopped');
-
-/** The library decodes inside `write` and `end`, and turns what a listener throws into an `error` event. */
-async function decompressBzip2(chunks: Chunks, sink: ChunkSink): Promise<void> {
-  const { default: createBunzip2 } = await import('unbzip2-stream');
-  const decoder = createBunzip2();
-  let failure: { error: unknown } | undefined;
-  decoder.on('error', (error: unknown) => {
-    failure ??= { error };
-  });
-  decoder.on('data', (chunk: Buffer) => {
-    if (!sink(chunk)) throw STOPPED;
-  });
-  for await (const chunk of chunks) {
-    decoder.write(chunk);
-    if (failure !== undefined) break;
-  }
-  if (failure === undefined) decoder.end();
-  if (failure === undefined || failure.error === STOPPED) return;
-  // Reading past the last byte shows as a TypeError.
-  throw failure.error instanceof TypeError ? new Error('unexpected end of file') : failure.error;
 }
 
 /** The library stops at the end of the first stream, so each stream of the file gets a decoder of its own. */

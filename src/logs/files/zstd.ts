@@ -4,7 +4,7 @@ import { Decompress } from 'fzstd';
 
 type Sink = (chunk: Buffer) => boolean;
 
-/** Decodes one frame, given in pieces; the last four bytes of a frame with a checksum come as a piece of their own. */
+/** Decodes one frame, given block by block; `end` takes the frame's checksum if it has one. */
 interface FrameDecoder {
   write(bytes: Buffer): Promise<void> | void;
   end(checksum: Buffer | undefined): Promise<void> | void;

@@ -139,7 +139,7 @@ describe('limits on archives', () => {
   ])('refuses a %s by the size it declares', async (kind, pack) => {
     const bytes = pack([{ name: 'big.log', data: 'x\n', declaredSize: 2 ** 30 }]);
     await expect(read({ [`b.${kind}`]: bytes })).rejects.toThrow(
-      /unpacks to more than 256 MiB.*DSDEBUG_MAX_UNPACKED_MB/,
+      /unpacks to more than 64 MiB.*DSDEBUG_MAX_UNPACKED_MB/,
     );
   });
 

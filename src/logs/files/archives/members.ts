@@ -17,8 +17,8 @@ export interface MemberProblem {
 /** Thrown when the time for unpacking is over. */
 export class OutOfTime extends Error {}
 
-/** Up to this size any ratio is accepted; beyond it no real log compresses by more than `MAX_RATIO`. */
-const ANY_RATIO_BYTES = 256 * MIB;
+/** Up to this size any ratio is accepted; beyond it, data that compresses by more than `MAX_RATIO` is hardly a log. */
+const ANY_RATIO_BYTES = 64 * MIB;
 const MAX_RATIO = 1000;
 const MAX_MEMBERS = 100_000;
 const MAX_NAME_CHARS = 1024;
