@@ -1,10 +1,12 @@
-import { open, realpath, stat } from 'node:fs/promises';
+import { createHash } from 'node:crypto';
+import { lstat, open, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import writeFileAtomic from 'write-file-atomic';
 import { UserError } from '../logs/user-error.ts';
 
-/** The first line of every file that is written: by it one of ours is told from any other file. */
-const MARK = '<!-- dsdebug report -->';
+/** The first line of an output holds the SHA-256 of everything after it. Earlier versions wrote no hash. */
+const MARKER = /^<!-- dsdebug report(?: sha256:([0-9a-f]{64}))? -->\r?\n/;
+const MAX_MARKER_BYTES = 128;
 
 /** What an output may be called and where it may stand. */
 export interface OutputRules {
@@ -19,7 +21,7 @@ export interface OutputRules {
 
 /**
  * Where an output may be written: an absolute path with one of the endings, in a folder that exists and is allowed, that
- * holds no file yet or an earlier output; so no log is ever overwritten. Throws a `UserError` otherwise.
+ * holds no file yet or an unchanged earlier output. Throws a `UserError` otherwise.
  */
 export async function checkOutputPath(path: string, rules: OutputRules): Promise<string> {
   const { parameter, endings, baseFolder, mayRead } = rules;
@@ -39,27 +41,63 @@ export async function checkOutputPath(path: string, rules: OutputRules): Promise
       `"${parameter}" lies outside the allowed folders: ${target}; start the server with this folder, or write below ${baseFolder}`,
     );
   }
-  const found = await stat(real).catch(() => undefined);
-  if (found !== undefined && !(found.isFile() && (await isOurs(real)))) {
-    throw new UserError(
-      `"${parameter}" names something that is no earlier report and is left as it is: ${target}`,
-    );
-  }
+  await checkReplaceable(real, parameter);
   return real;
 }
 
-/** Writes an output whole or not at all, to a path that {@link checkOutputPath} gave. */
-export async function writeOutput(path: string, body: string): Promise<void> {
-  await writeFileAtomic(path, `${MARK}\n${body}`);
+/**
+ * Writes an output atomically to a path that {@link checkOutputPath} returned. The target is checked again, because it
+ * may have changed while the output was computed. Throws a `UserError` if it has, or if the write fails.
+ */
+export async function writeOutput(path: string, body: string, parameter: string): Promise<void> {
+  const hash = createHash('sha256').update(body).digest('hex');
+  const folder = dirname(path);
+  if ((await realpath(folder).catch(() => undefined)) !== folder) {
+    throw new UserError(
+      `the folder of "${parameter}" was moved or replaced during the call: ${folder}; try again`,
+    );
+  }
+  await checkReplaceable(path, parameter);
+  try {
+    await writeFileAtomic(path, `<!-- dsdebug report sha256:${hash} -->\n${body}`);
+  } catch (error) {
+    throw new UserError(`cannot write "${parameter}" ${path}: ${messageOf(error)}; choose another path`);
+  }
 }
 
-async function isOurs(path: string): Promise<boolean> {
+async function checkReplaceable(path: string, parameter: string): Promise<void> {
+  const reason = await reasonToKeep(path).catch(
+    (error) => `a file that cannot be checked (${messageOf(error)})`,
+  );
+  if (reason === undefined) return;
+  throw new UserError(
+    `"${parameter}" names ${reason}, so it is left as it is: ${path}; move or delete it, or choose another path`,
+  );
+}
+
+/** Describes what is at a path if it must not be replaced; undefined for nothing, or for an unchanged output. */
+async function reasonToKeep(path: string): Promise<string | undefined> {
+  const found = await lstat(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error;
+  });
+  if (found === undefined) return undefined;
+  if (!found.isFile()) return 'something that is not a regular file';
   const file = await open(path, 'r');
   try {
-    const head = Buffer.alloc(MARK.length);
-    const { bytesRead } = await file.read(head, 0, head.length, 0);
-    return head.subarray(0, bytesRead).toString('latin1') === MARK;
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(MAX_MARKER_BYTES), 0, MAX_MARKER_BYTES, 0);
+    const [marker, expected] = MARKER.exec(buffer.toString('latin1', 0, bytesRead)) ?? [];
+    if (marker === undefined) return 'a file that is not a dsdebug report';
+    if (expected === undefined)
+      return 'a report from an older version, which has no checksum to show whether it was edited';
+    const hash = createHash('sha256');
+    for await (const chunk of file.createReadStream({ start: marker.length, autoClose: false }))
+      hash.update(chunk);
+    return hash.digest('hex') === expected ? undefined : 'a report that was edited after it was written';
   } finally {
     await file.close();
   }
+}
+
+function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
 }

@@ -18,5 +18,5 @@ export async function checkReportPath(path: string, context: RunContext): Promis
 /** Writes the report whole or not at all, to a path that {@link checkReportPath} gave. */
 export async function writeReport(path: string, answer: AnalysisAnswer): Promise<void> {
   const body = extname(path).toLowerCase() === '.html' ? renderHtml(answer) : `${renderMarkdown(answer)}\n`;
-  await writeOutput(path, body);
+  await writeOutput(path, body, 'report_path');
 }

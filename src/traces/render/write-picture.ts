@@ -18,5 +18,5 @@ export async function checkPicturePath(
 
 /** Writes a picture to a path that {@link checkPicturePath} gave. */
 export async function writePicture(path: string, body: string): Promise<void> {
-  await writeOutput(path, body);
+  await writeOutput(path, body, 'output_path');
 }
