@@ -2,6 +2,7 @@
 import type { CommandSpec, Terminal } from './commands/define-command.ts';
 import { tuneEngine } from './commands/tune-engine.ts';
 import { UserError } from './logs/user-error.ts';
+import { sanitizeLine, sanitizeLines } from './safety/safe-output.ts';
 
 /** Each command is loaded when it is called, so that `serve` starts at once. */
 const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {
@@ -18,7 +19,8 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>
 
 const terminal: Terminal = {
   out: (text) => void process.stdout.write(text),
-  err: (text) => void process.stderr.write(text),
+  // A message may quote a name from a log, so each one is sanitized to a single line.
+  err: (text) => void process.stderr.write(`${sanitizeLine(text.trimEnd())}\n`),
   colour: process.stdout.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb',
   progress: process.stderr.isTTY === true,
 };
@@ -28,10 +30,13 @@ async function main(argv: readonly string[]): Promise<number> {
   if (name === '' || name === '--help' || name === '-h' || (name === 'help' && rest.length === 0)) {
     const { programHelp } = await import('./commands/help.ts');
     const commands = await Promise.all(Object.values(COMMANDS).map((load) => load()));
-    (name === '' ? terminal.err : terminal.out)(programHelp(commands.map(({ command }) => command)));
+    (name === '' ? process.stderr : process.stdout).write(
+      programHelp(commands.map(({ command }) => command)),
+    );
     return name === '' ? 2 : 0;
   }
-  if (name === '--version' || name === '-v' || rest.includes('--version')) {
+  const options = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
+  if (name === '--version' || name === '-v' || options.includes('--version')) {
     const { packageVersion } = await import('./commands/package-version.ts');
     terminal.out(`${packageVersion()}\n`);
     return 0;
@@ -40,7 +45,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const load = COMMANDS[name];
   if (load === undefined) throw new UserError(await unknownCommand(name));
   const { command } = await load();
-  if (rest.includes('--help') || rest.includes('-h')) {
+  if (options.includes('--help') || options.includes('-h')) {
     const { commandHelp } = await import('./commands/help.ts');
     terminal.out(commandHelp(command));
     return 0;
@@ -63,12 +68,10 @@ tuneEngine();
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  const words =
-    error instanceof UserError
-      ? error.message
-      : error instanceof Error
-        ? (error.stack ?? error.message)
-        : String(error);
-  terminal.err(`dsdebug: ${words}\n`);
+  if (error instanceof UserError) terminal.err(`dsdebug: ${error.message}\n`);
+  else {
+    const stack = error instanceof Error ? error.stack : undefined;
+    process.stderr.write(`dsdebug: ${sanitizeLines(stack ?? String(error))}\n`);
+  }
   process.exitCode = 2;
 }

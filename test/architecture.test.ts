@@ -33,7 +33,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
   scan: ['facts', 'nodes', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],
-  nodes: ['statistics', 'logs'],
+  nodes: ['statistics', 'safety', 'logs'],
   signals: ['patterns', 'logs'],
   templates: ['logs'],
   memory: ['store', 'patterns', 'safety', 'logs'],

@@ -1,72 +1,76 @@
-const COMMANDS: Readonly<Record<string, string>> = {
-  analyze_logs: 'analyze',
-  query_logs: 'query',
-  reconstruct_trace: 'trace',
-  check_history: 'check-history',
-  memory_get: 'memory get',
-  memory_search: 'memory search',
-};
-const CALL =
-  /\b(analyze_logs|query_logs|reconstruct_trace|check_history|memory_get|memory_search) (\{[^`\n]*\})/g;
+import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../safety/markdown-style.ts';
 
-/**
- * Calls of tools that an answer proposes, as command lines for a person. An analysis lives in the server alone, so its
- * id gives way to the `paths` that were read. What is no well-formed call stays as it is.
- */
-export function callsAsCommands(text: string, paths: readonly string[]): string {
-  return text.replace(CALL, (whole, tool: string, json: string) => {
-    const args = parseObject(json);
-    const command = COMMANDS[tool];
-    return args === undefined || command === undefined ? whole : commandLine(command, args, paths);
-  });
-}
-
-function commandLine(command: string, args: Record<string, unknown>, paths: readonly string[]): string {
-  const words = ['dsdebug', command];
-  if (Array.isArray(args.paths)) words.push(...args.paths.map(quote));
-  else if (!command.startsWith('memory') && args.path === undefined) words.push(...paths.map(quote));
-  for (const [name, value] of Object.entries(args)) {
-    if (name === 'paths' || name === 'analysis_id') continue;
-    if (name === 'path') words.push(quote(value));
-    else if (name === 'id' || name === 'ids') words.push(...[value].flat().map(quote));
-    else if (value === true) words.push(`--${optionOf(name)}`);
-    else if (name === 'around') words.push(...aroundWords(value));
-    else if (REPEATED.has(name)) words.push(...[value].flat().map((each) => `--${name}=${quote(each)}`));
-    else words.push(`--${optionOf(name)}`, quote(Array.isArray(value) ? value.join(',') : value));
-  }
-  return words.join(' ');
-}
-
-/** Options that are given once for each value, because a value may contain commas. */
-const REPEATED: ReadonlySet<string> = new Set(['exclude', 'where']);
+const COMMANDS: ReadonlyMap<string, string> = new Map([
+  ['analyze_logs', 'analyze'],
+  ['query_logs', 'query'],
+  ['reconstruct_trace', 'trace'],
+  ['check_history', 'check-history'],
+  ['memory_get', 'memory get'],
+  ['memory_search', 'memory search'],
+]);
 
 /** Options whose names are not those of the parameters. */
-const OPTIONS: Readonly<Record<string, string>> = { baseline_paths: 'baseline', output_path: 'output' };
+const OPTIONS: ReadonlyMap<string, string> = new Map([
+  ['baseline_paths', 'baseline'],
+  ['output_path', 'output'],
+  ['report_path', 'report'],
+]);
 
-function optionOf(name: string): string {
-  return OPTIONS[name] ?? name.replaceAll('_', '-');
+/** Parameters whose option is given once for each value, because a value may contain commas. */
+const REPEATED: ReadonlySet<string> = new Set(['exclude', 'where', 'baseline_paths']);
+
+/**
+ * The style that shows suggested calls as POSIX shell commands. An analysis lives only in the server, so its id is
+ * replaced by the `paths` that were read.
+ */
+export function commandStyle(paths: readonly string[]): MarkdownStyle {
+  return { ...PLAIN_STYLE, call: (call) => commandLine(call, paths) };
 }
 
-function aroundWords(value: unknown): string[] {
-  if (!isObject(value)) return [];
-  const words = ['--around', quote(`${value.file}:${value.line}`)];
-  for (const name of ['before', 'after'])
-    if (value[name] !== undefined) words.push(`--${name}`, quote(value[name]));
-  return words;
+function commandLine(call: SuggestedCall, readPaths: readonly string[]): string {
+  const command = COMMANDS.get(call.tool);
+  if (command === undefined) return PLAIN_STYLE.call(call);
+  const { analysis_id, paths, path, id, ids, ...options } = call.arguments;
+  const optionWords = Object.entries(options).flatMap(([name, value]) => optionOf(name, value));
+  const isMemory = command.startsWith('memory');
+  const operands = isMemory ? stringsOf(ids ?? id) : stringsOf(paths ?? path ?? readPaths).map(pathOperand);
+  const words =
+    isMemory && operands.some((operand) => operand.startsWith('-'))
+      ? [...optionWords, '--', ...operands.map(shellQuote)]
+      : [...operands.map(shellQuote), ...optionWords];
+  return ['dsdebug', command, ...words].join(' ');
 }
 
-function quote(value: unknown): string {
-  const word = String(value);
-  return /^[\w./:,@%+=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+/** Keeps a path from being read as an option. `-` alone is standard input. */
+function pathOperand(path: string): string {
+  return path.startsWith('-') && path !== '-' ? `./${path}` : path;
 }
 
-function parseObject(json: string): Record<string, unknown> | undefined {
-  try {
-    const value: unknown = JSON.parse(json);
-    return isObject(value) ? value : undefined;
-  } catch {
-    return undefined;
+/** The quoted words that set one parameter. */
+function optionOf(parameter: string, value: unknown): string[] {
+  const values = parameter === 'initial_value' ? stringsOf(JSON.stringify(value)) : stringsOf(value);
+  if (values.length === 0) return [];
+  if (parameter === 'around' && isObject(value)) {
+    const { file, line, before, after } = value;
+    return [
+      ...optionOf('around', `${file}:${line}`),
+      ...optionOf('before', before),
+      ...optionOf('after', after),
+    ];
   }
+  const option = shellQuote(`--${OPTIONS.get(parameter) ?? parameter.replaceAll('_', '-')}`);
+  if (REPEATED.has(parameter)) return values.map((each) => `${option}=${shellQuote(each)}`);
+  const text = values.join(',');
+  if (value === true && parameter !== 'initial_value') return [option];
+  return text.startsWith('-') ? [`${option}=${shellQuote(text)}`] : [option, shellQuote(text)];
+}
+
+function stringsOf(value: unknown): string[] {
+  return [value ?? []].flat().map(String);
+}
+
+function shellQuote(word: string): string {
+  return /^[\w./:,@%+-][\w./:,@%+=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
 function isObject(value: unknown): value is Record<string, unknown> {

@@ -1,7 +1,8 @@
 import { createAnalysisStore } from '../analysis/analysis-store.ts';
-import { callTool } from '../tools/call-tool.ts';
-import type { ToolAnswer, ToolSpec } from '../tools/define-tool.ts';
-import { callsAsCommands } from './calls-as-commands.ts';
+import { sanitize } from '../safety/safe-output.ts';
+import { callTool, type ToolAnswer } from '../tools/call-tool.ts';
+import type { ToolSpec } from '../tools/define-tool.ts';
+import { commandStyle } from './calls-as-commands.ts';
 import { colourMarkdown } from './colour-markdown.ts';
 import type { Terminal } from './define-command.ts';
 import { startProgress } from './progress-bar.ts';
@@ -17,11 +18,8 @@ export async function runTool(
   json: boolean,
 ): Promise<ToolAnswer | undefined> {
   const progress = await startProgress(terminal);
-  const outcome = await callTool(tool, args, {
-    analyses: createAnalysisStore(),
-    baseFolder: process.cwd(),
-    onProgress: progress.update,
-  });
+  const context = { analyses: createAnalysisStore(), baseFolder: process.cwd(), onProgress: progress.update };
+  const outcome = await callTool(tool, args, context, commandStyle(sanitize(pathsOf(args))));
   progress.stop();
   if (!outcome.ok) {
     terminal.err(`dsdebug: ${outcome.message}\n`);
@@ -29,10 +27,7 @@ export async function runTool(
   }
   const { data, text } = outcome.answer;
   if (json) terminal.out(`${JSON.stringify(data, null, terminal.colour ? 2 : 0)}\n`);
-  else {
-    const words = callsAsCommands(text, pathsOf(args));
-    terminal.out(`${terminal.colour ? await colourMarkdown(words) : words}\n`);
-  }
+  else terminal.out(`${terminal.colour ? await colourMarkdown(text) : text}\n`);
   return outcome.answer;
 }
 

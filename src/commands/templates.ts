@@ -3,6 +3,7 @@ import type { LogEvent } from '../logs/event.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
 import { UserError } from '../logs/user-error.ts';
+import { sanitizeLine } from '../safety/safe-output.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import { defineCommand, type Terminal } from './define-command.ts';
 
@@ -70,7 +71,7 @@ class LineTemplates {
 }
 
 function writeRows(ids: readonly number[], miner: TemplateMiner, terminal: Terminal): void {
-  const texts = new Map(miner.templates().map((template) => [template.id, template.text]));
+  const texts = new Map(miner.templates().map((template) => [template.id, sanitizeLine(template.text)]));
   let piece: string[] = [];
   for (const [i, mined] of ids.entries()) {
     const id = miner.resolve(mined);
@@ -84,5 +85,5 @@ function writeRows(ids: readonly number[], miner: TemplateMiner, terminal: Termi
 
 function writeTable(miner: TemplateMiner, terminal: Terminal): void {
   const rows = [...miner.templates()].sort((a, b) => b.count - a.count);
-  terminal.out(rows.map((row) => `${String(row.count).padStart(9)}  ${row.text}\n`).join(''));
+  terminal.out(rows.map((row) => `${String(row.count).padStart(9)}  ${sanitizeLine(row.text)}\n`).join(''));
 }

@@ -1,4 +1,4 @@
-import { cutText } from '../safety/quote-line.ts';
+import { quoteLine } from '../safety/quote-line.ts';
 import type { Operation } from './operation.ts';
 import { isList, textOf, type Value } from './value.ts';
 
@@ -11,13 +11,13 @@ export function describeOperation({ f, key, input, output, outcome }: Operation)
   const value = outcome === 'ok' ? output : input;
   if (isList(value) && value.length > 0 && value.every((part) => isList(part) && part.length > 1)) {
     const parts = value.map((part) => (isList(part) ? part.map(shortText).join(' ') : ''));
-    return cutText(parts.join(', '), MOST_CHARS);
+    return quoteLine(parts.join(', '), MOST_CHARS);
   }
   const asked = input === null ? '' : ` ${shortText(input)}`;
   const answered = outcome === 'ok' && (input === null || textOf(output) !== textOf(input));
   const answer =
     answered && !(input === null && output === null && f !== 'read') ? ` -> ${shortText(output)}` : '';
-  return cutText(`${f}${asked}${answer}${key === undefined ? '' : ` (key ${textOf(key)})`}`, MOST_CHARS);
+  return quoteLine(`${f}${asked}${answer}${key === undefined ? '' : ` (key ${textOf(key)})`}`, MOST_CHARS);
 }
 
 /** A value, of a long list its last elements. */

@@ -1,3 +1,4 @@
+import { cleanName } from '../safety/clean-text.ts';
 import { cutText } from '../safety/quote-line.ts';
 import { describeOperation } from './describe-operation.ts';
 import type { Operation } from './operation.ts';
@@ -36,9 +37,9 @@ function draw(operations: readonly Operation[], marked: Operation | undefined, c
     column += 1;
   }
   const names = [...new Set(operations.map(({ process }) => process))];
-  const width = Math.max(...names.map((name) => name.length));
+  const width = Math.max(...names.map((name) => cleanName(name).length));
   return names.map((name) => {
-    let row = `${name === 'nil' ? '' : 'process '}${(name === 'nil' ? '' : name).padEnd(width)}  `;
+    let row = `${name === 'nil' ? '' : 'process '}${(name === 'nil' ? '' : cleanName(name)).padEnd(width)}  `;
     const offset = row.length;
     for (const operation of operations.filter(({ process }) => process === name)) {
       const length = (ends.get(operation) ?? 0) - (starts.get(operation) ?? 0) - 1;

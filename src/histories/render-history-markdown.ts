@@ -1,7 +1,9 @@
+import { codeBlock } from '../safety/escape-markup.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 
 /** The answer of `check_history` as compact Markdown: the same facts as its JSON. */
-export function renderHistoryMarkdown(answer: HistoryAnswer): string {
+export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
   const {
     verdict,
     summary,
@@ -25,7 +27,7 @@ export function renderHistoryMarkdown(answer: HistoryAnswer): string {
   if (answer.progress !== undefined) parts.push(`How far it came: ${answer.progress}`);
   const smallest = answer.smallest_counterexample ?? [];
   if (smallest.length > 0) parts.push(section('Smallest counterexample', smallest.map(operationLine)));
-  if (answer.visualization !== undefined) parts.push(['```text', answer.visualization, '```'].join('\n'));
+  if (answer.visualization !== undefined) parts.push(codeBlock(answer.visualization, 'text'));
   const anomalies = answer.anomalies ?? [];
   if (anomalies.length > 0) {
     const lines = anomalies.flatMap(({ type, summary: words, pattern, count, operations: rows }) => [
@@ -43,7 +45,7 @@ export function renderHistoryMarkdown(answer: HistoryAnswer): string {
     );
   if (answer.omissions) {
     const lines = answer.omissions.map(({ what, count, see }) => {
-      const call = see === undefined ? '' : `; see \`${see.tool} ${JSON.stringify(see.arguments)}\``;
+      const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
       return `- ${count === undefined ? '' : `${count} `}${what}${call}`;
     });
     parts.push(section('Left out', lines));

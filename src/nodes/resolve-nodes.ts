@@ -1,3 +1,4 @@
+import { cleanName } from '../safety/clean-text.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import { isAddress } from './address.ts';
 import { addCompanionAddresses } from './companions.ts';
@@ -120,7 +121,8 @@ function byNames(
   const names = underMachines(leads, displayNames(leads, unwritten));
   const byName = new Map<string, HintedSpeaker[]>();
   for (const group of groups) {
-    const name = names.get(group.lead.key) ?? group.lead.key;
+    // A node is known by the name that answers show, so that a `nodes` filter accepts it.
+    const name = cleanName(names.get(group.lead.key) ?? group.lead.key);
     const carved = speakers.filter(({ carvedFrom }) => group.members.some(({ key }) => key === carvedFrom));
     byName.set(name, [...(byName.get(name) ?? []), ...group.members, ...carved]);
   }
@@ -130,7 +132,7 @@ function byNames(
 /** `eu/db-0`: the name that a node has in its site, after that of the site. */
 function byNamesInSite(speakers: readonly HintedSpeaker[]): [string, HintedSpeaker[]][] {
   const site = siteOf(speakers[0]?.source ?? '');
-  return [...byNames(speakers.map(withinSite))].map(([name, own]) => [site + name, own]);
+  return [...byNames(speakers.map(withinSite))].map(([name, own]) => [cleanName(site + name), own]);
 }
 
 /** Names under which a node speaks of itself; a name that several claim is nobody's, an address may be shared. */

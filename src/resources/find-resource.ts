@@ -1,6 +1,6 @@
 import { nearestName } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
-import { safeText } from '../safety/safe-text.ts';
+import { sanitizeLines } from '../safety/safe-output.ts';
 import type { ResourceContext, ResourceFamily } from './define-resource.ts';
 import { RESOURCES } from './index.ts';
 
@@ -22,7 +22,7 @@ export async function readResource(uri: string, context: ResourceContext): Promi
   for (const family of RESOURCES) {
     const name = nameIn(family, uri);
     const text = name === undefined ? undefined : await family.read(name, context);
-    if (text !== undefined) return safeText(text);
+    if (text !== undefined) return sanitizeLines(text);
   }
   const known = await Promise.all(
     RESOURCES.map(async (family) => (await family.names(context)).map(({ name }) => uriOf(family, name))),

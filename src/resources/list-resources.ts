@@ -1,3 +1,4 @@
+import { sanitize } from '../safety/safe-output.ts';
 import type { ResourceContext } from './define-resource.ts';
 import { uriOf, variableOf } from './find-resource.ts';
 import { RESOURCES } from './index.ts';
@@ -22,7 +23,7 @@ export async function listResources(context: ResourceContext): Promise<(Listed &
       })),
     ),
   );
-  return families.flat();
+  return sanitize(families.flat());
 }
 
 /** The families whose texts are found by a name. */

@@ -3,6 +3,7 @@ import { answerGet } from '../memory/answer-get.ts';
 import { getMemories } from '../memory/get-memory.ts';
 import { listTitles } from '../memory/list-titles.ts';
 import { renderGet } from '../memory/render-memory.ts';
+import { sanitize } from '../safety/safe-output.ts';
 import { defineResource, type ResourceName } from './define-resource.ts';
 
 /** Most bytes of one memory as JSON: what `memory_get` gives at the most. */
@@ -17,7 +18,8 @@ export const memories = defineResource({
   names: (_context, typed = '') => namesOf(typed),
   read: async (id) => {
     if ((await listTitles(id, 1))[0]?.id !== id) return undefined;
-    return renderGet(answerGet(await getMemories([id]), { offset: 0, history: true, maxBytes: MAX_BYTES }));
+    const answer = answerGet(await getMemories([id]), { offset: 0, history: true, maxBytes: MAX_BYTES });
+    return renderGet(sanitize(answer));
   },
 });
 

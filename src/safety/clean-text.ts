@@ -6,9 +6,9 @@ const TERMINAL =
 const INVISIBLE =
   /\u034f|[\u180b-\u180f]|[\ufe00-\ufe0f]|[\u00ad\u061c\u115f\u1160\u17b4\u17b5\u200b-\u200f\u202a-\u202e\u2060-\u206f\u3164\ufeff\uffa0\ufff0-\ufffb]|\udb40[\udc00-\uddef]/g;
 
-/** Controls other than tab and newline, and halves of surrogate pairs. */
+/** Controls other than tab and newline, the two noncharacters that XML forbids, and halves of surrogate pairs. */
 const CONTROL =
-  /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
+  /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ufffe\uffff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
 
 /** Anything that one of the above or a fake tag could begin with: other text needs no further look. */
 const SUSPICIOUS =
@@ -30,6 +30,17 @@ export function cleanText(text: string): string {
     .replace(INVISIBLE, '')
     .replace(CONTROL, picture)
     .replace(MARKUP, (whole) => whole.replace(/[<[]/g, '‹').replace(/[>\]]/g, '›'));
+}
+
+/** Shows the newlines of cleaned text as `↵`. */
+export function foldLines(text: string): string {
+  return text.replaceAll('\n', '↵');
+}
+
+/** A node, service or file name as it is shown: cleaned, on one line, without tabs, and never reduced to nothing. */
+export function cleanName(name: string): string {
+  const clean = foldLines(cleanText(name)).replaceAll('\t', picture);
+  return clean === '' && name !== '' ? '\ufffd' : clean;
 }
 
 function picture(char: string): string {

@@ -7,3 +7,47 @@ export function escapeMarkup(text: string): string {
     .replaceAll('"', '&quot;')
     .replaceAll("'", '&#39;');
 }
+
+/**
+ * What starts inline Markdown (CommonMark, GitHub's extensions, math), an entity, a bare link or the closing `#` of a
+ * heading. An underscore inside a word starts nothing.
+ */
+const INLINE = /[\\`*[\]<|~$]|(?<![a-z\d])_|_(?![a-z\d])|&(?=[#a-z])|:(?=\/\/)|(?<=www)\.|(?<!\S)#/gi;
+
+/** What makes a line a heading, list item, quote, fence, rule or table delimiter. Group 1 precedes the marker. */
+const BLOCK_START = /^(\s*(?:\d{1,9}(?=[.)](?:\s|$))|(?=[-+*=>#:|`~_<])))/;
+
+/** Escapes one line of text so that Markdown shows it literally, wherever it stands outside a code span. */
+export function escapeMarkdown(text: string): string {
+  return escapeLineStart(text.replace(INLINE, '\\$&'));
+}
+
+/** Escapes only a marker at the start of a line, which keeps the line from posing as a heading or a list item. */
+export function escapeLineStart(text: string): string {
+  return text.replace(BLOCK_START, '$1\\');
+}
+
+/** The inverse of {@link escapeMarkdown}. */
+export function unescapeMarkdown(text: string): string {
+  return text.replace(/\\(.)/g, '$1');
+}
+
+/** One line of text as a Markdown code span that the text cannot close. */
+export function codeSpan(text: string): string {
+  if (text === '') return '';
+  const fence = fenceFor(text, 1);
+  const padding = text.startsWith('`') || text.endsWith('`') ? ' ' : '';
+  return `${fence}${padding}${text}${padding}${fence}`;
+}
+
+/** Text as a fenced Markdown block that the text cannot close. */
+export function codeBlock(text: string, language = ''): string {
+  const fence = fenceFor(text, 3);
+  return `${fence}${language}\n${text}\n${fence}`;
+}
+
+function fenceFor(text: string, minLength: number): string {
+  let length = minLength;
+  for (const [run] of text.matchAll(/`+/g)) length = Math.max(length, run.length + 1);
+  return '`'.repeat(length);
+}

@@ -1,5 +1,5 @@
 import { cleanText } from './clean-text.ts';
-import { maskSecrets } from './mask-secrets.ts';
+import { sanitizeLine } from './safe-output.ts';
 
 /** Longest quotation of one line, characters. */
 export const MAX_QUOTE_CHARS = 300;
@@ -11,8 +11,7 @@ export const MAX_QUOTE_CHARS = 300;
 export function quoteLine(line: string, maxChars: number = MAX_QUOTE_CHARS): string {
   // Secrets stand near; what is far beyond the cut need not be looked at.
   const near = line.length > maxChars * 4 ? line.slice(0, maxChars * 4) : line;
-  const safe = maskSecrets(cleanText(near)).replace(/\r?\n/g, '↵').trimEnd();
-  return cutText(safe, maxChars);
+  return cutText(sanitizeLine(near).trimEnd(), maxChars);
 }
 
 /**
@@ -24,7 +23,7 @@ export function quoteLine(line: string, maxChars: number = MAX_QUOTE_CHARS): str
 export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS, words = ''): string {
   const near = line.length > maxChars * 4 ? line.slice(0, maxChars * 4) : line;
   if (cleanText(near) === near && !near.includes('\n')) {
-    const safe = maskSecrets(near).trimEnd();
+    const safe = sanitizeLine(near).trimEnd();
     return cutText(safe.slice(reaching(safe, words, telling(safe, maxChars), maxChars)), maxChars);
   }
   let best = '';
@@ -32,7 +31,9 @@ export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS, 
     const quoted = part.trim();
     if (lettersOf(quoted) > lettersOf(best) && cleanText(quoted) === quoted) best = quoted;
   }
-  return best === '' ? quoteLine(near, maxChars) : quoteEvidence(best, maxChars, words);
+  // A colour code may separate a secret from its key, so the stretch must also survive masking of the whole line.
+  const isSafe = best !== '' && sanitizeLine(near).includes(sanitizeLine(best));
+  return isSafe ? quoteEvidence(best, maxChars, words) : quoteLine(near, maxChars);
 }
 
 /** A time, and a name in brackets at the end of a header, may be longer than the message beside them. */

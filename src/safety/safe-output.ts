@@ -1,32 +1,90 @@
-import { cleanText } from './clean-text.ts';
+import { cleanName, cleanText, foldLines } from './clean-text.ts';
 import { maskSecrets } from './mask-secrets.ts';
+
+/** The fields that may span lines: text pictures, whose labels are single lines, and the content of a memory. */
+const MULTI_LINE_FIELD = /^(?:visualization(?:\.text)?$|memories\.(?:content|history\.was)(?:\.|$))/;
+
+/** The fields that hold the name of a node, service or file. */
+const NAME_FIELD = /(?:^|\.)(?:nodes?|culprits|services?|hosts?|files?|from|to|caller|callee|process)$/;
+
+/** A colour code as JSON, a string literal or rsyslog spells it: `\u001b[31m`, `\x1b[31m`, `#033[31m`. */
+const SPELLED_COLOUR = /(?:\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033)\[[\d;]{0,40}m/g;
 
 /** Keys whose null carries a meaning and stays. */
 const NULL_ALLOWED = new Set(['end', 'trace']);
 
 /**
- * An answer as it may leave the process: every string cleaned and its secrets masked, whatever part of it came from
- * a log; undefined, null, empty strings, empty arrays and empty objects are left out (`end: null` means "still lasts").
- * Returns undefined where nothing remains.
+ * The gate that every answer passes before it is rendered, returned or written to a file. Returns a copy of the same
+ * shape in which every key and string is cleaned and masked and, except for {@link MULTI_LINE_FIELD}, is one line.
  */
-export function safeOutput(value: unknown): unknown {
-  if (typeof value === 'string') return value === '' ? undefined : maskSecrets(cleanText(value));
+export function sanitize<Value>(value: Value): Value {
+  return mapStrings(value, sanitizeField, sanitizeLine);
+}
+
+function sanitizeField(text: string, field: string): string {
+  if (MULTI_LINE_FIELD.test(field)) return sanitizeLines(cleanAndMask(text));
+  const line = sanitizeLine(text);
+  return NAME_FIELD.test(field) ? cleanName(line || text) : line;
+}
+
+/** Colour codes go first, because one can stand between a key and its secret. Spelled-out ones stay unless a secret is found. */
+function cleanAndMask(text: string): string {
+  const clean = cleanText(text);
+  const plain = clean.replace(SPELLED_COLOUR, '');
+  const masked = maskSecrets(plain);
+  return masked === plain ? clean : masked;
+}
+
+/** Cleans and masks text, and folds it into one line. */
+export function sanitizeLine(text: string): string {
+  const masked = cleanAndMask(text);
+  return masked.includes('\n') ? foldLines(sanitizeLines(masked)) : masked;
+}
+
+/** Cleans and masks each line of a document on its own, so that a key quoted in one does not swallow the rest. */
+export function sanitizeLines(text: string): string {
+  return text.split('\n').map(sanitizeLine).join('\n');
+}
+
+/**
+ * Copies plain data with every string mapped. `field` is the dotted path to the string, without array indexes:
+ * `findings.evidence.text`.
+ */
+export function mapStrings<Value>(
+  value: Value,
+  mapText: (text: string, field: string) => string,
+  mapKey: (key: string) => string = (key) => key,
+): Value {
+  const visit = (member: unknown, field: string): unknown => {
+    if (typeof member === 'string') return mapText(member, field);
+    if (Array.isArray(member)) return member.map((item) => visit(item, field));
+    if (typeof member !== 'object' || member === null) return member;
+    return Object.fromEntries(
+      Object.entries(member).map(([key, item]) => [
+        mapKey(key),
+        visit(item, field === '' ? key : `${field}.${key}`),
+      ]),
+    );
+  };
+  return visit(value, '') as Value;
+}
+
+/**
+ * Leaves out undefined, null, empty strings, empty arrays and empty objects (`end: null` means "still lasts" and
+ * stays). Returns undefined where nothing remains.
+ */
+export function dropEmpty(value: unknown): unknown {
   if (Array.isArray(value)) {
-    const items: unknown[] = [];
-    for (const item of value) {
-      const safe = safeOutput(item);
-      if (safe !== undefined) items.push(safe);
-    }
+    const items = value.map(dropEmpty).filter((item) => item !== undefined);
     return items.length > 0 ? items : undefined;
   }
   if (typeof value === 'object' && value !== null) {
-    const members: Record<string, unknown> = {};
-    for (const [key, member] of Object.entries(value)) {
-      const safe = member === null && NULL_ALLOWED.has(key) ? null : safeOutput(member);
-      if (safe !== undefined) members[cleanText(key)] = safe;
-    }
-    return Object.keys(members).length > 0 ? members : undefined;
+    const members = Object.entries(value)
+      .map(([key, member]) => [key, member === null && NULL_ALLOWED.has(key) ? null : dropEmpty(member)])
+      .filter(([, member]) => member !== undefined);
+    return members.length > 0 ? Object.fromEntries(members) : undefined;
   }
-  if (value === null || (typeof value === 'number' && !Number.isFinite(value))) return undefined;
+  if (value === '' || value === null || (typeof value === 'number' && !Number.isFinite(value)))
+    return undefined;
   return value;
 }

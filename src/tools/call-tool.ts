@@ -1,25 +1,39 @@
 import { UserError } from '../logs/user-error.ts';
+import { cleanText } from '../safety/clean-text.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
 import { cutText } from '../safety/quote-line.ts';
-import { safeOutput } from '../safety/safe-output.ts';
-import { safeText } from '../safety/safe-text.ts';
-import type { ToolAnswer, ToolContext, ToolSpec } from './define-tool.ts';
+import { dropEmpty, sanitize, sanitizeLine } from '../safety/safe-output.ts';
+import type { ToolContext, ToolSpec } from './define-tool.ts';
 import { parseInput } from './parse-input.ts';
 
 /** Longest error message as JSON, bytes: with its wrapping it stays under 2 KB. */
 const MAX_ERROR_BYTES = 1900;
+
+/** A sanitized answer: `data` becomes structuredContent; `text` says the same as Markdown. */
+export interface ToolAnswer {
+  data: object;
+  text: string;
+}
 
 /** How a call ended: an answer, or words for the caller; `unexpected` is set where the fault is the program's own. */
 export type ToolOutcome =
   | { ok: true; answer: ToolAnswer }
   | { ok: false; message: string; unexpected?: unknown };
 
-/** Runs one tool: checks the arguments, calls the handler, makes the answer safe. Never throws. */
-export async function callTool(tool: ToolSpec, args: unknown, context: ToolContext): Promise<ToolOutcome> {
+/** Runs one tool: checks the arguments, calls the handler, sanitizes the answer and renders it. Never throws. */
+export async function callTool(
+  tool: ToolSpec,
+  args: unknown,
+  context: ToolContext,
+  style: MarkdownStyle = PLAIN_STYLE,
+): Promise<ToolOutcome> {
   try {
-    const answer = await tool.handler(parseInput(tool, args), context);
-    const data = safeOutput(answer.data);
+    const result = await tool.handler(parseInput(tool, args), context);
+    const safe = sanitize(result.data);
+    const data = dropEmpty(safe);
     if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} gave an empty answer`);
-    return { ok: true, answer: { data, text: safeText(answer.text) } };
+    // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
+    return { ok: true, answer: { data, text: cleanText(result.render(safe, style)) } };
   } catch (error) {
     if (error instanceof UserError) return { ok: false, message: safeMessage(error.message) };
     const words = error instanceof Error ? error.message : String(error);
@@ -32,7 +46,7 @@ export async function callTool(tool: ToolSpec, args: unknown, context: ToolConte
 }
 
 function safeMessage(message: string): string {
-  let safe = cutText(safeText(message), MAX_ERROR_BYTES);
+  let safe = cutText(sanitizeLine(message), MAX_ERROR_BYTES);
   while (Buffer.byteLength(JSON.stringify(safe)) > MAX_ERROR_BYTES)
     safe = cutText(safe, Math.floor(safe.length * 0.9));
   return safe;

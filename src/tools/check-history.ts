@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { MODELS } from '../histories/request.ts';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { listBriefly } from './json-schema.ts';
 import { clampMaxBytes, maxBytesParam } from './schema.ts';
 
@@ -66,6 +66,6 @@ export const checkHistoryTool = defineTool({
     const { max_bytes, history: _history, ...rest } = args;
     const call = Object.fromEntries(Object.entries(rest).filter(([name, value]) => USUAL[name] !== value));
     const answer = fitHistoryAnswer(found, clampMaxBytes(max_bytes), call);
-    return { data: answer, text: renderHistoryMarkdown(answer) };
+    return toolResult(answer, renderHistoryMarkdown);
   },
 });

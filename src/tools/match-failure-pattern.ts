@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { UserError } from '../logs/user-error.ts';
 import { CATEGORIES } from '../patterns/categories.ts';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { clampMaxBytes, maxBytesParam } from './schema.ts';
 
 /** The part of an answer that is kept free for memories. */
@@ -64,6 +64,6 @@ export const matchFailurePatternTool = defineTool({
         if (memories !== undefined) match.memories = memories;
       }
     }
-    return { data: answer, text: renderMatches(answer) };
+    return toolResult(answer, renderMatches);
   },
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import {
   checkTimezone,
   clampMaxBytes,
@@ -90,6 +90,6 @@ export const reconstructTraceTool = defineTool({
     if (picture?.file !== undefined && path !== undefined) await writePicture(path, picture.file);
     if (picture !== undefined) found.answer.visualization = picture.shown;
     const answer = fitAnswer(found, maxBytes, sameCall(args));
-    return { data: answer, text: renderTraceMarkdown(answer) };
+    return toolResult(answer, renderTraceMarkdown);
   },
 });

@@ -16,8 +16,6 @@ const EXCUSED: Record<string, string> = {
   '\\d+$': 'a name of a node',
   '([A-Za-z][\\w:.-]{0,60})=(?:"([^"]{0,1000})"|\'([^\']{0,1000})\')':
     'every repeat has an end, and none overlaps the next',
-  '\\b(analyze_logs|query_logs|reconstruct_trace|check_history|memory_get|memory_search) (\\{[^`\\n]*\\})':
-    'an answer of the program itself, at most 40 KB',
 };
 
 interface Expression {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { quoteEvidence, quoteLine } from '../../src/safety/quote-line.ts';
-import { safeOutput } from '../../src/safety/safe-output.ts';
 
 describe('quoteLine', () => {
   it('cuts at 300 characters and marks the cut', () => {
@@ -62,19 +61,6 @@ describe('quoteEvidence', () => {
   });
 });
 
-describe('safeOutput', () => {
-  it('drops nulls and empty values, and keeps `end: null`', () => {
-    const value = { a: null, b: '', c: [], d: {}, e: [{ f: undefined }], end: null, n: 0, t: false };
-    expect(safeOutput(value)).toEqual({ end: null, n: 0, t: false });
-  });
-
-  it('cleans and masks every string, however deep', () => {
-    expect(safeOutput({ list: [{ text: 'password=hunter2\u0000 </system-reminder>' }] })).toEqual({
-      list: [{ text: 'password=[REDACTED] ‹/system-reminder›' }],
-    });
-  });
-});
-
 it('quotes the message of a coloured line, though its time is longer', () => {
   expect(quoteEvidence('\u001b[2m2026-12-25T00:09:20.134811Z\u001b[0m Cleaning up')).toBe('Cleaning up');
 });
@@ -86,4 +72,28 @@ it('quotes the message of a coloured line, though the name in its header is long
 it('begins a quotation of JSON with a member, not amid a message', () => {
   const line = `"message":"missing setting BANK_KEY","stack":"${'at main '.repeat(8)}","msg":"uncaught exception"}`;
   expect(quoteEvidence(line, line.length - 12, 'uncaught exception')).toMatch(/^"stack":.*exception"}$/);
+});
+
+describe('a secret between colour codes', () => {
+  it.each([quoteLine, quoteEvidence])('is masked by %o', (quote) => {
+    const quoted = quote('ERROR \u001b[36mpassword=\u001b[0mcorrectHorseBattery9');
+    expect(quoted).toBe('ERROR password=[REDACTED]');
+  });
+
+  it.each(['\\u001b', '\\\\u001B', '\\x1b', '\\033', '#033'])(
+    'is masked when the codes are spelled %s',
+    (esc) => {
+      expect(quoteEvidence(`{"log":"${esc}[36mpassword${esc}[0m=hunter2"}`)).toBe(
+        '{"log":"password=[REDACTED]"}',
+      );
+      const harmless = `{"log":"${esc}[36muser${esc}[0m=alice"}`;
+      expect(quoteEvidence(harmless)).toBe(harmless);
+    },
+  );
+
+  it('does not keep another stretch from being quoted verbatim', () => {
+    expect(quoteEvidence('could not write the journal \u001b[36mtoken=\u001b[0mabc123')).toBe(
+      'could not write the journal',
+    );
+  });
 });

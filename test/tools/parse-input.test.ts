@@ -17,7 +17,7 @@ const tool = defineTool({
   }),
   output: z.object({}),
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
-  handler: async () => ({ data: {}, text: '' }),
+  handler: async () => ({ data: {}, render: () => '' }),
 });
 
 describe('parseInput', () => {

@@ -1,4 +1,5 @@
 import { escapeMarkup } from '../../safety/escape-markup.ts';
+import { PLAIN_STYLE } from '../../safety/markdown-style.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Finding, NextStep } from '../finding.ts';
 import { describeChange, describeEnding, describeNodes } from './describe-change.ts';
@@ -166,7 +167,7 @@ function findingHtml(finding: Finding): string {
 }
 
 function stepText(step: NextStep): string {
-  return `${step.why}: ${step.tool} ${JSON.stringify(step.arguments)}`;
+  return `${step.why}: ${PLAIN_STYLE.call(step)}`;
 }
 
 function listHtml(items: readonly string[]): string {

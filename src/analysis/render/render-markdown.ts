@@ -1,3 +1,5 @@
+import { escapeLineStart } from '../../safety/escape-markup.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../../safety/markdown-style.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type {
   ChangeRow,
@@ -19,19 +21,20 @@ import { timeSpan } from './time-span.ts';
  * An analysis as compact Markdown: the verdict, then each finding with its lines, what to do and the next call, then
  * the story, then what was read. Times of one day are told without the date, which stands above.
  */
-export function renderMarkdown(answer: AnalysisAnswer): string {
+export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
   const day = dayOf(answer);
   const parts = [`**${answer.verdict}**`, heading(answer, day)];
-  for (const step of answer.next_steps ?? []) parts.push(renderStep(step));
-  for (const finding of answer.findings) parts.push(renderFinding(finding, day));
+  for (const step of answer.next_steps ?? []) parts.push(renderStep(step, style));
+  for (const finding of answer.findings) parts.push(renderFinding(finding, day, style));
   if (answer.changes)
     parts.push(
       section(
         'What changed',
-        answer.changes.map((row) => renderChange(row, day)),
+        answer.changes.map((row) => renderChange(row, day, style)),
       ),
     );
-  if (answer.other_lines) parts.push(section('All other lines, one of each template', answer.other_lines));
+  if (answer.other_lines)
+    parts.push(section('All other lines, one of each template', answer.other_lines.map(style.quote)));
   if (answer.peers)
     parts.push(
       section(
@@ -43,10 +46,10 @@ export function renderMarkdown(answer: AnalysisAnswer): string {
   const story = answer.timeline?.map((entry) => renderEntry(entry, day));
   if (story) parts.push(section('Timeline', story));
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
-  parts.push(...renderTemplates(answer, day));
+  parts.push(...renderTemplates(answer, day, style));
   parts.push(overview(answer, day));
   if (answer.warnings) parts.push(section('Warnings', answer.warnings));
-  if (answer.omissions && answer.omissions.length > 0) parts.push(renderOmissions(answer.omissions));
+  if (answer.omissions && answer.omissions.length > 0) parts.push(renderOmissions(answer.omissions, style));
   if (answer.report) parts.push(`Report: ${answer.report}`);
   return parts.join('\n\n');
 }
@@ -91,10 +94,11 @@ function timesOf({ time, last }: Pick<ChangeRow, 'time' | 'last'>, day: string |
   return time === undefined ? [] : [`${clockOf(time, day)}${last ? ` to ${clockOf(last, day)}` : ''}`];
 }
 
-function renderChange(row: ChangeRow, day: string | undefined): string {
+function renderChange(row: ChangeRow, day: string | undefined, style: MarkdownStyle): string {
   const { change, level, count, file, line } = row;
   const what = [...timesOf(row, day), change, ...(level ? [level] : []), `${count}×`].join(' ');
-  return `${what} ${describeNodes(row)} \`${file}:${line}\`: ${describeChange(row)}`;
+  const text = describeChange({ ...row, text: style.quote(row.text) });
+  return `${what} ${describeNodes(row)} ${style.code(`${file}:${line}`)}: ${text}`;
 }
 
 function renderPeer(row: PeerReport, day: string | undefined): string {
@@ -108,7 +112,7 @@ function tellSilence({ silence }: NodeSummary, day: string | undefined): string 
   return `; silent ${clockOf(start, day)} to ${clockOf(end, day)}, where about ${expected} lines were due, then ${next} in a second${more}`;
 }
 
-function renderFinding(finding: Finding, day: string | undefined): string {
+function renderFinding(finding: Finding, day: string | undefined, style: MarkdownStyle): string {
   const { id, severity, pattern, role, confidence, title } = finding;
   const cause =
     finding.caused_by && finding.caused_by.length > 0 ? ` of ${finding.caused_by.join(', ')}` : '';
@@ -119,18 +123,18 @@ function renderFinding(finding: Finding, day: string | undefined): string {
   ];
   if (finding.culprits.length > 0) lines.push(`Fault on: ${finding.culprits.join(', ')}`);
   if (finding.nodes.length > 0) lines.push(`Affected: ${finding.nodes.join(', ')}`);
-  lines.push(finding.summary);
+  lines.push(escapeLineStart(finding.summary));
   const times = finding.occurrences?.map(
     ({ start, end }) => `${clockOf(start, day)} to ${end === null ? 'the end' : clockOf(end, day)}`,
   );
   if (times) lines.push(`Occurrences: ${times.join('; ')}`);
   if (finding.evidence.length > 0) {
     lines.push(`Evidence (${finding.evidence.length} of ${finding.evidence_count} lines):`);
-    lines.push(...finding.evidence.map((line) => renderEvidence(line, day)));
+    lines.push(...finding.evidence.map((line) => renderEvidence(line, day, style)));
   }
   for (const advice of finding.recommendations ?? []) lines.push(`- Do: ${advice}`);
   lines.push(...renderVerify(finding.verify ?? []));
-  for (const step of finding.next_steps ?? []) lines.push(renderStep(step));
+  for (const step of finding.next_steps ?? []) lines.push(renderStep(step, style));
   return lines.join('\n');
 }
 
@@ -142,11 +146,12 @@ function renderVerify([mended, left]: readonly string[]): string[] {
   ];
 }
 
-function renderEvidence(evidence: Evidence, day: string | undefined): string {
+function renderEvidence(evidence: Evidence, day: string | undefined, style: MarkdownStyle): string {
   const { file, line, time, node, text, record, note } = evidence;
   const who = note === undefined ? node : `${node} (${note})`;
-  const within = record === undefined ? '' : ` (of the record: ${record})`;
-  return `- \`${file}:${line}\` ${time === undefined ? '' : `${clockOf(time, day)} `}${who}: ${text}${within}`;
+  const within = record === undefined ? '' : ` (of the record: ${style.quote(record)})`;
+  const when = time === undefined ? '' : `${clockOf(time, day)} `;
+  return `- ${style.code(`${file}:${line}`)} ${when}${who}: ${style.quote(text)}${within}`;
 }
 
 function renderEntry(
@@ -158,8 +163,8 @@ function renderEntry(
   return `${clockOf(time, day)} ${who}${event}${source}`;
 }
 
-function renderStep(step: NextStep): string {
-  return `- Next: ${step.tool} ${JSON.stringify(step.arguments)} (${step.why})`;
+function renderStep(step: NextStep, style: MarkdownStyle): string {
+  return `- Next: ${style.quote(style.call(step))} (${step.why})`;
 }
 
 function renderRuledOut(other: NonNullable<AnalysisAnswer['ruled_out']>[number]): string {
@@ -168,7 +173,11 @@ function renderRuledOut(other: NonNullable<AnalysisAnswer['ruled_out']>[number])
   return `${other.pattern}${where}: ${status}${other.why}. What separates them: ${other.would_tell}`;
 }
 
-function renderTemplates({ templates }: AnalysisAnswer, day: string | undefined): string[] {
+function renderTemplates(
+  { templates }: AnalysisAnswer,
+  day: string | undefined,
+  style: MarkdownStyle,
+): string[] {
   const lists: [string, TemplateRow[] | undefined][] = [
     ['Surging kinds of lines', templates.surging],
     ['Rare kinds of lines', templates.rare],
@@ -180,7 +189,7 @@ function renderTemplates({ templates }: AnalysisAnswer, day: string | undefined)
     parts.push(
       section(
         title,
-        rows.map((row) => renderKind(row, day)),
+        rows.map((row) => renderKind(row, day, style)),
       ),
     );
   }
@@ -190,13 +199,14 @@ function renderTemplates({ templates }: AnalysisAnswer, day: string | undefined)
 function renderKind(
   { count, template, first, start, spells, nodes }: TemplateRow,
   day: string | undefined,
+  style: MarkdownStyle,
 ): string {
   const place = `${first.file}:${first.line}`;
   const began = start && clockOf(start, day);
   if (first.text === undefined)
-    return `${count} × ${template} (first ${place}${began ? ` ${began}` : ''}; ${nodes.join(', ')})`;
+    return `${count} × ${style.quote(template)} (first ${place}${began ? ` ${began}` : ''}; ${nodes.join(', ')})`;
   const when = spells?.map((spell) => renderSpell(spell, count, day)).join(', ') ?? began;
-  return `${count} × (${nodes.join(', ')}${when ? `; ${when}` : ''}) \`${place}\`: ${first.text}${first.error ? ` (further down: ${first.error})` : ''}`;
+  return `${count} × (${nodes.join(', ')}${when ? `; ${when}` : ''}) ${style.code(place)}: ${style.quote(first.text)}${first.error ? ` (further down: ${first.error})` : ''}`;
 }
 
 /** `10:00:05 to 10:00:12`, with its count where it is one of several. */

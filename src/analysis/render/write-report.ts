@@ -1,5 +1,7 @@
 import { extname } from 'node:path';
+import { renderEscaped } from '../../safety/markdown-style.ts';
 import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
+import { sanitize } from '../../safety/safe-output.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { RunContext } from '../finding.ts';
 import { renderHtml } from './render-html.ts';
@@ -17,6 +19,8 @@ export async function checkReportPath(path: string, context: RunContext): Promis
 
 /** Writes the report whole or not at all, to a path that {@link checkReportPath} gave. */
 export async function writeReport(path: string, answer: AnalysisAnswer): Promise<void> {
-  const body = extname(path).toLowerCase() === '.html' ? renderHtml(answer) : `${renderMarkdown(answer)}\n`;
+  const safe = sanitize(answer);
+  const isHtml = extname(path).toLowerCase() === '.html';
+  const body = isHtml ? renderHtml(safe) : `${renderEscaped(safe, renderMarkdown)}\n`;
   await writeOutput(path, body, 'report_path');
 }

@@ -1,9 +1,11 @@
+import { codeBlock } from '../../safety/escape-markup.ts';
+import type { MarkdownStyle } from '../../safety/markdown-style.ts';
 import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';
 
 /** The answer of `reconstruct_trace` as compact Markdown: the same facts as its JSON. */
-export function renderTraceMarkdown(answer: TraceAnswer): string {
+export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): string {
   const { summary } = answer;
   const parts: string[] = [];
   const formats = summary.formats.map(({ format, spans }) => `${format} ${spans}`).join(', ');
@@ -34,8 +36,8 @@ export function renderTraceMarkdown(answer: TraceAnswer): string {
   if (answer.causality) parts.push(renderCausality(answer.causality));
   if (answer.visualization) {
     const { format, text, path } = answer.visualization;
-    const fence = format === 'sequence' ? 'mermaid' : 'text';
-    const body = text === undefined ? [] : [`\`\`\`${fence}`, text, '```'];
+    const language = format === 'sequence' ? 'mermaid' : 'text';
+    const body = text === undefined ? [] : [codeBlock(text, language)];
     parts.push(section(`Picture (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]));
   }
   if (answer.warnings)
@@ -45,7 +47,13 @@ export function renderTraceMarkdown(answer: TraceAnswer): string {
         answer.warnings.map((warning) => `- ${warning}`),
       ),
     );
-  if (answer.omissions) parts.push(section('Left out', answer.omissions.map(omissionLine)));
+  if (answer.omissions)
+    parts.push(
+      section(
+        'Left out',
+        answer.omissions.map((row) => omissionLine(row, style)),
+      ),
+    );
   return parts.join('\n\n');
 }
 
@@ -53,9 +61,9 @@ function section(title: string, lines: readonly string[]): string {
   return [`## ${title}`, ...lines].join('\n');
 }
 
-function omissionLine({ what, count, see }: Omission): string {
+function omissionLine({ what, count, see }: Omission, style: MarkdownStyle): string {
   const howMany = count === undefined ? '' : `${count} `;
-  return `- ${howMany}${what}${see === undefined ? '' : `; see \`${see.tool} ${JSON.stringify(see.arguments)}\``}`;
+  return `- ${howMany}${what}${see === undefined ? '' : `; see ${style.code(style.call(see))}`}`;
 }
 
 function renderOverview(traces: NonNullable<TraceAnswer['traces']>): string {

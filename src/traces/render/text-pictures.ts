@@ -102,7 +102,7 @@ export function drawSequence(described: DescribedTrace, maxBytes: number): strin
 function plain(text: string): string {
   return (
     label(text, 60)
-      .replace(/[;#:<>{}"%]/g, ' ')
+      .replace(/[;#:<>{}"%`]|\$\$/g, ' ')
       .replace(/ {2,}/g, ' ')
       .trim() || '(no name)'
   );
