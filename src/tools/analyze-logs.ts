@@ -2,7 +2,8 @@ import { z } from 'zod';
 import type { Finding } from '../analysis/finding.ts';
 import type { RecalledMemory } from '../memory/recall.ts';
 import { CATEGORIES, type Category } from '../patterns/categories.ts';
-import { defineTool } from './define-tool.ts';
+import { sanitize } from '../safety/safe-output.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import {
   checkTimezone,
   clampMaxBytes,
@@ -120,14 +121,17 @@ export const analyzeLogsTool = defineTool({
     context.analyses.put({
       ...stored,
       verdict: fitted.verdict,
-      report: () => renderMarkdown(fitSize(analysis, { detail: 'full', maxBytes: MOST_BYTES, call })),
+      report: () =>
+        renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MOST_BYTES, call }))),
     });
     const answer = {
       ...fitted,
       ...(report !== undefined && { report }),
       ...(memories.rows.length > 0 && { memories: memories.rows }),
     };
-    return { data: answer, text: [renderMarkdown(answer), ...renderRecalled(memories.rows)].join('\n\n') };
+    return toolResult(answer, (safe, style) =>
+      [renderMarkdown(safe, style), ...renderRecalled(safe.memories ?? [])].join('\n\n'),
+    );
   },
 });
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { listBriefly } from './json-schema.ts';
 import { fieldsOf, memoryFields, textParam } from './memory-schema.ts';
 
@@ -40,6 +40,6 @@ export const memoryCreateTool = defineTool({
       similar,
       warnings,
     };
-    return { data, text: renderFacts(`Remembered ${memory.id}`, data) };
+    return toolResult(data, (safe) => renderFacts(`Remembered ${safe.id}`, safe));
   },
 });

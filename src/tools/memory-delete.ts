@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 
 export const memoryDeleteTool = defineTool({
   name: 'memory_delete',
@@ -19,6 +19,6 @@ export const memoryDeleteTool = defineTool({
       links_dropped: answer.linksDropped,
       warnings: answer.warnings,
     };
-    return { data, text: renderFacts(`Deleted ${answer.id}`, data) };
+    return toolResult(data, (safe) => renderFacts(`Deleted ${safe.deleted}`, safe));
   },
 });

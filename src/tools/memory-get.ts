@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { UserError } from '../logs/user-error.ts';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { listBriefly } from './json-schema.ts';
 import { textParam } from './memory-schema.ts';
 import { clampMaxBytes, maxBytesParam } from './schema.ts';
@@ -34,11 +34,11 @@ export const memoryGetTool = defineTool({
     const maxBytes = clampMaxBytes(args.max_bytes);
     if (args.module !== undefined) {
       const answer = answerModule(await moduleHealth(args.module), maxBytes);
-      return { data: answer, text: renderModule(answer) };
+      return toolResult(answer, renderModule);
     }
     const ids = (args.ids ?? [args.id ?? '']).flatMap((id) => id.split(',')).filter((id) => id.trim() !== '');
     const options = { offset: args.offset, history: args.history === true, maxBytes };
     const answer = answerGet(await getMemories(ids), options);
-    return { data: answer, text: renderGet(answer) };
+    return toolResult(answer, renderGet);
   },
 });

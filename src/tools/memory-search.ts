@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { parseTimeRange } from '../analysis/query/parse-time.ts';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { listBriefly } from './json-schema.ts';
 import { importanceParam, textParam, typeParam } from './memory-schema.ts';
 import { DEFAULT_MAX_BYTES } from './schema.ts';
@@ -50,6 +50,6 @@ export const memorySearchTool = defineTool({
       limit: args.limit,
     };
     const answer = answerSearch(await searchMemory(request), request, DEFAULT_MAX_BYTES);
-    return { data: answer, text: renderSearch(answer) };
+    return toolResult(answer, renderSearch);
   },
 });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { parseTimeRange } from '../analysis/query/parse-time.ts';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { textParam } from './memory-schema.ts';
 
 export const memoryStatsTool = defineTool({
@@ -17,6 +17,6 @@ export const memoryStatsTool = defineTool({
     const { renderStats } = await import('../memory/render-memory.ts');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);
     const answer = answerStats(await memoryStats({ sinceMs, untilMs }));
-    return { data: answer, text: renderStats(answer) };
+    return toolResult(answer, renderStats);
   },
 });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import { fieldsOf, namedFields, textParam } from './memory-schema.ts';
 
 const input = z.strictObject({
@@ -41,6 +41,6 @@ export const memoryUpdateTool = defineTool({
       updated_at: iso(memory.updated_ms),
       warnings,
     };
-    return { data, text: renderFacts(`Changed ${memory.id}`, data) };
+    return toolResult(data, (safe) => renderFacts(`Changed ${safe.id}`, safe));
   },
 });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { UserError } from '../logs/user-error.ts';
-import { defineTool } from './define-tool.ts';
+import { defineTool, toolResult } from './define-tool.ts';
 import {
   checkTimezone,
   clampMaxBytes,
@@ -196,7 +196,7 @@ export const queryLogsTool = defineTool({
       },
       context,
     );
-    return { data: answer, text: renderRecords(answer) };
+    return toolResult(answer, renderRecords);
   },
 });
 

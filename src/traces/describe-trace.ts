@@ -1,3 +1,4 @@
+import { quoteLine } from '../safety/quote-line.ts';
 import { type Anomaly, findAnomalies } from './anomalies.ts';
 import type { PathRow, SpanRow, TraceDetail, TraceRow } from './answer.ts';
 import { findBottlenecks } from './bottlenecks.ts';
@@ -147,7 +148,7 @@ function spanRow(
     duration_ms: ((tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0)) / 1000,
     self_ms: (self[at] ?? 0) / 1000,
     status: span?.error === true ? 'error' : 'ok',
-    ...(span?.message !== undefined && span.error && { message: span.message.slice(0, 160) }),
+    ...(span?.message !== undefined && span.error && { message: quoteLine(span.message, 160) }),
     ...(span?.links && { links: span.links.slice(0, MOST_LINKS) }),
     depth: tree.depth[at] ?? 0,
   };

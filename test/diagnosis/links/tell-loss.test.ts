@@ -56,7 +56,7 @@ describe('a cut', () => {
     const { title, summary, firstMove } = told('n2>n1', { ofFirst });
     expect(title).toBe('n1 did not answer');
     expect(summary).not.toContain('went on running');
-    expect(firstMove?.lasting).toContain('ping n1');
+    expect(firstMove?.lasting).toContain('n1 answers a ping');
   });
 
   it('is not claimed of one whose first words come as it meets the others again, long before they say so', () => {
