@@ -18,7 +18,7 @@ import { filesSetAside, isSetAside, salvageAdvice } from '../store/set-aside.ts'
 import { storePlace } from '../store/store-path.ts';
 import type { Terminal } from './define-command.ts';
 import { textLines } from './text-lines.ts';
-import { replaceFile, writeAll } from './write-whole.ts';
+import { replaceFile, writeAll } from '../safety/write-whole.ts';
 
 const STDOUT = 1;
 const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];

@@ -1,5 +1,6 @@
 import { UserError } from '../logs/user-error.ts';
 import { importMemories } from '../memory/import-memories.ts';
+import { sanitize } from '../safety/safe-output.ts';
 import type { Terminal } from './define-command.ts';
 import { textLines } from './text-lines.ts';
 
@@ -13,7 +14,7 @@ export async function importFromFile(
   const { added, updated, unchanged, faults, faultCount, warnings } = await importMemories(textLines(path));
   if (json) {
     const answer = { added, updated, unchanged, left_out: faultCount, faults, warnings };
-    terminal.out(`${JSON.stringify(answer)}\n`);
+    terminal.out(`${JSON.stringify(sanitize(answer))}\n`);
   } else
     terminal.out(`${added} added, ${updated} updated, ${unchanged} known already, ${faultCount} left out\n`);
   for (const warning of [...faults, ...warnings]) terminal.err(`dsdebug: ${warning}\n`);

@@ -20,7 +20,7 @@ export interface Speaker {
 }
 
 const GENERIC =
-  /^(?:logs?|out|output|stdout|stderr|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|supervisord|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|prod(?:uction)?|staging|dev(?:elopment)?|f?\d+)$/i;
+  /^(?:logs?|out|output|stdout|stderr|stdin|pipe\d+|pasted|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|supervisord|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|prod(?:uction)?|staging|dev(?:elopment)?|f?\d+)$/i;
 
 /** Without an ending that says so, a name itself tells that it is a log, and of what: `MasterLog`, `StarterLog.slot1`, `error_log`. */
 const OF_LOG = /(?:[a-z]Log|_log)(?:\.|$)/;

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { lstat, open, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
-import writeFileAtomic from 'write-file-atomic';
 import { UserError } from '../logs/user-error.ts';
+import { replaceFile, writeAll } from './write-whole.ts';
 
 /** The first line of an output holds the SHA-256 of everything after it. Earlier versions wrote no hash. */
 const MARKER = /^<!-- dsdebug report(?: sha256:([0-9a-f]{64}))? -->\r?\n/;
@@ -59,7 +59,8 @@ export async function writeOutput(path: string, body: string, parameter: string)
   }
   await checkReplaceable(path, parameter);
   try {
-    await writeFileAtomic(path, `<!-- dsdebug report sha256:${hash} -->\n${body}`);
+    const mode = (await lstat(path).catch(() => undefined))?.mode ?? 0o666;
+    await replaceFile(path, (fd) => writeAll(fd, `<!-- dsdebug report sha256:${hash} -->\n${body}`), mode);
   } catch (error) {
     throw new UserError(`cannot write "${parameter}" ${path}: ${messageOf(error)}; choose another path`);
   }

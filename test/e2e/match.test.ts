@@ -96,7 +96,7 @@ describe('dsdebug match', () => {
 
   it.each([
     [[], /give "symptoms"/],
-    [['--logs', 'nowhere.log'], /cannot read the excerpt.*nowhere\.log/],
+    [['--logs', 'nowhere.log'], /No such file or folder: nowhere\.log/],
     [['no leader', '--category', 'weather'], /consensus/],
   ])('refuses %j with status 2 and says why', (args, words) => {
     const { status, stdout, stderr } = run(args);

@@ -24,16 +24,16 @@ export async function writeAll(fd: number, text: string): Promise<void> {
 }
 
 /**
- * Creates or replaces a file atomically, with mode 0600: `fill` writes a temporary file, which is flushed to disk and
+ * Creates or replaces a file atomically, by default private to the user: `fill` writes a temporary file, which is flushed to disk and
  * renamed. If anything throws or a signal ends the process, the target is unchanged and the temporary file is removed.
  */
-export async function replaceFile<T>(path: string, fill: (fd: number) => Promise<T>): Promise<T> {
+export async function replaceFile<T>(path: string, fill: (fd: number) => Promise<T>, mode: number = 0o600): Promise<T> {
   const temporary = join(dirname(path), `.dsdebug-${randomBytes(6).toString('hex')}.part`);
   const onSignal = (signal: NodeJS.Signals): void => {
     rmSync(temporary, { force: true });
     process.kill(process.pid, signal);
   };
-  const fd = openSync(temporary, 'wx', 0o600);
+  const fd = openSync(temporary, 'wx', mode);
   for (const signal of SIGNALS) process.once(signal, onSignal);
   try {
     const result = await fill(fd)
