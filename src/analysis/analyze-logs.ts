@@ -3,7 +3,9 @@ import { digestOf } from '../changes/digest.ts';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnose.ts';
 import { condense } from '../diagnosis/ranking/condense.ts';
 import { findFiles } from '../logs/files/find-files.ts';
+import { settleDateOrders } from '../logs/settle-date-orders.ts';
 import { settleZones } from '../logs/settle-zones.ts';
+import { timeSpansOf } from '../logs/time-spans.ts';
 import { UserError } from '../logs/user-error.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
@@ -29,6 +31,8 @@ import { neighboursTold } from './neighbours-told.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
 import { peersOf } from './peers.ts';
 import { phaseTest } from './planned-work.ts';
+import type { AskedRange, TimeRange } from './query/parse-time.ts';
+import { describeRange, describeSpans, resolveRange } from './query/time-range.ts';
 import { tellOutside } from './reading/read-around.ts';
 import { readOnOneClock } from './reading/read-on-one-clock.ts';
 import type { Pass } from './reading/scan-files.ts';
@@ -45,6 +49,8 @@ export interface AnalysisRun {
   /** What the findings were made of, before `check`, `nodes` and `max_findings` chose among them. */
   diagnosis: Diagnosis;
   stored: StoredAnalysis;
+  /** The absolute times that `since` and `until` stood for. */
+  range: TimeRange;
 }
 
 /** The most that `max_findings` may ask for. */
@@ -56,11 +62,17 @@ let vocabulary: ScanVocabulary | undefined;
  * Reads all logs under the given paths in one pass (of long ones a few minutes once more), diagnoses them together and gives the findings, root cause first.
  * @throws UserError where a path cannot be used; a problem with one of many files is a warning.
  */
-export async function analyzeLogs(request: AnalyzeRequest, context: RunContext): Promise<AnalysisRun> {
+export async function analyzeLogs(
+  given: AnalyzeRequest & AskedRange,
+  context: RunContext,
+): Promise<AnalysisRun> {
   const catalogue = loadCatalogue();
   vocabulary ??= prepareVocabulary(new SignalMatcher(catalogue));
-  const found = await findFiles(request.paths, context);
-  if (request.timezone === undefined) found.files = settleZones(found.files);
+  const found = await findFiles(given.paths, context);
+  found.files = await settleDateOrders(found.files, given.dateOrder, context);
+  if (given.timezone === undefined) found.files = settleZones(found.files);
+  const { range, warnings: rangeWarnings } = await resolveRange(given, found.files, given.timezone, context);
+  const request: AnalyzeRequest = { ...given, ...range };
   const { pass, built, around, judged } = await readOnOneClock(
     found.files,
     request,
@@ -68,7 +80,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     vocabulary,
     catalogue,
   );
-  const warnings = [...found.warnings, ...pass.warnings];
+  const warnings = [...rangeWarnings, ...found.warnings, ...pass.warnings];
   const omissions: Omission[] = [...pass.omissions];
   const baseline = await readBaseline(request, context, vocabulary, { warnings, omissions });
   if (pass.scan.speakers.size === 0 && pass.omissions.length > 0) {
@@ -77,9 +89,15 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     );
   }
   if (pass.scan.speakers.size === 0) {
+    const during = describeRange(range);
+    const spans = during === '' ? [] : await timeSpansOf(found.files, request.timezone, context);
+    const advice =
+      spans.length > 0
+        ? `The logs run ${describeSpans(spans)}; choose a time within them, or leave out since and until.`
+        : 'Give logs that are not empty, or widen the time.';
     throw new UserError(
-      `none of the ${found.files.length} files holds a record${request.sinceMs !== undefined || request.untilMs !== undefined ? ' between since and until' : ''}. ` +
-        `Give logs that are not empty, or widen the time.${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`,
+      `none of the ${found.files.length} files holds a record${during && ` between since and until (${during})`}. ` +
+        `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`,
     );
   }
   const empty = emptyLogs(found.files);
@@ -180,7 +198,7 @@ export async function analyzeLogs(request: AnalyzeRequest, context: RunContext):
     findings,
     resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
   };
-  return { analysis, diagnosis, stored };
+  return { analysis, diagnosis, stored, range };
 }
 
 const ONLY_TROUBLE =

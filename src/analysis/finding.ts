@@ -1,5 +1,6 @@
 import type { Routine } from '../changes/types.ts';
 import type { Level } from '../logs/event.ts';
+import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { Category } from '../patterns/categories.ts';
 
 /** How grave a finding is, gravest first. */
@@ -286,6 +287,8 @@ export interface AnalyzeRequest {
   baselinePaths?: string[];
   /** IANA name for logs that carry no zone; default UTC. */
   timezone?: string;
+  /** How dates such as `03/11/2026` are read; by default each file's evidence decides. */
+  dateOrder?: DateOrder;
   maxFindings: number;
   detail: 'concise' | 'full';
   /** Size limit of the answer as JSON, bytes. */

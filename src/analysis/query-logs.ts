@@ -1,3 +1,5 @@
+import { settleDateOrders } from '../logs/settle-date-orders.ts';
+import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
 import { jsonBytes } from '../safety/json-bytes.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
@@ -9,6 +11,7 @@ import { fitGroups, fitRecords, type QueryAnswer, showRows } from './query/fit-a
 import type { Grouping } from './query/groupings.ts';
 import { fileNamed, type LogSource, sourceOfAnalysis, sourceOfPaths } from './query/log-source.ts';
 import type { TextSearch } from './query/match-text.ts';
+import type { AskedRange } from './query/parse-time.ts';
 import { readAround } from './query/read-around.ts';
 import type { QueryRecord } from './query/record-fields.ts';
 import { type NamedTest, passes, type RecordFilters, recordTests } from './query/record-filter.ts';
@@ -16,12 +19,19 @@ import { FieldSummary, MAX_GROUPS, RecordGroups } from './query/record-groups.ts
 import { type Position, parseGroupCursor, RecordPage } from './query/record-page.ts';
 import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './query/record-row.ts';
 import { type Scan, scanRecords } from './query/scan-records.ts';
+import {
+  absoluteArguments,
+  cursorSuffix,
+  describeRange,
+  resolveRange,
+  splitCursor,
+} from './query/time-range.ts';
 
 /** Most warnings of an answer. */
 const MAX_WARNINGS = 10;
 
 /** What a caller asks of `query_logs`. */
-export interface QueryRequest extends RecordFilters {
+export interface QueryRequest extends RecordFilters, AskedRange {
   /** Either an analysis that was made before, or paths. */
   from: StoredAnalysis | { paths: readonly string[] };
   around?: { file: string; line: number; before: number; after: number };
@@ -35,10 +45,19 @@ export interface QueryRequest extends RecordFilters {
   limit: number;
   cursor?: string;
   timezone?: string;
+  /** How dates such as `03/11/2026` are read; by default as in the analysis, or by each file's evidence. */
+  dateOrder?: DateOrder;
   /** Size limit of the answer as JSON, bytes. */
   maxBytes: number;
   /** The call as it was made, so that the answer can say how to go on. */
   call: Record<string, unknown>;
+}
+
+/** A request whose time range is absolute. */
+interface ResolvedRequest extends QueryRequest {
+  cursorSuffix?: string;
+  /** Warnings about how the range was resolved. */
+  rangeWarnings?: string[];
 }
 
 /** Takes the matching records of a scan, then writes what it made of them into the answer. */
@@ -59,12 +78,38 @@ interface Collector {
 export async function queryLogs(request: QueryRequest, context: RunContext): Promise<QueryAnswer> {
   const source =
     'paths' in request.from
-      ? await sourceOfPaths(request.from.paths, context)
+      ? await sourceOfPaths(request.from.paths, context, request.dateOrder)
       : sourceOfAnalysis(request.from);
   if (request.timezone !== undefined) source.timezone = request.timezone;
+  if (request.dateOrder !== undefined && !('paths' in request.from))
+    source.files = await settleDateOrders(source.files, request.dateOrder, context);
   return request.around === undefined
-    ? queryRecords(source, request, context)
+    ? queryRecords(source, await withAbsoluteRange(request, source, context), context)
     : queryAround(source, request.around, request, context);
+}
+
+/** Resolves a relative range once: suggested calls and cursors carry the result, so that all pages have the same range. */
+async function withAbsoluteRange(
+  request: QueryRequest,
+  source: LogSource,
+  context: RunContext,
+): Promise<ResolvedRequest> {
+  const cursor = request.cursor === undefined ? undefined : splitCursor(request.cursor);
+  const positioned = { ...request, ...(cursor && { cursor: cursor.position }) };
+  if (request.isRelative !== true) return positioned;
+  const { range, warnings } = await resolveRange(
+    cursor?.range ?? request,
+    source.files,
+    source.timezone,
+    context,
+  );
+  return {
+    ...positioned,
+    ...range,
+    call: { ...request.call, ...absoluteArguments(range) },
+    cursorSuffix: cursorSuffix(range),
+    rangeWarnings: warnings,
+  };
 }
 
 async function queryAround(
@@ -101,7 +146,7 @@ async function queryAround(
 
 async function queryRecords(
   source: LogSource,
-  request: QueryRequest,
+  request: ResolvedRequest,
   context: RunContext,
 ): Promise<QueryAnswer> {
   const catalog = new FieldCatalog();
@@ -127,11 +172,12 @@ async function queryRecords(
   });
 
   const answer: QueryAnswer = { root: source.root, records: [], total };
-  if (total === 0) answer.hint = explainEmpty(tests, profile, catalog);
+  const asked = request.isRelative === true ? ` The time asked for was ${describeRange(request)}.` : '';
+  if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
   const warnings = [...unknownNodes(nodesOf(request).nodes, profile, total), ...assumedUnits(tests)];
   const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
   collector.finish(answer, warnings, omissions);
-  warnings.push(...source.warnings, ...scan.warnings);
+  warnings.push(...(request.rangeWarnings ?? []), ...source.warnings, ...scan.warnings);
   if (warnings.length > 0) answer.warnings = warnings.slice(0, MAX_WARNINGS);
   if (warnings.length > MAX_WARNINGS)
     omissions.push({

@@ -18,7 +18,11 @@ export const command = defineCommand({
       value: 'AREA,...',
       help: 'consensus, message-ordering, state-sync, network-partition, performance, liveness, node or all (all)',
     },
-    since: { type: 'string', value: 'TIME', help: 'From this time on (ISO 8601)' },
+    since: {
+      type: 'string',
+      value: 'TIME',
+      help: 'From this time on: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 on the day of the logs',
+    },
     until: { type: 'string', value: 'TIME', help: 'Up to this time' },
     nodes: {
       type: 'string',
@@ -33,6 +37,11 @@ export const command = defineCommand({
       help: 'Logs of a healthy run to compare with',
     },
     timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
+    'date-order': {
+      type: 'string',
+      value: 'ORDER',
+      help: 'Of dates like 03/11/26: day-first, month-first or year-first (inferred)',
+    },
     'max-findings': { type: 'string', value: 'N', help: 'Most findings (10)' },
     detail: { type: 'string', value: 'HOW', help: 'concise or full (concise)' },
     'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
@@ -64,6 +73,7 @@ function toolArguments(input: CommandInput): Record<string, unknown> {
     nodes: input.list('nodes') ?? null,
     baseline_paths: input.all('baseline').length > 0 ? input.all('baseline') : null,
     timezone: input.text('timezone') ?? null,
+    date_order: input.text('date-order') ?? null,
     max_findings: input.text('max-findings') ?? null,
     detail: input.text('detail') ?? null,
     max_bytes: input.text('max-bytes') ?? null,

@@ -17,6 +17,7 @@ const SAME_NAME = [
   'limit',
   'cursor',
   'timezone',
+  'date-order',
   'max-bytes',
 ];
 
@@ -33,7 +34,11 @@ export const command = defineCommand({
       value: 'LEVEL,...',
       help: 'Only trace, debug, info, warn, error or fatal',
     },
-    since: { type: 'string', value: 'TIME', help: 'From this time on (ISO 8601)' },
+    since: {
+      type: 'string',
+      value: 'TIME',
+      help: 'From this time on: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 on the day of the logs',
+    },
     until: { type: 'string', value: 'TIME', help: 'Up to this time' },
     text: { type: 'string', value: 'TEXT', help: 'Holds this text, or matches /regex/i' },
     template: { type: 'string', value: 'TEMPLATE', help: 'Is of this template, with <*> for what varies' },
@@ -78,6 +83,11 @@ export const command = defineCommand({
     limit: { type: 'string', value: 'N', help: 'Most records, lines or groups (50)' },
     cursor: { type: 'string', value: 'CURSOR', help: 'Go on where an answer ended' },
     timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
+    'date-order': {
+      type: 'string',
+      value: 'ORDER',
+      help: 'Of dates like 03/11/26: day-first, month-first or year-first (inferred)',
+    },
     'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
     json: { type: 'boolean', help: 'Print the structured answer' },
   },

@@ -1,4 +1,5 @@
 import type { Content } from './files/content.ts';
+import type { DateOrder, FileDateOrders } from './times/numeric-date.ts';
 
 /** Severity of a record, lowest first. `log`, `notice` and `information` count as `info`; `critical`, `panic`, `emerg` and `alert` as `fatal`. */
 export type Level = 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal';
@@ -89,6 +90,16 @@ export interface LogFile {
   timezone?: string;
   /** How far its clock is ahead of those of other logs: its records get times that are so much earlier. */
   clockAheadMs?: number;
+  /** How its numeric dates are read; set once, so that every pass reads them alike. */
+  dates?: FileDates;
+}
+
+/** The date orders of a file, and what a reader should be told about them. */
+interface FileDates extends FileDateOrders {
+  /** Says which order was guessed, where the evidence leaves several. */
+  ambiguity?: string;
+  /** The order that was taken because the file's dates are invalid in the given one. */
+  overruledBy?: DateOrder;
 }
 
 /** Takes a record; `false` asks for no more. */

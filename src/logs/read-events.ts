@@ -1,17 +1,15 @@
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, sameness } from './event.ts';
+import { createContext, writtenMsOf } from './file-context.ts';
 import { isUnterminated, type LineTaker } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/join-records.ts';
-import { marginOf } from './formats/margin-of.ts';
-import { settleYear } from './formats/settle-year.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 import { LineSieve } from './line-sieve.ts';
 import { RecordLines } from './record-lines.ts';
+import { settleDateOrders } from './settle-date-orders.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
-import { DAY_MS } from './times/calendar.ts';
-import { TimestampParser } from './times/timestamp-parser.ts';
 
 const DEFAULT_ZONE = 'UTC';
 
@@ -38,10 +36,10 @@ export async function readEvents(
   onEvent: EventReceiver,
   options: ReadEventsOptions = {},
 ): Promise<FileReport & { offsets: LinesReport['offsets'] }> {
-  const newest = Math.min(file.modifiedMs, options.nowMs ?? Date.now());
-  const context = createContext(options.timezone ?? file.timezone ?? DEFAULT_ZONE, newest);
+  const dates = file.dates ?? (await settleDateOrders([file], undefined, options))[0]?.dates;
+  const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
+  const context = createContext(tailOf(file), timezone, writtenMsOf(file, options.nowMs), dates);
   if (isDocument(file)) context.isDocument = true;
-  learnFromEnd(tailOf(file), context);
   const onTime = putRight(onEvent, file.clockAheadMs);
   const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
   const newestFirst = file.newestFirst === true;
@@ -71,6 +69,7 @@ export async function readEvents(
       ...(context.isDocument
         ? [`${file.name}: is one line of JSON; what stands for lines counts the records in it.`]
         : []),
+      ...dateWarnings(file, dates, context),
       ...timeWarnings(file.name, context, options, file.timezone),
     ],
     offsets: lines.offsets,
@@ -111,11 +110,15 @@ function isDocument(file: LogFile): boolean {
 /** The records of text in memory, as `readEvents` gives those of a file. */
 export function eventsOfText(
   text: string,
-  options: ReadEventsOptions = {},
+  options: ReadEventsOptions & Pick<LogFile, 'dates'> = {},
 ): { events: LogEvent[]; report: FileReport } {
   const events: LogEvent[] = [];
-  const context = createContext(options.timezone ?? DEFAULT_ZONE, options.nowMs ?? Date.now());
-  learnFromEnd(text, context);
+  const context = createContext(
+    text,
+    options.timezone ?? DEFAULT_ZONE,
+    options.nowMs ?? Date.now(),
+    options.dates,
+  );
   const joiner = createRecordJoiner(context, (event) => {
     events.push(event);
   });
@@ -135,23 +138,25 @@ export function eventsOfText(
   return { events, report };
 }
 
-function createContext(timezone: string, newestMs: number): FormatContext {
-  const time = new TimestampParser({ timezone, latestMs: newestMs + DAY_MS });
-  return { time, writtenMs: newestMs, depth: 0, continues: false };
-}
-
-/** What has to be known of a log before its first line is read. */
-function learnFromEnd(tail: string, context: FormatContext): void {
-  context.margin = marginOf(tail, context);
-  settleYear(tail, context);
-}
-
 function reportOf(
   joiner: RecordJoiner,
   { lines, bytes, endsMidLine }: Pick<LinesReport, 'lines' | 'bytes' | 'endsMidLine'>,
 ): FileReport {
   const { events, unparsed, formats } = joiner;
   return { lines, bytes, endsMidLine, events, unparsed, formats, warnings: [] };
+}
+
+function dateWarnings(file: LogFile, dates: LogFile['dates'], { time }: FormatContext): string[] {
+  const { guessed } = time.numericDates;
+  // Only callers that settle the order beforehand offer the option.
+  const advice = file.dates === undefined ? '' : '; set date_order if that is wrong';
+  const problems = [
+    dates?.ambiguity && `${dates.ambiguity}${advice}`,
+    dates?.overruledBy && `its dates are not valid as ${dates.given} and were read ${dates.overruledBy}`,
+    guessed &&
+      `dates such as ${guessed} differ in layout or order from the other times in the file, so day and month may be swapped${advice}`,
+  ];
+  return problems.flatMap((problem) => (problem ? `${file.name}: ${problem}.` : []));
 }
 
 function timeWarnings(

@@ -47,7 +47,7 @@ function spanOf(file: LogFile): Span | undefined {
   const tail = tailOf(file);
   const latestMs = file.modifiedMs + DAY_MS;
   const context: FormatContext = {
-    time: new TimestampParser({ timezone: 'UTC', latestMs }),
+    time: new TimestampParser({ timezone: 'UTC', latestMs, dateOrders: file.dates }),
     writtenMs: file.modifiedMs,
     depth: 0,
     continues: false,

@@ -8,10 +8,11 @@ import {
   checkTimezone,
   clampMaxBytes,
   DEFAULT_MAX_BYTES,
+  dateOrderParam,
+  logSinceParam,
   MOST_BYTES,
   maxBytesParam,
   pathsParam,
-  sinceParam,
   timezoneParam,
   untilParam,
 } from './schema.ts';
@@ -22,11 +23,12 @@ const input = z.strictObject({
     .array(z.enum([...CATEGORIES, 'all']))
     .describe('Areas; default all')
     .optional(),
-  since: sinceParam,
+  since: logSinceParam,
   until: untilParam,
   nodes: z.array(z.string()).describe('Only findings that concern these').optional(),
   baseline_paths: z.array(z.string()).describe('Logs of a healthy run to compare with').optional(),
   timezone: timezoneParam,
+  date_order: dateOrderParam,
   max_findings: z.int().min(1).max(200).default(10),
   detail: z.enum(['concise', 'full']).default('concise'),
   report_path: z.string().describe('Also write a report: .md or .html').optional(),
@@ -89,21 +91,24 @@ export const analyzeLogsTool = defineTool({
     const { analyzeLogs } = await import('../analysis/analyze-logs.ts');
     const { fitSize } = await import('../analysis/size/fit-size.ts');
     const { renderMarkdown } = await import('../analysis/render/render-markdown.ts');
-    const { parseTimeRange } = await import('../analysis/query/parse-time.ts');
+    const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
     const { checkReportPath, writeReport } = await import('../analysis/render/write-report.ts');
-    const range = parseTimeRange(args.since, args.until);
+    const { absoluteArguments } = await import('../analysis/query/time-range.ts');
+    const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
+    const asked = parseAskedRange(args.since, args.until, timezone);
     const check = areas(args.check);
     const report =
       args.report_path === undefined ? undefined : await checkReportPath(args.report_path, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
-    const { analysis, stored } = await analyzeLogs(
+    const { analysis, stored, range } = await analyzeLogs(
       {
         paths: args.paths,
         ...(check && { check }),
-        ...range,
+        ...asked,
         ...(args.nodes && { nodes: args.nodes }),
         ...(args.baseline_paths && { baselinePaths: args.baseline_paths }),
-        ...(args.timezone !== undefined && { timezone: checkTimezone(args.timezone) }),
+        ...(timezone !== undefined && { timezone }),
+        ...(args.date_order && { dateOrder: args.date_order }),
         maxFindings: args.max_findings,
         detail: args.detail,
         maxBytes,
@@ -111,7 +116,8 @@ export const analyzeLogsTool = defineTool({
       context,
     );
     context.signal?.throwIfAborted();
-    const { max_bytes, detail, report_path, max_findings, ...same } = args;
+    const { max_bytes, detail, report_path, max_findings, ...given } = args;
+    const same = asked.isRelative === true ? { ...given, ...absoluteArguments(range) } : given;
     const call = max_findings === 10 ? same : { ...same, max_findings };
     if (report !== undefined) {
       await writeReport(report, fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call }));

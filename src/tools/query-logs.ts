@@ -4,10 +4,11 @@ import { defineTool, toolResult } from './define-tool.ts';
 import {
   checkTimezone,
   clampMaxBytes,
+  dateOrderParam,
+  logSinceParam,
   maxBytesParam,
   parseLevels,
   pathsParam,
-  sinceParam,
   timezoneParam,
   untilParam,
 } from './schema.ts';
@@ -19,7 +20,7 @@ const input = z.strictObject({
   paths: pathsParam.optional(),
   nodes: z.array(z.string()).describe('Only records of these nodes').optional(),
   levels: z.array(z.string()).describe('trace debug info warn error fatal: exactly these').optional(),
-  since: sinceParam,
+  since: logSinceParam,
   until: untilParam,
   text: z
     .string()
@@ -72,6 +73,7 @@ const input = z.strictObject({
   limit: z.int().min(1).max(500).default(50).describe('Most records, lines or groups'),
   cursor: z.string().describe('next_cursor of the same query').optional(),
   timezone: timezoneParam,
+  date_order: dateOrderParam,
   max_bytes: maxBytesParam,
 });
 
@@ -154,7 +156,7 @@ export const queryLogsTool = defineTool({
   async handler(args, context) {
     const { queryLogs } = await import('../analysis/query-logs.ts');
     const { renderRecords } = await import('../analysis/render/render-records.ts');
-    const { parseTimeRange } = await import('../analysis/query/parse-time.ts');
+    const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
     const { parseGrouping } = await import('../analysis/query/groupings.ts');
     if ((args.analysis_id === undefined) === (args.paths === undefined)) {
       throw new UserError(
@@ -172,12 +174,15 @@ export const queryLogsTool = defineTool({
       );
     }
     const { limit, max_bytes, ...call } = args;
+    const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
+    const from =
+      args.paths === undefined ? context.analyses.get(args.analysis_id ?? '') : { paths: args.paths };
     const answer = await queryLogs(
       {
-        from: args.paths === undefined ? context.analyses.get(args.analysis_id ?? '') : { paths: args.paths },
+        from,
         ...(args.nodes && { nodes: args.nodes }),
         ...(args.levels && { levels: parseLevels(args.levels) }),
-        ...parseTimeRange(args.since, args.until),
+        ...parseAskedRange(args.since, args.until, timezone ?? ('paths' in from ? undefined : from.timezone)),
         ...(args.text !== undefined && { text: args.text }),
         ...(args.template !== undefined && { template: args.template }),
         ...(args.trace_id !== undefined && { traceId: args.trace_id }),
@@ -189,7 +194,8 @@ export const queryLogsTool = defineTool({
         ...(args.fields && { fields: splitNames(args.fields) }),
         ...(args.format && { format: args.format }),
         ...(args.cursor !== undefined && { cursor: args.cursor }),
-        ...(args.timezone !== undefined && { timezone: checkTimezone(args.timezone) }),
+        ...(timezone !== undefined && { timezone }),
+        ...(args.date_order && { dateOrder: args.date_order }),
         limit,
         maxBytes: clampMaxBytes(max_bytes),
         call: limit === 50 ? call : { ...call, limit },

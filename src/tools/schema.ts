@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Level } from '../logs/event.ts';
+import { DATE_ORDERS } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
 
 /** Bytes of structuredContent unless asked otherwise, and at the very most. */
@@ -11,8 +12,22 @@ export const pathsParam = z
   .array(z.string().min(1))
   .min(1)
   .describe('Log files, folders (recursive) or globs');
-export const sinceParam = z.string().describe('ISO time, UTC unless it names an offset').optional();
-export const untilParam = z.string().describe('ISO time, inclusive').optional();
+export const sinceParam = z
+  .string()
+  .describe('ISO time (UTC unless it names an offset), or 1h, yesterday')
+  .optional();
+/** For tools that can take the date of a time of day from the logs. */
+export const logSinceParam = z
+  .string()
+  .describe(
+    'ISO time (UTC unless it names an offset); 1h or yesterday, from now; 13:00, on the day of the logs',
+  )
+  .optional();
+export const untilParam = z.string().describe('Like since; inclusive').optional();
+export const dateOrderParam = z
+  .enum(DATE_ORDERS)
+  .describe('Of dates like 03/11/26; default: inferred')
+  .optional();
 export const timezoneParam = z.string().describe('IANA zone of logs that name none; default UTC').optional();
 export const maxBytesParam = z
   .int()

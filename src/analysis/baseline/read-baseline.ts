@@ -1,4 +1,5 @@
 import { findFiles } from '../../logs/files/find-files.ts';
+import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
 import type { ScanVocabulary } from '../../scan/log-scan.ts';
@@ -21,6 +22,7 @@ export async function readBaseline(
 ): Promise<(Run & { root: string }) | undefined> {
   if (request.baselinePaths === undefined) return undefined;
   const found = await findFiles(request.baselinePaths, context);
+  found.files = await settleDateOrders(found.files, request.dateOrder, context);
   const whole: AnalyzeRequest = { ...request };
   delete whole.sinceMs;
   delete whole.untilMs;

@@ -27,6 +27,8 @@ interface PageLimits {
   limit: number;
   maxBytes: number;
   call: Record<string, unknown>;
+  /** Appended to the cursor. */
+  cursorSuffix?: string;
 }
 
 interface Layout {
@@ -87,14 +89,15 @@ export function fitGroups(
 function fit(
   answer: QueryAnswer,
   items: number,
-  { maxBytes, call }: PageLimits,
+  { maxBytes, call, cursorSuffix = '' }: PageLimits,
   show: (count: number) => Remainder | undefined,
 ): void {
   const omissions = answer.omissions ?? [];
   for (let count = items; ; ) {
     const remainder = show(count);
     if (remainder !== undefined) {
-      const { cursor, ...omitted } = remainder;
+      const { cursor: position, ...omitted } = remainder;
+      const cursor = position + cursorSuffix;
       answer.next_cursor = cursor;
       answer.omissions = [
         ...omissions,

@@ -1,7 +1,9 @@
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
 import { speakerOf } from '../../logs/formats/gathered.ts';
+import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { settleZones } from '../../logs/settle-zones.ts';
+import type { DateOrder } from '../../logs/times/numeric-date.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { displayNames } from '../../nodes/display-names.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
@@ -30,14 +32,18 @@ export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
 }
 
 /** Files by their paths. A record that names no speaker is its file's. */
-export async function sourceOfPaths(paths: readonly string[], context: RunContext): Promise<LogSource> {
+export async function sourceOfPaths(
+  paths: readonly string[],
+  context: RunContext,
+  dateOrder?: DateOrder,
+): Promise<LogSource> {
   const found = await findFiles(paths, {
     baseFolder: context.baseFolder,
     ...(context.mayRead && { mayRead: context.mayRead }),
     ...(context.signal && { signal: context.signal }),
   });
   const { root, warnings } = found;
-  const files = settleZones(found.files);
+  const files = settleZones(await settleDateOrders(found.files, dateOrder, context));
   const names = fileNames(files);
   return {
     root,

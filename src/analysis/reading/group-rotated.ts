@@ -44,6 +44,7 @@ async function countRepeated(before: LogFile, file: LogFile, firstMs: number): P
   const tail = Buffer.from(tailOf(before), 'latin1').toString('utf8');
   const { events } = eventsOfText(tail, {
     nowMs: before.modifiedMs,
+    ...(before.dates && { dates: before.dates }),
     ...(before.timezone && { timezone: before.timezone }),
   });
   const last = events.findLast(({ timeMs }) => timeMs !== undefined);

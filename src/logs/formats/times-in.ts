@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import type { FormatContext } from './format.ts';
 import { createRecordJoiner } from './join-records.ts';
 
@@ -11,7 +12,15 @@ export function timesIn(lines: readonly string[], context: FormatContext): numbe
   const joiner = createRecordJoiner({ ...context }, ({ timeMs }) => {
     if (timeMs !== undefined) times.push(timeMs);
   });
-  for (const line of lines) joiner.push(margin === undefined ? line : line.replace(margin, ''), 0);
+  for (const line of lines.map(decoded))
+    joiner.push(margin === undefined ? line : line.replace(margin, ''), 0);
   joiner.end();
   return times;
+}
+
+/** The ends of a file come one character per byte, but month names and the space before `PM` need not be ASCII. */
+function decoded(line: string): string {
+  if (!/[\xc2-\xf4][\x80-\xbf]/.test(line) || /[\u0100-\uffff]/.test(line)) return line;
+  const bytes = Buffer.from(line, 'latin1');
+  return isUtf8(bytes) ? bytes.toString('utf8') : line;
 }

@@ -38,6 +38,9 @@ export class ClockFace {
     const { sawZoneless, sawYearless, sawDateless } = time;
     if (!time.readAt(text, start) || time.local.isInRepeatedHour()) return undefined;
     const { ms, end } = time;
+    // Positions are used as byte offsets, which holds for ASCII only.
+    if (Buffer.byteLength(text.slice(start, end)) !== end - start) return undefined;
+    const { guessed } = time.numericDates;
     const face = new ClockFace(end - start);
     for (let at = start; at < end; at++) {
       const i = at - start;
@@ -54,6 +57,7 @@ export class ClockFace {
       if (weight >= 1 && weight <= MOST_MS) face.#weights[i] = Math.round(weight);
     }
     Object.assign(time, { ms, sawZoneless, sawYearless, sawDateless });
+    time.numericDates.guessed = guessed;
     face.#setBase(Buffer.from(text.slice(start, end), 'latin1'), 0, ms);
     return face;
   }

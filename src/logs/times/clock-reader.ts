@@ -10,6 +10,27 @@ const MINUS = 45;
 const DOT = 46;
 const ZERO = 48;
 const COLON = 58;
+/** A clock with dots, as in Danish and Finnish. With a fourth number it could be an IP address. */
+const DOTTED_CLOCK = /\d\d?\.\d\d\.\d\d(?!\.?\d)/y;
+
+/** A space, a no-break space or a narrow no-break space. */
+const isBlank = (c: number): boolean => c === SPACE || c === 0xa0 || c === 0x202f;
+
+function isDottedClock(text: string, pos: number): boolean {
+  DOTTED_CLOCK.lastIndex = pos;
+  return codeAt(text, pos - 1) === MINUS || DOTTED_CLOCK.test(text);
+}
+
+/** Position behind `AM`, `pm`, `a.m.` or `p. m.`, whose first letter is at `pos`; -1 if it is another word. */
+function halfOfDayEnd(text: string, pos: number): number {
+  let at = pos + 1;
+  const hasDots = codeAt(text, at) === DOT;
+  if (hasDots) at += isBlank(codeAt(text, at + 1)) ? 2 : 1;
+  if ((codeAt(text, at) | 32) !== 109) return -1;
+  at += hasDots && codeAt(text, at + 1) === DOT ? 2 : 1;
+  const next = codeAt(text, at);
+  return isLetter(next) || isDigit(next) ? -1 : at;
+}
 
 /** Reads times of day. After a call that did not give -1, `end` is the position behind the clock. */
 export class ClockReader {
@@ -18,7 +39,7 @@ export class ClockReader {
 
   /**
    * `10:11:12`, a fraction behind `.` or `,` (or `:` and three digits), AM or PM.
-   * @param dated a date stands before it: the seconds may be missing, and dots may separate behind a minus
+   * @param dated a date stands before it: the seconds may be missing, and dots may separate
    * @param loose minutes and seconds may have one digit
    * @returns milliseconds of the day, fractions kept, or -1
    */
@@ -32,7 +53,7 @@ export class ClockReader {
       at++;
     }
     const separator = codeAt(text, at);
-    if (separator !== COLON && !(dated && separator === DOT && codeAt(text, pos - 1) === MINUS)) return -1;
+    if (separator !== COLON && !(dated && separator === DOT && isDottedClock(text, pos))) return -1;
     let minute = twoDigits(text, at + 1);
     at += 3;
     if (minute < 0 && loose) {
@@ -71,13 +92,14 @@ export class ClockReader {
 
   /** AM or PM behind the clock, where there is one. */
   #addHalfOfDay(text: string, pos: number, hour: number, ms: number): number {
-    const at = codeAt(text, pos) === SPACE ? pos + 1 : pos;
-    const half = codeAt(text, at) & 95;
-    if (half !== 65 && half !== 80) return ms;
-    if ((codeAt(text, at + 1) & 95) !== 77 || isLetter(codeAt(text, at + 2))) return ms;
-    if (hour > 12) return -1;
-    this.end = at + 2;
-    if (half === 80) return hour === 12 ? ms : ms + 12 * HOUR_MS;
+    const at = isBlank(codeAt(text, pos)) ? pos + 1 : pos;
+    const half = codeAt(text, at) | 32;
+    if (half !== 97 && half !== 112) return ms;
+    const end = halfOfDayEnd(text, at);
+    const isAfternoon = half === 112;
+    if (end < 0 || (hour > 12 && !isAfternoon)) return ms;
+    this.end = end;
+    if (isAfternoon) return hour >= 12 ? ms : ms + 12 * HOUR_MS;
     return hour === 12 ? ms - 12 * HOUR_MS : ms;
   }
 

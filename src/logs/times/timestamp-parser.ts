@@ -1,20 +1,13 @@
-import {
-  DAY_MS,
-  daysSinceEpoch,
-  fullYear,
-  isDate,
-  isMonthAndDay,
-  isWeekdayAt,
-  monthAt,
-  monthNameEnd,
-} from './calendar.ts';
+import { DAY_MS, daysSinceEpoch, fullYear, isDate, isMonthAndDay, isWeekdayAt } from './calendar.ts';
 import { clockBehindDate } from './clock-behind-date.ts';
 import { ClockReader } from './clock-reader.ts';
 import { codeAt } from './code-at.ts';
 import { dateBehindClock } from './date-behind-clock.ts';
-import { fourDigits, isDigit, isLetter, shortNumber, shortNumberEnd } from './digits.ts';
+import { DateNameReader, isLatinLetter } from './date-names.ts';
+import { fourDigits, isDigit, shortNumber, shortNumberEnd } from './digits.ts';
 import { epochEnd, epochTextToMs } from './epoch.ts';
 import { MissingDates } from './missing-dates.ts';
+import { type CalendarDate, type FileDateOrders, NumericDateReader } from './numeric-date.ts';
 import { NO_ZONE, yearBehindClock, ZoneReader } from './zone-reader.ts';
 import { type LocalClock, localClock } from './zones.ts';
 
@@ -27,12 +20,23 @@ const ZERO = 48;
 const COLON = 58;
 const UPPER_T = 84;
 const UNDERSCORE = 95;
+const DAY_AND_NAME = /^\d\d?\.? \p{L}/u;
+
+/** The position behind `word`, which ends in a space, if it stands at `pos` in any case; else `pos`. */
+function skipWord(text: string, pos: number, word: string): number {
+  return codeAt(text, pos + word.length - 1) === SPACE &&
+    text.slice(pos, pos + word.length).toLowerCase() === word
+    ? pos + word.length
+    : pos;
+}
 
 export interface TimestampOptions {
   /** IANA zone of times that carry none. */
   timezone: string;
   /** No time that lacks year or date is later than this, UTC ms. */
   latestMs: number;
+  /** How dates such as `03/11/2026` are read; without it each date is read by itself. */
+  dateOrders?: FileDateOrders | undefined;
 }
 
 /**
@@ -49,6 +53,8 @@ export class TimestampParser {
   sawYearless = false;
   sawDateless = false;
   readonly local: LocalClock;
+  readonly numericDates: NumericDateReader;
+  readonly #names = new DateNameReader();
   readonly #clock = new ClockReader();
   readonly #zone = new ZoneReader();
   readonly #missing: MissingDates;
@@ -58,6 +64,7 @@ export class TimestampParser {
 
   constructor(options: TimestampOptions) {
     this.local = localClock(options.timezone);
+    this.numericDates = new NumericDateReader(options.dateOrders);
     this.#missing = new MissingDates(options.latestMs);
   }
 
@@ -74,6 +81,7 @@ export class TimestampParser {
   forgetLines(): void {
     this.ms = 0;
     this.sawZoneless = this.sawYearless = this.sawDateless = false;
+    this.numericDates.guessed = undefined;
     this.#missing.forgetLines();
   }
 
@@ -83,10 +91,9 @@ export class TimestampParser {
 
   /** Reads a timestamp at `pos`; false when there is none. */
   readAt(text: string, pos: number): boolean {
-    const c = codeAt(text, pos) - ZERO;
-    if (c >= 0 && c <= 9) return this.#readNumeric(text, pos);
-    if (c >= 17 && c <= 74) return this.#readNamed(text, pos);
-    return false;
+    const c = codeAt(text, pos);
+    if (isDigit(c)) return this.#readNumeric(text, pos);
+    return isLatinLetter(c) && this.#readNamed(text, pos);
   }
 
   #readNumeric(text: string, pos: number): boolean {
@@ -119,9 +126,10 @@ export class TimestampParser {
     const month = shortNumber(text, pos + 1);
     let at = shortNumberEnd(text, pos + 1);
     if (month < 0) {
-      const named = monthAt(text, pos + 1);
+      const named = this.#names.month(text, pos + 1);
+      const end = separator === DOT ? this.#names.end - 1 : this.#names.end;
       return (
-        named > 0 && codeAt(text, pos + 4) === separator && this.#readDayThenClock(text, pos + 5, year, named)
+        named > 0 && codeAt(text, end) === separator && this.#readDayThenClock(text, end + 1, year, named)
       );
     }
     if (codeAt(text, at) !== separator) return false;
@@ -145,54 +153,41 @@ export class TimestampParser {
   #readShort(text: string, pos: number, value: number, next: number, length: number): boolean {
     if (next === COLON) return length <= 2 && this.#readClockAlone(text, pos - length);
     if (next !== SLASH && next !== MINUS && next !== DOT && next !== SPACE) return false;
-    const month = monthAt(text, pos + 1);
-    if (month > 0) return this.#readDayMonth(text, pos + 4, value, month);
+    if (!isDigit(codeAt(text, pos + 1))) return this.#readDayMonth(text, pos, value);
     if (next === SPACE) return false;
     const second = shortNumber(text, pos + 1);
     if (second < 0) return false;
     const at = shortNumberEnd(text, pos + 1);
-    if (codeAt(text, at) === next) return this.#readThirdNumber(text, at + 1, value, second, length);
+    if (codeAt(text, at) === next) return this.#readNumericDate(text, pos - length, at + 1);
     const yearless = codeAt(text, at) === SPACE && length === 2 && next !== SLASH;
     return yearless && this.#readYearless(text, at + 1, value, second);
   }
 
-  /** Behind `17/06/` or `06/17/` or `17.06.`: the year stands first when it has two digits, last when four. */
-  #readThirdNumber(text: string, pos: number, first: number, second: number, firstLength: number): boolean {
-    let end = pos;
-    let third = 0;
-    for (; end < pos + 5; end++) {
-      const d = codeAt(text, end) - ZERO;
-      if (!(d >= 0 && d <= 9)) break;
-      third = third * 10 + d;
-    }
-    if (end - pos === 4) {
-      const dayFirst = first > 12 || codeAt(text, pos - 1) === DOT;
-      return dayFirst
-        ? this.#readClockAfterDate(text, end, third, second, first)
-        : this.#readClockAfterDate(text, end, third, first, second);
-    }
-    if (end - pos > 2 || end === pos) return false;
-    if (
-      firstLength === 2 &&
-      isMonthAndDay(second, third) &&
-      this.#readClockAfterDate(text, end, fullYear(first), second, third)
-    )
-      return (
-        this.ms <= this.#missing.latestMs + DAY_MS ||
-        this.#readClockAfterDate(text, end, fullYear(third), first, second)
-      );
-    return this.#readClockAfterDate(text, end, fullYear(third), first, second);
+  /** `17/06/09`, `06/17/2024` or `17.06.2024` from `start`, with its third number at `third`; then a clock. */
+  #readNumericDate(text: string, start: number, third: number): boolean {
+    let end = third;
+    while (end < third + 5 && isDigit(codeAt(text, end))) end++;
+    const at = clockBehindDate(text, end);
+    const clock = at < 0 ? -1 : this.#clock.read(text, at, true);
+    const date = clock < 0 ? undefined : this.numericDates.read(text, start, end, this.#missing.latestMs);
+    if (date === undefined) return false;
+    this.numericDates.accept(clock);
+    return this.#finishDate(text, date.year, date.month, date.day, clock);
   }
 
-  /** Behind `31/Jan`, `31 Jan`, `31-Jan`: the year, or none. */
-  #readDayMonth(text: string, pos: number, day: number, month: number): boolean {
-    const at = monthNameEnd(text, pos - 3, month);
-    if (at < 0) return false;
+  /** Behind a day: `/Jan/2024`, `-Jan-24`, `. März 2024`, ` de mar. de 2024`, or a month without a year. */
+  #readDayMonth(text: string, pos: number, day: number): boolean {
+    const isOrdinal = codeAt(text, pos) === DOT && codeAt(text, pos + 1) === SPACE;
+    const month = this.#names.month(text, skipWord(text, pos + (isOrdinal ? 2 : 1), 'de '));
+    if (month === 0) return false;
+    // In `03.Nov.2026` the dot behind the name is the separator.
+    const at = isDigit(codeAt(text, this.#names.end)) ? this.#names.end - 1 : this.#names.end;
     const separator = codeAt(text, at);
-    if (separator !== SLASH && separator !== MINUS && separator !== SPACE) return false;
-    const year = fourDigits(text, at + 1);
-    if (year > 0) return this.#readClockAfterDate(text, at + 5, year, month, day);
-    if (separator === SPACE) return this.#readYearless(text, at + 1, month, day);
+    if (separator !== SLASH && separator !== MINUS && separator !== SPACE && separator !== DOT) return false;
+    const yearAt = skipWord(text, at + 1, 'de ');
+    const year = fourDigits(text, yearAt);
+    if (year > 0) return this.#readClockAfterDate(text, yearAt + 4, year, month, day);
+    if (separator === SPACE && this.#readYearless(text, at + 1, month, day)) return true;
     const short = shortNumber(text, at + 1);
     return (
       short >= 0 && this.#readClockAfterDate(text, shortNumberEnd(text, at + 1), fullYear(short), month, day)
@@ -231,21 +226,26 @@ export class TimestampParser {
 
   /** `Jan 31 10:11:12`, `Jan 31, 2024 3:00:21 PM`, `Tue Apr 04 06:28:08.605 2017`, `Mon, 01 Jan 2024 10:11:12 GMT`. */
   #readNamed(text: string, pos: number): boolean {
-    let at = pos;
-    let month = monthAt(text, at);
-    if (month === 0) {
-      if (!isWeekdayAt(text, at)) return false;
-      while (isLetter(codeAt(text, at)) && at < pos + 9) at++;
-      if (codeAt(text, at) === COMMA) at++;
-      if (codeAt(text, at) !== SPACE) return false;
-      while (codeAt(text, at) === SPACE && at < pos + 12) at++;
-      if (isDigit(codeAt(text, at))) return this.#readNumeric(text, at);
-      month = monthAt(text, at);
-      if (month === 0) return false;
-    }
-    const start = at;
-    at = monthNameEnd(text, at, month);
-    if (at < 0) return false;
+    // `mar` is both March and Tuesday in several languages.
+    if (this.#readMonthDay(text, pos)) return true;
+    if (!this.#names.weekday(text, pos)) return false;
+    let at = this.#names.end;
+    if (codeAt(text, at) === COMMA) at++;
+    if (codeAt(text, at) !== SPACE) return false;
+    while (codeAt(text, at) === SPACE && at < this.#names.end + 9) at++;
+    at = skipWord(text, at, 'den ');
+    if (!isDigit(codeAt(text, at))) return this.#readMonthDay(text, at);
+    // Many short words (`so`, `to`, `set`) begin like a weekday of some language: these count only before a named month.
+    return (
+      (isWeekdayAt(text, pos) || DAY_AND_NAME.test(text.slice(at, at + 8))) && this.#readNumeric(text, at)
+    );
+  }
+
+  /** A month name, a day, and a year or none. */
+  #readMonthDay(text: string, pos: number): boolean {
+    const month = this.#names.month(text, pos);
+    if (month === 0) return false;
+    let at = this.#names.end;
     const separator = codeAt(text, at);
     if (separator !== SPACE && separator !== SLASH && separator !== MINUS) return false;
     at++;
@@ -255,7 +255,7 @@ export class TimestampParser {
     at = shortNumberEnd(text, at);
     if (codeAt(text, at) === COMMA) at++;
     else if (codeAt(text, at) === separator && separator !== SPACE) at++;
-    while (codeAt(text, at) === SPACE && at < start + 14) at++;
+    while (codeAt(text, at) === SPACE && at < this.#names.end + 11) at++;
     const year = fourDigits(text, at);
     if (year > 0) return this.#readClockAfterDate(text, at + 4, year, month, day);
     return this.#readYearless(text, at, month, day);
@@ -283,12 +283,17 @@ export class TimestampParser {
     return true;
   }
 
+  readonly #numericDateOf = (date: string): CalendarDate | undefined =>
+    this.numericDates.read(date, 0, date.length, this.#missing.latestMs);
+
   #readClockAlone(text: string, pos: number): boolean {
     const clock = this.#clock.read(text, pos, false);
     if (clock < 0) return false;
     const end = this.#clock.end;
-    const date = dateBehindClock(text, this.#zone.read(text, end) === NO_ZONE ? end : this.#zone.end);
+    const dateAt = this.#zone.read(text, end) === NO_ZONE ? end : this.#zone.end;
+    const date = dateBehindClock(text, dateAt, this.#numericDateOf);
     if (date !== undefined) {
+      if (date.isNumeric === true) this.numericDates.accept(clock);
       this.#finish(text, this.#dayMs(date.year, date.month, date.day) + clock, end);
       this.end = date.end;
       return true;

@@ -10,6 +10,7 @@ const MINUS = 45;
 const DOT = 46;
 const COLON = 58;
 const UPPER_Z = 90;
+const NAMED_OFFSET = /([+-])(1[0-4]|0?\d)(?::?([0-5]\d))?(?!\w)/y;
 
 /** Reads the zone behind a clock. After a call that did not give `NO_ZONE`, `end` is the position behind the zone. */
 export class ZoneReader {
@@ -35,7 +36,16 @@ export class ZoneReader {
     const minutes = zoneMinutes(text.slice(at, end));
     if (minutes === undefined) return NO_ZONE;
     this.end = end;
-    return minutes;
+    return minutes === 0 && (after === PLUS || after === MINUS) ? this.#offsetFromUtc(text, end) : minutes;
+  }
+
+  /** The offset in `GMT+1`, `UTC-05:00` or `GMT+0530`; 0 if none is at `pos`. */
+  #offsetFromUtc(text: string, pos: number): number {
+    NAMED_OFFSET.lastIndex = pos;
+    const [, sign, hours, minutes = 0] = NAMED_OFFSET.exec(text) ?? [];
+    if (sign === undefined) return 0;
+    this.end = NAMED_OFFSET.lastIndex;
+    return (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
   }
 
   #offsetAt(text: string, pos: number, sign: number, spaced: boolean): number {
@@ -54,8 +64,8 @@ export class ZoneReader {
   }
 }
 
-/** The last letters of zone names: T, C, D, K, B; those of most levels are others. */
-const canEndZone = (c: number): boolean => c === 84 || (c >= 66 && c <= 68) || c === 75;
+/** The last letters of zone names: T, C, D, K, B, Z; those of most levels are others. */
+const canEndZone = (c: number): boolean => c === 84 || (c >= 66 && c <= 68) || c === 75 || c === UPPER_Z;
 
 /** Position of ` 2024` behind a clock, or behind a zone name that follows it; 0 when there is none. */
 export function yearBehindClock(text: string, pos: number): number {

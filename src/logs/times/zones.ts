@@ -15,6 +15,8 @@ const ABBREVIATIONS: ReadonlyMap<string, number> = new Map([
   ['BST', 60],
   ['CET', 60],
   ['MET', 60],
+  ['MEZ', 60],
+  ['MESZ', 120],
   ['CEST', 120],
   ['MEST', 120],
   ['EET', 120],
@@ -101,6 +103,14 @@ export function localClock(timezone: string): LocalClock {
     },
     isInRepeatedHour: () => first !== second,
   };
+}
+
+/**
+ * What the clock of an IANA zone shows at an instant, in ms as if it were UTC.
+ * @throws UserError when the zone is not known.
+ */
+export function wallClockMs(timezone: string, utcMs: number): number {
+  return timezone === 'UTC' ? utcMs : utcMs + offsetAt(zoneFormat(timezone), utcMs);
 }
 
 /** The offsets at which a clock shows a time first and last: they differ in the hour that comes twice when summer time ends. */

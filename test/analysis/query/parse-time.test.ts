@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { formatTime, parseTime, parseTimeRange } from '../../../src/analysis/query/parse-time.ts';
+import {
+  formatTime,
+  parseAskedRange,
+  parseTime,
+  parseTimeRange,
+} from '../../../src/analysis/query/parse-time.ts';
 
 const iso = (text: string, edge: 'start' | 'end') => new Date(parseTime(text, 'since', edge)).toISOString();
 
@@ -37,6 +42,44 @@ describe('parseTime', () => {
 
   it('refuses a range that ends before it begins', () => {
     expect(() => parseTimeRange('2026-11-02T10:00:00Z', '2026-11-02T09:00:00Z')).toThrow(/swap/);
+  });
+});
+
+describe('parseAskedRange', () => {
+  const nowMs = Date.parse('2026-11-03T23:30:00Z');
+
+  it.each([
+    ['1h', '2026-11-03T22:30'],
+    ['90m', '2026-11-03T22:00'],
+    ['1h30m', '2026-11-03T22:00'],
+    ['1.5 hours', '2026-11-03T22:00'],
+    ['-2d', '2026-11-01T23:30'],
+    ['10 Minutes ago', '2026-11-03T23:20'],
+    ['an hour ago', '2026-11-03T22:30'],
+    ['now', '2026-11-03T23:30'],
+    ['now-1h', '2026-11-03T22:30'],
+    ['today', '2026-11-03T00:00'],
+    ['yesterday', '2026-11-02T00:00'],
+    ['yesterday 1pm', '2026-11-02T13:00'],
+  ])('counts %s from the present', (text, time) => {
+    expect(parseAskedRange(text, undefined, 'UTC', nowMs).sinceMs).toBe(Date.parse(`${time}Z`));
+  });
+
+  it('takes all of yesterday in the given zone', () => {
+    expect(parseAskedRange('yesterday', 'yesterday', 'Europe/Berlin', nowMs)).toMatchObject({
+      sinceMs: Date.parse('2026-11-02T23:00:00Z'),
+      untilMs: Date.parse('2026-11-03T22:59:59.999Z'),
+    });
+  });
+
+  it.each(['12', '1 month', 'ago', 'now+1h', '1h 5', '25:00', '13pm', '999999999w', 'yesterday noon'])(
+    'refuses %j and shows the forms',
+    (text) => expect(() => parseAskedRange(text, undefined)).toThrow(/"since" is not a time.*10 minutes ago/),
+  );
+
+  it('accepts relative times but no time of day where there are no logs', () => {
+    expect(parseTimeRange('2d').sinceMs).toBeLessThan(Date.now());
+    expect(() => parseTimeRange('13:00')).toThrow(/"since" needs a day.*today 13:00/);
   });
 });
 

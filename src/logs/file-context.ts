@@ -1,0 +1,51 @@
+import type { LogFile } from './event.ts';
+import { readLines } from './files/read-lines.ts';
+import { headOf, tailOf } from './formats/file-ends.ts';
+import type { FormatContext } from './formats/format.ts';
+import { marginOf } from './formats/margin-of.ts';
+import { settleYear } from './formats/settle-year.ts';
+import { DAY_MS } from './times/calendar.ts';
+import type { FileDateOrders } from './times/numeric-date.ts';
+import { TimestampParser } from './times/timestamp-parser.ts';
+
+/** Lines that stand in for the head or the tail of a file that cannot be read at an offset. */
+export const END_LINES = 300;
+
+/**
+ * The context for reading a log, with what its tail says about margins and missing years.
+ * @param writtenMs when the log was last changed, ms since the epoch
+ * @throws UserError when `timezone` is unknown.
+ */
+export function createContext(
+  tail: string,
+  timezone: string,
+  writtenMs: number,
+  dateOrders?: FileDateOrders,
+): FormatContext {
+  const time = new TimestampParser({ timezone, latestMs: writtenMs + DAY_MS, dateOrders });
+  const context: FormatContext = { time, writtenMs, depth: 0, continues: false };
+  context.margin = marginOf(tail, context);
+  settleYear(tail, context);
+  return context;
+}
+
+/** When a file was last changed, but not later than the present; ms since the epoch. */
+export function writtenMsOf(file: LogFile, nowMs: number = Date.now()): number {
+  return Math.min(file.modifiedMs, nowMs);
+}
+
+/** The whole lines at both ends of a file. Undefined for compressed and UTF-16 files, which have to be decoded from the start. */
+export function linesAtEnds(file: LogFile): string[] | undefined {
+  const head = headOf(file);
+  if (head === '' || head.includes('\0')) return undefined;
+  const lines = head.split('\n');
+  if (head.length >= file.bytes) return lines;
+  return [...(lines.length > 1 ? lines.slice(0, -1) : lines), ...tailOf(file).split('\n').slice(1)];
+}
+
+/** The first lines of a file, decoded. */
+export async function firstLines(file: LogFile, signal: AbortSignal | undefined): Promise<string[]> {
+  const lines: string[] = [];
+  await readLines(file, (text) => (lines.push(text) < END_LINES ? undefined : false), signal && { signal });
+  return lines;
+}

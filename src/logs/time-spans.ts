@@ -1,0 +1,73 @@
+import type { LogFile } from './event.ts';
+import { createContext, END_LINES, linesAtEnds, writtenMsOf } from './file-context.ts';
+import { readLines } from './files/read-lines.ts';
+import { tailOf } from './formats/file-ends.ts';
+import { timesIn } from './formats/times-in.ts';
+import { readEvents } from './read-events.ts';
+
+/** Plain files up to this size are parsed whole, which is exact however their records are ordered. */
+const SMALL_BYTES = 256 * 1024;
+
+/** The earliest and the latest time of a log, ms since the epoch. */
+export interface TimeSpan {
+  startMs: number;
+  endMs: number;
+}
+
+interface SpanOptions {
+  signal?: AbortSignal | undefined;
+  /** `performance.now()` value after which no file is read further. */
+  deadlineMs?: number | undefined;
+}
+
+/**
+ * The time span of each file that has times. Of a large file only the first and last lines are parsed; a compressed one is
+ * decompressed to reach them.
+ * @param timezone zone of times that carry none; by default the file's own, else UTC
+ */
+export async function timeSpansOf(
+  files: readonly LogFile[],
+  timezone: string | undefined,
+  options: SpanOptions,
+): Promise<TimeSpan[]> {
+  const { signal, deadlineMs = Infinity } = options;
+  const spans: TimeSpan[] = [];
+  for (const file of files) {
+    const zone = timezone ?? file.timezone ?? 'UTC';
+    const span = { startMs: Infinity, endMs: -Infinity };
+    const add = (ms: number): void => {
+      span.startMs = Math.min(span.startMs, ms);
+      span.endMs = Math.max(span.endMs, ms);
+    };
+    const plain = linesAtEnds(file);
+    if (plain === undefined || file.bytes > SMALL_BYTES) {
+      const context = createContext(tailOf(file), zone, writtenMsOf(file), file.dates);
+      for (const ms of timesIn(plain ?? (await decodeEnds(file, options)), context))
+        add(ms - (file.clockAheadMs ?? 0));
+    }
+    if (span.startMs > span.endMs) {
+      await readEvents(
+        file,
+        ({ timeMs, line }) => {
+          if (timeMs !== undefined) add(timeMs);
+          return line % 4096 === 0 && performance.now() > deadlineMs ? false : undefined;
+        },
+        { timezone: zone, ...(signal && { signal }) },
+      );
+    }
+    if (span.startMs <= span.endMs) spans.push(span);
+  }
+  return spans;
+}
+
+/** The first and the last lines of a file that can only be read from its start. */
+async function decodeEnds(file: LogFile, { signal, deadlineMs = Infinity }: SpanOptions): Promise<string[]> {
+  const lines: string[] = [];
+  const keep = (text: string): false | undefined => {
+    if (lines.push(text) < 4 * END_LINES) return undefined;
+    lines.splice(END_LINES, 2 * END_LINES);
+    return performance.now() > deadlineMs ? false : undefined;
+  };
+  await readLines(file, keep, signal && { signal });
+  return lines;
+}
