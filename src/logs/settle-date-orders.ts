@@ -9,8 +9,9 @@ import { DAY_MS } from './times/calendar.ts';
 import { DateEvidence, preferring, type Reading } from './times/date-evidence.ts';
 import { DATE_ORDERS, type DateOrder } from './times/numeric-date.ts';
 
-/** Finds text that may be a numeric date; JSON may escape its slashes. */
-const MAYBE_DATE = /(?<![\d.])\d\d?(\\?\/|[.-])\d\d?\1(?:\d{4}|\d\d)(?!\.?\d)/;
+/** Finds text that may be a numeric date; JSON may escape its slashes. Without a clock behind it, `3.5.21` is a version. */
+const MAYBE_DATE =
+  /(?<![\d.])\d\d?(\\?\/|[.-])\d\d?\1(?:\d{4}(?!\.?\d)|\d\d[ ,:_Tt\t-]\D{0,10}\d\d?[:.]\d\d)/;
 /** The share of the remaining time budget that the search for evidence may use. */
 const BUDGET_SHARE = 0.25;
 /** Most files with unambiguous dates that an ambiguous file is compared with. */

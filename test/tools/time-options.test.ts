@@ -141,8 +141,11 @@ describe('a relative time in since', () => {
 
   it('becomes absolute in the calls that an analysis suggests', async () => {
     const times = minutes(Date.now() - 30 * 60_000, 20);
-    for (let i = 0; i < 30; i++) write(`many/node-${i}.log`, times);
-    const { omissions } = await analyze({ paths: ['many'], since: '1h', max_bytes: 2000 });
+    const lines = times.map(
+      (time, i) => `${time} ${i < 15 ? 'INFO saved' : 'ERROR write failed: No space left on device'}\n`,
+    );
+    writeFileSync(join(folder, 'full.log'), lines.join(''));
+    const { omissions } = await analyze({ paths: ['full.log'], since: '1h', check: ['consensus'] });
     expect(JSON.stringify(omissions)).toMatch(/"since":"\d{4}-/);
   });
 });

@@ -33,6 +33,8 @@ const WEEKDAY_NAMES = [
 ];
 
 const LONGEST_NAME = 13;
+const SPACE = 32;
+const MINUS = 45;
 const DOT = 46;
 
 /** The names and their prefixes of at least `shortest` letters, with and without accents. */
@@ -79,25 +81,33 @@ export class DateNameReader {
 
   /** The month (from 1) named at `pos`, or 0. */
   month(text: string, pos: number): number {
+    const abbreviated = this.#abbreviation(text, pos);
+    if (abbreviated >= 0) return abbreviated & MONTH_BIT_MASK;
     const end = candidateEnd(text, pos);
     if (end < pos + 3) return 0;
     this.end = codeAt(text, end) === DOT ? end + 1 : end;
-    const key = end === pos + 3 ? pack(text, pos) : -1;
-    if (key >= 0) return (BY_PREFIX[key] ?? 0) & MONTH_BIT_MASK;
     return MONTHS.get(text.slice(pos, end).toLowerCase()) ?? 0;
   }
 
   /** Whether a weekday is named at `pos`. */
   weekday(text: string, pos: number): boolean {
+    const abbreviated = this.#abbreviation(text, pos);
+    if (abbreviated >= 0) return (abbreviated & WEEKDAY_BIT) > 0;
     const end = candidateEnd(text, pos);
     if (end < pos + 2) return false;
-    const key = end === pos + 3 ? pack(text, pos) : -1;
-    const isWeekday =
-      key >= 0 ? ((BY_PREFIX[key] ?? 0) & WEEKDAY_BIT) > 0 : WEEKDAYS.has(text.slice(pos, end).toLowerCase());
-    if (!isWeekday) return false;
-    if (/^-feira/i.test(text.slice(end, end + 6))) this.end = end + '-feira'.length;
+    if (!WEEKDAYS.has(text.slice(pos, end).toLowerCase())) return false;
+    if (codeAt(text, end) === MINUS && /^-feira/i.test(text.slice(end, end + 6)))
+      this.end = end + '-feira'.length;
     else this.end = codeAt(text, end) === DOT ? end + 1 : end;
     return true;
+  }
+
+  /** The fast path for three ASCII letters and a space: their entry in `BY_PREFIX`, or -1 for any other text. */
+  #abbreviation(text: string, pos: number): number {
+    if (codeAt(text, pos + 3) !== SPACE) return -1;
+    for (let at = pos; at < pos + 3; at++) if (!isLetter(text.charCodeAt(at))) return -1;
+    this.end = pos + 3;
+    return BY_PREFIX[pack(text, pos)] ?? 0;
   }
 }
 

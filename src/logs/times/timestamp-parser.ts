@@ -22,9 +22,9 @@ const UPPER_T = 84;
 const UNDERSCORE = 95;
 const DAY_AND_NAME = /^\d\d?\.? \p{L}/u;
 
-/** The position behind `word`, which ends in a space, if it stands at `pos` in any case; else `pos`. */
+/** The position behind `word` if it stands at `pos` in any case; else `pos`. */
 function skipWord(text: string, pos: number, word: string): number {
-  return codeAt(text, pos + word.length - 1) === SPACE &&
+  return (codeAt(text, pos) | 32) === word.charCodeAt(0) &&
     text.slice(pos, pos + word.length).toLowerCase() === word
     ? pos + word.length
     : pos;
