@@ -186,16 +186,17 @@ function readLetter(text: string, c: number, context: FormatContext): ReadResult
     if (second === 44 && codeAt(text, 3) === OPEN_BRACKET) return readUntimed(text, 3, context);
     if (second === SLASH) return readLogcatBrief(text);
     if (second === SPACE && codeAt(text, 2) === OPEN_BRACKET) return readCups(text, context);
-    if (isLower(second) && context.time.readAt(text, 0)) return readNamedTime(text, context);
+    if ((isLower(second) || second > 127) && context.time.readAt(text, 0))
+      return readNamedTime(text, context);
     return readCapital(text, second, context);
   }
-  return readSmall(text, context);
+  return context.time.readAt(text, 0) ? readNamedTime(text, context) : readSmall(text, context);
 }
 
 function readNamedTime(text: string, context: FormatContext): ReadResult {
   const end = context.time.end;
   const next = codeAt(text, end + 1);
-  const weekday = !isDigit(codeAt(text, 4)) && codeAt(text, 4) !== SPACE;
+  const weekday = !isDigit(codeAt(text, skipSpaces(text, text.indexOf(' '))));
   const half = codeAt(text, end - 1) === 77;
   if (half) return readJavaUtilLogging(text, context) ?? readTimed(text, end, false, context);
   const plain =
