@@ -85,9 +85,11 @@ function isProtobufTime(key: string, value: object): boolean {
   return 'seconds' in value && 'nanos' in value && roleOfKey(key)?.role === 'time';
 }
 
+const VAGUE_LEVEL_KEYS = new Set(['status', 'Status', 'STATUS', 'type', 'Type', 'TYPE']);
+
 /** `status` and `type` tell a level only where a level's name stands there. */
 function canBeLevel(key: string, value: unknown): boolean {
-  if (key !== 'status' && key !== 'type') return true;
+  if (!VAGUE_LEVEL_KEYS.has(key)) return true;
   return typeof value === 'string' && levelOfWord(value) !== undefined && !/^\d/.test(value);
 }
 

@@ -23,7 +23,25 @@ export function readJson(text: string, context: FormatContext): ReadResult {
   }
   if (isObject(value)) return recordOfObject(value, text, context);
   if (value !== undefined) return undefined;
-  return timedRecord(mendCutJson(text), text, context) ?? readGlued(text, context);
+  return (
+    timedRecord(mendCutJson(text), text, context) ??
+    readGlued(text, context) ??
+    timedRecord(parseLooseJson(text), text, context)
+  );
+}
+
+/** A string (to skip it), a number that JSON lacks, or a comma before a closing bracket. */
+const LOOSE_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|NaN|-?Infinity|,(?= ?[}\]])/g;
+const MAX_LOOSE_CHARS = 65_536;
+
+/** Accepts the `NaN` and `Infinity` that Python writes, as strings, and trailing commas. */
+function parseLooseJson(text: string): unknown {
+  if (text.length > MAX_LOOSE_CHARS || !text.endsWith('}')) return undefined;
+  const strict = text.replace(LOOSE_TOKEN, (token) => {
+    if (token === ',') return '';
+    return token.startsWith('"') ? token : `"${token}"`;
+  });
+  return strict === text ? undefined : parseJson(strict);
 }
 
 function timedRecord(value: unknown, text: string, context: FormatContext): LogEvent | undefined {
@@ -121,7 +139,7 @@ function isOtherEnd({ node, service }: Members): boolean {
 }
 
 function textOf(value: unknown): string | undefined {
-  if (typeof value === 'string') return value === '' ? undefined : value;
+  if (typeof value === 'string') return value.trim() || undefined;
   return typeof value === 'number' ? String(value) : undefined;
 }
 

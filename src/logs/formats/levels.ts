@@ -105,6 +105,8 @@ function byThresholds(
 export function levelOfWord(word: string): Level | undefined {
   const direct = levelBetween(word, 0, word.length);
   if (direct !== undefined) return direct;
+  const trimmed = word.trim();
+  if (trimmed !== word) return levelOfWord(trimmed);
   if (word.length === 1) return levelOfLetter(codeAt(word, 0) & 95) ?? levelOfDigits(word);
   const end = lettersEnd(word, 0);
   if (end < word.length && end >= 3 && !isLetter(codeAt(word, end))) return levelBetween(word, 0, end);

@@ -17,6 +17,8 @@ const WORDS_SEARCHED = 3;
 /** A line is in its envelope so soon after it was written. */
 const PASSED_ON_MS = 5_000;
 const HALF_DAY_MS = 43_200_000;
+/** A precise time that happens to fall on a whole second. */
+const ZERO_FRACTION = /:\d\d[.,]000/;
 
 /**
  * The record inside an envelope (a container runtime's line, syslog, an export).
@@ -91,7 +93,7 @@ function readInner(text: string, outerMs: number | undefined, context: FormatCon
   if (minutes === undefined) return record;
   record.timeMs += minutes * 60_000;
   // A time to the second would put the record before lines that it follows.
-  if (record.timeMs === outerMs - (outerMs % 1_000)) record.timeMs = outerMs;
+  if (record.timeMs === outerMs - (outerMs % 1_000) && !ZERO_FRACTION.test(text)) record.timeMs = outerMs;
   time.sawZoneless = sawZoneless;
   if (minutes !== 0) context.envelopesAhead?.add(minutes);
   return record;

@@ -1,4 +1,5 @@
 const ESCAPE = '\u001b';
+const NO_BREAK_SPACE = '\u00a0';
 const ESCAPE_IN_JSON = '\\u001b';
 const COLOURS = /\u001b\[[0-9;?]*[A-Za-z]/g;
 const COLOURS_IN_JSON = /(?<!\\)\\u001b\[[0-9;?]*[A-Za-z]/g;
@@ -11,11 +12,12 @@ const SPACE_IN_OCTAL = /#01[125](?=[A-Za-z#{[<]| {2})|(?<=\S)#01[25]$/g;
 
 /**
  * A line without the codes that colour a terminal (ECMA-48), also as JSON and rsyslog spell them, and with white space
- * for rsyslog's `#011` and `#012`: all these hide where words begin.
+ * for rsyslog's `#011` and `#012` and for the no-break spaces of text copied from a web page: all these hide where words begin.
  */
 export function withoutEscapes(line: string): string {
   let text = line.includes(ESCAPE) ? line.replace(COLOURS, '') : line;
   if (text.includes(ESCAPE_IN_JSON)) text = text.replace(COLOURS_IN_JSON, '');
+  if (text.includes(NO_BREAK_SPACE)) text = text.replaceAll(NO_BREAK_SPACE, ' ');
   if (!text.includes(OCTAL)) return text;
   return text.replace(COLOURS_IN_OCTAL, '').replace(SPACE_IN_OCTAL, (code) => (code === '#011' ? '\t' : ' '));
 }
