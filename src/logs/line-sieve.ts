@@ -1,6 +1,7 @@
 import type { LineTaker } from './files/line-splitter.ts';
 import type { FormatContext } from './formats/format.ts';
 import type { RecordJoiner } from './formats/join-records.ts';
+import { isPartialCriLine } from './formats/partial-lines.ts';
 import type { GlimpsedEvent } from './glimpsed-event.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 
@@ -27,6 +28,7 @@ export class LineSieve implements LineTaker {
       heading !== undefined ||
       columns !== undefined ||
       margin !== undefined ||
+      isPartialCriLine(bytes, start, end) ||
       !this.#glimpser.knows(bytes, start, end, line, this.#context) ||
       !joiner.endsHere()
     ) {

@@ -1,7 +1,11 @@
-import { columnsOf, isWholeRow } from './formats/export-rows.ts';
+import type { LogFile } from './event.ts';
+import { readLines } from './files/read-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensList } from './formats/json-block.ts';
+import { findHeader, isHeadComplete, type TableHeader, unknownTableWarning } from './formats/table-header.ts';
+import { maskSecretCells, TableRows } from './formats/table-rows.ts';
 import { skipSpaces } from './formats/text.ts';
+import { isW3cDirective, w3cHeaderOf } from './formats/w3c-log.ts';
 
 /** Takes the lines of one record, or a line of it, and the number of the first. */
 type TextReceiver = (text: string, line: number) => boolean;
@@ -9,63 +13,134 @@ type TextReceiver = (text: string, line: number) => boolean;
 interface Line {
   text: string;
   line: number;
+  /** The header in force at this line. */
+  columns: TableHeader | undefined;
 }
 
-const MOST_LINES = 2_000;
+interface RecordLinesOptions {
+  /** The file's name, for warnings and for its extension. */
+  name?: string;
+  /** Selects the records of the lines that `needsEveryLine` kept from being skipped. */
+  isWanted?: ((line: number) => boolean) | undefined;
+}
+
+/** The start or end of a Markdown code block. */
+const FENCE = /^```[\w-]{0,20}\s*$/;
+const HASH = 35;
 
 /**
- * Puts a file's lines in the order in which they were logged, without a margin: the rows of an export may hold several lines, and those of a
- * file that stands newest first are handed on from its end.
+ * Prepares a file's lines for parsing. It removes the margin, finds the header of a table or a W3C log, joins the lines
+ * of a row, masks secret columns, and reverses a file whose newest record comes first.
  */
 export class RecordLines {
+  readonly warnings: string[] = [];
   readonly #context: FormatContext;
   readonly #onText: TextReceiver;
+  readonly #options: RecordLinesOptions;
   readonly #kept: Line[] | undefined;
-  #row: { text: string; line: number; lines: number } | undefined;
+  /** The first lines of the file, held until it is known whether they include a header. */
+  #head: string[] | undefined = [];
+  #rows: TableRows | undefined;
+  /** Whether the text was pasted with the code block around it. */
+  #isFenced = false;
 
-  constructor(context: FormatContext, onText: TextReceiver, newestFirst: boolean) {
+  constructor(
+    context: FormatContext,
+    onText: TextReceiver,
+    newestFirst: boolean,
+    options: RecordLinesOptions = {},
+  ) {
     this.#context = context;
     this.#onText = onText;
+    this.#options = options;
     this.#kept = newestFirst ? [] : undefined;
+  }
+
+  /** Whether no line may be skipped: in a table, and while looking for its header. */
+  get needsEveryLine(): boolean {
+    return this.#head !== undefined || this.#context.columns !== undefined;
   }
 
   /** Takes the next line; false when no more are wanted. */
   push(written: string, line: number): boolean {
-    const { margin } = this.#context;
-    const text = margin === undefined ? written : written.replace(margin, '');
-    if (line === 1) {
-      const columns = columnsOf(text);
-      if (columns !== undefined) {
-        this.#context.columns = columns;
-        return true;
-      }
-    }
-    if (this.#context.columns === undefined) return this.#give(text, line);
-    const row = this.#row;
-    this.#row = {
-      text: row === undefined ? text : `${row.text}\n${text}`,
-      line: row?.line ?? line,
-      lines: (row?.lines ?? 0) + 1,
-    };
-    return isWholeRow(this.#row.text) || this.#row.lines >= MOST_LINES ? this.#giveRow() : true;
+    const head = this.#head;
+    if (head === undefined) return this.#pushBody(written, line);
+    if (line !== head.length + 1) return this.#releaseHead() && this.#pushBody(written, line);
+    head.push(written);
+    return !isHeadComplete(head) || this.#releaseHead();
   }
 
   end(): void {
-    this.#giveRow();
-    for (const { text, line } of turned(this.#kept ?? [])) if (!this.#onText(text, line)) return;
+    this.#releaseHead();
+    this.#rows?.end();
+    for (const { text, line, columns } of turned(this.#kept ?? [])) {
+      this.#context.columns = columns;
+      if (!this.#onText(text, line)) return;
+    }
   }
 
-  #giveRow(): boolean {
-    const row = this.#row;
-    this.#row = undefined;
-    return row === undefined || this.#give(row.text, row.line);
-  }
-
-  #give(text: string, line: number): boolean {
-    if (this.#kept === undefined) return this.#onText(text, line);
-    this.#kept.push({ text, line });
+  #releaseHead(): boolean {
+    const head = this.#head;
+    if (head === undefined) return true;
+    this.#head = undefined;
+    this.#isFenced = FENCE.test(head[0] ?? '');
+    const { name = 'text' } = this.#options;
+    const header = findHeader(
+      head.map((text) => this.#withoutMargin(text)),
+      name,
+    );
+    if (header?.kind === 'unknown') this.warnings.push(unknownTableWarning(name, header));
+    for (const [index, text] of head.entries()) {
+      const line = index + 1;
+      const isSkipped = header?.kind === 'export' && line <= header.line;
+      if (!isSkipped && !this.#pushBody(text, line)) return false;
+      if (line === header?.line) this.#startTable(header, text);
+    }
     return true;
   }
+
+  #startTable(header: TableHeader, written: string): void {
+    if (header.kind === 'unknown' && header.secrets.length === 0) return;
+    // What only the rows start with is no margin but their first column: a row number, or padding.
+    if (this.#withoutMargin(written) === written) this.#context.margin = undefined;
+    this.#context.columns = header;
+    this.#rows = new TableRows(header, (row, line) => this.#give(row, line));
+  }
+
+  #pushBody(written: string, line: number): boolean {
+    if (this.#isFenced && FENCE.test(written)) return true;
+    const text = this.#withoutMargin(written);
+    if (this.#rows !== undefined) return this.#rows.push(text, line);
+    if (text.length === 0 || text.charCodeAt(0) !== HASH) return this.#give(text, line);
+    const context = this.#context;
+    const header = w3cHeaderOf(text, line);
+    if (header !== undefined) context.columns = header;
+    return header !== undefined || isW3cDirective(text) || this.#give(text, line);
+  }
+
+  #withoutMargin(text: string): string {
+    const { margin } = this.#context;
+    return margin === undefined ? text : text.replace(margin, '');
+  }
+
+  #give(written: string, line: number): boolean {
+    const { columns } = this.#context;
+    if (this.#options.isWanted?.(line) === false) return true;
+    const text = columns === undefined ? written : maskSecretCells(written, columns);
+    if (this.#kept === undefined) return this.#onText(text, line);
+    this.#kept.push({ text, line, columns });
+    return true;
+  }
+}
+
+/** The header of a table, or the first header of a W3C log. Undefined if the start of the file has neither. */
+export async function readTableHeader(file: LogFile): Promise<TableHeader | undefined> {
+  const head: string[] = [];
+  await readLines(file, (text) => {
+    head.push(text);
+    return isHeadComplete(head) ? false : undefined;
+  });
+  return findHeader(head, file.name) ?? head.flatMap((text, i) => w3cHeaderOf(text, i + 1) ?? [])[0];
 }
 
 /** Lines from the last to the first; those of a JSON object that is printed over several stay in their order. */

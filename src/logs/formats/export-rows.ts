@@ -1,84 +1,76 @@
 import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext } from './format.ts';
-import { isObject, type JsonObject, recordOfMembers } from './json.ts';
-import { roleOfKey } from './json-keys.ts';
+import { isObject, type JsonObject, parseJson, recordOfMembers, timeOfValue } from './json.ts';
+import type { Cell } from './table-cells.ts';
+import type { TableHeader } from './table-header.ts';
+import { cellsOfRow } from './table-rows.ts';
 import { unwrap } from './unwrap.ts';
 
-/** What the rows of an export hold, by its first line: a table of records, as log stores write it. */
-export interface ExportColumns {
-  separator: string;
-  names: readonly string[];
-  /** Column of the text that was logged. */
-  text: number;
+/**
+ * The record of a row of an exported table. The message is parsed as a log line; the other columns supply what it lacks.
+ * Undefined for a line that is no row, such as a footer or the rest of an unquoted message.
+ */
+export function recordOfRow(row: string, header: TableHeader, context: FormatContext): LogEvent | undefined {
+  if (header.kind !== 'export') return undefined;
+  const cells = cellsOfRow(row, header);
+  if (cells.length === 1) return undefined;
+  const rowMs = timeOfRow(cells, header, context);
+  if (rowMs === undefined && cells.length < header.names.length) return undefined;
+  const [first = '', ...rest] = messageOf(cells, header.message).split('\n');
+  const outer = recordOfMembers(labelsOf(cells, header), first, context);
+  const { node, level, component, pid } = outer;
+  const event = unwrap(
+    first,
+    'export',
+    { timeMs: rowMs ?? outer.timeMs, node, level, component, pid },
+    context,
+  );
+  return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
 
-const NAME = /^[@_a-z][\w@ .-]{0,60}$/i;
-/** Splunk's, Grafana's and Datadog's names of the text that was logged. */
-const TEXT = /^(?:_raw|line|content|message|log|body|textpayload)$/i;
-const MOST_NAMES = 200;
-
-/** Reads the first line of an export (RFC 4180, or parted by tabs): undefined unless it names a time and a text. */
-export function columnsOf(heading: string): ExportColumns | undefined {
-  const separator = heading.includes('\t') ? '\t' : ',';
-  if (!heading.includes(separator)) return undefined;
-  const names = splitRow(heading, separator);
-  if (names.length > MOST_NAMES || !names.every((name) => NAME.test(name))) return undefined;
-  const text = names.findIndex((name) => TEXT.test(name));
-  const hasTime = names.some((name) => isTime(name));
-  return text >= 0 && hasTime ? { separator, names, text } : undefined;
-}
-
-const isTime = (name: string): boolean => roleOfKey(name)?.role === 'time' || /^date$/i.test(name);
-
-/** Whether a row ends with these lines: no quote is open. */
-export function isWholeRow(text: string): boolean {
-  let quotes = 0;
-  for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) quotes++;
-  return quotes % 2 === 0;
-}
-
-function splitRow(row: string, separator: string): string[] {
-  const cells: string[] = [];
-  let at = 0;
-  while (at <= row.length) {
-    let cell = '';
-    while (row.charAt(at) === '"') {
-      const close = row.indexOf('"', at + 1);
-      const end = close < 0 ? row.length : close;
-      cell += `${cell === '' ? '' : '"'}${row.slice(at + 1, end)}`;
-      at = end + 1;
-    }
-    const next = row.indexOf(separator, at);
-    const end = next < 0 ? row.length : next;
-    cells.push(cell + row.slice(at, end));
-    at = end + 1;
-  }
-  return cells;
-}
-
-/** The record of a row: the logged text is read as such, the other columns fill what it does not tell. */
-export function recordOfRow(row: string, columns: ExportColumns, context: FormatContext): LogEvent {
-  const cells = splitRow(row, columns.separator);
+/** The columns other than time and message. A JSON object in a cell (Grafana's `labels`) gives its members. */
+function labelsOf(cells: readonly Cell[], { keys, message, times }: TableHeader): JsonObject {
   const members: JsonObject = {};
-  for (const [i, name] of columns.names.entries()) {
-    const cell = cells[i];
-    if (i === columns.text || cell === undefined || cell === '') continue;
-    const labels = cell.startsWith('{') ? parse(cell) : undefined;
-    if (labels !== undefined) Object.assign(members, labels);
-    else members[/^date$/i.test(name) ? 'time' : name] = cell.replace(' @ ', ' ');
+  for (const [i, key] of keys.entries()) {
+    const value = cells[i]?.value.trim() ?? '';
+    if (value === '' || i === message || times.includes(i)) continue;
+    const labels = value.startsWith('{') ? parseJson(value) : undefined;
+    if (isObject(labels)) Object.assign(members, labels);
+    else members[key] = value;
   }
-  const [first = '', ...rest] = (cells[columns.text] ?? '').split('\n');
-  const { timeMs, node, level, component, pid } = recordOfMembers(members, first, context);
-  const event = unwrap(first, 'export', { timeMs, node, level, component, pid }, context);
-  if (event.message === '') return createEvent('export', rest.join('\n'), event);
-  return event;
+  return members;
 }
 
-function parse(cell: string): JsonObject | undefined {
-  try {
-    const value: unknown = JSON.parse(cell);
-    return isObject(value) ? value : undefined;
-  } catch {
-    return undefined;
+/** Spaces beyond the padding of the other cells are indentation, which marks a stack frame. */
+function messageOf(cells: readonly Cell[], column: number): string {
+  const cell = cells[column];
+  if (cell === undefined) return '';
+  if (cell.quoting !== 'none' || cell.padding < 2) return cell.value;
+  const padding = cells.reduce((most, other) => (other === cell ? most : Math.max(most, other.padding)), 0);
+  const indent = cell.padding - padding;
+  return indent < 2 ? cell.value : ' '.repeat(indent) + cell.value;
+}
+
+const TIME_OF_DAY = /^(?:\d\d?:\d\d|\d{6}$)/;
+/** Spreadsheets may add midnight to a date. */
+const MIDNIGHT = /[T ]00:00(?::00(?:\.0{1,9})?)?Z?$/;
+
+/** The first time column that can be read. A time of day is combined with the `date` column. */
+function timeOfRow(
+  cells: readonly Cell[],
+  { keys, times }: TableHeader,
+  context: FormatContext,
+): number | undefined {
+  for (const column of times) {
+    // Kibana writes `Jan 15, 2024 @ 10:30:45.123`.
+    let text = cells[column]?.value.trim().replace(' @ ', ' ') ?? '';
+    if (TIME_OF_DAY.test(text) && keys[column] !== 'date' && keys.includes('date')) {
+      const date = cells[keys.indexOf('date')]?.value.trim().replace(MIDNIGHT, '') ?? '';
+      if (date.includes(':')) continue;
+      text = `${date} ${text}`;
+    }
+    const timeMs = timeOfValue(text, context);
+    if (timeMs !== undefined) return timeMs;
   }
+  return undefined;
 }

@@ -1,7 +1,7 @@
 import type { EventReceiver, LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { readTrace } from './crash.ts';
-import { type ExportColumns, recordOfRow } from './export-rows.ts';
+import { recordOfRow } from './export-rows.ts';
 import { createEvent, type FormatContext } from './format.ts';
 import { readHeading } from './gathered.ts';
 import { readLine } from './index.ts';
@@ -24,9 +24,12 @@ import {
   isWhole,
   takesLine,
 } from './open-record.ts';
+import { PartialLines } from './partial-lines.ts';
+import type { TableHeader } from './table-header.ts';
 import { EQUALS, GREATER, isSpace, trimEnd } from './text.ts';
 import { TraceJoiner } from './trace-joiner.ts';
 import { isContinuation } from './unwrap.ts';
+import { recordOfW3cRow } from './w3c-log.ts';
 import { withoutEscapes } from './without-escapes.ts';
 
 /** A record of so many lines goes on only with what is plainly a part of it. */
@@ -51,6 +54,8 @@ export interface RecordJoiner {
   events: number;
   /** Lines by format. */
   formats: Map<string, number>;
+  /** First lines of the records whose partial lines exceeded the size limit. */
+  oversized: readonly number[];
 }
 
 /** Joins lines to records: a line with a known header begins one, others continue it. */
@@ -68,11 +73,25 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   let countedLines = 0;
   let block: JsonBlock | undefined;
   const traces = new TraceJoiner(finish);
+  const partials = new PartialLines(pushWhole);
 
-  const joiner: RecordJoiner = { push, endsHere, add, end, unparsed: 0, events: 0, formats: new Map() };
+  const joiner: RecordJoiner = {
+    push,
+    endsHere,
+    add,
+    end,
+    unparsed: 0,
+    events: 0,
+    formats: new Map(),
+    oversized: partials.oversized,
+  };
   return joiner;
 
   function push(raw: string, line: number): boolean {
+    return partials.take(raw, line) ? !stopped : pushWhole(raw, line);
+  }
+
+  function pushWhole(raw: string, line: number): boolean {
     const text = trimEnd(withoutEscapes(raw));
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw);
@@ -98,10 +117,14 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   /** A row may hold several lines, of which the first is the record's. */
-  function pushRow(columns: ExportColumns, text: string, raw: string, line: number): boolean {
+  function pushRow(header: TableHeader, text: string, raw: string, line: number): boolean {
     context.continues = context.isBare = false;
     const [first = raw, ...rest] = raw.split('\n');
-    const isOpen = pushFound(recordOfRow(text, columns, context), first, line);
+    const found = (header.kind === 'w3c' ? recordOfW3cRow : recordOfRow)(text, header, context);
+    const isOpen =
+      found === undefined
+        ? pushText(trimEnd(withoutEscapes(first)), first, line)
+        : pushFound(found, first, line);
     for (const [index, each] of rest.entries()) append(each, line + 1 + index);
     return isOpen;
   }
@@ -215,7 +238,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   function endsHere(): boolean {
-    if (block !== undefined) return false;
+    if (block !== undefined || partials.isOpen) return false;
     if (current === undefined) return true;
     if (traces.isOpen || goesOnByItself(current.format)) return false;
     flush();
@@ -251,6 +274,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   function end(): void {
+    partials.flush();
     if (block !== undefined) {
       const open = block;
       block = undefined;

@@ -1,6 +1,7 @@
 import type { Level } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { splitCells } from './table-cells.ts';
 import { trimEnd } from './text.ts';
 
 const SEVERITIES: ReadonlyMap<string, Level> = new Map([
@@ -52,7 +53,7 @@ const MESSAGE_COLUMN = 13;
 
 /** Reads PostgreSQL's csvlog behind its time. */
 export function readPostgresCsv(text: string, context: FormatContext): ReadResult {
-  const cells = csvCells(text, MESSAGE_COLUMN + 1);
+  const cells = splitCells(text, ',', MESSAGE_COLUMN + 1).map(({ value }) => value);
   const level = SEVERITIES.get(cells[SEVERITY_COLUMN]?.replace(/[1-5]$/, '') ?? '');
   const message = cells[MESSAGE_COLUMN];
   if (level === undefined || message === undefined) return undefined;
@@ -62,25 +63,4 @@ export function readPostgresCsv(text: string, context: FormatContext): ReadResul
     level,
     pid: Number.isInteger(pid) ? pid : undefined,
   });
-}
-
-/** The first `count` cells of a line of comma-separated values; quotes double inside quoted cells. */
-function csvCells(text: string, count: number): string[] {
-  const cells: string[] = [];
-  let at = 0;
-  while (at <= text.length && cells.length < count) {
-    if (codeAt(text, at) !== 34) {
-      const comma = text.indexOf(',', at);
-      const end = comma < 0 ? text.length : comma;
-      cells.push(text.slice(at, end));
-      at = end + 1;
-      continue;
-    }
-    let end = text.indexOf('"', at + 1);
-    while (end >= 0 && codeAt(text, end + 1) === 34) end = text.indexOf('"', end + 2);
-    if (end < 0) end = text.length;
-    cells.push(text.slice(at + 1, end).replaceAll('""', '"'));
-    at = end + 2;
-  }
-  return cells;
 }
