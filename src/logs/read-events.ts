@@ -5,9 +5,10 @@ import { type LinesReport, type ReadLinesOptions, readLines } from './files/read
 import { headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/join-records.ts';
+import { oversizedWarnings } from './formats/partial-lines.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 import { LineSieve } from './line-sieve.ts';
-import { RecordLines } from './record-lines.ts';
+import { RecordLines, readTableHeader } from './record-lines.ts';
 import { settleDateOrders } from './settle-date-orders.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 
@@ -36,6 +37,12 @@ export async function readEvents(
   onEvent: EventReceiver,
   options: ReadEventsOptions = {},
 ): Promise<FileReport & { offsets: LinesReport['offsets'] }> {
+  const { from, ...fromStart } = options;
+  // Only the lines above show where a row of a table starts and which header applies to it.
+  if (from !== undefined && (await readTableHeader(file)) !== undefined) {
+    const isWanted = (line: number): boolean => line >= from.line && options.isWanted?.(line) !== false;
+    return readEvents(file, onEvent, { ...fromStart, isWanted });
+  }
   const dates = file.dates ?? (await settleDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
   const context = createContext(tailOf(file), timezone, writtenMsOf(file, options.nowMs), dates);
@@ -45,12 +52,16 @@ export async function readEvents(
   const newestFirst = file.newestFirst === true;
   const status =
     options.asLines !== true && isStatusReport(file) ? new StatusReport(file, context, joiner) : undefined;
-  const texts = new RecordLines(context, (status ?? joiner).push, newestFirst);
+  const texts = new RecordLines(context, (status ?? joiner).push, newestFirst, {
+    name: file.name,
+    isWanted: status ? undefined : options.isWanted,
+  });
   const sieve =
     options.glimpser && status === undefined && !newestFirst && file.clockAheadMs === undefined
       ? new LineSieve(joiner, options.glimpser, context)
       : undefined;
-  const taker = options.isWanted && status === undefined ? passingOver(options.isWanted, sieve) : sieve;
+  const taker =
+    options.isWanted && status === undefined ? passingOver(options.isWanted, texts, sieve) : sieve;
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), {
     ...(context.isDocument && { maxLineBytes: MAX_DOCUMENT_BYTES }),
     ...options,
@@ -65,7 +76,8 @@ export async function readEvents(
     ...(lines.isIncomplete && { isIncomplete: true }),
     warnings: [
       ...lines.warnings,
-      ...(status?.warnings ?? []),
+      ...(status ?? texts).warnings,
+      ...oversizedWarnings(file.name, joiner.oversized),
       ...(context.isDocument
         ? [`${file.name}: is one line of JSON; what stands for lines counts the records in it.`]
         : []),
@@ -188,9 +200,14 @@ function timeWarnings(
   return warnings;
 }
 
-function passingOver(isWanted: (line: number) => boolean, next: LineTaker | undefined): LineTaker {
+function passingOver(
+  isWanted: (line: number) => boolean,
+  texts: RecordLines,
+  next: LineTaker | undefined,
+): LineTaker {
   return {
-    take: (bytes, start, end, line) => !isWanted(line) || next?.take(bytes, start, end, line) === true,
+    take: (bytes, start, end, line) =>
+      !texts.needsEveryLine && (!isWanted(line) || next?.take(bytes, start, end, line) === true),
     settle: () => next?.settle(),
   };
 }

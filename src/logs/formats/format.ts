@@ -1,6 +1,6 @@
 import type { Level, LogEvent } from '../event.ts';
 import type { TimestampParser } from '../times/timestamp-parser.ts';
-import type { ExportColumns } from './export-rows.ts';
+import type { TableHeader } from './table-header.ts';
 
 /** What readers of one file share. */
 export interface FormatContext {
@@ -15,7 +15,7 @@ export interface FormatContext {
   /** What stands before each line of the file and is no part of it: its number, an indentation. */
   margin?: RegExp | undefined;
   /** What the rows hold, where the file is a table that a log store exported. */
-  columns?: ExportColumns;
+  columns?: TableHeader | undefined;
   /** Whether the file is one line of JSON with all records in it: their numbers stand for lines. */
   isDocument?: boolean;
   /** Whether a time was told as an age. */
