@@ -30,8 +30,9 @@ interface Fold {
 
 const TRACE_KEY = /^(?:parent|trace|span|parent[_.-]?span)[_.-]?id$/i;
 const TRACE_IN_TEXT = /\b(?:trace|span|parent[_.-]?span)[_.-]?id[:=] ?[\da-f-]{16,36}\b,? ?/gi;
-/** The time in an access log line: in brackets after the empty identity columns, or in ISO 8601. */
-const ACCESS_LOG_TIME = /(?: - -)? ?\[\d[^\]]{8,40}\]| ?\d{4}-\d\d-\d\dT[\d:.]{8,18}Z/;
+/** The time in an access log line: in brackets after the empty identity columns, in ISO 8601, or as W3C columns. */
+const ACCESS_LOG_TIME =
+  /(?: - -)? ?\[\d[^\]]{8,40}\]| ?\d{4}-\d\d-\d\dT[\d:.]{8,18}Z|^\d{4}-\d\d-\d\d\s[\d:.]{8,18}/;
 const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb', 'aws-elb']);
 /** A member this long that the message contains is a copy of it; a shorter one may match by chance. */
 const MIN_COPY_CHARS = 20;
