@@ -68,6 +68,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   let isInEnvelope = false;
   /** The time of the envelope of its last line. */
   let lastMs: number | undefined;
+  /** The latest line without escapes, so that it is not searched for them twice. */
+  let lastPlain = '';
   let stopped = false;
   let countedFormat = '';
   let countedLines = 0;
@@ -92,7 +94,9 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   function pushWhole(raw: string, line: number): boolean {
-    const text = trimEnd(withoutEscapes(raw));
+    const plain = withoutEscapes(raw);
+    if (plain === raw) lastPlain = raw;
+    const text = trimEnd(plain);
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw);
     const indent = openingIndent(text);
@@ -202,7 +206,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     event.line = line;
     event.raw = raw;
     isInEnvelope = event.own !== undefined;
-    const plain = isInEnvelope ? raw : withoutEscapes(raw);
+    const plain = isInEnvelope || raw === lastPlain ? raw : withoutEscapes(raw);
     if (plain !== raw) event.own = { raw: plain, rest: undefined, lacksFields: false };
     if (context.heading !== undefined) event.origin ??= context.heading;
     current = event;

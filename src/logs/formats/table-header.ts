@@ -91,12 +91,12 @@ export function findHeader(lines: readonly string[], fileName: string): TableHea
   const declared = DECLARED_SEPARATOR.exec(lines[0] ?? '')?.[1];
   const separators = declared === undefined ? SEPARATORS : [declared, ...SEPARATORS];
   const candidates = lines.flatMap((text, index) => headerOf(text, separators, index + 1) ?? []);
-  const minColumns = TABLE_FILE.test(fileName) ? 2 : 3;
+  const isTableFile = TABLE_FILE.test(fileName);
   const header =
     candidates.find(({ kind }) => kind === 'export') ??
-    candidates.find((each) => each.names.length >= minColumns && fitsRows(each, lines.slice(each.line)));
+    candidates.find((each) => (isTableFile || hasPlainNames(each)) && fitsRows(each, lines.slice(each.line)));
   if (header !== undefined) return holdsRecords(lines.slice(0, header.line - 1)) ? undefined : header;
-  return TABLE_FILE.test(fileName) ? candidates.find(({ line }) => line === 1) : undefined;
+  return isTableFile ? candidates.find(({ line }) => line === 1) : undefined;
 }
 
 /** Reads a line as a header, with the separator that gives the most names. */
@@ -110,6 +110,13 @@ function headerOf(text: string, separators: readonly string[], line: number): Ta
   if (best === undefined || !best.names.every((name) => NAME.test(name))) return undefined;
   if (best.names.filter((name) => name !== '').length < 2) return undefined;
   return createHeader(best.names, best.separator, line);
+}
+
+const PLAIN_NAME = /^(?:[\p{L}@_#][\p{L}\p{N} _.@()/%-]{0,40})?$/u;
+
+/** A log without times may have tab-separated lines too, but they do not consist of three or more short names. */
+function hasPlainNames({ names }: TableHeader): boolean {
+  return names.length >= 3 && names.every((name) => PLAIN_NAME.test(name));
 }
 
 const SAMPLE_ROWS = 3;

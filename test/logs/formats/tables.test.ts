@@ -116,8 +116,11 @@ describe('a table whose header is not understood', () => {
     expect((await query(text, undefined, name)).warnings).toContainEqual(expect.stringContaining(warning));
   });
 
-  it('is not assumed for prose', async () => {
-    const { report } = await readFile(`Ready, steady, go\nRed, green, blue\n${at(1)} INFO up`);
+  it.each([
+    ['prose', `Ready, steady, go\nRed, green, blue\n${at(1)} INFO up`],
+    ['a log with tabs', 'INFO client\t:invoke\t:read\tnil\nINFO client\t:ok\t:read\t3\n'],
+  ])('is not assumed for %s', async (_, text) => {
+    const { report } = await readFile(text);
     expect(report.warnings).toEqual([]);
   });
 });
