@@ -60,6 +60,7 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
     /^logs\/files\//,
     'bytes are read in one place',
   ],
+  [/^@secretlint\//, /^safety\/secrets\/secretlint-rules\.ts$/, 'its rules are loaded on demand'],
   [/^node:readline/, /^$/, 'too slow for logs: src/logs/files reads lines'],
   [/^node:child_process$/, /^$/, 'nothing is started'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'nothing goes over the network'],

@@ -3,6 +3,8 @@ import type { Sighting } from '../facts/sighting.ts';
 import { createEvent } from '../logs/formats/format.ts';
 import { roleOfKey } from '../logs/formats/json-keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
+import { isSecretField } from '../safety/mask-secrets.ts';
+import { REDACTED } from '../safety/redacted.ts';
 import { type RecordSample, sampleOf } from '../scan/variants.ts';
 
 const TRACE_KEY =
@@ -28,8 +30,9 @@ export function bodyOf(sample: RecordSample): string {
   return [[text, ...pairs].join(' '), ...continuation].join(' | ').replace(TRACE_ID_IN_TEXT, '').trim();
 }
 
-/** `key=value`, with quotes around a value that has spaces, so that masking takes all of a secret. */
+/** `key=value`, with quotes around a value that has spaces. A secret is masked here, where its end is still known. */
 export function pairOf(key: string, value: string): string {
+  if (isSecretField(key, value)) return `${key}=${REDACTED}`;
   return `${key}=${/\s/.test(value) ? `"${value.replaceAll('"', "'")}"` : value}`;
 }
 

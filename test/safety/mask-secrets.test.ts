@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maskSecrets } from '../../src/safety/mask-secrets.ts';
+import { isSecretField, isSecretName, maskSecrets } from '../../src/safety/mask-secrets.ts';
+import { LOOK_ALIKES, SECRET_LINES, secretsIn, withMasks, withSecrets } from './secret-samples.ts';
 
 /** Each secret is built of two parts, so that scanners of this repository find none. */
 const join = (...parts: string[]) => parts.join('');
@@ -117,27 +118,84 @@ describe('maskSecrets', () => {
     expect(maskSecrets('{"password":"x1","host":"db"}')).toBe('{"password":"[REDACTED]","host":"db"}');
   });
 
+  it.each(SECRET_LINES)('masks exactly the secret in %s', (line) => {
+    expect(maskSecrets(withSecrets(line))).toBe(withMasks(line));
+  });
+
+  it.each(LOOK_ALIKES)('leaves the look-alike %s as it is', (line) => {
+    expect(maskSecrets(line)).toBe(line);
+  });
+
+  it.each(['\u001b', '\\u001b', '\\x1b', '#033'])('ignores colour codes that begin with %j', (esc) => {
+    const coloured = (key: string) => `${esc}[36m${key}${esc}[0m=${esc}[1;31mswordfish${esc}[0m`;
+    expect(maskSecrets(coloured('password'))).toBe('password=[REDACTED]');
+    expect(maskSecrets(coloured('fish'))).toBe(coloured('fish'));
+  });
+
+  it('finds a secret wherever a colour code splits its line', () => {
+    for (const line of SECRET_LINES) {
+      const text = withSecrets(line);
+      for (let at = 0; at < text.length; at += 3)
+        expect(maskSecrets(`${text.slice(0, at)}\u001b[0m${text.slice(at)}`)).toBe(withMasks(line));
+    }
+  });
+
+  it('finds a secret in a line that is wrapped in JSON', () => {
+    const leaks = SECRET_LINES.filter((line) => {
+      const masked = maskSecrets(JSON.stringify({ log: `${withSecrets(line)}\n` }));
+      return secretsIn(line).some((secret) => masked.includes(JSON.stringify(secret).slice(1, -1)));
+    });
+    expect(leaks.filter((line) => !/""|\\r/.test(line))).toEqual([]);
+  });
+
   it('changes nothing when applied twice', () => {
-    for (const [, line] of LEAKS) expect(maskSecrets(maskSecrets(line))).toBe(maskSecrets(line));
-    const word = fc.constantFrom(
-      'password',
-      'token',
-      ' ',
-      '=',
-      ':',
-      '"',
-      '\\',
-      'abc1',
-      'https://',
-      '@',
-      'Bearer ',
-      ',',
+    const lines = [...LEAKS.map(([, line]) => line), ...SECRET_LINES.map(withSecrets)];
+    for (const line of lines) expect(maskSecrets(maskSecrets(line))).toBe(maskSecrets(line));
+    const part = fc.constantFrom(
+      ...'password token pass auth value abc1 1234 https:// pg:// @ = : " \' \\ , & / < > </ [ ] %3D \u001b[0m'.split(
+        ' ',
+      ),
+      ...[' ', 'Bearer ', 'AUTH ', 'mysql -p', 'curl -u ', '--password ', 'Cookie: ', 'IDENTIFIED BY '],
     );
     fc.assert(
-      fc.property(fc.array(word, { maxLength: 12 }), (words) => {
-        const once = maskSecrets(words.join(''));
+      fc.property(fc.array(part, { maxLength: 16, size: 'max' }), (parts) => {
+        const once = maskSecrets(parts.join(''));
         expect(maskSecrets(once)).toBe(once);
       }),
+      { seed: 1, numRuns: 20_000 },
     );
+  });
+
+  it('finds a token at the end of a very long word', () => {
+    const token = `gsk_${'aB3x'.repeat(13)}`;
+    for (const length of [2040, 4090, 100_000])
+      expect(maskSecrets(`${'x'.repeat(length)}=${token}`).slice(length)).toBe('=[REDACTED]');
+  });
+});
+
+describe('secret names', () => {
+  it.each(['password', 'DB_PASS', 'dbPass', 'http.api_key', 'SECRET_KEY_BASE', 'masterauth', 'accessToken'])(
+    'include %s',
+    (key) => expect(isSecretName(key)).toBe(true),
+  );
+
+  it.each(['bypass', 'tokens', 'password_file', 'compaction_pass', 'key', 'author', 'secretName'])(
+    'exclude %s',
+    (key) => expect(isSecretName(key)).toBe(false),
+  );
+
+  it.each([
+    ['password', 'x', true],
+    ['password', 482913, true],
+    ['password', 'two words', true],
+    ['auth', btoa('app:swordfish'), true],
+    ['password', '[REDACTED]', false],
+    ['token', 33, false],
+    ['token', 'expired', false],
+    ['auth', 'kerberos', false],
+    ['pass', 3, false],
+    ['user', 'swordfish', false],
+  ])('judge %s with the value %s', (key, value, isSecret) => {
+    expect(isSecretField(key, value)).toBe(isSecret);
   });
 });

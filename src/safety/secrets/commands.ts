@@ -1,0 +1,125 @@
+import { type Span, textAt } from './span.ts';
+import { isPlaceholder, isSecretArgument, looksSecret, readArgument, type Value } from './values.ts';
+
+/** The flags that give a client its password. Long ones such as `--password` are found by their name. */
+interface Client {
+  programs: string;
+  flags: readonly string[];
+  /** `attached`: only `-pSECRET`, since `-p` alone prompts. `login`: `user:password`. */
+  form?: 'attached' | 'login';
+}
+
+const CLIENTS: readonly Client[] = [
+  {
+    programs: 'mysql mysqldump mysqladmin mysqlcheck mysqlbinlog mysqlsh mariadb mariadb-dump mariadb-admin',
+    flags: ['-p'],
+    form: 'attached',
+  },
+  { programs: 'curl etcdctl', flags: ['-u', '-U', '--user', '--proxy-user'], form: 'login' },
+  { programs: 'redis-cli redis-benchmark valkey-cli keydb-cli', flags: ['-a', '--auth'] },
+  { programs: 'sshpass mongo mongosh mongodump mongorestore cqlsh rabbitmqadmin login', flags: ['-p'] },
+  { programs: 'sqlcmd mosquitto_pub mosquitto_sub', flags: ['-P'] },
+  { programs: 'ldapsearch ldapadd ldapmodify', flags: ['-w'] },
+];
+const CLIENT_BY_PROGRAM = new Map(
+  CLIENTS.flatMap((client) => client.programs.split(' ').map((program) => [program, client] as const)),
+);
+/** A program is no option's value and no folder; `login` is the command of container tools. */
+const PROGRAM = new RegExp(
+  `(?<=^|[^\\w/.-]|bin/|\\./|\\\\n)(?<!--name |-h )(?:${[...CLIENT_BY_PROGRAM.keys()].join('|')})` +
+    `(?<!(?<!(?:docker|podman|registry)[ ",]{1,4})login)(?=[ "']|\\\\"|\\.exe )`,
+  'g',
+);
+/** A flag, or what ends a command. Short flags of curl may be grouped: `-sSu`. */
+const FLAG_OR_END = /(?<=[\s"'])(?:--[a-z-]{1,20}|-(?:[fsSkLv]{1,5}(?=u))?[a-zA-Z])| \| |&&|; |\n/g;
+const GAP = /\\{0,7}["'](?:, ?| )(?=\\{0,7}["'])|[ \t]{1,3}|=/y;
+const PORT_MAPPING = /^[\d.]{1,15}:\d/;
+
+/** Finds passwords on the command lines of common clients. */
+export function findClientPasswords(text: string): Span[] {
+  if (!/[\s"']-/.test(text)) return [];
+  const spans: Span[] = [];
+  PROGRAM.lastIndex = 0;
+  for (let match = PROGRAM.exec(text); match !== null; ) {
+    const client = CLIENT_BY_PROGRAM.get(match[0]);
+    const start = PROGRAM.lastIndex;
+    match = PROGRAM.exec(text);
+    const command = text.slice(start, match?.index);
+    for (const span of client === undefined ? [] : passwordsIn(command, client))
+      spans.push({ start: start + span.start, end: start + span.end });
+  }
+  return spans;
+}
+
+function passwordsIn(command: string, { flags, form }: Client): Span[] {
+  const spans: Span[] = [];
+  FLAG_OR_END.lastIndex = 0;
+  for (let match = FLAG_OR_END.exec(command); match?.[0].startsWith('-'); match = FLAG_OR_END.exec(command)) {
+    const flag = match[0].startsWith('--') ? match[0] : `-${match[0].slice(-1)}`;
+    if (!flags.includes(flag)) continue;
+    const gap = textAt(GAP, command, FLAG_OR_END.lastIndex);
+    if (form === 'attached' && gap !== '') continue;
+    const value = readArgument(command, FLAG_OR_END.lastIndex + gap.length);
+    FLAG_OR_END.lastIndex = value.end;
+    if (form !== 'login') {
+      // A later `-p` belongs to another program: `sshpass -p x ssh -p 22`.
+      return isSecretArgument(value) && !PORT_MAPPING.test(value.text) ? [value] : [];
+    }
+    const colon = value.text.indexOf(':');
+    if (colon >= 0 && !isPlaceholder(value.text.slice(colon + 1)))
+      spans.push({ start: value.start + colon + 1, end: value.end });
+  }
+  return spans;
+}
+
+/** What the secret follows: Erlang's cookie, a user of RabbitMQ, the forms of SQL that do not end in `PASSWORD `. */
+const STATEMENTS: readonly RegExp[] = [
+  /(?<![\w-])--?(?:set)?cookie(?:\\{0,7}["'], ?| {1,3})/g,
+  /\b(?:add_user|change_password|authenticate_user) [\w.@-]{1,64} /g,
+  /\bIDENTIFIED (?:(?:WITH|VIA) [\w']{1,40} )?(?:BY|AS|USING) (?!PASSWORD\b|RANDOM\b)/g,
+  /\b(?:user|grant|role)\b[^;\n]{1,200}? identified (?:with [\w']{1,40} )?(?:by|as) (?=\\?["']|\w{1,64};)/gi,
+  /\bpassword(?: ?\(| E| for [^\s=]{1,100} ?= ?)(?=\\?')/gi,
+  /\bPASSWORD (?=\\?")/g,
+  /\bAUTH\W{1,2} with args beginning with: /gi,
+  /AUTH(?:\\r\\n|\r\n)\$\d{1,4}(?:\\r\\n|\r\n)(?:[\w.-]{1,64}(?:\\r\\n|\r\n)\$\d{1,4}(?:\\r\\n|\r\n))?/gi,
+];
+const STATEMENT_HINT = /cookie|_user |password|identified|auth/i;
+/** Quoted as `MONITOR` and the slow log print it, or in capitals. */
+const REDIS_AUTH = /(?<![\w-])AUTH (?:(?:PLAIN|LOGIN) )?|"(?:auth|AUTH)\\?" (?=\\?")/g;
+const NEXT_ARGUMENT = /(?:\\{0,7}["'])? /y;
+const END_OF_COMMAND = /$|\\?["']|\\[rn]|[\r\n]/y;
+
+/** Finds secrets that a statement or a command takes by position. */
+export function findStatementSecrets(text: string): Span[] {
+  if (!STATEMENT_HINT.test(text)) return [];
+  const spans: Span[] = [];
+  for (const pattern of [...STATEMENTS, REDIS_AUTH]) {
+    pattern.lastIndex = 0;
+    while (pattern.test(text)) {
+      const first = readArgument(text, pattern.lastIndex);
+      const secret = pattern === REDIS_AUTH ? authPassword(text, first) : first;
+      if (secret === undefined || !isSecretArgument(secret)) continue;
+      spans.push(secret);
+      pattern.lastIndex = secret.end;
+    }
+  }
+  return spans;
+}
+
+/** `AUTH [user] password`. Unquoted words may be a sentence, or the message of a logger named AUTH. */
+function authPassword(text: string, first: Value): Value | undefined {
+  const gap = textAt(NEXT_ARGUMENT, text, first.end);
+  const second = gap === '' ? undefined : readArgument(text, first.end + gap.length);
+  if (first.isQuoted) return second?.isQuoted ? second : first;
+  const isRandom = ({ text: word }: Value): boolean =>
+    looksSecret(word) && !/=[^=]|^[\d.]{7,15}\b\W/.test(word);
+  const isLast = ({ end }: Value): boolean => {
+    END_OF_COMMAND.lastIndex = end;
+    return END_OF_COMMAND.test(text);
+  };
+  if (second === undefined)
+    return isRandom(first) || (isLast(first) && /[a-z]/.test(first.text)) ? first : undefined;
+  const hasUser = first.text === 'default' || (isSecretArgument(first) && isRandom(second));
+  if (isRandom(first)) return hasUser ? { ...first, end: second.end } : first;
+  return hasUser ? second : undefined;
+}

@@ -1,0 +1,56 @@
+import { createRequire } from 'node:module';
+import type { Span } from './span.ts';
+
+/** The part of secretlint's rule interface that is used here. Its own engine is asynchronous; the rules are not. */
+interface Preset {
+  rules: readonly {
+    meta: { id: string; type: string };
+    create(context: RuleContext, options: object): { file?(source: Source): unknown };
+  }[];
+}
+
+interface RuleContext {
+  createTranslator(): () => undefined;
+  report(finding: { range: readonly [number, number] }): void;
+}
+
+interface Source {
+  content: string;
+}
+
+/** It inspects whole key files, by their extension. */
+const FILE_RULE = '@secretlint/secretlint-rule-gcp';
+
+let scan: ((content: string) => Span[]) | undefined;
+
+/** Node 21 and 22 before 22.12 cannot `require` an ES module, so there the rules are loaded at start-up. */
+const CAN_LOAD_ON_DEMAND = Reflect.get(process.features, 'require_module') === true;
+if (!CAN_LOAD_ON_DEMAND)
+  void import('@secretlint/secretlint-rule-preset-recommend').then((preset) => {
+    scan = createScanner(preset);
+  });
+
+/**
+ * Finds the tokens that secretlint's recommended rules know. The first call loads them, which takes about 25 ms.
+ * The caller must bound the length of `word`: the expressions of the rules are not known to be linear.
+ */
+export function scanWithSecretlint(word: string): Span[] {
+  if (CAN_LOAD_ON_DEMAND)
+    scan ??= createScanner(createRequire(import.meta.url)('@secretlint/secretlint-rule-preset-recommend'));
+  return scan?.(word) ?? [];
+}
+
+function createScanner({ rules }: Preset): (content: string) => Span[] {
+  const found: Span[] = [];
+  const context: RuleContext = {
+    createTranslator: () => () => undefined,
+    report: ({ range: [start, end] }) => found.push({ start, end }),
+  };
+  const handlers = rules
+    .filter(({ meta }) => meta.type === 'scanner' && meta.id !== FILE_RULE)
+    .map((rule) => rule.create(context, {}));
+  return (content) => {
+    for (const handler of handlers) handler.file?.({ content });
+    return found.splice(0);
+  };
+}
