@@ -3,7 +3,8 @@ import type { Sighting } from '../facts/sighting.ts';
 import { createEvent } from '../logs/formats/format.ts';
 import { roleOfKey } from '../logs/formats/json-keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
-import { isSecretField } from '../safety/mask-secrets.ts';
+import { maskFields } from '../safety/mask-fields.ts';
+import { isSecretField, maskSecrets } from '../safety/mask-secrets.ts';
 import { REDACTED } from '../safety/redacted.ts';
 import { type RecordSample, sampleOf } from '../scan/variants.ts';
 
@@ -19,9 +20,12 @@ const MAX_VALUE_CHARS = 1_000;
 /** What a record says, on one line: message, fields and continuation lines, without header, trace ids and stack frames. */
 export function bodyOf(sample: RecordSample): string {
   const { message, trace, continuation } = sample;
-  const text = trace === undefined ? message : (message.split('\n', 1)[0] ?? '');
-  const pairs = fieldsOf(sample).flatMap(([key, value]) => {
-    const shown = String(value).slice(0, MAX_VALUE_CHARS);
+  const first = trace === undefined ? message : (message.split('\n', 1)[0] ?? '');
+  // In `DB_PASSWORD: x` the key has the form of a logger's name.
+  const text = !first.includes(' ') && isSecretField(sample.component ?? '', first) ? REDACTED : first;
+  const pairs = fieldsOf({ ...sample, fields: maskFields(sample.fields ?? {}) }).flatMap(([key, value]) => {
+    const whole = String(value);
+    const shown = whole.length > MAX_VALUE_CHARS ? maskSecrets(whole).slice(0, MAX_VALUE_CHARS) : whole;
     if ((trace !== undefined && shown.includes('\n')) || (shown.length > 12 && text.includes(shown.trim())))
       return [];
     const pair = pairOf(key, shown);

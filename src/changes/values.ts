@@ -3,9 +3,11 @@ import { toValue } from '../facts/field-value.ts';
 import type { Pending } from '../facts/pending-record.ts';
 import { scanFields } from '../facts/text-fields.ts';
 import type { Quantity } from '../logs/quantity.ts';
+import { maskSecrets } from '../safety/mask-secrets.ts';
+import { REDACTED } from '../safety/redacted.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import { median, quantile } from '../statistics/quantile.ts';
-import { fieldsOf, sampleOfKept, sampleOfLine } from './record-text.ts';
+import { bodyOf, fieldsOf, sampleOfKept, sampleOfLine } from './record-text.ts';
 import type { Change, DigestInput, NodeLog } from './types.ts';
 
 type Value = Quantity | string;
@@ -51,8 +53,19 @@ export function movedValues(input: DigestInput): Change[] {
             .flatMap((rows) => changesIn(rows, templateId, node))
             .slice(0, MAX_FIELDS_OF_TEMPLATE),
     );
-    return [...sampled, ...measured];
+    return [...sampled, ...measured].map(withoutSecret);
   });
+}
+
+/** Taken out of its record, a secret looks like any other value: it is masked where masking the record removes it. */
+function withoutSecret(change: Change): Change {
+  const { value, sample } = change;
+  if (value === undefined) return change;
+  const masked = maskSecrets(bodyOf(sample));
+  const isShown = !masked.includes(REDACTED) || masked.includes(value.during);
+  if (isShown || !`${sample.message} ${sample.quote.text}`.includes(value.during)) return change;
+  const after = value.after === undefined ? undefined : REDACTED;
+  return { ...change, value: { field: value.field, before: REDACTED, during: REDACTED, after } };
 }
 
 /** The scan follows numbers through logs of any length; only their first records are kept whole. */

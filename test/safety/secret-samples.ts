@@ -70,7 +70,7 @@ client --password «swordfish» --host db1
 client --password «482913»
 client --password '«sword fish»'
 {"args":["--db-password","«swordfish»"]}
-client --token «password:» «swordfish»
+client --token «db1-password:» «swordfish»
 keytool -storepass «swordfish» -list
 beam.smp -setcookie «SWORDFISH» -name rabbit@mq1
 rabbitmqctl add_user app «swordfish»
