@@ -37,8 +37,7 @@ describe('secrets in changes', () => {
   it('are masked in a value that moved, and other values of the line are not', async () => {
     const shown = await changesOf(
       seconds.map(
-        (i) =>
-          `${time(i)} INFO check zone=z${i < 60 ? 1 : 2} Cookie: sid=sword${i < 60 ? 1 : 2}fish`,
+        (i) => `${time(i)} INFO check zone=z${i < 60 ? 1 : 2} Cookie: sid=sword${i < 60 ? 1 : 2}fish`,
       ),
     );
     expect(shown).toContain('"field":"sid"');

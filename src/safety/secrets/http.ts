@@ -10,12 +10,12 @@ const SCHEME = /\b(?:bearer|negotiate|basic|digest|token|apikey)(?:\s{1,3}|%20)(
 
 /** The signature of a signed URL (S3, CloudFront, Google Cloud Storage, Azure), also as JSON and HTML escape it. */
 const SIGNATURE =
-  /(?:[?&]|&amp;|\\u0026)(?:x-amz-|x-goog-|oauth_)?(?:signature|sig|hmac)=([\w%+/=~.-]{8,})/gi;
+  /(?:[?&]|&amp;|\\u0026)(?:x-amz-|x-goog-|oauth_)?(?:signature|sig|hmac)=([\w%+/=~.-]{8,2000})/gi;
 const ENCODED_SIGNATURE = /%(?:26|3F)(?:x-amz-|x-goog-)?(?:signature|sig)%3D((?:[\w~.-]|%25){8,1000})/gi;
 
 /** Webhooks whose path is the secret. */
 const WEBHOOK =
-  /(?:hooks\.slack\.com\/(?:services|workflows)|discord(?:app)?\.com\/api\/webhooks)\/([\w/-]{8,})/g;
+  /(?:hooks\.slack\.com\/(?:services|workflows)|discord(?:app)?\.com\/api\/webhooks)\/([\w/-]{8,500})/g;
 
 /** Finds credentials in HTTP headers and in the paths and queries of URLs. */
 export function findHttpSecrets(text: string): Span[] {

@@ -19,8 +19,6 @@ const BY_PREFIX: readonly RegExp[] = [
 ];
 
 const PATTERNS = [...NOT_IN_SECRETLINT, ...BY_PREFIX];
-/** Matches wherever one of the patterns does, in one pass. */
-const ANY_PATTERN = new RegExp(PATTERNS.map(({ source }) => source).join('|'));
 
 /** An escape (`\n`, `%3D`) before a token would hide where the token starts. */
 const ESCAPE = /\\[nrt](?!pm_|k_)|%[23][\dA-F]/g;
@@ -34,7 +32,7 @@ const MAX_PIECE_CHARS = 4096;
 /** Finds the tokens that their shape gives away. */
 export function findVendorTokens(original: string): Span[] {
   const text = original.replace(ESCAPE, (found) => ' '.repeat(found.length));
-  const spans = ANY_PATTERN.test(text) ? PATTERNS.flatMap((pattern) => matchSpans(text, pattern)) : [];
+  const spans = PATTERNS.flatMap((pattern) => matchSpans(text, pattern));
   for (const run of matchSpans(text, LONG_RUN, looksRandom)) {
     for (let at = Math.max(0, run.start - MARGIN_CHARS); at < run.end; at += MAX_PIECE_CHARS / 2) {
       const piece = text.slice(at, Math.min(at + MAX_PIECE_CHARS, run.end + MARGIN_CHARS));
