@@ -35,7 +35,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   facts: ['statistics', 'logs'],
   nodes: ['statistics', 'safety', 'logs'],
   signals: ['patterns', 'logs'],
-  templates: ['logs'],
+  templates: ['safety', 'logs'],
   memory: ['store', 'patterns', 'safety', 'logs'],
   store: ['logs'],
   patterns: ['logs'],

@@ -1,4 +1,5 @@
 import { cleanText } from '../safety/clean-text.ts';
+import { maskFields } from '../safety/mask-fields.ts';
 import { maskSecrets } from '../safety/mask-secrets.ts';
 import { REDACTED } from '../safety/redacted.ts';
 
@@ -14,13 +15,17 @@ export function safeLine(text: string): string {
 
 /** A JSON value with every string made safe, and the values of keys that name a secret masked. */
 export function safeJson(value: unknown): unknown {
+  return safeStrings(maskFields({ value }).value);
+}
+
+function safeStrings(value: unknown): unknown {
   if (typeof value === 'string') return safeText(value);
-  if (Array.isArray(value)) return value.map(safeJson);
+  if (Array.isArray(value)) return value.map(safeStrings);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, member]) => [
       safeLine(key),
-      typeof member === 'string' ? safeMember(key, member) : safeJson(member),
+      typeof member === 'string' ? safeMember(key, member) : safeStrings(member),
     ]),
   );
 }

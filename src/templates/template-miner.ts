@@ -1,3 +1,5 @@
+import { maskSecrets } from '../safety/mask-secrets.ts';
+import { REDACTED } from '../safety/redacted.ts';
 import { mergeForms } from './merge-forms.ts';
 import { formOf, type MessageForm, textOf, WILDCARD } from './message-form.ts';
 
@@ -51,15 +53,17 @@ export class TemplateMiner {
 
   /** Finds or makes the template of a message (text without header) and counts it. */
   add(message: string): Template {
-    const entry = this.#find(formOf(message));
+    const form = formOf(message);
+    const entry = this.#byText.get(textOf(form.tokens, form.spaced)) ?? this.#find(maskedForm(message, form));
     entry.count++;
     return entry;
   }
 
   /** The id that `add` gave a message of this form, without counting it; undefined where none came. */
   idOf(message: string): number | undefined {
-    const { tokens, spaced } = formOf(message);
-    return this.#byText.get(textOf(tokens, spaced))?.id;
+    const idOf = ({ tokens, spaced }: MessageForm) => this.#byText.get(textOf(tokens, spaced))?.id;
+    const form = formOf(message);
+    return idOf(form) ?? idOf(maskedForm(message, form));
   }
 
   /** Counts `n` further messages known to belong to a template that `add` gave. */
@@ -172,6 +176,12 @@ export class TemplateMiner {
     for (const entry of byText.values()) this.#byId[entry.id] = entry;
     this.#unions = undefined;
   }
+}
+
+/** A secret becomes a wildcard, as any number does: a template may keep a secret's word and lose its key. */
+function maskedForm(message: string, form: MessageForm): MessageForm {
+  const masked = maskSecrets(message);
+  return masked === message ? form : formOf(masked.replaceAll(REDACTED, '0'));
 }
 
 /** One entry for several: the lowest id and its spacing, the counts added up. */

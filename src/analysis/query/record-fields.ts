@@ -4,7 +4,7 @@ import { isObject, type JsonObject, parseJson } from '../../logs/formats/json.ts
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { targetIn } from '../../logs/requests/served-request.ts';
 import { cleanText } from '../../safety/clean-text.ts';
-import { maskSecrets } from '../../safety/mask-secrets.ts';
+import { isSecretField, maskSecrets } from '../../safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../../safety/quote-line.ts';
 import { REDACTED } from '../../safety/redacted.ts';
 import { type CsvHeader, cellsOf } from './csv-columns.ts';
@@ -74,9 +74,10 @@ export class QueryRecord {
    * masked if its field name marks a secret, or if masking its line removes it (`Cookie: sid=...`).
    */
   quote(name: string, value: FieldValue, maxChars: number = MAX_QUOTE_CHARS): FieldValue {
-    if (typeof value !== 'string') return value;
-    if (name.split('.').some(isSecretName) && isMasked(`password=${JSON.stringify(value)}`)) return REDACTED;
+    if (typeof value === 'boolean') return value;
+    if (name.split('.').some((part) => isSecretField(part, value))) return REDACTED;
     const line = ownLine(this.event);
+    if (typeof value === 'number') return isMaskedByContext(String(value), line) ? REDACTED : value;
     // In a JSON line the value may be escaped, and appear literally only in the message.
     if (isMaskedByContext(value, line.includes(value) ? line : this.event.message)) return REDACTED;
     return quoteLine(value, maxChars);
@@ -178,13 +179,4 @@ function numbersInProse(message: string): JsonObject {
 
 function mask(text: string): string {
   return maskSecrets(cleanText(text));
-}
-
-function isMasked(text: string): boolean {
-  return mask(text).includes(REDACTED);
-}
-
-/** Asks the masking rules whether they would hide a value under this key. */
-function isSecretName(key: string): boolean {
-  return isMasked(`${key}=value1`);
 }

@@ -1,6 +1,8 @@
 import type { LogEvent } from '../../logs/event.ts';
 import type { Quantity } from '../../logs/quantity.ts';
+import { isSecretName } from '../../safety/mask-secrets.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
+import { REDACTED } from '../../safety/redacted.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { type Template, TemplateMiner } from '../../templates/template-miner.ts';
 import type { FieldCatalog } from './field-catalog.ts';
@@ -56,6 +58,7 @@ export class FieldSummary {
   /** Values that were not numbers, or had another kind of unit than the first. */
   skipped = 0;
   readonly #catalog: FieldCatalog;
+  readonly #isSecret: boolean;
   readonly #withUnit: (quantity: Quantity) => Quantity;
   readonly #budget: ValueBudget = { remaining: MAX_EXACT_VALUES };
   readonly #all = new Distribution(this.#budget);
@@ -65,12 +68,17 @@ export class FieldSummary {
     this.field = field;
     this.#catalog = catalog;
     this.#withUnit = unitFromName(field);
+    this.#isSecret = isSecretName(field);
   }
 
   /** Adds the value of a record and returns it, if it has one. */
   add(record: QueryRecord): number | undefined {
     const value = this.#catalog.read(record, this.field);
     if (value === undefined) return undefined;
+    if (this.#isSecret && record.quote(this.field, value) === REDACTED) {
+      this.skipped += 1;
+      return undefined;
+    }
     const written = toQuantity(value);
     const quantity = written && Number.isFinite(written.value) ? this.#withUnit(written) : undefined;
     this.#unit ||= quantity?.unit ?? '';
@@ -173,8 +181,10 @@ export class RecordGroups {
   }
 
   #fieldKey(record: QueryRecord, name: string): string | undefined {
-    const value = this.#catalog.read(record, name);
-    if (typeof value !== 'string') return value?.toString();
+    const found = this.#catalog.read(record, name);
+    if (found === undefined) return undefined;
+    const value = String(found);
+    if (typeof found !== 'string' && !isSecretName(name)) return value;
     let key = this.#fieldKeys.get(value);
     if (key === undefined) {
       // No new group can be created, so the value is either a key already or never shown.
