@@ -1,6 +1,6 @@
 import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
-import { headOf, tailOf } from './formats/file-ends.ts';
+import { END_BYTES, headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
 import { marginOf } from './formats/margin-of.ts';
 import { settleYear } from './formats/settle-year.ts';
@@ -34,13 +34,13 @@ export function writtenMsOf(file: LogFile, nowMs: number = Date.now()): number {
   return Math.min(file.modifiedMs, nowMs);
 }
 
-/** The whole lines at both ends of a file. Undefined for compressed and UTF-16 files, which have to be decoded from the start. */
+/** The whole lines at both ends of a file. Undefined for compressed files, which have to be decoded from the start. */
 export function linesAtEnds(file: LogFile): string[] | undefined {
-  const head = headOf(file);
-  if (head === '' || head.includes('\0')) return undefined;
-  const lines = head.split('\n');
-  if (head.length >= file.bytes) return lines;
-  return [...(lines.length > 1 ? lines.slice(0, -1) : lines), ...tailOf(file).split('\n').slice(1)];
+  const tail = tailOf(file);
+  if (tail === '') return undefined;
+  if (file.bytes <= END_BYTES) return tail.split('\n');
+  const lines = headOf(file).split('\n');
+  return [...(lines.length > 1 ? lines.slice(0, -1) : lines), ...tail.split('\n').slice(1)];
 }
 
 /** The first lines of a file, decoded. */

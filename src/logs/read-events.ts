@@ -2,7 +2,7 @@ import { type EventReceiver, type FileReport, type LogEvent, type LogFile, samen
 import { createContext, writtenMsOf } from './file-context.ts';
 import { isUnterminated, type LineTaker } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
-import { headOf, tailOf } from './formats/file-ends.ts';
+import { END_BYTES, headOf, tailOf } from './formats/file-ends.ts';
 import type { FormatContext } from './formats/format.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/join-records.ts';
 import { oversizedWarnings } from './formats/partial-lines.ts';
@@ -46,7 +46,7 @@ export async function readEvents(
   const dates = file.dates ?? (await settleDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
   const context = createContext(tailOf(file), timezone, writtenMsOf(file, options.nowMs), dates);
-  if (isDocument(file)) context.isDocument = true;
+  if (await isDocument(file, options.signal)) context.isDocument = true;
   const onTime = putRight(onEvent, file.clockAheadMs);
   const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
   const newestFirst = file.newestFirst === true;
@@ -63,7 +63,6 @@ export async function readEvents(
   const taker =
     options.isWanted && status === undefined ? passingOver(options.isWanted, texts, sieve) : sieve;
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), {
-    ...(context.isDocument && { maxLineBytes: MAX_DOCUMENT_BYTES }),
     ...options,
     ...(taker && { taker }),
   });
@@ -111,12 +110,14 @@ function putRight(onEvent: EventReceiver, aheadMs: number | undefined): EventRec
   };
 }
 
-/** What a search in a log store gives is often one line of JSON, however long. */
-const MAX_DOCUMENT_BYTES = 64 * 2 ** 20;
-
-function isDocument(file: LogFile): boolean {
+/** Whether a file is one long line of JSON, as a search in a log store often gives. */
+async function isDocument(file: LogFile, signal: AbortSignal | undefined): Promise<boolean> {
   const head = headOf(file);
-  return /^\s{0,16}[[{]/.test(head) && head.length < file.bytes && !head.trimEnd().includes('\n');
+  if (!/^\s{0,16}[[{]/.test(head) || head.trimEnd().includes('\n')) return false;
+  let lines = 0;
+  const count = (text: string): false | undefined => (text.trim() !== '' && ++lines > 1 ? false : undefined);
+  const { bytes } = await readLines(file, count, { maxLineBytes: 64, ...(signal && { signal }) });
+  return lines === 1 && bytes > END_BYTES;
 }
 
 /** The records of text in memory, as `readEvents` gives those of a file. */

@@ -137,7 +137,12 @@ interface Survey {
 /** Parses lines as records, so that dates in messages are not taken for evidence. */
 function createSurvey(file: LogFile, writtenMs: number): Survey {
   const context = createContext(tailOf(file), 'UTC', writtenMs);
-  const records = new RecordLines(context, createRecordJoiner(context, () => undefined).push, false);
+  const joiner = createRecordJoiner(context, () => undefined);
+  const parse = (text: string, line: number): boolean => {
+    current = text;
+    return joiner.push(text, line);
+  };
+  const records = new RecordLines(context, parse, false, { name: file.name });
   const byLayout = new Map<string, DateEvidence>();
   let current = '';
   let found: string | undefined;
@@ -150,7 +155,6 @@ function createSurvey(file: LogFile, writtenMs: number): Survey {
   };
   return {
     push(line) {
-      current = line;
       found = undefined;
       records.push(line, ++count);
       return found;

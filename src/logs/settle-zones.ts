@@ -45,6 +45,7 @@ export function settleZones(files: readonly LogFile[]): LogFile[] {
 
 function spanOf(file: LogFile): Span | undefined {
   const tail = tailOf(file);
+  if (tail === '') return undefined;
   const latestMs = file.modifiedMs + DAY_MS;
   const context: FormatContext = {
     time: new TimestampParser({ timezone: 'UTC', latestMs, dateOrders: file.dates }),

@@ -62,7 +62,8 @@ export const reconstructTraceTool = defineTool({
   // With output_path or html it writes a file; it overwrites nothing but its own earlier picture.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseTimeRange } = await import('../analysis/query/parse-time.ts');
+    const { parseAskedRange, parseTimeRange } = await import('../analysis/query/parse-time.ts');
+    const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const { reconstructTraces } = await import('../traces/reconstruct-traces.ts');
     const { fitAnswer } = await import('../traces/fit-answer.ts');
     const { drawPicture } = await import('../traces/render/draw-picture.ts');
@@ -70,6 +71,8 @@ export const reconstructTraceTool = defineTool({
     const { checkPicturePath, writePicture } = await import('../traces/render/write-picture.ts');
     const path = await checkPicturePath(args, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
+    const range = parseTimeRange(args.since, args.until);
+    const isRelative = parseAskedRange(args.since, args.until).isRelative === true;
     const found = await reconstructTraces(
       {
         paths: args.paths,
@@ -80,7 +83,7 @@ export const reconstructTraceTool = defineTool({
         ...(args.execution_delimiter !== undefined && { executionDelimiter: args.execution_delimiter }),
         ...(args.baseline_paths && { baselinePaths: args.baseline_paths }),
         ...(args.timezone !== undefined && { timezone: checkTimezone(args.timezone) }),
-        ...parseTimeRange(args.since, args.until),
+        ...range,
         limit: args.limit,
         pick: args.visualize !== 'none' || path !== undefined,
       },
@@ -89,7 +92,7 @@ export const reconstructTraceTool = defineTool({
     const picture = drawPicture(found, args.visualize, path, maxBytes / 3);
     if (picture?.file !== undefined && path !== undefined) await writePicture(path, picture.file);
     if (picture !== undefined) found.answer.visualization = picture.shown;
-    const answer = fitAnswer(found, maxBytes, sameCall(args));
+    const answer = fitAnswer(found, maxBytes, sameCall({ ...args, ...(isRelative && absoluteArguments(range)) }));
     return toolResult(answer, renderTraceMarkdown);
   },
 });

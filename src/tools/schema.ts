@@ -11,7 +11,7 @@ export const MOST_BYTES = 40_000;
 export const pathsParam = z
   .array(z.string().min(1))
   .min(1)
-  .describe('Log files, folders (recursive) or globs');
+  .describe('Log files, folders (recursive), archives or globs');
 export const sinceParam = z
   .string()
   .describe('ISO time (UTC unless it names an offset), or 1h, yesterday')

@@ -6,6 +6,7 @@ import { settleZones } from '../../logs/settle-zones.ts';
 import type { DateOrder } from '../../logs/times/numeric-date.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { displayNames } from '../../nodes/display-names.ts';
+import { cleanName } from '../../safety/clean-text.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
 import type { RunContext } from '../finding.ts';
 
@@ -37,11 +38,7 @@ export async function sourceOfPaths(
   context: RunContext,
   dateOrder?: DateOrder,
 ): Promise<LogSource> {
-  const found = await findFiles(paths, {
-    baseFolder: context.baseFolder,
-    ...(context.mayRead && { mayRead: context.mayRead }),
-    ...(context.signal && { signal: context.signal }),
-  });
+  const found = await findFiles(paths, context);
   const { root, warnings } = found;
   const files = settleZones(await settleDateOrders(found.files, dateOrder, context));
   const names = fileNames(files);
@@ -57,7 +54,7 @@ export async function sourceOfPaths(
 /** The file that a caller means: by its name under the root, its absolute path, or the end of its path if that is unique. */
 export function fileNamed(source: LogSource, wanted: string): LogFile {
   const name = wanted.replace(/\\/g, '/').replace(/^\.\//, '');
-  const exact = source.files.find((file) => file.name === name || file.path === wanted);
+  const exact = source.files.find((file) => file.name === name || file.path === wanted || cleanName(file.name) === wanted);
   if (exact !== undefined) return exact;
   const alike = source.files.filter(
     (file) => `/${file.name}`.endsWith(`/${name}`) || name.endsWith(`/${file.name}`),

@@ -2,11 +2,9 @@ import { dirname, join, relative, sep } from 'node:path';
 import type { LogFile } from '../event.ts';
 import { UserError } from '../user-error.ts';
 import { type Collected, collectPaths } from './collect-paths.ts';
-import { bufferContent } from './content.ts';
 import { GroupedWarnings } from './grouped-warnings.ts';
 import { isNoLog } from './is-no-log.ts';
-import { InputOpener, type TextFile } from './open-inputs.ts';
-import { descriptorOf, pipeName } from './pipes.ts';
+import { InputOpener, streamName, type TextFile } from './open-inputs.ts';
 import { compareRotations, type Rotation, readRotation } from './rotation.ts';
 import { withoutCopies } from './without-copies.ts';
 
@@ -14,7 +12,6 @@ const DEFAULT_MAX_FILES = 20_000;
 /** The share of a time budget that unpacking may take; the rest is for reading. */
 const UNPACKING_SHARE = 0.6;
 const ARCHIVE_EXTENSION = /\.(?:zip|tar(?:\.(?:gz|bz2|xz|zst))?|t[gx]z|tbz2?|tzst)(?=\/)/gi;
-const PASTED = 'pasted';
 const REASONS_SHOWN = 5;
 
 export interface FindOptions {
@@ -40,7 +37,7 @@ export interface FoundFiles {
 }
 
 /**
- * Finds the logs under paths: files, folders (with all below them), globs, archives and paths into them, and pipes
+ * Finds the logs under paths: files, folders (with all below them), globs, archives and paths into them, pasted text and pipes
  * (`-`, `/dev/stdin`, `/dev/fd/N`). What is no text is passed over; settings and notes, archives that cannot be read and
  * links out of the allowed folders with a warning; a file reached in two ways is one, and so are copies of it.
  * @throws UserError where a path is missing or outside the allowed folders, or nothing at all can be read
@@ -48,21 +45,16 @@ export interface FoundFiles {
 export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
   if (paths.length === 0) throw new UserError('No paths given. Give at least one file, folder or glob.');
   const { baseFolder, mayRead, signal, maxFiles = DEFAULT_MAX_FILES } = options;
-  const pipes = new Set(paths.filter((path) => descriptorOf(path) !== undefined));
-  if (pipes.size > 0 && mayRead !== undefined) {
-    throw new UserError(
-      'Standard input and pipes are read on the command line only. Give a file under the allowed folders, or pass the lines as "text" to analyze_logs.',
-    );
-  }
+  const streams = streamsIn(paths);
   const problems = new GroupedWarnings();
-  const onDisk = paths.filter((path) => !pipes.has(path));
+  const onDisk = paths.filter((path) => !streams.has(path));
   const collected = await collectPaths(onDisk, { baseFolder, mayRead, signal, maxFiles, problems });
   const nowMs = performance.now();
   const deadlineMs = nowMs + ((options.deadlineMs ?? Infinity) - nowMs) * UNPACKING_SHARE;
   const opener = new InputOpener({ mayRead, signal, deadlineMs, problems });
   for (const candidate of [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1)))
     await opener.addFile(candidate);
-  for (const path of pipes) await opener.addPipe(path);
+  for (const [path, name] of streams) await opener.addStream(path, name);
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
   const texts = withoutCopies(withoutOthers(opener.texts, problems), (path) =>
@@ -70,9 +62,9 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
 
-  const origins = texts.flatMap(({ origin, pipe }) => (pipe === undefined ? origin : []));
+  const origins = texts.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
-  const nameOf = (path: string): string => pipedName(path, pipes) ?? nameUnder(root, path);
+  const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
   return {
     root,
     files: inReadingOrder(texts, nameOf),
@@ -81,14 +73,17 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   };
 }
 
-/** Pasted log lines as the only file, named `pasted`. They are kept in memory. */
-export function pastedFiles(text: string, baseFolder: string): FoundFiles {
-  if (text.trim() === '') throw new UserError('"text" is empty. Give the log lines themselves, or "paths".');
-  const bytes = Buffer.from(text.endsWith('\n') ? text : `${text}\n`);
-  const modifiedMs = Date.now();
-  const content = bufferContent(bytes, modifiedMs);
-  const file = { path: PASTED, name: PASTED, source: PASTED, bytes: bytes.length, modifiedMs, content };
-  return { root: baseFolder, files: [file], warnings: [], unread: 0 };
+/** The paths that stand for pipes and pasted text, each with its name. */
+function streamsIn(paths: readonly string[]): Map<string, string> {
+  const streams = new Map<string, string>();
+  for (const path of new Set(paths)) {
+    const name = streamName(path);
+    if (name === undefined) continue;
+    if ([...streams.values()].includes(name))
+      throw new UserError(`Two paths would both be read as "${name}". Give only one of them.`);
+    streams.set(path, name);
+  }
+  return streams;
 }
 
 /** Leaves out the texts that are no logs, unless the caller named them. */
@@ -107,10 +102,10 @@ function withoutOthers(texts: readonly TextFile[], problems: GroupedWarnings): T
  * these names, so that an archive gives the same answer as its content.
  */
 function asUnpacked(texts: readonly TextFile[]): { root: string; nameOf: (file: TextFile) => string } {
-  const origins = texts.flatMap(({ origin, pipe }) => (pipe === undefined ? origin : []));
-  const pipeFolder = commonFolder(origins);
-  const pathOf = ({ path, origin, pipe }: TextFile): string =>
-    pipe === undefined ? path : join(pipeFolder, pipe, path.slice(origin.length));
+  const origins = texts.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
+  const streamFolder = commonFolder(origins);
+  const pathOf = ({ path, origin, stream }: TextFile): string =>
+    stream === undefined ? path : join(streamFolder, stream, path.slice(origin.length));
   const root = commonFolder(texts.map(pathOf));
   const nameOf = (file: TextFile): string => {
     const name = nameUnder(root, pathOf(file));
@@ -134,11 +129,11 @@ function inReadingOrder(texts: readonly TextFile[], nameOf: (path: string) => st
   return ranked.map(({ file }) => file);
 }
 
-/** The name of a pipe's data, or of a member of the archive that came through it; undefined for other paths. */
-function pipedName(path: string, pipes: ReadonlySet<string>): string | undefined {
-  for (const pipe of pipes) {
-    if (path === pipe || path.startsWith(pipe + sep))
-      return pipeName(descriptorOf(pipe) ?? 0) + path.slice(pipe.length).replaceAll(sep, '/');
+/** The name of a stream, or of a member of the archive that came through it; undefined for other paths. */
+function streamedName(path: string, streams: ReadonlyMap<string, string>): string | undefined {
+  for (const [origin, name] of streams) {
+    if (path === origin || path.startsWith(origin + sep))
+      return name + path.slice(origin.length).replaceAll(sep, '/');
   }
   return undefined;
 }
@@ -170,7 +165,7 @@ function nothingToRead(
   problems: GroupedWarnings,
 ): UserError {
   const reasons = [...collected.empty.slice(0, REASONS_SHOWN), ...problems.lines((path) => path)];
-  if (texts.length > 0 && texts.every(({ pipe }) => pipe !== undefined))
+  if (texts.length > 0 && texts.every(({ stream }) => stream !== undefined))
     reasons.push('The pipe is empty: check that the command before it prints the logs to standard output.');
   else if (texts.length > 0) reasons.push(`Of the files found, ${texts.length} are text, but empty.`);
   else if (reasons.length === 0)

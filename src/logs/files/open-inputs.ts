@@ -7,10 +7,11 @@ import { type Content, fileContent } from './content.ts';
 import { reasonOf } from './file-error.ts';
 import type { GroupedWarnings } from './grouped-warnings.ts';
 import { type Inspection, inspectFile } from './inspect-file.ts';
-import { descriptorOf, pipeName, readPipe } from './pipes.ts';
+import { isPasted, PASTED_NAME, pastedContent } from './pasted.ts';
+import { pipeName, readPipe } from './pipes.ts';
 import { Spool } from './spool.ts';
 
-/** A text that a path led to: a file, an archive member or the data of a pipe. */
+/** A text that a path led to: a file, an archive member, the data of a pipe or pasted text. */
 export interface TextFile {
   path: string;
   content: Content;
@@ -18,10 +19,10 @@ export interface TextFile {
   modifiedMs: number;
   /** The caller named it, rather than a folder, glob or archive that it is in. */
   named: boolean;
-  /** The file on disk or the pipe that it came from. */
+  /** The path of the file, pipe or paste that it came from. */
   origin: string;
-  /** For data from a pipe, the name that stands for `origin` in answers. */
-  pipe?: string;
+  /** For a pipe or a paste, the name that stands for `origin` in answers. */
+  stream?: string;
 }
 
 export interface InputOptions {
@@ -38,7 +39,12 @@ type Input = Omit<TextFile, 'bytes' | 'modifiedMs'>;
 const INSPECTED_AT_ONCE = 64;
 const MEMBERS_SHOWN = 5;
 
-/** Finds the texts in files and pipes, unpacking archives. What cannot be read is noted in `problems`. */
+/** The name in answers of a path that stands for a pipe or pasted text; undefined for a path on disk. */
+export function streamName(path: string): string | undefined {
+  return isPasted(path) ? PASTED_NAME : pipeName(path);
+}
+
+/** Finds the texts in files, pipes and pastes, unpacking archives. What cannot be read is noted in `problems`. */
 export class InputOpener {
   readonly texts: TextFile[] = [];
   readonly #options: InputOptions;
@@ -54,11 +60,15 @@ export class InputOpener {
     await this.#add({ path, origin: path, named, content: fileContent(path, this.#options.mayRead) }, parts);
   }
 
-  /** @throws UserError where the pipe cannot be read */
-  async addPipe(path: string): Promise<void> {
-    const descriptor = descriptorOf(path) ?? 0;
-    const content = await readPipe(path, descriptor, this.#spool);
-    await this.#add({ path, origin: path, named: true, content, pipe: pipeName(descriptor) });
+  /** Adds a pipe or pasted text. @throws UserError where it cannot be read */
+  async addStream(path: string, stream: string): Promise<void> {
+    if (!isPasted(path) && this.#options.mayRead !== undefined) {
+      throw new UserError(
+        'Standard input and pipes are read on the command line only. Give a file under the allowed folders, or pass the lines as "text" to analyze_logs.',
+      );
+    }
+    const content = isPasted(path) ? pastedContent(path) : await readPipe(path, this.#spool);
+    await this.#add({ path, origin: path, named: true, content, stream });
   }
 
   async #add(input: Input, parts?: readonly ArchivePart[]): Promise<void> {

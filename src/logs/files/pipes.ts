@@ -8,14 +8,16 @@ import { type Spool, SpoolError } from './spool.ts';
 const DESCRIPTOR_PATH = /^\/(?:dev|proc\/self)\/fd\/(\d{1,6})$/;
 
 /** The file descriptor that a path stands for: `-` and `/dev/stdin` are 0. Undefined for other paths. */
-export function descriptorOf(path: string): number | undefined {
+function descriptorOf(path: string): number | undefined {
   if (path === '-' || path === '/dev/stdin') return 0;
   const digits = DESCRIPTOR_PATH.exec(path)?.[1];
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** The file name under which a descriptor's data appears in answers. */
-export function pipeName(descriptor: number): string {
+/** The file name under which a pipe's data appears in answers; undefined for a path that names no pipe. */
+export function pipeName(path: string): string | undefined {
+  const descriptor = descriptorOf(path);
+  if (descriptor === undefined) return undefined;
   return descriptor === 0 ? 'stdin' : `pipe${descriptor}`;
 }
 
@@ -23,7 +25,8 @@ export function pipeName(descriptor: number): string {
  * Reads standard input or another inherited descriptor to its end, into the spool.
  * @throws UserError where it is not open, or too large
  */
-export async function readPipe(path: string, descriptor: number, spool: Spool): Promise<Content> {
+export async function readPipe(path: string, spool: Spool): Promise<Content> {
+  const descriptor = descriptorOf(path) ?? 0;
   const start = spool.size;
   try {
     const stats = fstatSync(descriptor);

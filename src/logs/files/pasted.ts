@@ -1,0 +1,38 @@
+import { createHash } from 'node:crypto';
+import { UserError } from '../user-error.ts';
+import { bufferContent, type Content } from './content.ts';
+
+/** The file name under which pasted text appears in answers. */
+export const PASTED_NAME = 'pasted';
+const PASTED_PATH = /^pasted:[0-9a-f]{12}$/;
+const MAX_KEPT = 16;
+
+/** In memory only, the latest last. An analysis holds on to its own text for longer. */
+const kept = new Map<string, Content>();
+
+/**
+ * Keeps pasted log lines and returns a path that stands for them, so that a follow-up call need not repeat the text.
+ * @throws UserError where the text is blank
+ */
+export function keepPasted(text: string): string {
+  if (text.trim() === '') throw new UserError('"text" is empty. Give the log lines themselves, or "paths".');
+  // A paste usually lacks its last line feed, which in a file is a sign of a crash.
+  const bytes = Buffer.from(/[\r\n]$/.test(text) ? text : `${text}\n`);
+  const path = `${PASTED_NAME}:${createHash('sha256').update(bytes).digest('hex').slice(0, 12)}`;
+  kept.delete(path);
+  kept.set(path, bufferContent(bytes, Date.now()));
+  for (const oldest of [...kept.keys()].slice(0, -MAX_KEPT)) kept.delete(oldest);
+  return path;
+}
+
+/** Whether a path is one that {@link keepPasted} gives. */
+export function isPasted(path: string): boolean {
+  return PASTED_PATH.test(path);
+}
+
+/** @throws UserError where the text is no longer kept */
+export function pastedContent(path: string): Content {
+  const content = kept.get(path);
+  if (content !== undefined) return content;
+  throw new UserError(`The text of ${path} is no longer kept. Pass it as "text" to analyze_logs again.`);
+}
