@@ -3,11 +3,13 @@ import { findFiles } from '../logs/files/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
+import { JsonClocks } from './causality/json-clocks.ts';
+import { isSpanLine } from './readers/json-documents.ts';
 import { LogMessages } from './readers/log-messages.ts';
 import { LogRecords } from './readers/log-records.ts';
 import { spansOfRecords } from './readers/log-spans.ts';
-import { readJsonSpans } from './readers/read-json-spans.ts';
-import { sniffFile } from './readers/sniff-file.ts';
+import { readJsonSpans, type SpanFileReport } from './readers/read-json-spans.ts';
+import { detectSpanLayout, type SpanLayout } from './readers/span-layout.ts';
 import { normalId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
@@ -29,6 +31,8 @@ export interface LoadedTraces {
   logs: LogRecords;
   /** Messages that log records tell of, where they are asked for. */
   messages: LogMessages | undefined;
+  /** Vector clocks of structured log records, where they are asked for. */
+  clocks: JsonClocks | undefined;
   /** Spans read by format; `log` for those put together from log lines. */
   formats: Map<string, number>;
   /** Whether who called whom was inferred from the order of log lines, for some traces. */
@@ -45,6 +49,8 @@ export interface LoadOptions {
   miner?: TemplateMiner;
   /** Whether messages are followed that records tell of. */
   followMessages?: boolean;
+  /** Whether the vector clocks of structured log records are collected. */
+  collectClocks?: boolean;
   /** Zone of logs that name none. */
   timezone?: string;
   /** Files that are read in another way. */
@@ -77,6 +83,7 @@ export async function loadTraces(
     store,
     logs: new LogRecords(options.miner),
     messages: options.followMessages === true ? new LogMessages() : undefined,
+    clocks: options.collectClocks === true ? new JsonClocks() : undefined,
     formats: new Map(),
     guessedTraces: 0,
     warnings: [...found.warnings],
@@ -120,31 +127,67 @@ interface Reading {
   timezone?: string;
 }
 
+/** Reads a file as spans, as a log, or as both. Each reader reports whether it met content for the other. */
 async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): Promise<void> {
-  const { kind } = await sniffFile(file);
-  if (kind !== 'log') {
-    const report = await readJsonSpans(file, kind === 'json-bare', loaded.store, reading);
-    for (const [format, spans] of report.formats)
-      loaded.formats.set(format, (loaded.formats.get(format) ?? 0) + spans);
-    loaded.warnings.push(...report.warnings);
-    if (report.spans === 0) loaded.warnings.push(`${file.name}: holds no spans`);
-    return;
+  const rereading = { ...reading, onBytes: () => {} };
+  const layout = await detectSpanLayout(file, reading.signal);
+  if (layout !== undefined) {
+    const { spans, hasLogs, hasSpanLists, warnings } = await readSpans(file, layout, loaded, reading);
+    if (spans > 0 || (hasSpanLists && !hasLogs)) {
+      loaded.warnings.push(...warnings);
+      if (spans === 0) loaded.warnings.push(`${file.name}: holds no spans`);
+      else if (hasLogs) await readLog(file, loaded, rereading, true);
+      return;
+    }
   }
+  const log = await readLog(file, loaded, layout === undefined ? reading : rereading, false);
+  const inLog = log.hasSpans ? await readSpans(file, 'in-log', loaded, rereading) : undefined;
+  loaded.warnings.push(...(inLog?.warnings ?? log.whyEmpty));
+}
+
+async function readSpans(
+  file: LogFile,
+  layout: SpanLayout,
+  loaded: LoadedTraces,
+  reading: Reading,
+): Promise<SpanFileReport> {
+  const report = await readJsonSpans(file, layout, loaded.store, reading);
+  for (const [format, spans] of report.formats)
+    loaded.formats.set(format, (loaded.formats.get(format) ?? 0) + spans);
+  return report;
+}
+
+/** @param amongSpans whether the file is a span export, in which text without a time is a piece of that export */
+async function readLog(
+  file: LogFile,
+  loaded: LoadedTraces,
+  reading: Reading,
+  amongSpans: boolean,
+): Promise<{ hasSpans: boolean; whyEmpty: string[] }> {
   let events = 0;
-  let belonging = 0;
+  let used = 0;
+  let hasSpans = false;
   const report = await readEvents(
     file,
     (event) => {
       events += 1;
-      if (loaded.logs.add(event, file)) belonging += 1;
-      loaded.messages?.add(event, file);
+      if (isSpanLine(event)) hasSpans = true;
+      else if (!amongSpans || event.timeMs !== undefined) {
+        if (loaded.logs.add(event, file)) used += 1;
+        loaded.messages?.add(event, file);
+        loaded.clocks?.add(event, file);
+      }
       return (events & 1023) === 0 && reading.isLate() ? false : undefined;
     },
     reading,
   );
   loaded.warnings.push(...report.warnings);
-  if (belonging === 0 && events > 0)
-    loaded.warnings.push(`${file.name}: none of its ${events} records carries a trace id`);
+  used += loaded.clocks?.endFile(file) ?? 0;
+  const isEmpty = used === 0 && events > 0;
+  return {
+    hasSpans,
+    whyEmpty: isEmpty ? [`${file.name}: none of its ${events} records carries a trace id`] : [],
+  };
 }
 
 /** Traces that only logs tell of become spans; those that an export holds keep its spans alone. */

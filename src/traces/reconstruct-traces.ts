@@ -3,7 +3,7 @@ import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
 import { analyseExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
-import { loadExecutions } from './causality/load-executions.ts';
+import { addEvents, loadExecutions } from './causality/load-executions.ts';
 import { skewedServices } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, traceRow } from './describe-trace.ts';
@@ -69,11 +69,17 @@ export async function reconstructTraces(
   const loaded = await loadTraces(found, context, {
     miner,
     followMessages: request.analyzeFlow,
+    collectClocks: request.parser === undefined,
     skip: clocks.files,
     ...(request.timezone !== undefined && { timezone: request.timezone }),
     ...(wanted !== undefined && { wanted }),
   });
   loaded.warnings.push(...clocks.warnings);
+  if (loaded.clocks !== undefined) {
+    const { warnings, ...found } = loaded.clocks.finish();
+    addEvents(clocks.executions, found);
+    loaded.warnings.push(...warnings);
+  }
   const nothing = loaded.store.seen === 0 && clocks.executions.length === 0;
   if (nothing && (loaded.messages?.size ?? 0) === 0) throw nothingFound(loaded);
   const baseline =
@@ -95,8 +101,11 @@ export async function reconstructTraces(
     summary: {
       files: loaded.files.length,
       traces: survey.outlines.length,
-      spans: loaded.store.seen,
-      formats: [...loaded.formats].map(([format, spans]) => ({ format, spans })),
+      spans: loaded.store.seen - survey.mergedParts,
+      formats: [...loaded.formats].map(([format, spans]) => ({
+        format,
+        spans: format === 'zipkin' ? spans - survey.mergedParts : spans,
+      })),
     },
     trace: null,
   };

@@ -1,5 +1,13 @@
 import { Interner } from './interner.ts';
-import { createSpan, normalId, type ServiceName, SPAN_KINDS, type Span, type SpanSink } from './span.ts';
+import {
+  createSpan,
+  normalId,
+  type ServiceName,
+  SPAN_KINDS,
+  type Span,
+  type SpanSink,
+  UNKNOWN_SERVICE,
+} from './span.ts';
 import { createColumns, grown } from './span-columns.ts';
 
 /** Spans held at a time; beyond it whole traces are left out, chosen by their ids, so that the rest is a fair sample. */
@@ -9,13 +17,11 @@ const MAX_MESSAGES = 5000;
 /** A service that is not known yet stands as this mark and its key. */
 const OPEN = '\u0000';
 
-/** Stands for a service that nothing names. */
-const UNKNOWN = 'unknown';
-
 const ERROR = 1;
 const FOLLOWS = 2;
 const SHARED = 4;
 const FROM_LOG = 8;
+const PART = 16;
 
 /**
  * Holds the spans of many traces compactly, grouped by trace on demand, and one asked-for trace whole. Memory is
@@ -99,6 +105,7 @@ export class SpanStore implements SpanSink {
       (span.error ? ERROR : 0) |
       (span.follows ? FOLLOWS : 0) |
       (span.shared ? SHARED : 0) |
+      (span.isPart ? PART : 0) |
       (span.fromLog ? FROM_LOG : 0);
     columns.startUs[row] = span.startUs;
     columns.durationUs[row] = span.durationUs;
@@ -159,7 +166,7 @@ export class SpanStore implements SpanSink {
 
   /** The spans of the asked-for trace, which is not among the numbered ones. */
   keptSpans(): Span[] {
-    return this.#kept.map((span) => (span.service === '' ? { ...span, service: UNKNOWN } : span));
+    return this.#kept.map((span) => (span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span));
   }
 
   /** The id of the asked-for trace, where it is there. */
@@ -202,7 +209,7 @@ export class SpanStore implements SpanSink {
     const message = columns.message[row] ?? 0;
     return createSpan(this.#traceNames[columns.trace[row] ?? 0] ?? '', this.#spanIds[row] ?? '', {
       parentId: this.#parentIds[row],
-      service: service === '' || service.startsWith(OPEN) ? UNKNOWN : service,
+      service: service === '' || service.startsWith(OPEN) ? UNKNOWN_SERVICE : service,
       operation: this.#names.nameOf(columns.operation[row] ?? 0),
       host: this.#names.nameOf(columns.host[row] ?? 0) || undefined,
       peer: this.#names.nameOf(columns.peer[row] ?? 0) || undefined,
@@ -211,6 +218,7 @@ export class SpanStore implements SpanSink {
       follows: (flags & FOLLOWS) !== 0,
       error: (flags & ERROR) !== 0,
       shared: (flags & SHARED) !== 0,
+      isPart: (flags & PART) !== 0,
       fromLog: (flags & FROM_LOG) !== 0,
       startUs: columns.startUs[row] ?? Number.NaN,
       durationUs: columns.durationUs[row] ?? Number.NaN,

@@ -2,6 +2,9 @@
 export const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
 export type SpanKind = (typeof SPAN_KINDS)[number];
 
+/** Stands for a service that nothing names. */
+export const UNKNOWN_SERVICE = 'unknown';
+
 /** One timed operation of one service, whatever format it was read from. Times are whole microseconds. */
 export interface Span {
   traceId: string;
@@ -29,6 +32,8 @@ export interface Span {
   peer: string | undefined;
   /** Whether Zipkin's client and server share the id of this span. */
   shared: boolean;
+  /** Whether it is an incomplete Zipkin record, which another record with its id may complete. */
+  isPart: boolean;
   /** Whether it was put together from log lines. */
   fromLog: boolean;
 }
@@ -52,6 +57,7 @@ export function createSpan(traceId: string, spanId: string, parts: Partial<Span>
     host: parts.host,
     peer: parts.peer,
     shared: parts.shared ?? false,
+    isPart: parts.isPart ?? false,
     fromLog: parts.fromLog ?? false,
   };
 }

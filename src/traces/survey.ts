@@ -25,6 +25,8 @@ export interface Outline {
 
 /** What all traces of a load have in common and which of them stand out. */
 export interface Survey {
+  /** Zipkin records that were merged into other spans. */
+  mergedParts: number;
   outlines: Outline[];
   /** Traces of another time than was asked for. */
   outside: Outline[];
@@ -58,9 +60,11 @@ export function surveyTraces(
   const outlines: Outline[] = [];
   const outside: Outline[] = [];
   const durations = new Map<string, number[]>();
+  let mergedParts = 0;
   const numbers = asked === undefined ? store.traceNumbers() : [ASKED, ...store.traceNumbers()];
   for (const number of numbers) {
     const tree = treeOf(loaded, number, asked);
+    mergedParts += tree.mergedParts;
     const outline = outlineOf(number, tree);
     const isOutside =
       outline.startUs / 1000 > untilMs || (outline.startUs + outline.durationUs) / 1000 < sinceMs;
@@ -83,6 +87,7 @@ export function surveyTraces(
   return {
     outlines,
     outside,
+    mergedParts,
     all,
     logs: logProfileOf(loaded, names, (traceId) => !left.has(traceId)),
     skew: skew.rows(),

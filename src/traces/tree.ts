@@ -1,3 +1,4 @@
+import { mergeParts } from './merge-parts.ts';
 import { normalId, type Span } from './span.ts';
 
 /** The spans of one trace as a tree, by index. Nothing of the spans themselves is changed. */
@@ -19,6 +20,8 @@ export interface TraceTree {
   depth: Int32Array;
   /** Spans whose parent is named but missing. */
   orphans: number[];
+  /** How many records were merged into other spans. */
+  mergedParts: number;
   /** What was wrong with the trace, in words. */
   warnings: string[];
 }
@@ -30,7 +33,9 @@ export interface TraceTree {
  */
 export function buildTree(given: readonly Span[]): TraceTree {
   const warnings: string[] = [];
-  const { spans, byId, sharedParent } = index(given, warnings);
+  const merged = mergeParts(given);
+  const mergedParts = given.length - merged.length;
+  const { spans, byId, sharedParent } = index(merged, warnings);
   const count = spans.length;
   const parent = new Int32Array(count).fill(-1);
   const orphans: number[] = [];
@@ -63,7 +68,19 @@ export function buildTree(given: readonly Span[]): TraceTree {
       Number(missing.has(a)) - Number(missing.has(b)) || (times.startUs[a] ?? 0) - (times.startUs[b] ?? 0),
   );
   const { order, depth } = walkOrder(roots, childFrom, childList);
-  return { spans, ...times, parent, childFrom, childList, roots, order, depth, orphans, warnings };
+  return {
+    spans,
+    ...times,
+    parent,
+    childFrom,
+    childList,
+    roots,
+    order,
+    depth,
+    orphans,
+    mergedParts,
+    warnings,
+  };
 }
 
 interface Indexed {
@@ -89,6 +106,7 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
     }
     if (isSame(span, other)) {
       copies += 1;
+      if (span.error && !other.error) spans[known] = span;
       continue;
     }
     const at = spans.push(span) - 1;

@@ -1,4 +1,4 @@
-import type { ClockEvent, Execution } from './clock-event.ts';
+import { type ClockEvent, type Execution, lostEntry } from './clock-event.ts';
 
 /** A fault of the clocks. */
 export interface Violation {
@@ -88,24 +88,20 @@ function checkOrder(events: readonly ClockEvent[], list: readonly number[], viol
     const before = events[list[i - 1] ?? 0];
     const now = events[list[i] ?? 0];
     if (before === undefined || now === undefined) continue;
-    if (ownOf(now) === ownOf(before)) {
+    const lost = lostEntry(now.previous ?? before.clock, now.clock);
+    if (lost !== undefined) {
+      const [host, count] = lost;
+      violations.push({
+        type: 'clock-backwards',
+        events: [nameOf(before), nameOf(now)],
+        summary: `line ${now.line}: ${now.host} knew of ${host}:${count}, then only of ${host}:${now.clock.get(host) ?? 0}`,
+      });
+    } else if (ownOf(now) === ownOf(before))
       violations.push({
         type: 'duplicate-event',
         events: [nameOf(now)],
         summary: `${nameOf(now)} stands in lines ${before.line} and ${now.line}`,
       });
-      continue;
-    }
-    for (const [host, count] of before.clock) {
-      const later = now.clock.get(host) ?? 0;
-      if (later >= count) continue;
-      violations.push({
-        type: 'clock-backwards',
-        events: [nameOf(before), nameOf(now)],
-        summary: `line ${now.line}: ${now.host} knew of ${host}:${count}, then only of ${host}:${later}`,
-      });
-      break;
-    }
   }
 }
 

@@ -11,12 +11,14 @@ const MIN_LINES = 2;
 
 /** Whether the beginning of a file looks like a log with vector clocks, in a shape that needs no parser. */
 export function looksLikeClockLog(head: string): boolean {
-  const lines = head.split('\n').slice(0, 2000);
+  const lines = linesOf(head).slice(0, 2000);
+  // A TLC state has a line for each variable, so clocks may be a small share of the lines.
+  if (lines.some((line) => TLC_STATE.test(line)) && lines.some((line) => TLC_CLOCK.test(line))) return true;
   // The last line may be cut.
   if (lines.length > 20) lines.pop();
   const full = lines.filter((line) => line.trim() !== '');
   let clocks = 0;
-  for (const line of full) if (hasClock(line)) clocks += 1;
+  for (const line of full) if (hasClock(line) || TLC_CLOCK.test(line)) clocks += 1;
   return clocks >= MIN_LINES && clocks >= full.length * MIN_SHARE;
 }
 
@@ -28,12 +30,12 @@ export function parserInFile(head: string): { parser: string; delimiter: string 
 }
 
 function hasClock(line: string): boolean {
-  return (
-    eventOfHostLine(line) !== undefined ||
-    eventOfJson(line) !== undefined ||
-    TLC_CLOCK.test(line) ||
-    eventInline(line, 1) !== undefined
-  );
+  return eventOfHostLine(line) !== undefined || eventInline(line, 1) !== undefined;
+}
+
+/** Splits a text into lines without trailing white space. */
+function linesOf(text: string): string[] {
+  return text.split('\n').map((line) => line.trimEnd());
 }
 
 interface HostLine {
@@ -68,45 +70,20 @@ function eventInline(text: string, line: number): ClockEvent | undefined {
   return { host, clock, text: after === '' ? before : after, line };
 }
 
-/** An object with host, clock and words. */
-function eventOfJson(text: string): Omit<ClockEvent, 'line'> | undefined {
-  if (!text.startsWith('{') || !/clock/i.test(text)) return undefined;
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-  if (typeof value !== 'object' || value === null) return undefined;
-  const members = new Map(Object.entries(value).map(([key, member]) => [key.toLowerCase(), member]));
-  const given =
-    members.get('clock') ??
-    members.get('vector_clock') ??
-    members.get('vectorclock') ??
-    members.get('vclock');
-  const clock =
-    given === undefined ? undefined : readClock(typeof given === 'string' ? given : JSON.stringify(given));
-  const host = members.get('host') ?? members.get('node') ?? members.get('pid') ?? members.get('process');
-  if (clock === undefined || (typeof host !== 'string' && typeof host !== 'number')) return undefined;
-  const words = members.get('event') ?? members.get('message') ?? members.get('msg');
-  return { host: String(host), clock, text: typeof words === 'string' ? words : '' };
-}
-
 /**
  * The events of a text in one of the shapes that need no parser: host and clock on one line and the event on the next or
- * the one before (GoVector, ShiViz, TSViz), all on one line, JSON lines, or the states of a TLC trace with the
+ * the one before (GoVector, ShiViz, TSViz), all on one line, or the states of a TLC trace with the
  * variables Host and Clock.
  */
 export function parseKnownShape(text: string): Execution {
-  const lines = text.split(/\r?\n/);
+  const lines = linesOf(text);
   if (lines.some((line) => TLC_CLOCK.test(line))) return parseTlc(lines);
   const hostLines = lines.map((line) => eventOfHostLine(line));
   const found = hostLines.filter((one) => one !== undefined).length;
   if (found >= MIN_LINES) return parsePairs(lines, hostLines);
   const execution: Execution = { label: '', events: [], unreadable: 0 };
   for (const [i, line] of lines.entries()) {
-    const json = eventOfJson(line);
-    const event = json === undefined ? eventInline(line, i + 1) : { ...json, line: i + 1 };
+    const event = eventInline(line, i + 1);
     if (event !== undefined) execution.events.push(event);
   }
   return execution;
@@ -158,7 +135,7 @@ function parseTlc(lines: readonly string[]): Execution {
     host = TLC_HOST.exec(text)?.[1] ?? host;
     const found = TLC_CLOCK.exec(text)?.[1];
     if (found === undefined) continue;
-    clock = readClock(found.replaceAll('\\"', '"'));
+    clock = readClock(found);
     if (clock === undefined) execution.unreadable += 1;
   }
   flush();

@@ -1,13 +1,13 @@
 import type { LogFile } from '../../logs/event.ts';
-import { readBytes } from '../../logs/files/read-bytes.ts';
 import { UserError } from '../../logs/user-error.ts';
-import { sniffFile } from '../readers/sniff-file.ts';
+import { detectSpanLayout, readUtf8 } from '../readers/span-layout.ts';
 import type { Execution } from './clock-event.ts';
 import { looksLikeClockLog, parseKnownShape, parserInFile } from './known-shapes.ts';
 import { type ClockParser, compileParser, parseWithRegex } from './parse-with-regex.ts';
 
 /** Clocks are compared all with all: a log beyond this is more than a person can look at. */
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
+const HEAD_BYTES = 64 * 1024;
 
 /** The executions of all files with vector clocks, and the files that they stand in. */
 export interface LoadedExecutions {
@@ -28,25 +28,22 @@ export async function loadExecutions(
 ): Promise<LoadedExecutions> {
   const loaded: LoadedExecutions = { executions: [], files: new Set(), warnings: [] };
   const asked = given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
-  const whole: Execution = { label: '', events: [], unreadable: 0 };
   for (const file of files) {
     if (file.bytes === 0) continue;
-    const { kind, head } = await sniffFile(file);
+    const { text: head } = await readText(file, HEAD_BYTES, signal);
     const own = asked === undefined ? parserInFile(head) : undefined;
-    if (kind !== 'log' || (asked === undefined && own === undefined && !looksLikeClockLog(head))) continue;
-    const text = await readText(file, loaded.warnings, signal);
+    if (asked === undefined && own === undefined && !looksLikeClockLog(head)) continue;
+    const layout = await detectSpanLayout(file, signal);
+    if (layout === 'nested' || layout === 'bare') continue;
+    const text = await readWhole(file, loaded.warnings, signal);
     const parser = asked ?? (own && (await compileParser(own.parser, given.delimiter ?? own.delimiter)));
     for (const found of executionsOf(text, parser)) {
       if (found.events.length === 0 && found.unreadable === 0) continue;
       loaded.files.add(file.name);
       if (found.label !== '') loaded.executions.push(found);
-      else {
-        for (const event of found.events) whole.events.push(event);
-        whole.unreadable += found.unreadable;
-      }
+      else addEvents(loaded.executions, found);
     }
   }
-  if (whole.events.length > 0 || whole.unreadable > 0) loaded.executions.unshift(whole);
   if (asked !== undefined && loaded.executions.every(({ events }) => events.length === 0))
     throw new UserError(
       `"parser" matches no event with a clock in ${files.length} files. It is applied to the whole text, ^ and $ stand for ends of lines, . matches no line feed; "clock" must match JSON such as {"a":1,"b":2}.`,
@@ -58,19 +55,43 @@ function executionsOf(text: string, parser: ClockParser | undefined): Execution[
   return parser === undefined ? [parseKnownShape(text)] : parseWithRegex(text, parser);
 }
 
-async function readText(file: LogFile, warnings: string[], signal: AbortSignal | undefined): Promise<string> {
+async function readWhole(
+  file: LogFile,
+  warnings: string[],
+  signal: AbortSignal | undefined,
+): Promise<string> {
+  const { text, isCut, problem } = await readText(file, MAX_TEXT_BYTES, signal);
+  if (problem !== undefined) warnings.push(`${file.name}: ${problem}`);
+  if (isCut) warnings.push(`${file.name}: only its first 64 MiB were read`);
+  return text;
+}
+
+/** The start of a file as text, with line feeds for line ends. */
+async function readText(
+  file: LogFile,
+  maxBytes: number,
+  signal: AbortSignal | undefined,
+): Promise<{ text: string; isCut: boolean; problem: string | undefined }> {
   const parts: Buffer[] = [];
   let bytes = 0;
-  const problem = await readBytes(
+  const problem = await readUtf8(
     file,
     (chunk) => {
-      parts.push(Buffer.from(chunk));
+      parts.push(Buffer.from(chunk.subarray(0, maxBytes - bytes)));
       bytes += chunk.length;
-      return bytes < MAX_TEXT_BYTES;
+      return bytes <= maxBytes;
     },
     signal ? { signal } : {},
   );
-  if (problem !== undefined) warnings.push(`${file.name}: ${problem}`);
-  if (bytes >= MAX_TEXT_BYTES) warnings.push(`${file.name}: only its first 64 MiB were read`);
-  return Buffer.concat(parts).toString('utf8').replaceAll('\r\n', '\n');
+  const text = new TextDecoder().decode(Buffer.concat(parts)).replace(/\r\n?/g, '\n');
+  return { text, isCut: bytes > maxBytes, problem };
+}
+
+/** Adds events to the execution without a label, which comes first. */
+export function addEvents(executions: Execution[], found: Omit<Execution, 'label'>): void {
+  if (found.events.length === 0 && found.unreadable === 0) return;
+  const whole = executions[0]?.label === '' ? executions[0] : { label: '', events: [], unreadable: 0 };
+  if (whole !== executions[0]) executions.unshift(whole);
+  for (const event of found.events) whole.events.push(event);
+  whole.unreadable += found.unreadable;
 }

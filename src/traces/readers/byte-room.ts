@@ -1,3 +1,5 @@
+import { lastTokenBefore, NEWLINE } from './json-scan.ts';
+
 /** So that looking a little ahead stays within memory. */
 const PADDING = 16;
 
@@ -8,6 +10,19 @@ export class ByteRoom {
   bytes: Buffer = this.#room.subarray(0, 0);
   /** The same with zeros behind it. */
   padded: Buffer = this.#room;
+  /** The last byte that was dropped, and the last one that was not white space. */
+  #lastByte = NEWLINE;
+  #lastToken = 0;
+
+  /** Whether the byte at this index is the first of its line. */
+  startsLine(at: number): boolean {
+    return (at > 0 ? this.bytes[at - 1] : this.#lastByte) === NEWLINE;
+  }
+
+  /** The nearest byte before this index that is not white space, even if it was dropped; 0 if there is none. */
+  tokenBefore(at: number): number {
+    return lastTokenBefore(this.bytes, at) ?? this.#lastToken;
+  }
 
   /** Puts a piece behind what is held. */
   append(piece: Buffer): void {
@@ -23,6 +38,8 @@ export class ByteRoom {
 
   /** Lets go of what stands before `from`; the rest moves to the front. */
   drop(from: number): void {
+    this.#lastByte = this.bytes[from - 1] ?? this.#lastByte;
+    this.#lastToken = this.tokenBefore(from);
     this.#room.copyWithin(0, from, this.bytes.length);
     this.#hold(this.bytes.length - from);
   }

@@ -11,6 +11,7 @@ import {
   OPEN_BRACE,
   OPEN_BRACKET,
   parseJson,
+  precedesValue,
   QUOTE,
   skipPlain,
 } from './json-scan.ts';
@@ -18,6 +19,9 @@ import { ObjectScanner } from './object-scanner.ts';
 
 /** A single span, or a single text, longer than this is passed over. */
 const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
+/** Byte order marks also occur between documents, where files were concatenated. */
+const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
+
 /**
  * Cuts the spans out of JSON as its bytes come, without holding more than one span and what stands around the spans:
  * one document, documents one a line, or pretty-printed ones; a single line of any length. Lists named `spans` are cut;
@@ -27,7 +31,9 @@ const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
 export class JsonCutter {
   /** Lines, documents and spans that could not be read. */
   broken = 0;
-  /** Whether the last document ended. */
+  /** Whether the input stopped inside a document. */
+  truncated = false;
+  /** Whether a document is open. */
   get unfinished(): boolean {
     return this.#frames.length > 0 || this.#inElement;
   }
@@ -48,7 +54,8 @@ export class JsonCutter {
   #depth = 0;
   #inString = false;
   #escaped = false;
-  #afterNewline = false;
+  /** Offset in the open element of its last object that begins a line, or 0. If the element breaks off, a document starts there. */
+  #restart = 0;
   #skipped = false;
   #inGarbage = false;
 
@@ -63,14 +70,23 @@ export class JsonCutter {
   /** Takes the next bytes, which may be overwritten after the call. */
   push(chunk: Buffer): void {
     this.#room.append(chunk);
-    let goOn = true;
-    while (goOn && this.#at < this.#room.bytes.length) goOn = this.#cutting ? this.#cut() : this.#walk();
+    this.#scan();
     this.#keepRest();
   }
 
-  /** What is unfinished at the end is broken. */
+  #scan(): void {
+    let goOn = true;
+    while (goOn && this.#at < this.#room.bytes.length) goOn = this.#cutting ? this.#cut() : this.#walk();
+  }
+
+  /** Ends the input and closes what is still open. */
   end(): void {
-    if (this.unfinished) this.#breakOff();
+    if (this.#restart > 0) {
+      this.#breakElement(this.#at);
+      this.#scan();
+    }
+    this.truncated = this.unfinished;
+    if (this.truncated) this.#closeAll();
   }
 
   /** Moves the unread rest to the front, an unfinished span from its start. */
@@ -78,6 +94,7 @@ export class JsonCutter {
     let from = this.#inElement && !this.#skipped ? this.#elementStart : this.#at;
     if (this.#inElement && this.#room.bytes.length - from > MAX_ELEMENT_BYTES) {
       this.#skipped = true;
+      this.#restart = 0;
       this.broken += 1;
       from = this.#at;
     }
@@ -104,14 +121,20 @@ export class JsonCutter {
         else if (byte === BACKSLASH) escaped = true;
         else if (byte === NEWLINE) {
           // No string holds a line feed: the document broke off, and another begins with this line.
-          this.#at = at + 1;
-          this.#breakOff();
+          this.#breakElement(at + 1);
           return true;
         }
         continue;
       }
       if (byte === QUOTE) inString = depth > 0;
       else if (byte === OPEN_BRACE) {
+        if ((depth > 0 || !this.#bare) && this.#room.startsLine(at)) {
+          if (!precedesValue(this.#room.tokenBefore(at))) {
+            this.#breakElement(at);
+            return true;
+          }
+          if (depth > 0 && !this.#skipped) this.#restart = at - this.#elementStart;
+        }
         if (depth === 0) {
           const value = this.#scanner?.read(this.#room.padded, at);
           if (value !== undefined) {
@@ -121,11 +144,6 @@ export class JsonCutter {
           }
           this.#inElement = true;
           this.#elementStart = at;
-        } else if (bytes[at - 1] === NEWLINE && at > this.#elementStart) {
-          // Inside a span, a brace at the start of a line begins another document: this one broke off.
-          this.#at = at;
-          this.#breakOff();
-          return true;
         }
         depth++;
       } else if (byte === OPEN_BRACKET) {
@@ -150,8 +168,15 @@ export class JsonCutter {
     return false;
   }
 
+  /** Abandons the document and resumes at `next`, or earlier if the open element swallowed the start of another one. */
+  #breakElement(next: number): void {
+    this.#at = this.#restart > 0 ? this.#elementStart + this.#restart : next;
+    this.#breakOff();
+  }
+
   #emit(bytes: Buffer, end: number): void {
     this.#inElement = false;
+    this.#restart = 0;
     if (this.#skipped) {
       this.#skipped = false;
       return;
@@ -200,8 +225,8 @@ export class JsonCutter {
         continue;
       }
       if (byte === OPEN_BRACE || byte === OPEN_BRACKET) {
-        const atLineStart = at > 0 ? bytes[at - 1] === NEWLINE : this.#afterNewline;
-        if (byte === OPEN_BRACE && atLineStart && breaksOff(this.#frames)) {
+        const startsLine = byte === OPEN_BRACE && this.#room.startsLine(at);
+        if (startsLine && breaksOff(this.#frames.at(-1), this.#room.tokenBefore(at))) {
           this.#at = at;
           this.#breakOff();
           return true;
@@ -222,12 +247,10 @@ export class JsonCutter {
         if (frame?.isObject === true) frame.expectsKey = true;
         if (this.#frames.length === 0) copyFrom = at + 1;
       } else if (this.#frames.length === 0) {
-        this.#inGarbage = byte > 32 && byte < 0xef;
+        this.#inGarbage = byte > 32 && !BYTE_ORDER_MARK.includes(byte);
         if (this.#inGarbage) this.broken += 1;
         copyFrom = at + 1;
       }
-      if (byte > 32) this.#afterNewline = false;
-      else if (byte === NEWLINE) this.#afterNewline = true;
     }
     copy(end);
     this.#at = end;
@@ -239,25 +262,29 @@ export class JsonCutter {
     const parent = this.#frames.at(-1);
     const key = parent === undefined ? '' : parent.isObject ? this.#lastKey : parent.key;
     const isPart = isObject && (parent === undefined || !parent.isObject);
-    if (!isObject && parent?.isObject === true && key === 'spans') {
-      for (const frame of this.#frames) frame.hasSpans = true;
-      this.#frames.push({ isObject, key, start: 0, mark: 0, hasSpans: true, isPart, expectsKey: false });
-      this.#cutting = true;
-      return true;
-    }
+    const inObject = parent !== undefined && (parent.isObject || parent.inObject);
+    const hasSpans = !isObject && parent?.isObject === true && key === 'spans';
     const mark = isPart ? this.#receiver.open() : 0;
     const start = this.#envelope.pieces;
-    this.#frames.push({ isObject, key, start, mark, hasSpans: false, isPart, expectsKey: isObject });
-    return false;
+    this.#frames.push({ isObject, key, start, mark, hasSpans, isPart, inObject, expectsKey: isObject });
+    this.#cutting = hasSpans;
+    return hasSpans;
+  }
+
+  /** Removes the innermost frame; its parent holds spans if it does. */
+  #pop(): Frame | undefined {
+    const frame = this.#frames.pop();
+    const parent = this.#frames.at(-1);
+    if (parent !== undefined && frame?.hasSpans === true) parent.hasSpans = true;
+    return frame;
   }
 
   #close(): void {
-    const frame = this.#frames.pop();
+    const frame = this.#pop();
     // An end without a beginning.
     if (frame === undefined) this.#breakOff();
     if (frame?.isPart !== true) return;
-    const isDocument = this.#frames.length === 0 || (this.#frames.length === 1 && !this.#frames[0]?.isObject);
-    if (!frame.hasSpans && !isDocument) {
+    if (!frame.hasSpans && frame.inObject) {
       this.#receiver.close(frame.mark, undefined, false);
       return;
     }
@@ -284,7 +311,7 @@ export class JsonCutter {
   }
 
   #closeAll(): void {
-    for (let frame = this.#frames.pop(); frame !== undefined; frame = this.#frames.pop())
+    for (let frame = this.#pop(); frame !== undefined; frame = this.#pop())
       if (frame.isPart) this.#receiver.close(frame.mark, undefined, frame.hasSpans);
     this.#envelope.clear();
     this.#cutting = this.#bare;
@@ -293,6 +320,6 @@ export class JsonCutter {
     this.#depth = 0;
     this.#inString = false;
     this.#escaped = false;
-    this.#afterNewline = true;
+    this.#restart = 0;
   }
 }

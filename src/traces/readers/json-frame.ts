@@ -1,3 +1,5 @@
+import { precedesValue } from './json-scan.ts';
+
 /** What a cutter finds in a document, in order. */
 export interface CutReceiver {
   /** A span: an element of a list named `spans`, or of the document itself. */
@@ -18,14 +20,16 @@ export interface Frame {
   hasSpans: boolean;
   /** Whether its end is told: the document itself, or an element of a list. */
   isPart: boolean;
+  /** Whether any of the enclosing frames is an object. */
+  inObject: boolean;
   expectsKey: boolean;
 }
 
 /**
- * Whether an object that begins a line is another document, these frames being open: printed over several lines, what is
- * inside a document is indented; in a list it may not be.
+ * Whether an object that begins a line starts a new document because the open one cannot continue with it.
+ * @param token the last byte before the object that is not white space
  */
-export function breaksOff(frames: readonly Frame[]): boolean {
-  const frame = frames.at(-1);
-  return frame !== undefined && (frame.isObject || frames.length > 1);
+export function breaksOff(frame: Frame | undefined, token: number): boolean {
+  if (frame === undefined || !(frame.isObject || frame.inObject)) return false;
+  return frame.expectsKey || !precedesValue(token);
 }

@@ -18,6 +18,18 @@ export function endOfString(bytes: Buffer, from: number): number {
   return -1;
 }
 
+/** The nearest byte before `end` that is not white space. */
+export function lastTokenBefore(bytes: Buffer, end: number): number | undefined {
+  let at = end - 1;
+  while (at >= 0 && (bytes[at] ?? 0) <= 32) at--;
+  return bytes[at];
+}
+
+/** Whether JSON allows a value after this token. */
+export function precedesValue(token: number): boolean {
+  return token === COLON || token === COMMA || token === OPEN_BRACKET;
+}
+
 /** The value of a JSON text; undefined where it is none. */
 export function parseJson(text: string): unknown {
   try {

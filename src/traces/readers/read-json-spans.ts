@@ -1,17 +1,23 @@
 import type { LogFile } from '../../logs/event.ts';
-import { readBytes } from '../../logs/files/read-bytes.ts';
+import { quoteLine } from '../../safety/quote-line.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
 import { ATTRIBUTE_NAMES } from './attributes.ts';
 import { isJaegerSpan, JAEGER_MEMBERS, readJaegerSpan, servicesOfProcesses } from './jaeger.ts';
 import { JsonCutter } from './json-cutter.ts';
-import { isObject, type JsonObject } from './json-value.ts';
+import { isLogDocument, isSpanDocument, LOG_MEMBERS, unwrapHits } from './json-documents.ts';
+import { isObject, type JsonObject, textOf } from './json-value.ts';
 import { isOtlpSpan, OTLP_MEMBERS, readOtlpSpan, serviceOfResource } from './otlp.ts';
+import { readUtf8, type SpanLayout } from './span-layout.ts';
 import { isZipkinSpan, readZipkinSpan, ZIPKIN_MEMBERS } from './zipkin.ts';
 
 export interface SpanFileReport {
   spans: number;
   /** `otlp`, `jaeger`, `zipkin`: spans read of each. */
   formats: Map<string, number>;
+  /** Whether there was a list named `spans`, even an empty one. */
+  hasSpanLists: boolean;
+  /** Whether some documents are log records, which this reader leaves to the log reader. */
+  hasLogs: boolean;
   warnings: string[];
 }
 
@@ -22,12 +28,15 @@ export interface ReadOptions {
   isLate?: () => boolean;
 }
 
+const MAX_MESSAGE_CHARS = 200;
+
 /** What is read of spans, whatever their format; and where Elasticsearch puts a document. */
 const NAMES = new Set([
   ...OTLP_MEMBERS,
   ...JAEGER_MEMBERS,
   ...ZIPKIN_MEMBERS,
   ...ATTRIBUTE_NAMES,
+  ...LOG_MEMBERS,
   '_source',
   'hits',
 ]);
@@ -35,47 +44,60 @@ const NAMES = new Set([
 /**
  * Reads the spans of a file of JSON into the sink: OTLP, Jaeger and Zipkin exports, whole or one document a line.
  * Streams; memory holds one span and what stands around the spans. Faults are named in the warnings, the rest is read.
- * @param bare whether spans stand by themselves, not in lists named `spans`
  */
 export async function readJsonSpans(
   file: LogFile,
-  bare: boolean,
+  layout: SpanLayout,
   sink: SpanSink,
   options: ReadOptions,
 ): Promise<SpanFileReport> {
-  const report: SpanFileReport = { spans: 0, formats: new Map(), warnings: [] };
+  const report: SpanFileReport = {
+    spans: 0,
+    formats: new Map(),
+    hasSpanLists: false,
+    hasLogs: false,
+    warnings: [],
+  };
   const units = new Map<string, number>();
   const onUnit = (unit: string): void => void units.set(unit, (units.get(unit) ?? 0) + 1);
   let unknown = 0;
   let documents = 0;
+  let partial: string | undefined;
 
-  const take = (value: unknown): boolean => {
+  const take = (value: unknown): void => {
     const found = isObject(value) ? spanOf(value, onUnit) : undefined;
-    if (found?.span === undefined) return false;
+    if (found?.span === undefined) {
+      unknown += 1;
+      return;
+    }
     sink.add(found.span);
     report.spans += 1;
     report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
-    return true;
+  };
+  const takeDocument = (document: unknown): void => {
+    for (const one of unwrapHits(document)) {
+      if (isLogDocument(one)) report.hasLogs = true;
+      else if (layout === 'bare' || isSpanDocument(one)) take(one);
+      else documents += 1;
+    }
   };
   const cutter = new JsonCutter(
     {
-      element: (value) => {
-        for (const one of unwrapped(value)) if (!take(one)) unknown += 1;
-      },
+      element: layout === 'bare' ? takeDocument : take,
       open: () => sink.open(),
       close: (mark, envelope, hadSpans) => {
         const whole = isObject(envelope) ? envelope : {};
-        if (!hadSpans && envelope !== undefined) {
-          documents += 1;
-          if (unwrapped(whole).some((one) => take(one))) documents -= 1;
-        }
+        report.hasSpanLists ||= hadSpans;
+        if (isPartialTrace(whole)) partial ??= textOf(whole.message) ?? '';
+        else if (hadSpans) report.hasLogs ||= isLogDocument(whole);
+        else if (envelope !== undefined) takeDocument(whole);
         sink.close(mark, servicesOf(whole));
       },
     },
-    bare,
+    layout === 'bare',
     NAMES,
   );
-  const problem = await readBytes(
+  const problem = await readUtf8(
     file,
     (chunk) => {
       cutter.push(chunk);
@@ -83,26 +105,29 @@ export async function readJsonSpans(
     },
     options,
   );
-  const broken = cutter.unfinished;
   cutter.end();
   const say = (words: string): void => void report.warnings.push(`${file.name}: ${words}`);
   if (problem !== undefined) say(problem);
-  if (broken && options.isLate?.() !== true) say('the JSON ends in the middle; what came before was read');
-  const faults = cutter.broken - (broken ? 1 : 0);
-  if (faults > 0) say(`${faults} ${faults === 1 ? 'part is' : 'parts are'} no valid JSON and not read`);
+  if (partial !== undefined)
+    say(
+      `Tempo marked the trace PARTIAL, so spans are missing${partial && `: ${quoteLine(partial, MAX_MESSAGE_CHARS)}`}`,
+    );
+  if (layout !== 'in-log') {
+    const { broken, truncated } = cutter;
+    if (truncated && options.isLate?.() !== true)
+      say('the JSON ends in the middle; what came before was read');
+    if (broken > 0) say(`${broken} ${broken === 1 ? 'part is' : 'parts are'} no valid JSON and not read`);
+    if (documents > 0 && report.spans > 0) say(`${documents} JSON documents hold no spans`);
+  }
   if (unknown > 0) say(`${unknown} elements of lists of spans have no trace id or span id and were left out`);
-  if (documents > 0 && report.spans > 0) say(`${documents} JSON documents hold no spans`);
   for (const [unit, count] of units)
     say(`${count} spans have times in ${unit}, which is not the unit of their format; they were converted`);
   return report;
 }
 
-/** What Elasticsearch wraps: one document of a dump, or the hits of an answer. */
-function unwrapped(value: unknown): unknown[] {
-  if (!isObject(value)) return [value];
-  if (isObject(value._source)) return [value._source];
-  if (isObject(value.hits) && Array.isArray(value.hits.hits)) return value.hits.hits.flatMap(unwrapped);
-  return [value];
+/** Whether a document is a Tempo response with the status PARTIAL, by name or by enum number. */
+function isPartialTrace({ trace, status }: JsonObject): boolean {
+  return isObject(trace) && (status === 'PARTIAL' || status === 1);
 }
 
 function spanOf(

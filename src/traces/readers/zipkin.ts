@@ -17,6 +17,10 @@ export function isZipkinSpan(value: JsonObject): boolean {
     'traceId' in value &&
     'id' in value &&
     ('timestamp' in value ||
+      'tags' in value ||
+      'name' in value ||
+      'remoteEndpoint' in value ||
+      'binaryAnnotations' in value ||
       'duration' in value ||
       'localEndpoint' in value ||
       'kind' in value ||
@@ -51,5 +55,6 @@ export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void
     host: textOf(local.ipv4) ?? textOf(local.ipv6),
     peer: textOf(remote.serviceName) ?? known.peer,
     shared: value.shared === true,
+    isPart: !(timestamp && value.duration && value.name && local.serviceName),
   });
 }

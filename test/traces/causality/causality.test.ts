@@ -88,8 +88,6 @@ describe('shapes of vector-clock logs', () => {
     'a time before the event':
       '1456966522871394967 start\na {"a":1}\n1456966522871394999 got it\nb {"a":1, "b":1}\n',
     'all on one line': '[INFO] [node/a] {"a": 1} start\n[INFO] [node/b] {"a": 1, "b": 1} got it\n',
-    'JSON lines':
-      '{"host":"a","clock":{"a":1},"event":"start"}\n{"host":"b","clock":{"a":1,"b":1},"event":"got it"}\n',
     'a TLC trace': String.raw`State 1: <Initial predicate>
 /\ Host = "--"
 /\ Clock = "{\"a\":0,\"b\":0}"

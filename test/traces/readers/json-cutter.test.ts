@@ -27,7 +27,7 @@ function cut(text: string, bare = false, size = 7, names?: readonly string[]): C
   for (let at = 0; at < bytes.length; at += size) cutter.push(Buffer.from(bytes.subarray(at, at + size)));
   cutter.end();
   expect(opened).toBe(0);
-  return { ...found, broken: cutter.broken };
+  return { ...found, broken: cutter.broken + Number(cutter.truncated) };
 }
 
 const TRACE = {
@@ -79,6 +79,7 @@ describe('cutting spans out of JSON', () => {
       '{"spans":[{"n":1,"s":"abc',
       '{"resource":{"a":[1,',
       '{"reso',
+      '{"spans":[{"n":1}',
     ]) {
       const { elements, broken } = cut(`${half}\n${whole}`);
       expect(elements.at(-1), half).toEqual({ n: 2 });

@@ -1,0 +1,125 @@
+import type { LogEvent, LogFile } from '../../logs/event.ts';
+import { parseJson } from '../readers/json-scan.ts';
+import { isObject, type JsonObject, textOf } from '../readers/json-value.ts';
+import { serviceOf } from '../readers/log-records.ts';
+import { type ClockEvent, clockOf, type Execution } from './clock-event.ts';
+import { withoutSnapshots } from './version-vectors.ts';
+
+/** Records with clocks that are held; further ones are counted. */
+const MAX_RECORDS = 500_000;
+
+const CLOCK_KEY =
+  /^(?:(?:vector|vec|v|logical)?[_. -]?clock|vc|version[_. -]?vector|vector[_. -]?time(?:stamp)?)$/i;
+/** Members that name the writer of a record, most specific first. */
+const HOST_KEYS = ['host', 'node', 'pid', 'process'];
+const HOST_KEY =
+  /host|node|process|pid|agent|actor|replica|instance|server|service|site|member|worker|^(?:id|name|self)$/i;
+/** Members that name the other end of a message. */
+const PEER_KEY =
+  /^(?:from|to|src|dst)(?![a-z])|^(?:From|To)(?![a-z])|[Pp]eer|[Rr]emote|[Ss]ender|[Rr]eceiver|[Tt]arget|[Dd]est|[Ll]eader/;
+/** Members in which loggers put the fields of a call. */
+const HOLDERS = ['fields', 'attributes', 'context', 'extra', 'data', 'meta', 'metadata', 'Properties'];
+
+interface ClockField {
+  key: string;
+  /** The clock as it was written, with its zero entries. */
+  written: unknown;
+  /** The object that has the field. */
+  holder: JsonObject;
+}
+
+/**
+ * Collects the vector clocks of structured log records. A field counts if it has a usual name, maps names to counters,
+ * and in most records of the file one of those names is the record's writer. That rules out `{"sec":1,"nsec":2}`.
+ */
+export class JsonClocks {
+  readonly #events: ClockEvent[] = [];
+  readonly #warnings: string[] = [];
+  #unreadable = 0;
+  #leftOut = 0;
+  #file = { start: 0, records: 0, attributed: 0, key: '' };
+
+  /** Takes the next record of the current file. */
+  add(event: LogEvent, file: LogFile): void {
+    const { fields } = event;
+    const found = fields && findClock(fields);
+    if (fields === undefined || found === undefined) return;
+    if (this.#events.length >= MAX_RECORDS) {
+      this.#leftOut += 1;
+      return;
+    }
+    this.#file.records += 1;
+    this.#file.key = found.key;
+    const clock = clockOf(found.written);
+    if (clock === undefined || !isObject(found.written)) return;
+    const members = found.holder === fields ? fields : { ...fields, ...found.holder };
+    const writer = writerOf(members, found.written, serviceOf(event, file));
+    if (writer !== undefined) this.#file.attributed += 1;
+    const host = writer ?? HOST_KEYS.map((key) => textOf(members[key])).find(Boolean);
+    const text = textOf(members.event) ?? (event.message === event.raw ? '' : event.message);
+    if (host !== undefined) this.#events.push({ host, clock, text, line: event.line });
+  }
+
+  /** Ends a file, and returns how many of its records count. */
+  endFile(file: LogFile): number {
+    const { start, records, attributed, key } = this.#file;
+    if (attributed * 2 >= records) this.#unreadable += records - (this.#events.length - start);
+    else {
+      this.#events.length = start;
+      if (/vec|vclock/i.test(key))
+        this.#warnings.push(
+          `${file.name}: "${key}" was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names one of them; give a "parser" for other shapes`,
+        );
+    }
+    this.#file = { start: this.#events.length, records: 0, attributed: 0, key: '' };
+    return this.#events.length - start;
+  }
+
+  /** The events of all files, as parts of one execution. */
+  finish(): Omit<Execution, 'label'> & { warnings: string[] } {
+    const events = withoutSnapshots(this.#events);
+    const warnings = [...this.#warnings];
+    const snapshots = this.#events.length - events.length;
+    if (snapshots > 0)
+      warnings.push(
+        `${snapshots} of ${this.#events.length} records with a clock do not advance their own node's counter, as in a version vector; only the others count as events in causality`,
+      );
+    if (this.#leftOut > 0)
+      warnings.push(
+        `${this.#leftOut} records with a vector clock beyond the first 500,000 were left out of causality; give fewer paths`,
+      );
+    return { events, unreadable: this.#unreadable, warnings };
+  }
+}
+
+function findClock(fields: JsonObject): ClockField | undefined {
+  let nested: ClockField | undefined;
+  for (const key in fields) {
+    const value = fields[key];
+    const found = clockField(fields, key, value);
+    if (found !== undefined) return found;
+    if (isObject(value) && HOLDERS.includes(key))
+      for (const inner in value) nested ??= clockField(value, inner, value[inner]);
+  }
+  return nested;
+}
+
+function clockField(holder: JsonObject, key: string, value: unknown): ClockField | undefined {
+  const isStructure = typeof value === 'string' ? value.startsWith('{') : typeof value === 'object';
+  if (!isStructure || value === null || !CLOCK_KEY.test(key)) return undefined;
+  return { key, holder, written: typeof value === 'string' ? parseJson(value) : value };
+}
+
+/** The entry of a clock that a record names as its writer, or that its service or file is named after. */
+function writerOf(members: JsonObject, clock: JsonObject, service: string): string | undefined {
+  const isEntry = (name: string | undefined): boolean => name !== undefined && Object.hasOwn(clock, name);
+  const keys = Object.keys(members)
+    .filter((key) => isEntry(textOf(members[key])) && !PEER_KEY.test(key))
+    .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const key =
+    HOST_KEYS.find((one) => keys.includes(one)) ??
+    keys.find((one) => HOST_KEY.test(one)) ??
+    (isEntry(service) || keys.length > 1 ? undefined : keys[0]);
+  if (key !== undefined) return textOf(members[key]);
+  return isEntry(service) ? service : undefined;
+}
