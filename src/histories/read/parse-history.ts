@@ -9,15 +9,31 @@ import { ValueReader } from './value-reader.ts';
 const EXPECTED =
   'Expected Jepsen EDN ({:process 0, :type :invoke, :f :read, :value nil}), its log lines ("0  :invoke  :read  nil") or JSON lines with process, type (invoke, ok, fail, info), f and value';
 
+/** Comment lines and Markdown fences. `#` directly before a word or brace is EDN syntax. */
+const COMMENT_LINE = /^[ \t]{0,80}(?:```|\/\/|;|#+(?!\S)).*/gm;
+/** A map, a tag or a list of them; not a log line such as `[main] INFO`. */
+const RECORDS_START = /^[\s,]*(?:[({#]|\[[\s,]*[[({#;\]])/;
+
 /**
  * The events of a history in their order: EDN or JSON, one record a line or all in one list, or the lines of a log.
  * @throws UserError where the text holds no operations
  */
-export function parseHistory(text: string): { events: HistoryEvent[]; warnings: string[] } {
-  const events = /^\uFEFF?(?:[\s,]|;[^\n]*\n)*[[({#]/.test(text) ? readRecords(text) : readLogLines(text);
+export function parseHistory(given: string): { events: HistoryEvent[]; warnings: string[] } {
+  const text = given
+    .replace(/^\uFEFF/, '')
+    .replace(/\r\n?/g, '\n')
+    .replace(COMMENT_LINE, '');
+  const events = RECORDS_START.test(text) ? readRecords(text) : readLogLines(text);
   if (events.length === 0) throw new UserError(`The history holds no operations. ${EXPECTED}.`);
-  const note = orderEvents(events);
-  return { events, warnings: note === undefined ? [] : [note] };
+  const warnings = [warnOfMissingProcess(events), orderEvents(events)];
+  return { events, warnings: warnings.filter((warning) => warning !== undefined) };
+}
+
+/** An event without a process cannot be paired with an invocation or a completion that has one. */
+function warnOfMissingProcess(events: readonly HistoryEvent[]): string | undefined {
+  const missing = events.filter(({ process }) => process === 'nil');
+  if (missing.length === 0 || missing.length === events.length) return undefined;
+  return `${missing.length} of ${events.length} events have no process (the first is in line ${missing[0]?.line}) and were taken for one more client, which can change the verdict; give each event its process`;
 }
 
 function readRecords(text: string): HistoryEvent[] {

@@ -1,9 +1,9 @@
 import type { HistoryEvent, Outcome } from '../operation.ts';
 import { textOf, type Value } from '../value.ts';
 
-/** What a record calls each of its parts; the names of Jepsen first. */
+/** What a record calls each of its parts; the names of Jepsen first. Letter case, `_` and `-` do not matter. */
 const NAMES = {
-  process: ['process', 'client', 'client_id', 'clientId', 'ClientId', 'proc', 'worker', 'session', 'thread'],
+  process: ['process', 'client', 'clientid', 'processid', 'proc', 'worker', 'session', 'thread'],
   type: ['type', 'event', 'phase', 'status', 'outcome'],
   f: ['f', 'op', 'operation', 'function', 'action', 'method', 'command'],
   value: ['value', 'values', 'args', 'arg', 'input', 'output', 'result'],
@@ -42,9 +42,10 @@ const TYPES: Readonly<Record<string, HistoryEvent['type']>> = {
  * Jepsen's nemesis, whose processes have names) are events too: whoever wants them not passes them over.
  */
 export function readRecord(
-  record: ReadonlyMap<string, Value>,
+  given: ReadonlyMap<string, Value>,
   line: number,
 ): HistoryEvent | 'process' | 'type' | 'f' {
+  const record = withPlainKeys(given);
   const type = eventType(part(record, 'type'));
   if (type === undefined) return 'type';
   const value = part(record, 'value') ?? null;
@@ -56,7 +57,7 @@ export function readRecord(
   return {
     process: textOf(part(record, 'process') ?? null),
     type,
-    f,
+    f: f.trim(),
     value,
     line,
     ...(key !== undefined && { key }),
@@ -73,9 +74,20 @@ function timeOf(value: Value | undefined): number | undefined {
 
 /** What a word such as `invoke`, `ok` or `timeout` says of an operation. */
 export function eventType(word: Value | undefined): HistoryEvent['type'] | undefined {
-  return typeof word === 'string' && Object.hasOwn(TYPES, word.toLowerCase())
-    ? TYPES[word.toLowerCase()]
-    : undefined;
+  const name = typeof word === 'string' ? word.trim().toLowerCase() : '';
+  return Object.hasOwn(TYPES, name) ? TYPES[name] : undefined;
+}
+
+/** The record, with each key also in lower case and without `_` or `-` between words. */
+function withPlainKeys(record: ReadonlyMap<string, Value>): ReadonlyMap<string, Value> {
+  let plain: Map<string, Value> | undefined;
+  for (const [key, value] of record) {
+    if (!/[A-Z_-]/.test(key)) continue;
+    plain ??= new Map(record);
+    const name = key.toLowerCase().replace(/(?<=[a-z])[_-]/g, '');
+    if (!plain.has(name)) plain.set(name, value);
+  }
+  return plain ?? record;
 }
 
 function part(record: ReadonlyMap<string, Value>, name: keyof typeof NAMES): Value | undefined {

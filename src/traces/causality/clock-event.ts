@@ -1,5 +1,5 @@
 import { parseJson } from '../readers/json-scan.ts';
-import { isObject } from '../readers/json-value.ts';
+import { isObject, numberOf } from '../readers/json-value.ts';
 
 /** An event of a log that carries vector clocks. */
 export interface ClockEvent {
@@ -34,8 +34,9 @@ export function readClock(text: string): Map<string, number> | undefined {
 export function clockOf(value: unknown): Map<string, number> | undefined {
   if (!isObject(value)) return undefined;
   const clock = new Map<string, number>();
-  for (const [host, count] of Object.entries(value)) {
-    if (typeof count !== 'number' || !Number.isInteger(count) || count < 0) return undefined;
+  for (const [host, written] of Object.entries(value)) {
+    const count = numberOf(written);
+    if (count === undefined || !Number.isInteger(count) || count < 0) return undefined;
     if (count > 0) clock.set(host, count);
   }
   return clock;

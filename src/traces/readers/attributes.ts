@@ -116,7 +116,7 @@ export function kindOf(value: unknown): SpanKind | undefined {
   if (typeof value === 'number') return KINDS[value];
   if (typeof value !== 'string') return undefined;
   const name = value.toLowerCase().replace('span_kind_', '');
-  return KINDS.find((kind) => kind === name);
+  return KINDS.find((kind) => kind === name) ?? KINDS[Number(value)];
 }
 
 /** Attributes of OTLP (`[{ key, value: { stringValue } }]`), of Jaeger (`[{ key, value }]`) or as a plain object. */

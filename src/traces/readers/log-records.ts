@@ -147,7 +147,7 @@ function isServiceKey(key: string): boolean {
 
 function nameOfFile(file: Pick<LogFile, 'name' | 'source'>): string {
   const name = (file.source ?? file.name).split('/').at(-1) ?? file.name;
-  return name.replace(/\.(?:log|jsonl?|txt|out|ndjson)(?:#[^#]{0,80})?$/, '');
+  return name.replace(/\.(?:log|jsonl?|txt|out|ndjson)(?:#[^#]{0,80})?$/i, '');
 }
 
 const DURATION_KEYS: readonly [string, number][] = [

@@ -54,7 +54,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   }
   const known = readAttributes(value.attributes);
   const status = isObject(value.status) ? value.status : {};
-  const failed = status.code === 2 || status.code === 'STATUS_CODE_ERROR';
+  const failed = hasStatus(status.code, '2', 'error');
   const message = failed ? (textOf(status.message) ?? known.message) : known.message;
   const links = linksOf(value.links, traceId);
   return createSpan(traceId, spanId, {
@@ -64,7 +64,8 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     kind: kindOf(value.kind) ?? 'internal',
     startUs,
     durationUs: endUs - startUs,
-    error: failed || (known.error && !isSettled(status.code)),
+    // An explicit "ok" outweighs the attributes.
+    error: failed || (known.error && !hasStatus(status.code, '1', 'ok')),
     message: message ?? (failed ? exceptionOf(value.events) : undefined),
     host: known.host,
     peer: known.peer,
@@ -105,7 +106,11 @@ function idOf(value: unknown): string | undefined {
   return isBase64 ? Buffer.from(id, 'base64').toString('hex') : id;
 }
 
-/** Whether the status was set to "ok" by hand: it outweighs what attributes tell. */
-function isSettled(code: unknown): boolean {
-  return code === 1 || code === 'STATUS_CODE_OK';
+/** Whether a status code is the given one, as a number, as digits or by any spelling of its name. */
+function hasStatus(code: unknown, digits: string, name: string): boolean {
+  const text = textOf(code);
+  return (
+    text === digits ||
+    (text !== undefined && text.length > 1 && text.toLowerCase().replace('status_code_', '') === name)
+  );
 }

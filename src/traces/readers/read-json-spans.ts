@@ -127,7 +127,7 @@ export async function readJsonSpans(
 
 /** Whether a document is a Tempo response with the status PARTIAL, by name or by enum number. */
 function isPartialTrace({ trace, status }: JsonObject): boolean {
-  return isObject(trace) && (status === 'PARTIAL' || status === 1);
+  return isObject(trace) && /^(?:partial|1)$/i.test(textOf(status)?.trim() ?? '');
 }
 
 function spanOf(

@@ -16,6 +16,9 @@ const HEAD_BYTES = 64 * 1024;
 /** A first document that is still open after this many bytes is left to the span reader to judge. */
 const MAX_PROBE_BYTES = 1024 * 1024;
 
+/** JSON, or a comment or Markdown fence that may stand above it. */
+const JSON_START = /^(?:[{[#]|\/\/|```)/;
+
 /**
  * Parses the start of a file and tells where its spans are; undefined for a log. Only the structure of the documents
  * counts. OTLP logs and metrics count as `nested`, because a collector writes all signals to one file.
@@ -43,12 +46,12 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
   );
   const isUndecided = (): boolean => layout === undefined && documents === 0 && cutter.broken === 0;
   let bytes = 0;
-  let firstCharacter: string | undefined;
+  let start = '';
   const probe = (chunk: Buffer): boolean => {
     for (let at = 0; at < chunk.length; at += HEAD_BYTES) {
       const piece = chunk.subarray(at, at + HEAD_BYTES);
-      firstCharacter ??= piece.toString().trimStart()[0];
-      if (firstCharacter !== undefined && !'{['.includes(firstCharacter)) return false;
+      start ||= piece.toString().trimStart();
+      if (start !== '' && !JSON_START.test(start)) return false;
       cutter.push(piece);
       bytes += piece.length;
       if (bytes >= (isUndecided() ? MAX_PROBE_BYTES : HEAD_BYTES)) return false;

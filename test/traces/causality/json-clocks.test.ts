@@ -20,6 +20,7 @@ describe('a JSON log with vector clocks', () => {
     ['node_id and vc', (node_id, vc) => ({ from: 'a', node_id, vc })],
     ['any name for the node', (who, vclock) => ({ peer: 'a', who, vclock })],
     ['a clock in a string', (node, clock) => ({ node, vector_clock: JSON.stringify(clock) })],
+    ['counters as text', (node, { a, b }) => ({ node, vc: { a: `${a}`, b: `${b}` } })],
     ['nested fields', (replica, VectorClock) => ({ host: 'laptop', fields: { replica, VectorClock } })],
   ])('needs no parser: %s', async (_name, record) => {
     const { causality, warnings } = await answerOf({ 'x.log': logOf(record) });

@@ -217,3 +217,8 @@ describe('traces from logs', () => {
     expect(warnings?.join()).toContain('request or correlation id');
   });
 });
+
+it('names a service after its file, whatever the case of the extension', async () => {
+  const { traces } = await answerOf({ 'cart.LOG': '2026-11-02T10:00:00Z INFO added trace_id=c0ffee00\n' });
+  expect(traces).toMatchObject([{ services: ['cart'] }]);
+});

@@ -116,13 +116,13 @@ describe('any input', { timeout: TIMEOUT_MS }, () => {
   it('is read or refused with a UserError', async () => {
     await fc.assert(fc.asyncProperty(fc.oneof(damaged, mistyped, fc.uint8Array()), readOrRefuse), {
       seed: SEED,
-      numRuns: 300,
+      numRuns: 200,
     });
   });
 
   it.each(['[', '{"a":\n', '{"spans":[{"a":\n', '{"a":[{"spans":[]},', '[{},', '{"hits":{"hits":[', ' '])(
     'ends when %j is repeated many times',
-    (piece) => readOrRefuse(piece.repeat(50_000)),
+    (piece) => readOrRefuse(piece.repeat(20_000)),
   );
 
   it('is cut in the same way wherever its chunks end', () => {

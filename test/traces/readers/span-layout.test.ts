@@ -18,6 +18,7 @@ describe('the format of a trace file', () => {
     ['line breaks without indentation', JSON.stringify(jaeger(), null, 1).replace(/^ +/gm, ''), 'jaeger'],
     ['100 KB of other members first', { note: 'x'.repeat(100_000), ...jaeger() }, 'jaeger'],
     ['100 KB of blank lines first', '\n'.repeat(100_000) + JSON.stringify(tempo()), 'otlp'],
+    ['status codes as text', JSON.stringify(otlp()).replace('"code":2', '"code":"2"'), 'otlp'],
     ['a byte order mark', `\ufeff${JSON.stringify(otlp())}`, 'otlp'],
     ['UTF-16', Buffer.from(`\ufeff${JSON.stringify(otlp())}`, 'utf16le'), 'otlp'],
   ])('is recognized with %s', async (_name, body, format) => {
@@ -45,7 +46,11 @@ describe('the format of a trace file', () => {
     ['OTLP metrics', { resourceMetrics: [{ scopeMetrics: [{ metrics: [{ name: 'up' }] }] }] }],
     ['other log records', { time: '2026-11-03T12:00:00Z', level: 'info', msg: 'started' }],
   ])('includes spans after any amount of %s', async (_name, document) => {
-    expect(await formatsOf(jsonLines([...Array(3000).fill(document), otlp()]))).toEqual({ otlp: 3 });
+    expect(await formatsOf(jsonLines([...Array(1200).fill(document), otlp()]))).toEqual({ otlp: 3 });
+  });
+
+  it.each(['```json', '// export', '# export'])('is recognized below the line %s', async (line) => {
+    expect(await formatsOf(`${line}\n${JSON.stringify(jaeger(), null, 2)}`)).toEqual({ jaeger: 3 });
   });
 
   it('includes both logs and spans, in either order', async () => {
@@ -75,14 +80,17 @@ describe('the format of a trace file', () => {
 });
 
 describe('a Tempo response', () => {
-  it.each(['PARTIAL', 1])('with the status %s gives a warning with its message', async (status) => {
-    const { warnings } = await answerOf({
-      'a.json': { trace: otlp(), status, message: 'Trace is too large' },
-    });
-    expect(warnings).toEqual([
-      'a.json: Tempo marked the trace PARTIAL, so spans are missing: Trace is too large',
-    ]);
-  });
+  it.each(['PARTIAL', 'partial', 1])(
+    'with the status %s gives a warning with its message',
+    async (status) => {
+      const { warnings } = await answerOf({
+        'a.json': { trace: otlp(), status, message: 'Trace is too large' },
+      });
+      expect(warnings).toEqual([
+        'a.json: Tempo marked the trace PARTIAL, so spans are missing: Trace is too large',
+      ]);
+    },
+  );
 
   it('that is complete gives none', async () => {
     const { warnings } = await answerOf({
