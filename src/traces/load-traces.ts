@@ -167,10 +167,14 @@ async function readLog(
   let events = 0;
   let used = 0;
   let hasSpans = false;
+  let invalid = 0;
   const report = await readEvents(
     file,
     (event) => {
       events += 1;
+      // The log reader appends a line of invalid JSON to the record before it.
+      if (event.rest !== undefined && event.raw.startsWith('{"'))
+        invalid += event.rest.filter((line) => line.startsWith('{"')).length;
       if (isSpanLine(event)) hasSpans = true;
       else if (!amongSpans || event.timeMs !== undefined) {
         if (loaded.logs.add(event, file)) used += 1;
@@ -182,6 +186,10 @@ async function readLog(
     reading,
   );
   loaded.warnings.push(...report.warnings);
+  if (invalid > 0 && !amongSpans)
+    loaded.warnings.push(
+      `${file.name}: ${invalid} ${invalid === 1 ? 'line is' : 'lines are'} not valid JSON and not read`,
+    );
   used += loaded.clocks?.endFile(file) ?? 0;
   const isEmpty = used === 0 && events > 0;
   return {
