@@ -48,7 +48,7 @@ export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
 }
 
 /** Whether an object has the members that only a span of OTLP, Jaeger or Zipkin has. */
-function hasOwnSpanMembers(value: JsonObject): boolean {
+export function hasOwnSpanMembers(value: JsonObject): boolean {
   if ('localEndpoint' in value || 'binaryAnnotations' in value) return isZipkinSpan(value);
   if ('operationName' in value && 'startTime' in value) return isJaegerSpan(value);
   return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value;

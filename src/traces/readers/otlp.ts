@@ -54,7 +54,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   }
   const known = readAttributes(value.attributes);
   const status = isObject(value.status) ? value.status : {};
-  const failed = hasStatus(status.code, '2', 'error');
+  const failed = hasStatus(status.code, 2, 'error');
   const message = failed ? (textOf(status.message) ?? known.message) : known.message;
   const links = linksOf(value.links, traceId);
   return createSpan(traceId, spanId, {
@@ -65,7 +65,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     startUs,
     durationUs: endUs - startUs,
     // An explicit "ok" outweighs the attributes.
-    error: failed || (known.error && !hasStatus(status.code, '1', 'ok')),
+    error: failed || (known.error && !hasStatus(status.code, 1, 'ok')),
     message: message ?? (failed ? exceptionOf(value.events) : undefined),
     host: known.host,
     peer: known.peer,
@@ -107,10 +107,7 @@ function idOf(value: unknown): string | undefined {
 }
 
 /** Whether a status code is the given one, as a number, as digits or by any spelling of its name. */
-function hasStatus(code: unknown, digits: string, name: string): boolean {
-  const text = textOf(code);
-  return (
-    text === digits ||
-    (text !== undefined && text.length > 1 && text.toLowerCase().replace('status_code_', '') === name)
-  );
+function hasStatus(code: unknown, number: number, name: string): boolean {
+  if (typeof code !== 'string') return code === number;
+  return Number(code) === number || code.toLowerCase().replace('status_code_', '') === name;
 }

@@ -4,7 +4,13 @@ import type { ServiceName, Span, SpanSink } from '../span.ts';
 import { ATTRIBUTE_NAMES } from './attributes.ts';
 import { isJaegerSpan, JAEGER_MEMBERS, readJaegerSpan, servicesOfProcesses } from './jaeger.ts';
 import { JsonCutter } from './json-cutter.ts';
-import { isLogDocument, isSpanDocument, LOG_MEMBERS, unwrapHits } from './json-documents.ts';
+import {
+  hasOwnSpanMembers,
+  isLogDocument,
+  isSpanDocument,
+  LOG_MEMBERS,
+  unwrapHits,
+} from './json-documents.ts';
 import { isObject, type JsonObject, textOf } from './json-value.ts';
 import { isOtlpSpan, OTLP_MEMBERS, readOtlpSpan, serviceOfResource } from './otlp.ts';
 import { readUtf8, type SpanLayout } from './span-layout.ts';
@@ -62,6 +68,7 @@ export async function readJsonSpans(
   const onUnit = (unit: string): void => void units.set(unit, (units.get(unit) ?? 0) + 1);
   let unknown = 0;
   let documents = 0;
+  let depth = 0;
   let partial: string | undefined;
 
   const take = (value: unknown): void => {
@@ -75,22 +82,33 @@ export async function readJsonSpans(
     report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
   };
   const takeDocument = (document: unknown): void => {
+    if (isObject(document) && hasOwnSpanMembers(document)) {
+      take(document);
+      return;
+    }
     for (const one of unwrapHits(document)) {
       if (isLogDocument(one)) report.hasLogs = true;
       else if (layout === 'bare' || isSpanDocument(one)) take(one);
       else documents += 1;
     }
   };
+  const endDocument = (whole: JsonObject, hadSpans: boolean): void => {
+    if (isPartialTrace(whole)) partial ??= textOf(whole.message) ?? '';
+    else if (hadSpans) report.hasLogs ||= isLogDocument(whole);
+    else takeDocument(whole);
+  };
   const cutter = new JsonCutter(
     {
       element: layout === 'bare' ? takeDocument : take,
-      open: () => sink.open(),
+      open: () => {
+        depth += 1;
+        return sink.open();
+      },
       close: (mark, envelope, hadSpans) => {
         const whole = isObject(envelope) ? envelope : {};
+        depth -= 1;
         report.hasSpanLists ||= hadSpans;
-        if (isPartialTrace(whole)) partial ??= textOf(whole.message) ?? '';
-        else if (hadSpans) report.hasLogs ||= isLogDocument(whole);
-        else if (envelope !== undefined) takeDocument(whole);
+        if (depth === 0 && envelope !== undefined) endDocument(whole, hadSpans);
         sink.close(mark, servicesOf(whole));
       },
     },

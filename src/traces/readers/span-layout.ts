@@ -13,6 +13,7 @@ export type SpanLayout = 'nested' | 'bare' | 'in-log' | 'unknown';
 
 /** A file is a log if the documents in this many bytes are something other than spans. */
 const HEAD_BYTES = 64 * 1024;
+const STEP_BYTES = 4096;
 /** A first document that is still open after this many bytes is left to the span reader to judge. */
 const MAX_PROBE_BYTES = 1024 * 1024;
 
@@ -48,13 +49,13 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
   let bytes = 0;
   let start = '';
   const probe = (chunk: Buffer): boolean => {
-    for (let at = 0; at < chunk.length; at += HEAD_BYTES) {
-      const piece = chunk.subarray(at, at + HEAD_BYTES);
+    for (let at = 0; at < chunk.length; at += STEP_BYTES) {
+      const piece = chunk.subarray(at, at + STEP_BYTES);
       start ||= piece.toString().trimStart();
       if (start !== '' && !JSON_START.test(start)) return false;
       cutter.push(piece);
       bytes += piece.length;
-      if (bytes >= (isUndecided() ? MAX_PROBE_BYTES : HEAD_BYTES)) return false;
+      if (layout === 'nested' || bytes >= (isUndecided() ? MAX_PROBE_BYTES : HEAD_BYTES)) return false;
     }
     return true;
   };
