@@ -62,7 +62,8 @@ export class LogRecords {
     const { level, message } = unwrapped(event);
     const fields = event.fields ?? {};
     this.records.push({
-      ...ids,
+      spanId: ids.spanId,
+      parentId: ids.parentId,
       traceId: normalId(ids.traceId),
       writtenId: ids.traceId,
       service: this.#once(serviceOf(event, file)),
