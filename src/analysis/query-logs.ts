@@ -121,11 +121,18 @@ async function queryAround(
   const file = fileNamed(source, around.file);
   const window = { first: Math.max(1, around.line - around.before), last: around.line + around.after };
   const asLines = request.format === 'lines';
-  const rows = await readAround(source, file, window, context, asLines ? compactText : undefined);
+  const { rows, warnings } = await readAround(
+    source,
+    file,
+    window,
+    context,
+    asLines ? compactText : undefined,
+  );
   const answer: QueryAnswer = { root: source.root, records: [], total: rows.length };
   const layout = { asLines, withFile: false };
   showRows(answer, rows, layout);
-  if (rows.length === 0) answer.hint = `${file.name} ends before line ${window.first}.`;
+  if (warnings.length > 0) answer.warnings = warnings;
+  else if (rows.length === 0) answer.hint = `${file.name} ends before line ${window.first}.`;
   let { first, last } = window;
   let shown = rows;
   while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {

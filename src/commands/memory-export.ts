@@ -13,12 +13,12 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { UserError } from '../logs/user-error.ts';
 import { type ExportResult, exportMemories } from '../memory/export-memories.ts';
+import { replaceFile, writeAll } from '../safety/write-whole.ts';
 import { isSqliteFile } from '../store/open.ts';
 import { filesSetAside, isSetAside, salvageAdvice } from '../store/set-aside.ts';
 import { storePlace } from '../store/store-path.ts';
 import type { Terminal } from './define-command.ts';
 import { textLines } from './text-lines.ts';
-import { replaceFile, writeAll } from '../safety/write-whole.ts';
 
 const STDOUT = 1;
 const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];

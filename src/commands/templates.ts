@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import type { LogEvent } from '../logs/event.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
@@ -20,17 +19,15 @@ export const command = defineCommand({
   },
   async run(input, terminal) {
     if (input.positionals.length === 0) throw new UserError('which file? dsdebug templates FILE');
-    const { files, warnings } = await findFiles(
-      input.positionals.map((path) => resolve(path)),
-      { baseFolder: process.cwd() },
-    );
+    const { files, warnings } = await findFiles(input.positionals, { baseFolder: process.cwd() });
     for (const warning of warnings) terminal.err(`dsdebug: ${warning}\n`);
     const miner = new TemplateMiner();
     const lines = new LineTemplates(miner);
     for (const file of files) {
       lines.startFile();
-      const { lines: count } = await readEvents(file, (event) => lines.add(event));
-      lines.endFile(count);
+      const report = await readEvents(file, (event) => lines.add(event));
+      lines.endFile(report.lines);
+      if (report.isIncomplete) terminal.err(`dsdebug: ${report.warnings[0]}\n`);
     }
     if (input.flag('jsonl')) writeRows(lines.ids, miner, terminal);
     else writeTable(miner, terminal);

@@ -36,12 +36,8 @@ export async function loadHistory(
     const text = typeof history === 'string' ? history : JSON.stringify(history, null, 0);
     return parseHistory(text);
   }
-  const { baseFolder, mayRead, signal, onProgress } = context;
-  const found = await findFiles([path], {
-    baseFolder,
-    ...(mayRead && { mayRead }),
-    ...(signal && { signal }),
-  });
+  const { signal, onProgress } = context;
+  const found = await findFiles([path], context);
   const [file, other] = found.files.filter(({ bytes }) => bytes > 0);
   if (file === undefined || other !== undefined) {
     const names = found.files.map(({ name }) => name);

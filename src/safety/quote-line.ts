@@ -27,7 +27,7 @@ export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS, 
     return cutText(safe.slice(reaching(safe, words, telling(safe, maxChars), maxChars)), maxChars);
   }
   let best = '';
-  for (const part of maskSecrets(near).split(/[\u0000-\u0008\n-\u001f\u007f-\u009f](?:\[[0-9;?]*[@-~])?/)) {
+  for (const part of near.split(/[\u0000-\u0008\n-\u001f\u007f-\u009f](?:\[[0-9;?]*[@-~])?/)) {
     const quoted = part.trim();
     if (lettersOf(quoted) > lettersOf(best) && cleanText(quoted) === quoted) best = quoted;
   }

@@ -1,5 +1,6 @@
 import { cleanName, cleanText, foldLines } from './clean-text.ts';
-import { maskSecrets } from './mask-secrets.ts';
+import { isSecretField, maskSecrets } from './mask-secrets.ts';
+import { REDACTED } from './redacted.ts';
 
 /** The fields that may span lines: text pictures, whose labels are single lines, and the content of a memory. */
 const MULTI_LINE_FIELD = /^(?:visualization(?:\.text)?$|memories\.(?:content|history\.was)(?:\.|$))/;
@@ -22,6 +23,7 @@ export function sanitize<Value>(value: Value): Value {
 }
 
 function sanitizeField(text: string, field: string): string {
+  if (isSecretField(field.slice(field.lastIndexOf('.') + 1), text)) return REDACTED;
   if (MULTI_LINE_FIELD.test(field)) return sanitizeLines(cleanAndMask(text));
   const line = sanitizeLine(text);
   return NAME_FIELD.test(field) ? cleanName(line || text) : line;

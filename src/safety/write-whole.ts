@@ -27,7 +27,11 @@ export async function writeAll(fd: number, text: string): Promise<void> {
  * Creates or replaces a file atomically, by default private to the user: `fill` writes a temporary file, which is flushed to disk and
  * renamed. If anything throws or a signal ends the process, the target is unchanged and the temporary file is removed.
  */
-export async function replaceFile<T>(path: string, fill: (fd: number) => Promise<T>, mode: number = 0o600): Promise<T> {
+export async function replaceFile<T>(
+  path: string,
+  fill: (fd: number) => Promise<T>,
+  mode: number = 0o600,
+): Promise<T> {
   const temporary = join(dirname(path), `.dsdebug-${randomBytes(6).toString('hex')}.part`);
   const onSignal = (signal: NodeJS.Signals): void => {
     rmSync(temporary, { force: true });

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Finding } from '../analysis/finding.ts';
-import type { RecalledMemory } from '../memory/recall.ts';
 import { UserError } from '../logs/user-error.ts';
+import type { RecalledMemory } from '../memory/recall.ts';
 import { CATEGORIES, type Category } from '../patterns/categories.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { defineTool, toolResult } from './define-tool.ts';

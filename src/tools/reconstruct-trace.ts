@@ -92,7 +92,11 @@ export const reconstructTraceTool = defineTool({
     const picture = drawPicture(found, args.visualize, path, maxBytes / 3);
     if (picture?.file !== undefined && path !== undefined) await writePicture(path, picture.file);
     if (picture !== undefined) found.answer.visualization = picture.shown;
-    const answer = fitAnswer(found, maxBytes, sameCall({ ...args, ...(isRelative && absoluteArguments(range)) }));
+    const answer = fitAnswer(
+      found,
+      maxBytes,
+      sameCall({ ...args, ...(isRelative && absoluteArguments(range)) }),
+    );
     return toolResult(answer, renderTraceMarkdown);
   },
 });

@@ -1,5 +1,5 @@
 import type { LogFile } from '../logs/event.ts';
-import { findFiles } from '../logs/files/find-files.ts';
+import type { FoundFiles } from '../logs/files/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
@@ -57,21 +57,9 @@ export interface LoadOptions {
   skip?: ReadonlySet<string>;
 }
 
-/** Finds the files that paths name. Throws a `UserError` where nothing can be read. */
-export function findTraceFiles(
-  paths: readonly string[],
-  context: TraceContext,
-): ReturnType<typeof findFiles> {
-  return findFiles(paths, {
-    baseFolder: context.baseFolder,
-    ...(context.mayRead && { mayRead: context.mayRead }),
-    ...(context.signal && { signal: context.signal }),
-  });
-}
-
 /** Reads the spans of files, each by its own format. One that cannot be read is a warning. */
 export async function loadTraces(
-  found: Awaited<ReturnType<typeof findFiles>>,
+  found: FoundFiles,
   context: TraceContext,
   options: LoadOptions = {},
 ): Promise<LoadedTraces> {

@@ -1,3 +1,4 @@
+import { findFiles } from '../logs/files/find-files.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
@@ -8,7 +9,7 @@ import { skewedServices } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, traceRow } from './describe-trace.ts';
 import { nothingFound, outsideTime, unknownTrace } from './explain-empty.ts';
-import { findTraceFiles, type LoadedTraces, loadTraces, type TraceContext } from './load-traces.ts';
+import { type LoadedTraces, loadTraces, type TraceContext } from './load-traces.ts';
 import { normalId } from './span.ts';
 import { ASKED, type Outline, type Survey, splitTraces, surveyTraces } from './survey.ts';
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
@@ -55,7 +56,7 @@ export async function reconstructTraces(
   request: TraceRequest,
   context: TraceContext,
 ): Promise<Reconstruction> {
-  const found = await findTraceFiles(request.paths, context);
+  const found = await findFiles(request.paths, context);
   const clocks = await loadExecutions(
     found.files,
     {
@@ -85,7 +86,7 @@ export async function reconstructTraces(
   const baseline =
     request.baselinePaths === undefined
       ? undefined
-      : await loadTraces(await findTraceFiles(request.baselinePaths, context), context, {
+      : await loadTraces(await findFiles(request.baselinePaths, context), context, {
           miner,
           ...(request.timezone !== undefined && { timezone: request.timezone }),
         });

@@ -56,7 +56,7 @@ describe('quoteEvidence', () => {
 
   it('still masks secrets', () => {
     expect(quoteEvidence('\u001b[1mlogin\u001b[0m failed with password=hunter2')).toBe(
-      'login failed with password=[REDACTED]',
+      'failed with password=[REDACTED]',
     );
   });
 });

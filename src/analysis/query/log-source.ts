@@ -54,7 +54,9 @@ export async function sourceOfPaths(
 /** The file that a caller means: by its name under the root, its absolute path, or the end of its path if that is unique. */
 export function fileNamed(source: LogSource, wanted: string): LogFile {
   const name = wanted.replace(/\\/g, '/').replace(/^\.\//, '');
-  const exact = source.files.find((file) => file.name === name || file.path === wanted || cleanName(file.name) === wanted);
+  const exact = source.files.find(
+    (file) => file.name === name || file.path === wanted || cleanName(file.name) === wanted,
+  );
   if (exact !== undefined) return exact;
   const alike = source.files.filter(
     (file) => `/${file.name}`.endsWith(`/${name}`) || name.endsWith(`/${file.name}`),

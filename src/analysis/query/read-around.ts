@@ -12,6 +12,7 @@ const LEAD_LINES = 300;
 /**
  * The lines around one line, as they stand: every record that reaches into the window, and the further lines of
  * multi-line records as rows of their own. Blank lines have no row: the numbers show where they stand.
+ * A warning says why the file could not be read that far.
  * @param textOf replaces the verbatim quote of a record's first line.
  */
 export async function readAround(
@@ -20,7 +21,7 @@ export async function readAround(
   window: { first: number; last: number },
   context: RunContext,
   textOf?: (event: LogEvent) => string,
-): Promise<RecordRow[]> {
+): Promise<{ rows: RecordRow[]; warnings: string[] }> {
   const rows: RecordRow[] = [];
   const start = await seekLine(file, window.first - LEAD_LINES, context);
   const collect = (event: LogEvent): false | undefined => {
@@ -40,13 +41,13 @@ export async function readAround(
     return undefined;
   };
   // What stands around a line is shown as it stands there, be it newest first or twice.
-  await readEvents({ ...file, newestFirst: false, isDoubled: false }, collect, {
+  const report = await readEvents({ ...file, newestFirst: false, isDoubled: false }, collect, {
     asLines: true,
     ...(source.timezone !== undefined && { timezone: source.timezone }),
     ...(context.signal && { signal: context.signal }),
     ...(start && { from: start }),
   });
-  return rows;
+  return { rows, warnings: report.isIncomplete ? report.warnings.slice(0, 1) : [] };
 }
 
 /** A place at or before a line where reading can begin; undefined for the start of the file. */

@@ -1,6 +1,7 @@
 import type { LogFile } from '../../logs/event.ts';
+import { readText } from '../../logs/files/read-bytes.ts';
 import { UserError } from '../../logs/user-error.ts';
-import { detectSpanLayout, readUtf8 } from '../readers/span-layout.ts';
+import { detectSpanLayout } from '../readers/span-layout.ts';
 import type { Execution } from './clock-event.ts';
 import { looksLikeClockLog, parseKnownShape, parserInFile } from './known-shapes.ts';
 import { type ClockParser, compileParser, parseWithRegex } from './parse-with-regex.ts';
@@ -30,7 +31,7 @@ export async function loadExecutions(
   const asked = given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
   for (const file of files) {
     if (file.bytes === 0) continue;
-    const { text: head } = await readText(file, HEAD_BYTES, signal);
+    const { text: head } = await readStart(file, HEAD_BYTES, signal);
     const own = asked === undefined ? parserInFile(head) : undefined;
     if (asked === undefined && own === undefined && !looksLikeClockLog(head)) continue;
     const layout = await detectSpanLayout(file, signal);
@@ -60,21 +61,21 @@ async function readWhole(
   warnings: string[],
   signal: AbortSignal | undefined,
 ): Promise<string> {
-  const { text, isCut, problem } = await readText(file, MAX_TEXT_BYTES, signal);
+  const { text, isCut, problem } = await readStart(file, MAX_TEXT_BYTES, signal);
   if (problem !== undefined) warnings.push(`${file.name}: ${problem}`);
   if (isCut) warnings.push(`${file.name}: only its first 64 MiB were read`);
   return text;
 }
 
 /** The start of a file as text, with line feeds for line ends. */
-async function readText(
+async function readStart(
   file: LogFile,
   maxBytes: number,
   signal: AbortSignal | undefined,
 ): Promise<{ text: string; isCut: boolean; problem: string | undefined }> {
   const parts: Buffer[] = [];
   let bytes = 0;
-  const problem = await readUtf8(
+  const problem = await readText(
     file,
     (chunk) => {
       parts.push(Buffer.from(chunk.subarray(0, maxBytes - bytes)));

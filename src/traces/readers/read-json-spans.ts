@@ -1,4 +1,5 @@
 import type { LogFile } from '../../logs/event.ts';
+import { readText } from '../../logs/files/read-bytes.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
 import { ATTRIBUTE_NAMES } from './attributes.ts';
@@ -13,7 +14,7 @@ import {
 } from './json-documents.ts';
 import { isObject, type JsonObject, textOf } from './json-value.ts';
 import { isOtlpSpan, OTLP_MEMBERS, readOtlpSpan, serviceOfResource } from './otlp.ts';
-import { readUtf8, type SpanLayout } from './span-layout.ts';
+import type { SpanLayout } from './span-layout.ts';
 import { isZipkinSpan, readZipkinSpan, ZIPKIN_MEMBERS } from './zipkin.ts';
 
 export interface SpanFileReport {
@@ -115,7 +116,7 @@ export async function readJsonSpans(
     layout === 'bare',
     NAMES,
   );
-  const problem = await readUtf8(
+  const problem = await readText(
     file,
     (chunk) => {
       cutter.push(chunk);

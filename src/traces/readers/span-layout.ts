@@ -1,6 +1,5 @@
 import type { LogFile } from '../../logs/event.ts';
-import { utf8Converter } from '../../logs/files/encoding.ts';
-import { type ReadBytesOptions, readBytes } from '../../logs/files/read-bytes.ts';
+import { readText } from '../../logs/files/read-bytes.ts';
 import { JsonCutter } from './json-cutter.ts';
 import { isOtlpExport, isSpanDocument, isTimedSpan, unwrapHits } from './json-documents.ts';
 import { isObject } from './json-value.ts';
@@ -59,16 +58,6 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
     }
     return true;
   };
-  await readUtf8(file, probe, signal ? { signal } : {});
+  await readText(file, probe, signal ? { signal } : {});
   return isUndecided() && depth > 0 ? 'unknown' : layout;
-}
-
-/** `readBytes` for text: UTF-16 is converted to UTF-8. A byte order mark stays. */
-export function readUtf8(
-  file: LogFile,
-  sink: (chunk: Buffer) => boolean,
-  options: ReadBytesOptions,
-): Promise<string | undefined> {
-  const toUtf8 = utf8Converter();
-  return readBytes(file.path, (chunk) => sink(toUtf8(chunk)), options);
 }
