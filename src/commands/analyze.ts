@@ -11,7 +11,12 @@ export const command = defineCommand({
   summary: 'Say what broke first, on which node, when, and which lines prove it',
   usage: '--logs GLOB... [options]',
   options: {
-    logs: { type: 'string', multiple: true, value: 'GLOB', help: 'Files, folders or globs; may be repeated' },
+    logs: {
+      type: 'string',
+      multiple: true,
+      value: 'GLOB',
+      help: 'Files, folders, archives, globs or - (standard input); may be repeated',
+    },
     check: {
       type: 'string',
       multiple: true,

@@ -26,7 +26,12 @@ export const command = defineCommand({
   summary: 'Find, count or page through log records; see the lines around one line',
   usage: '--logs GLOB... [filters]',
   options: {
-    logs: { type: 'string', multiple: true, value: 'GLOB', help: 'Files, folders or globs; may be repeated' },
+    logs: {
+      type: 'string',
+      multiple: true,
+      value: 'GLOB',
+      help: 'Files, folders, archives, globs or - (standard input); may be repeated',
+    },
     nodes: { type: 'string', multiple: true, value: 'NAME,...', help: 'Only records of these nodes' },
     levels: {
       type: 'string',

@@ -21,7 +21,12 @@ export const command = defineCommand({
   summary: 'Follow requests across services: span tree, critical path, who is to blame, flows, causal order',
   usage: '--logs GLOB... [--trace-id ID] [options]',
   options: {
-    logs: { type: 'string', multiple: true, value: 'GLOB', help: 'Trace exports or logs; may be repeated' },
+    logs: {
+      type: 'string',
+      multiple: true,
+      value: 'GLOB',
+      help: 'Trace exports, logs or - (standard input); may be repeated',
+    },
     'trace-id': { type: 'string', value: 'ID', help: 'This trace; without it an overview' },
     visualize: {
       type: 'string',

@@ -2,6 +2,7 @@ import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensList } from './formats/json-block.ts';
+import { SecretPairs } from './formats/secret-names.ts';
 import { findHeader, isHeadComplete, type TableHeader, unknownTableWarning } from './formats/table-header.ts';
 import { maskSecretCells, TableRows } from './formats/table-rows.ts';
 import { skipSpaces } from './formats/text.ts';
@@ -30,7 +31,7 @@ const HASH = 35;
 
 /**
  * Prepares a file's lines for parsing. It removes the margin, finds the header of a table or a W3C log, joins the lines
- * of a row, masks secret columns, and reverses a file whose newest record comes first.
+ * of a row, masks secret columns and pairs, and reverses a file whose newest record comes first.
  */
 export class RecordLines {
   readonly warnings: string[] = [];
@@ -41,6 +42,7 @@ export class RecordLines {
   /** The first lines of the file, held until it is known whether they include a header. */
   #head: string[] | undefined = [];
   #rows: TableRows | undefined;
+  readonly #pairs = new SecretPairs();
   /** Whether the text was pasted with the code block around it. */
   #isFenced = false;
 
@@ -125,8 +127,8 @@ export class RecordLines {
 
   #give(written: string, line: number): boolean {
     const { columns } = this.#context;
+    const text = columns === undefined ? this.#pairs.mask(written) : maskSecretCells(written, columns);
     if (this.#options.isWanted?.(line) === false) return true;
-    const text = columns === undefined ? written : maskSecretCells(written, columns);
     if (this.#kept === undefined) return this.#onText(text, line);
     this.#kept.push({ text, line, columns });
     return true;

@@ -176,11 +176,12 @@ function renderRecalled(rows: readonly RecalledMemory[]): string[] {
 /** The paths to read; pasted text gets one that follow-up calls can name. */
 async function pathsOf({ paths, text }: z.output<typeof input>): Promise<string[]> {
   if (text === undefined && paths !== undefined) return paths;
-  if (text === undefined || paths !== undefined) {
+  if (text === undefined) {
     throw new UserError(
-      'analyze_logs: give either "paths" (log files, folders, archives or globs) or "text" (pasted log lines), not both or neither',
+      'analyze_logs: "paths" is missing. Give log files, folders, archives or globs, or pasted log lines as "text"',
     );
   }
+  if (paths !== undefined) throw new UserError('analyze_logs: give "paths" or "text", not both');
   const { keepPasted } = await import('../logs/files/pasted.ts');
   return [keepPasted(text)];
 }

@@ -20,12 +20,13 @@ const { values, positionals } = parseArgs({
 
 /** In the child: reads one file, reconstructs each trace, prints what that took. */
 async function measure(file) {
-  const { findTraceFiles, loadTraces } = await import('../../dist/traces/load-traces.js');
+  const { findFiles } = await import('../../dist/logs/files/find-files.js');
+  const { loadTraces } = await import('../../dist/traces/load-traces.js');
   const { buildTree } = await import('../../dist/traces/tree.js');
   const { criticalPath, selfTimes } = await import('../../dist/traces/critical-path.js');
   const context = { baseFolder: '/' };
   const startMs = performance.now();
-  const { store } = await loadTraces(await findTraceFiles([file], context), context);
+  const { store } = await loadTraces(await findFiles([file], context), context);
   const readMs = performance.now() - startMs;
   const traces = store.traceNumbers().map((number) => store.spansOf(number));
   const builtMs = performance.now();

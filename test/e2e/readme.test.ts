@@ -69,7 +69,9 @@ function runnable(line: string): string {
     return script === undefined ? [part] : [runnable(scripts[script] ?? part)];
   });
   const program = `"${process.execPath}" "${CLI}"`;
-  return parts.map((part) => part.replace(/^(?:dsdebug|node dist\/cli\.js)(?= )/, program)).join(' && ');
+  return parts
+    .map((part) => part.replace(/(?<=^|\| )(?:dsdebug|node dist\/cli\.js)(?= )/, program))
+    .join(' && ');
 }
 
 /** Each line shown is printed, in this order, with nothing left out but at `...`. */

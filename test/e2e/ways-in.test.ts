@@ -134,7 +134,7 @@ describe('over MCP', () => {
   });
 
   it.each([
-    [{}, /either "paths".*or "text"/],
+    [{}, /"paths" is missing.*as "text"/],
     [{ paths: ['.'], text: 'a' }, /not both/],
     [{ text: ' \n' }, /"text" is empty/],
     [{ paths: ['-'] }, /command line only/],

@@ -17,7 +17,7 @@ const closer = new FinalizationRegistry<number>((fd) => close(fd, () => {}));
 
 /** The limit that the user set, if any. */
 export function configuredLimitBytes(): number | undefined {
-  const megabytes = Number(process.env[LIMIT_VARIABLE]);
+  const megabytes = Number(process.env.DSDEBUG_MAX_UNPACKED_MB);
   return megabytes > 0 ? megabytes * MIB : undefined;
 }
 

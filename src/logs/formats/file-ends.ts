@@ -12,13 +12,14 @@ export function headOf(file: Located): string {
   return peek(file, (content) => toUtf8(readHead(content, END_BYTES).head)).replace(BYTE_ORDER_MARK, '');
 }
 
-/** The last part of a file's text, likewise; also empty where the file is compressed. */
+/** The last part of a file's text, likewise, with a truncated first line left blank. Also empty for a compressed file. */
 export function tailOf(file: Located & { bytes: number }): string {
   return peek(file, (content) => {
     if (detectCompression(readPart(content, 0, 16)) !== undefined) return Buffer.alloc(0);
-    const from = Math.max(0, file.bytes - END_BYTES);
     // UTF-16 characters begin at even positions.
-    return toUtf8(readPart(content, from + (from % 2), file.bytes - from - (from % 2)));
+    const from = Math.ceil(Math.max(0, file.bytes - END_BYTES) / 2) * 2;
+    const text = toUtf8(readPart(content, from, file.bytes - from));
+    return from === 0 ? text : text.subarray(Math.max(0, text.indexOf('\n')));
   }).replace(BYTE_ORDER_MARK, '');
 }
 

@@ -3,6 +3,7 @@ import { isShoutedLevelAt } from './header-levels.ts';
 import { type HeaderState, takeProcess } from './header-state.ts';
 import { levelBetween } from './levels.ts';
 import { isIdentifier, isLoggerName, isQualified } from './logger-names.ts';
+import { namesSecret } from './secret-names.ts';
 import {
   CLOSE_BRACKET,
   COLON,
@@ -94,7 +95,8 @@ function takeLoggerWithColon(s: HeaderState, at: number, end: number, next: numb
   if (name.includes(',')) return -1;
   s.ended = true;
   const plain = isSpace(codeAt(text, end)) && isLower(codeAt(name, 0)) && !isLoggerName(name);
-  const kept = plain && !s.pipes && s.bracket === undefined;
+  // `DB_PASSWORD: x` is no logger with a message: without its name the value could not be masked.
+  const kept = (plain && !s.pipes && s.bracket === undefined) || (!name.includes('.') && namesSecret(name));
   return setComponent(s, at, end - 1, kept ? at : end);
 }
 

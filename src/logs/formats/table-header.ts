@@ -1,6 +1,7 @@
 import { TimestampParser } from '../times/timestamp-parser.ts';
 import { readLine } from './index.ts';
 import { roleOfKey } from './json-keys.ts';
+import { namesSecret } from './secret-names.ts';
 import { splitCells } from './table-cells.ts';
 
 /** The columns of a table. */
@@ -44,9 +45,6 @@ const MESSAGE_KEYS = [
   /^(?:msg|text|text_payload|(?:log|short|rendered|formatted)_?message|log_line|event\.original)$/,
   /^(?:description|event)$/,
 ];
-/** Matches the end of a name, so `access_token` is a secret and `token_count` is not. */
-const SECRET_NAME =
-  /(?:pass(?:word|wd|phrase|code)(?:.?hash)?|(?<![a-z])(?:pass|pwd)|secret|token|credentials?|authorization|cookie|(?:api|access|secret|private|account|encryption|signing|auth|master).?key(?:.base)?)\)?$/i;
 
 /** Describes the columns with the given names. */
 export function createHeader(names: readonly string[], separator: string, line: number): TableHeader {
@@ -58,7 +56,7 @@ export function createHeader(names: readonly string[], separator: string, line: 
     .sort((a, b) => (roles[a]?.rank ?? 0) - (roles[b]?.rank ?? 0));
   const message =
     MESSAGE_KEYS.map((pattern) => keys.findIndex((key) => pattern.test(key))).find((i) => i >= 0) ?? -1;
-  const secrets = indexes.filter((i) => SECRET_NAME.test(names[i] ?? ''));
+  const secrets = indexes.filter((i) => namesSecret(names[i] ?? ''));
   const kind = message >= 0 && times.length > 0 ? 'export' : 'unknown';
   return { kind, line, separator, names, keys, message, times, secrets };
 }

@@ -1,5 +1,6 @@
 import { renameSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { findFiles } from '../../../src/logs/files/find-files.ts';
 import { readLines } from '../../../src/logs/files/read-lines.ts';
@@ -48,5 +49,25 @@ describe('a file that was found earlier', () => {
       symlinkSync(join(allowed, 'other.log'), join(allowed, 'n1/app.log'));
     });
     expect(result).toMatchObject({ lines: ['other'], warnings: [] });
+  });
+});
+
+describe('the ends of a file', () => {
+  const text = Array.from({ length: 2000 }, (_, i) => `record ${i} of the log\n`).join('');
+  const fileOf = (bytes: Buffer) => ({ path: join(temporaryFolder({ a: bytes }), 'a'), bytes: bytes.length });
+
+  it.each([
+    ['UTF-8 of odd length', Buffer.from(`${text} `)],
+    ['UTF-8 of even length', Buffer.from(text)],
+    ['UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
+    ['CR line ends', Buffer.from(text.replaceAll('\n', '\r'))],
+  ])('are whole lines of plain text for %s', (_name, bytes) => {
+    expect(headOf(fileOf(bytes))).toMatch(/^record 0 of the log\nrecord 1 /);
+    expect(tailOf(fileOf(bytes))).toMatch(/^\nrecord \d+ of the log\n.*record 1999 of the log\n ?$/s);
+  });
+
+  it('are a head alone for a compressed file', () => {
+    expect(headOf(fileOf(gzipSync(text)))).toMatch(/^record 0 of the log\n/);
+    expect(tailOf(fileOf(gzipSync(text)))).toBe('');
   });
 });

@@ -1,0 +1,68 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { CLI, temporaryFolder } from './start-server.ts';
+
+/** Every made-up secret contains one of these. */
+const SECRETS = /swordfish|73915284/;
+
+const MESSAGES = [
+  'ERROR login failed with DB_PASS=swordfisha',
+  'ERROR login failed with SECRET_KEY_BASE=swordfishb',
+  'ERROR DB_PASSWORD: swordfishc',
+  'ERROR retry with password=\u001b[1mswordfishd\u001b[0m',
+  "ERROR statement: ALTER USER app PASSWORD 'swordfishe'",
+  'ERROR unlock failed password=73915284 attempt=1',
+  'ERROR bad pod:\n  env:\n  - name: DB_PASSWORD\n    value: swordfishf\n  - name: DB_HOST\n    value: visible-host',
+  'ERROR bad span:\n  {\n    "key": "api.token",\n    "value": {\n      "stringValue": "swordfishg"\n    }\n  }',
+];
+const LOG = [...Array.from({ length: 30 }, (_, i) => `INFO handled request ${i}`), ...MESSAGES]
+  .map((message, i) => `2026-11-03T13:00:${i + 10}.000Z ${message}\n`)
+  .join('');
+
+function run(...args: string[]) {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'app.log'), LOG);
+  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...args], {
+    cwd: folder,
+    encoding: 'utf8',
+  });
+  expect(status, stderr).toBe(0);
+  return { text: stdout + stderr, folder };
+}
+
+describe('secrets in a log', () => {
+  it.each([
+    'analyze app.log --detail full --json',
+    'query app.log --levels error',
+    'query app.log --format lines',
+    'query app.log --group-by template',
+    'query app.log --group-by field:password',
+    'query app.log --fields password,DB_PASS',
+    'query app.log --stats password',
+    'query app.log --text swordfish --json',
+    'templates app.log',
+    'match --logs app.log',
+  ])('do not show in dsdebug %s', (command) => {
+    const { text } = run(...command.split(' '));
+    expect(text.length).toBeGreaterThan(50);
+    expect(text.replace(/"text":"swordfish"|--text swordfish/g, '')).not.toMatch(SECRETS);
+  });
+
+  it('do not show in a report', () => {
+    const report = readFileSync(
+      join(run('analyze', 'app.log', '--report', 'r.html').folder, 'r.html'),
+      'utf8',
+    );
+    expect(report).toContain('[REDACTED]');
+    expect(report).not.toMatch(SECRETS);
+  });
+
+  it('are masked in a pair that spans lines, and the pair beside it is not', () => {
+    const { text } = run('query', 'app.log', '--around', 'app.log:40', '--before', '10', '--after', '20');
+    expect(text).not.toMatch(SECRETS);
+    expect(text).toMatch(/name: DB_PASSWORD\n.*value: "\[REDACTED\]"/);
+    expect(text).toContain('value: visible-host');
+  });
+});
