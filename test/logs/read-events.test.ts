@@ -181,3 +181,13 @@ describe('readEvents', () => {
     );
   });
 });
+
+describe('a line that begins with a localized month', () => {
+  it.each([
+    ['nov. 03, 2026 13:00:04', '2026-11-03T13:00:04.000Z'],
+    ['Mär 03 2026 13:00:04', '2026-03-03T13:00:04.000Z'],
+  ])('has the time of %s', (time, expected) => {
+    const [event] = eventsOfText(`${time} ERROR write failed\n`).events;
+    expect(event).toMatchObject({ timeMs: Date.parse(expected), level: 'error' });
+  });
+});
