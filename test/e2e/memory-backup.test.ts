@@ -21,7 +21,7 @@ import { createMemory } from '../../src/memory/create-memory.ts';
 import { closeMemory } from '../../src/memory/use-memory.ts';
 import { loadDriver } from '../../src/store/load-driver.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
-import { CLI, temporaryFolder } from './start-server.ts';
+import { CLI, canRunAsNobody, temporaryFolder } from './start-server.ts';
 
 const Database = await loadDriver();
 const COUNT = 40;
@@ -209,7 +209,7 @@ describe('saving what is readable of a damaged file', () => {
 });
 
 // Permissions do not bind root, so the command runs as another user.
-describe.skipIf(process.getuid?.() !== 0)('a database that cannot be written', () => {
+describe.skipIf(!canRunAsNobody())('a database that cannot be written', () => {
   it.each<[string, string[], number, number]>([
     ['in a read-only folder', [], 0o555, 0o444],
     ['in a read-only folder, itself writable', [], 0o555, 0o666],

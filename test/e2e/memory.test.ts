@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { loadDriver } from '../../src/store/load-driver.ts';
-import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { CLI, canRunAsNobody, startServer, temporaryFolder, textOf } from './start-server.ts';
 
 const Database = await loadDriver();
 
@@ -179,7 +179,7 @@ describe('without better-sqlite3', () => {
 });
 
 describe('a file that may only be read', () => {
-  it.skipIf(process.getuid?.() !== 0)('is searched, and changes are refused', () => {
+  it.skipIf(!canRunAsNobody())('is searched, and changes are refused', () => {
     const folder = temporaryFolder();
     const db = join(folder, 'memory.db');
     expect(dsdebug(db, ['memory', 'create', '--content', 'The quorum was lost.']).status).toBe(0);

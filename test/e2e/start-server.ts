@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +10,12 @@ import { onTestFinished } from 'vitest';
 
 /** The built program: `npm test` builds before it runs these. */
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
+
+/** Whether the program can be run as the user `nobody`: that takes root, and a checkout that others may read. */
+export function canRunAsNobody(): boolean {
+  if (process.getuid?.() !== 0) return false;
+  return spawnSync(process.execPath, [CLI, '--version'], { uid: 65_534, gid: 65_534 }).status === 0;
+}
 
 /** A folder that is gone after the test. */
 export function temporaryFolder(): string {
