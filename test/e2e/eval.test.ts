@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
+import { labelledIncidents } from '../eval/labelled-incidents.mjs';
+import { missReports } from '../eval/miss-report.mjs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const TRUTH = z.strictObject({
@@ -49,128 +51,80 @@ describe('labels of the project’s recordings', () => {
   });
 });
 
-describe('recordings at the end of a day of calm', () => {
+describe('transformed recordings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const golden = join(ROOT, 'test/golden');
+  // Recordings of four systems, none of which has a split brain, election churn or a false alarm on its own.
+  const platform = join(folder, 'platform');
+  const RENAMED = ['ipv6', 'scattered', 'words'];
+  const WRAPPED = ['docker', 'journal', 'compose', 'kubectl', 'fluent-bit'];
+  const TRANSFORMS = [
+    ...RENAMED.map((way) => ['rename.mjs', way, golden]),
+    ...['plain', ...WRAPPED].map((way) => ['wrap.mjs', way, golden]),
+    ...['rotated', 'lossy', 'pods'].map((way) => ['collect-badly.mjs', way, golden]),
+    ['excerpt.mjs', 'since', golden],
+    ...['culprit', 'member'].map((way) => ['leave-a-log-out.mjs', way, golden]),
+    ...['among', 'twin'].map((way) => ['combine.mjs', way, platform]),
+    ['share-machines.mjs', 'one-fails', platform],
+  ];
+  const reports = {};
+  const totalsOf = (way) => /^faults:.*/ms.exec(reports[way])?.[0];
+  const logsOf = (root, name) => readdirSync(join(root, name, 'logs'), { recursive: true });
 
-  it('tell a pause as they do by themselves, and a rolling restart stays quiet', () => {
+  // No timeout: every recording is read, however slow the machine is.
+  beforeAll(async () => {
+    mkdirSync(platform);
+    execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings/fixtures/combine.tar.gz'), '-C', platform]);
+    for (const [script, way, source] of TRANSFORMS)
+      expect(run(script, way, join(folder, way), source).status, way).toBe(0);
     for (const name of ['zookeeper-process-pause', 'etcd-healthy-rolling-restart'])
-      expect(run('lengthen.mjs', folder, join(ROOT, 'test/golden'), '--only', name).status).toBe(0);
-    expect(run('misses.mjs', folder).stdout).toMatch(/^\nfaults: 1\n.*healthy runs: 1\n/s);
+      expect(run('lengthen.mjs', join(folder, 'long'), golden, '--only', name).status).toBe(0);
+    const ways = ['original', 'long', ...TRANSFORMS.map(([, way]) => way)];
+    const texts = await missReports(
+      ways.map((way) => labelledIncidents([way === 'original' ? golden : join(folder, way)])),
+    );
+    for (const [i, way] of ways.entries()) reports[way] = texts[i];
+  }, 0);
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  it('keep their diagnosis after a day of quiet logs', () => {
+    expect(reports.long).toMatch(/^\nfaults: 1\n.*healthy runs: 1\n/s);
   });
-});
 
-describe('recordings under other names and addresses', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-  const totalsOf = (recordings: string) => /^faults:.*/ms.exec(run('misses.mjs', recordings).stdout)?.[0];
-
-  it.each(['ipv6', 'scattered', 'words'])('are diagnosed as they were: %s', { timeout: 300_000 }, (way) => {
-    const golden = join(ROOT, 'test/golden');
-    expect(run('rename.mjs', way, join(folder, way), golden).status).toBe(0);
-    expect(totalsOf(join(folder, way)) ?? 'none').toBe(totalsOf(golden));
+  it.each(RENAMED)('keep their diagnosis under other names and addresses: %s', (way) => {
+    expect(totalsOf(way) ?? 'none').toBe(totalsOf('original'));
   });
-});
 
-describe('recordings in colours, in envelopes, in one file', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-  const missesOf = (way: string): string => {
-    expect(run('wrap.mjs', way, join(folder, way), join(ROOT, 'test/golden')).status).toBe(0);
-    return run('misses.mjs', join(folder, way)).stdout;
-  };
-  let plain = '';
-  beforeAll(() => {
-    plain = missesOf('plain');
-  }, 300_000);
-
-  it.each(['docker', 'journal', 'compose', 'kubectl', 'fluent-bit'])(
-    'are diagnosed as they were: %s',
-    { timeout: 300_000 },
-    (way) => {
-      expect(plain).toMatch(/faults: [1-9]/);
-      expect(missesOf(way)).toBe(plain);
-    },
-  );
-});
-
-describe('recordings as logs are collected outside a lab', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-  it.each([
-    ['rotated', 'collect-badly.mjs'],
-    ['lossy', 'collect-badly.mjs'],
-    ['since', 'excerpt.mjs'],
-  ])('differ, and the healthy ones raise no alarm: %s', { timeout: 300_000 }, (way, script) => {
-    const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
-    expect(run(script, way, out, golden).status).toBe(0);
-    const logsOf = (root: string): string => {
-      const logs = join(root, 'etcd-healthy-rolling-restart/logs');
-      return readdirSync(logs)
-        .map((file) => readFileSync(join(logs, file), 'utf8'))
-        .join('');
-    };
-    expect(logsOf(out).length).toBeLessThan(logsOf(golden).length);
-    expect(run('misses.mjs', out).stdout).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
+  it.each(WRAPPED)('keep their diagnosis inside an envelope: %s', (way) => {
+    expect(reports.plain).toMatch(/faults: [1-9]/);
+    expect(reports[way]).toBe(reports.plain);
   });
-});
 
-describe('recordings without the log of one node', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  it.each(['rotated', 'lossy', 'since'])('raise no false alarm when lines are missing: %s', (way) => {
+    const name = 'etcd-healthy-rolling-restart';
+    const sizeIn = (root) =>
+      logsOf(root, name).reduce((sum, file) => sum + readFileSync(join(root, name, 'logs', file)).length, 0);
+    expect(sizeIn(join(folder, way))).toBeLessThan(sizeIn(golden));
+    expect(reports[way]).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
+  });
 
   it.each([
     ['culprit', 'zookeeper-process-pause'],
     ['member', 'etcd-healthy-rolling-restart'],
-  ])('lack that of a %s, and can be judged', { timeout: 300_000 }, (way, name) => {
-    const [golden, out] = [join(ROOT, 'test/golden'), join(folder, way)];
-    expect(run('leave-a-log-out.mjs', way, out, golden).status).toBe(0);
-    const countIn = (root: string): number =>
-      readdirSync(join(root, name, 'logs'), { recursive: true }).length;
-    expect(countIn(out)).toBeLessThan(countIn(golden));
-    expect(run('misses.mjs', out).stdout).toMatch(/^faults: [1-9]/m);
-  });
-});
-
-describe('recordings in which each start is that of a new pod', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-  it('are told as they were', { timeout: 300_000 }, () => {
-    expect(run('collect-badly.mjs', 'pods', folder, join(ROOT, 'test/golden')).status).toBe(0);
-    expect(readdirSync(join(folder, 'redis-crash-loop/logs')).join()).toContain('-x2bbc.log');
-    const { stdout } = run('misses.mjs', folder);
-    expect(stdout).toMatch(/faults: [1-9].*healthy runs: [1-9]/s);
-    expect(stdout).not.toMatch(/WRONG|CULPRIT|ALARM|accepted/);
-  });
-});
-
-describe('recordings beside those of other systems', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
-  const kept = join(folder, 'kept');
-  const MADE_UP = /ALARM|split-brain|leader-election-churn/;
-  beforeAll(() => {
-    mkdirSync(kept);
-    // Recordings of four systems, none of which gets such a finding on its own.
-    execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings/fixtures/combine.tar.gz'), '-C', kept]);
-  });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-  it.each(['among', 'twin'])('make no split brain, churn or alarm of it: %s', { timeout: 300_000 }, (way) => {
-    const out = join(folder, way);
-    expect(run('combine.mjs', way, out, kept).status).toBe(0);
-    const { stdout } = run('misses.mjs', out);
-    expect(stdout).toMatch(/faults: [1-9]/);
-    expect(stdout).not.toMatch(MADE_UP);
+  ])('can be scored without the log of a %s', (way, name) => {
+    expect(logsOf(join(folder, way), name).length).toBeLessThan(logsOf(golden, name).length);
+    expect(reports[way]).toMatch(/^faults: [1-9]/m);
   });
 
-  it('make none of it on the same machines either', { timeout: 300_000 }, () => {
-    const out = join(folder, 'shared');
-    expect(run('share-machines.mjs', 'one-fails', out, kept).status).toBe(0);
-    const { stdout } = run('misses.mjs', out);
-    expect(stdout).toMatch(/faults: [1-9]/);
-    expect(stdout).not.toMatch(MADE_UP);
+  it('keep their diagnosis when each start is a new pod', () => {
+    expect(logsOf(join(folder, 'pods'), 'redis-crash-loop').join()).toContain('-x2bbc.log');
+    expect(reports.pods).toMatch(/faults: [1-9].*healthy runs: [1-9]/s);
+    expect(reports.pods).not.toMatch(/WRONG|CULPRIT|ALARM|accepted/);
+  });
+
+  it.each(['among', 'twin', 'one-fails'])('get no invented finding beside other systems: %s', (way) => {
+    expect(reports[way]).toMatch(/faults: [1-9]/);
+    expect(reports[way]).not.toMatch(/ALARM|split-brain|leader-election-churn/);
   });
 });
 

@@ -106,4 +106,5 @@ function link(from, to) {
   }
 }
 
-if (process.send) process.once('message', (request) => void work(request));
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  process.once('message', (request) => void work(request));
