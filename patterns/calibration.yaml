@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=calibration.schema.json
-# Written by `npm run eval:calibration -- FOLDER... --write`; see reference/calibration.md. Not edited by hand.
+# Written by `npm run eval:calibration -- FOLDER... --write`; see docs/accuracy.md. Not edited by hand.
 findings: 2044
 systems: [activemq, alertmanager, app, bird, ceph-mon, chain, ctdb, ejabberd, etcd, frr, galera, gluster, keepalived, mosquitto, nameservers, nats, openldap, pacemaker, patroni, pgpool, postgres, rabbitmq, redis, redis-cluster, redis-sentinel, repmgr, serf, services, slurm, tarantool, web, zookeeper]
 bias: -4.304

@@ -2,7 +2,7 @@
 // Run after a build: node test/eval/calibration.mjs [FOLDER...] [--write] [--wrong]
 // Without a folder of labelled incidents (see labelled-incidents.mjs) the project's own recordings are used: enough to
 // see it run, too few to fit on. --write puts the coefficients into patterns/calibration.yaml, --wrong lists what is wrong
-// although it is told as sure. The method is told in reference/calibration.md.
+// although it is told as sure. The method is described in docs/accuracy.md.
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -130,7 +130,7 @@ function write(model) {
   const { bias, weights } = rounded(model);
   const lines = [
     '# yaml-language-server: $schema=calibration.schema.json',
-    '# Written by `npm run eval:calibration -- FOLDER... --write`; see reference/calibration.md. Not edited by hand.',
+    '# Written by `npm run eval:calibration -- FOLDER... --write`; see docs/accuracy.md. Not edited by hand.',
     `findings: ${findings.length}`,
     `systems: [${systems.join(', ')}]`,
     `bias: ${bias}`,
