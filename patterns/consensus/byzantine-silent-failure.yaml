@@ -2,7 +2,7 @@ id: byzantine-silent-failure
 title: Silent member
 status: stable
 severity: high
-summary: A member is up and counted, but takes no part; it neither votes nor acknowledges, or says different things to different peers.
+summary: 'A member is up and counts toward the quorum but does not participate: it neither votes nor acknowledges, or it sends conflicting messages to different peers.'
 aliases: [gray failure, silent failure, zombie member, fail-silent]
 symptoms:
   - node looks healthy but does not answer
@@ -180,39 +180,39 @@ signals:
   - { signal: connection-timeout, from: peer, weight: 1 }
 expects:
   - connections to the member succeed, requests to it time out
-  - its own log goes on with housekeeping but shows no consensus work
-  - the last acknowledgement or vote of the member is old while those of the others are fresh
+  - its log shows housekeeping but no consensus activity
+  - the member's last acknowledgement or vote is old while those of its peers are recent
 contradicts:
   - the member is refused or unreachable at the network level
   - the member's log stops
 causes: [consensus-timeout, latency-spike, quorum-loss, message-delay]
 confusable:
   - { pattern: process-pause, tell: 'A paused process logs nothing at all.' }
-  - { pattern: network-partition, tell: 'An isolated member complains of its peers.' }
-  - { pattern: slow-disk, tell: 'A slow disk names itself: warnings of slow syncs precede the silence.' }
-  - { pattern: node-crash, tell: 'A dead process refuses connections and its peers mark it as down.' }
+  - { pattern: network-partition, tell: 'A partitioned member reports its peers as unreachable.' }
+  - { pattern: slow-disk, tell: 'With a slow disk, warnings about slow syncs precede the silence.' }
+  - { pattern: node-crash, tell: 'A crashed process refuses connections and its peers mark it as down.' }
   - { pattern: distributed-deadlock, tell: 'A thread dump in which threads wait for each other explains the silence.' }
 collect:
   - votes and acknowledgements per member
   - thread dump or goroutine dump of the silent member
-  - what its health check tests, and what it answers while requests hang
-  - each peer's view of the member at the same moment; views that differ show a partial fault
+  - what its health check tests, and what it returns while requests hang
+  - each peer's view of the member at the same moment; differing views indicate a partial fault
 mitigations:
   - take a thread dump, then restart the member
   - remove it from the voters if it does not recover
   - make health checks do real work (a read or write through the group)
-  - end the process when a vital thread dies, in place of keeping the error
+  - exit the process when a critical thread fails, instead of swallowing the error
 advice:
   lasting: take a thread dump of <node>, then restart it
   over:
-    - 'find what <node> was doing from <time> on (thread dumps, its metrics, the kernel log): it ran and did no work'
+    - 'find what <node> was doing from <time> on (thread dumps, its metrics, the kernel log): it was running but did no work'
     - make health checks do real work (a read or write through the group)
-    - end the process when a vital thread dies, in place of keeping the error
+    - exit the process when a critical thread fails, instead of swallowing the error
 verify:
-  - the member acknowledges writes again at the rate of its peers, not just its health check is green
-  - that it caught up fully before it votes, and that a restart did not only hide a hung thread
+  - the member acknowledges writes at the same rate as its peers; a passing health check is not enough
+  - the member voting before it has fully caught up; a hung thread that the restart only hid
 provoke: |
-  // silent.mjs: passes its health check, takes every other request and never answers it
+  // silent.mjs: passes its health check, accepts all other requests and never responds
   import { createServer } from 'node:http';
   createServer((request, response) => {
     if (request.url === '/health') response.end('ok');
@@ -220,18 +220,18 @@ provoke: |
   // node silent.mjs &
   // curl -s localhost:8080/health        ok
   // curl -sS -m 2 localhost:8080/read    curl: (28) Operation timed out ...
-  // See: a health check of the process stays green; a check that does a read fails.
+  // Expected: a health check of the process stays green; a check that does a read fails.
   //
-  // A member of a real group: put its data on a filesystem of its own and freeze that.
+  // For a member of a real group, put its data on a dedicated filesystem and freeze it.
   //   fsfreeze --freeze /mnt/member2     connections are accepted, nothing is acknowledged
   //   fsfreeze --unfreeze /mnt/member2   (never the filesystem that you work on)
 metrics:
   - acknowledgements and votes per member
   - time since the last progress of each worker thread
-  - requests accepted against requests answered, per member
-  - etcd_server_proposals_applied_total per member, against the highest of the group
+  - requests accepted versus requests completed, per member
+  - etcd_server_proposals_applied_total per member, versus the highest of the group
 alerts:
-  - no acknowledgement from a member for 10 heartbeat intervals while its health check is green; two missed ones happen under load, ten do not
+  - no acknowledgement from a member for 10 heartbeat intervals while its health check passes; load can explain two missed heartbeats, but not ten
   - a probe that reads and writes through the group fails three times in a row; one failure may be an election
 incidents:
   - { title: 'A Byzantine failure in the real world', url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/", system: etcd }

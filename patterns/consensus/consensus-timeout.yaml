@@ -2,7 +2,7 @@ id: consensus-timeout
 title: Consensus timeout
 status: stable
 severity: high
-summary: Proposals or votes do not complete in time although enough members are there.
+summary: Proposals or votes do not complete in time although enough members are available.
 aliases: [proposal timeout, commit timeout, raft timeout]
 symptoms:
   - proposals time out
@@ -147,7 +147,7 @@ signals:
   - { signal: write-failed, from: any, weight: 1 }
   - { signal: election-started, from: any, weight: 1 }
 expects:
-  - a leader exists and members are connected, and yet writes exceed their deadline
+  - a leader exists and members are connected, but writes exceed their deadline
   - the delay is visible in disk sync or in the round trip between members
   - rounds or retries repeat for the same proposal, height or index
 contradicts:
@@ -155,27 +155,27 @@ contradicts:
   - proposals commit in time and only the client's own path to the group is slow
 causes: [latency-spike, leader-election-churn, throughput-collapse]
 confusable:
-  - { pattern: quorum-loss, tell: 'Without a majority nothing commits at all; here it is only slow.' }
+  - { pattern: quorum-loss, tell: 'Without a majority nothing commits; here commits are only slow.' }
   - { pattern: slow-disk, tell: 'A slow sync on the leader or a majority is the cause if it precedes the timeouts.' }
   - { pattern: leader-election-churn, tell: 'If leader and term change between the timeouts, the elections are the cause.' }
-  - { pattern: latency-spike, tell: 'If reads that need no agreement are as slow as writes, it is not the consensus.' }
+  - { pattern: latency-spike, tell: 'If reads that bypass consensus are as slow as writes, consensus is not the cause.' }
 collect:
   - commit and apply latency, disk sync latency and round-trip time per member
   - size of proposals and of the backlog
-  - number of members and of messages per decision; all-to-all messages grow with the square
+  - number of members and of messages per decision; all-to-all messages grow quadratically
   - the number of rounds that each slow decision took, and who proposed in each
 mitigations:
-  - find the slowest member of the majority (disk, CPU, link) and relieve it
+  - find the slowest member of the majority (disk, CPU, link) and fix the bottleneck
   - throttle large or frequent proposals
   - raise client deadlines above the worst commit time
   - send to all members in parallel and in batches, so that a decision costs one round trip
   - set round or vote timeouts above the slowest round trip; let them grow per round only up to a limit
 verify:
-  - proposals commit within a few round trips under the usual load, for as long as the trouble lasted before
-  - 'longer timeouts make a real failure later to notice: try how long a failover takes now'
+  - proposals commit within a few round trips under normal load, for as long as the incident lasted
+  - 'slower failure detection if timeouts were raised; measure how long a failover takes'
 provoke: |
-  # Three etcd members on one machine. The followers are held up for 0.7 s at a time, less than
-  # the election timeout of 1 s: the leader stays, acknowledgements come late.
+  # Three etcd members on one machine. The followers are paused for 0.7 s at a time, less than the
+  # election timeout of 1 s: the leader stays, acknowledgements come late.
   peers=m1=http://127.0.0.1:12381,m2=http://127.0.0.1:12382,m3=http://127.0.0.1:12383
   for i in 1 2 3; do
     etcd --name m$i --data-dir m$i --initial-cluster $peers \
@@ -190,7 +190,8 @@ provoke: |
   for n in $(seq 12); do etcdctl --endpoints 127.0.0.1:1237$leader --command-timeout=500ms put k $n; sleep 0.3; done
   curl -s 127.0.0.1:1237$leader/metrics | grep -E '^etcd_server_(proposals_failed|leader_changes|has_leader)'
   sleep 3; kill -9 $(cat m?.pid)
-  # See: 'request timed out' and 'context deadline exceeded', failed proposals rise, the leader stays.
+  # Expected: 'request timed out' and 'context deadline exceeded', failed proposals rise, the leader
+  # stays.
 metrics:
   - proposal commit latency, 50th and 99th percentile
   - etcd_server_proposals_pending, etcd_server_proposals_failed_total
@@ -198,9 +199,9 @@ metrics:
   - round-trip time between each pair of members
   - rounds per decision
 alerts:
-  - etcd_server_proposals_failed_total rises while etcd_server_has_leader is 1; with a leader every failure is a timeout
-  - 99th percentile of etcd_disk_wal_fsync_duration_seconds above 10 ms, the figure that etcd's documentation names for a disk fast enough
-  - 99th percentile of commit latency above half of the client deadline; beyond that single retries already miss it
+  - etcd_server_proposals_failed_total increases while etcd_server_has_leader is 1; with a leader every failure is a timeout
+  - 99th percentile of etcd_disk_wal_fsync_duration_seconds above 10 ms, the limit that etcd's documentation gives for a fast enough disk
+  - 99th percentile of commit latency above half of the client deadline; beyond that even one retry misses it
 incidents:
   - { title: 'The consensus took 65 rounds for a large block although many rounds had enough votes', url: "https://github.com/tendermint/tendermint/issues/2251", system: Tendermint }
   - { title: 'Two minutes between two blocks; the first took 15 consensus rounds', url: "https://github.com/cosmos/cosmos-sdk/issues/1742", system: Cosmos SDK }
@@ -208,10 +209,10 @@ incidents:
 references:
   - { title: 'etcd, metrics', url: "https://etcd.io/docs/current/metrics/" }
   - { title: 'etcd FAQ on disk sync times (change to the documentation)', url: "https://github.com/etcd-io/website/pull/927" }
-  - { title: 'Wording of read-index and request timeouts', url: "https://github.com/etcd-io/etcd/issues/11809" }
-  - { title: 'Wording of YugabyteDB operations that pass their deadline', url: "https://github.com/yugabyte/yugabyte-db/issues/1197" }
+  - { title: 'Log messages of read-index and request timeouts', url: "https://github.com/etcd-io/etcd/issues/11809" }
+  - { title: 'Log messages of YugabyteDB operations that exceed their deadline', url: "https://github.com/yugabyte/yugabyte-db/issues/1197" }
 false_positives:
-  - timeouts of some seconds while a leader is elected after one fault
+  - timeouts for a few seconds during a leader election after a single fault
   - a client deadline shorter than a healthy commit
 cases:
   fires:

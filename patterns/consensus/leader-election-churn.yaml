@@ -2,7 +2,7 @@ id: leader-election-churn
 title: Leader election churn
 status: stable
 severity: critical
-summary: Leaders are elected and lost again and again, and little work gets done between elections.
+summary: Leadership changes repeatedly, and little work gets done between elections.
 aliases: [election storm, unstable leader, leadership flapping, frequent leader changes]
 symptoms:
   - leader changes every minute
@@ -165,29 +165,29 @@ contradicts:
   - no leader is ever elected
 causes: [latency-spike, consensus-timeout, throughput-collapse, stale-leader]
 confusable:
-  - { pattern: quorum-loss, tell: 'Without quorum terms rise but nobody wins.' }
+  - { pattern: quorum-loss, tell: 'Without a quorum, terms increase but no candidate wins.' }
   - { pattern: slow-disk, tell: 'If the leader''s disk is slow before each loss, the disk is the cause.' }
-  - { pattern: asymmetric-partition, tell: 'If always the same node campaigns although the others hear the leader, its link is the cause.' }
-  - { pattern: membership-flapping, tell: 'If one member comes and goes and the elections follow it, the member is the cause.' }
-  - { pattern: process-pause, tell: 'If each leader falls silent and then steps down, pauses are the cause.' }
+  - { pattern: asymmetric-partition, tell: 'If the same node always starts the election while the others still reach the leader, its link is the cause.' }
+  - { pattern: membership-flapping, tell: 'If one member keeps leaving and rejoining and elections follow, that member is the cause.' }
+  - { pattern: process-pause, tell: 'If each leader stops logging and then steps down, pauses are the cause.' }
 collect:
   - term, leader and time of every change on all members
   - disk sync times, garbage-collection pauses and CPU of the leader before each loss
-  - round-trip time between members against heartbeat and election timeouts
+  - round-trip time between members versus heartbeat and election timeouts
 mitigations:
-  - find who starts the elections and why it misses heartbeats (disk, CPU, pause, link)
-  - remove that cause; move the member or the noisy neighbour
+  - find which node starts the elections and why it misses heartbeats (disk, CPU, pause, link)
+  - remove that cause; move the member or the noisy neighbor
   - raise heartbeat and election timeouts to at least ten times the round-trip time between sites
-  - switch on pre-vote and check-quorum
+  - enable pre-vote and check-quorum
 advice:
   lasting: find which of <node> starts the elections and why it misses heartbeats (disk, CPU, pause, link)
   over:
-    - find what made <node> miss heartbeats from <time> on (sync times, CPU, collector, packet loss)
+    - find what made <node> miss heartbeats from <time> on (sync times, CPU, garbage collection, packet loss)
     - raise heartbeat and election timeouts to at least ten times the round-trip time between sites
-    - switch on pre-vote and check-quorum
+    - enable pre-vote and check-quorum
 verify:
   - one leader and one term for at least an hour of usual load, no late heartbeats
-  - 'larger election timeouts lengthen every failover: kill the leader on purpose and measure it'
+  - 'slower failovers if election timeouts were raised; kill the leader in a test and measure one'
 provoke: |
   # Three etcd members on one machine; each leader in turn is paused past the election timeout of 1 s.
   peers=m1=http://127.0.0.1:12381,m2=http://127.0.0.1:12382,m3=http://127.0.0.1:12383
@@ -205,16 +205,16 @@ provoke: |
   done
   curl -s 127.0.0.1:12371/metrics | grep -E '^etcd_server_(leader_changes|has_leader)'
   grep -hE 'became leader|lost leader' m?.log; kill -9 $(cat m?.pid)
-  # See: the term rises with each round, 'lost leader' and 'became leader' alternate between members.
+  # Expected: the term rises with each round, 'lost leader' and 'became leader' alternate between members.
 metrics:
   - etcd_server_leader_changes_seen_total, etcd_server_is_leader, raft term
   - etcd_server_heartbeat_send_failures_total
   - etcd_disk_wal_fsync_duration_seconds, 99th percentile, on the leader
-  - etcd_network_peer_round_trip_time_seconds against the heartbeat interval
+  - etcd_network_peer_round_trip_time_seconds versus the heartbeat interval
   - Kafka LeaderElectionRateAndTimeMs and ActiveControllerCount
 alerts:
-  - more than 3 leader changes within an hour; a rolling restart of a cluster of three makes at most that many
-  - any late heartbeat on the leader twice within 5 minutes; it precedes the loss and leaves time to act
+  - more than 3 leader changes within an hour; a rolling restart of three nodes causes at most that many
+  - a late heartbeat on the leader twice within 5 minutes; this precedes loss of leadership and leaves time to act
   - the sum of ActiveControllerCount over all Kafka brokers is not 1
 incidents:
   - { title: 'Frequent leader elections behind a slow disk', url: "https://github.com/etcd-io/etcd/issues/13587", system: etcd }
@@ -224,7 +224,7 @@ incidents:
   - { title: 'A Byzantine failure in the real world', url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/", system: etcd }
 references:
   - { title: 'etcd, metrics', url: "https://etcd.io/docs/current/metrics/" }
-  - { title: 'Alerts on etcd, among them the number of leader changes in an hour', url: "https://docs.mirantis.com/mosk/26.2/ops/stacklight-operations/alerts/generic/etcd-alerts.html" }
+  - { title: 'etcd alerts, including the number of leader changes per hour', url: "https://docs.mirantis.com/mosk/26.2/ops/stacklight-operations/alerts/generic/etcd-alerts.html" }
   - { title: 'Kafka, broker and controller metrics', url: "https://docs.confluent.io/platform/current/kafka/broker-metrics.html" }
 false_positives:
   - one or two elections while a cluster forms

@@ -2,7 +2,7 @@ id: quorum-loss
 title: Quorum loss
 status: stable
 severity: critical
-summary: Fewer members are alive or reachable than a decision needs, so writes and often reads stop.
+summary: Fewer members are alive or reachable than a quorum requires, so writes and often reads stop.
 aliases: [no quorum, lost majority, cluster has no leader, insufficient replicas]
 symptoms:
   - cluster unavailable after losing two of three nodes
@@ -174,35 +174,35 @@ signals:
   - { signal: peer-unreachable, from: any, weight: 1 }
 expects:
   - at least half of the voting members are down, silent or unreachable at the same time
-  - the survivors campaign again and again and no one wins
+  - the remaining members keep starting elections and none wins
   - writes fail everywhere until a member returns
 contradicts:
   - a leader was elected and served throughout
   - a majority of members was up and connected
 causes: [consensus-timeout, retry-storm, latency-spike, throughput-collapse, cascading-failure, message-loss, message-delay, split-brain-recovery]
 confusable:
-  - { pattern: leader-election-churn, tell: 'In churn leaders are elected and lost again; without quorum none is elected at all.' }
-  - { pattern: network-partition, tell: 'If the missing members are alive on the other side, the partition is the cause and this its consequence.' }
-  - { pattern: node-crash, tell: 'One crash of three keeps the quorum.' }
-  - { pattern: consensus-timeout, tell: 'If a leader exists and some writes commit, the majority is there and slow.' }
+  - { pattern: leader-election-churn, tell: 'In election churn leaders are elected and then lost; without a quorum none is elected.' }
+  - { pattern: network-partition, tell: 'If the missing members are running on the other side of a partition, the partition is the cause.' }
+  - { pattern: node-crash, tell: 'One crash in a three-node cluster leaves a quorum.' }
+  - { pattern: consensus-timeout, tell: 'If a leader exists and some writes commit, the majority is available but slow.' }
 collect:
   - list of voting members and the state of each
-  - last lines of the members that are gone
-  - member changes in the days before (a dead member never removed)
+  - the last log lines of the missing members
+  - membership changes in the preceding days (a dead member never removed)
 mitigations:
-  - bring one of the missing members back; it decides faster than anything else
-  - mend what took them out (disk, network, crash) before any forced reconfiguration
-  - only if their data is lost for good, restore from a snapshot or force a new cluster on the member with the newest data
+  - bring back one of the missing members; this is the fastest way to recover
+  - fix what took them down (disk, network, crash) before any forced reconfiguration
+  - only if their data is permanently lost, restore from a snapshot or force a new cluster on the member with the newest data
   - remove dead members from the configuration before adding new ones
 advice:
-  lasting: bring back one of the missing members (<node>); it decides faster than anything else
+  lasting: bring back one of the missing members (<node>); this is the fastest way to recover
   over:
     - check that <node> caught up, then find what they had in common at <time> (host, rack, switch, a restart that did not wait)
-    - 'tell the owners of requests that failed meanwhile: a write that timed out may have been applied or not'
-    - spread the members so that no single failure takes a majority
+    - 'notify the owners of failed requests: a write that timed out may or may not have been applied'
+    - spread the members so that no single failure takes down a majority
 verify:
-  - a write succeeds, and every member names the same leader and the same log position within seconds
-  - 'forced reconfigurations lose writes: compare the newest acknowledged writes with what is there'
+  - a write succeeds, and every member reports the same leader and the same log position within seconds
+  - 'writes lost in a forced reconfiguration; compare the latest acknowledged writes with the stored data'
 provoke: |
   # Three etcd members on one machine; two are killed.
   peers=m1=http://127.0.0.1:12381,m2=http://127.0.0.1:12382,m3=http://127.0.0.1:12383
@@ -216,15 +216,15 @@ provoke: |
   ETCDCTL_API=3 etcdctl --endpoints 127.0.0.1:12371 --command-timeout=3s put k v
   curl -s 127.0.0.1:12371/metrics | grep '^etcd_server_has_leader'
   tail -4 m1.log; kill -9 $(cat m1.pid)
-  # See: the write fails, has_leader is 0, and the survivor becomes candidate and asks for votes
-  # without an answer. Start m2 again with the same command: a leader is elected at once.
+  # Expected: the write fails, has_leader is 0, and the survivor becomes candidate and requests votes
+  # without a response. Start m2 again with the same command: a leader is elected at once.
 metrics:
-  - voting members that are healthy, against the number that a majority needs
+  - healthy voting members versus the quorum size
   - etcd_server_has_leader per member
   - etcd_server_proposals_pending, etcd_server_proposals_failed_total
-  - Kafka OfflinePartitionsCount and partitions under their minimum of in-sync replicas
+  - Kafka OfflinePartitionsCount and partitions below their minimum in-sync replicas
 alerts:
-  - healthy voters equal the majority; the next failure stops the cluster, so this wakes someone before it does
+  - healthy voters equal the quorum size; page now, because the next failure stops the cluster
   - etcd_server_has_leader is 0 for a minute on any member; an ordinary election takes seconds
   - Kafka OfflinePartitionsCount above 0; such a partition can neither be written nor read
 incidents:
@@ -232,14 +232,14 @@ incidents:
   - { title: 'Two of three pods deleted; the operator ends with lost quorum and does not recover the cluster', url: "https://github.com/coreos/etcd-operator/issues/1972", system: etcd }
   - { title: 'etcd is unable to recover when quorum is lost', url: "https://github.com/helm/charts/issues/9664", system: etcd }
 references:
-  - { title: 'Wording of streams and consumers without quorum', url: "https://github.com/nats-io/nats-server/issues/2737" }
+  - { title: 'Log messages of streams and consumers without quorum', url: "https://github.com/nats-io/nats-server/issues/2737" }
   - { title: 'etcd, metrics', url: "https://etcd.io/docs/current/metrics/" }
   - { title: 'Kafka, broker and controller metrics', url: "https://docs.confluent.io/platform/current/kafka/broker-metrics.html" }
   - { title: 'Transient and permanent quorum loss, and recovery', url: "https://github.com/gardener/etcd-druid/pull/446" }
-  - { title: 'Wording of a Temporal ring without hosts', url: "https://github.com/temporalio/temporal-render-simple/issues/7" }
-  - { title: 'Wording of Vault without an active node', url: "https://github.com/hashicorp/vault/issues/20336" }
+  - { title: 'Log messages of a Temporal ring without hosts', url: "https://github.com/temporalio/temporal-render-simple/issues/7" }
+  - { title: 'Log messages of Vault without an active node', url: "https://github.com/hashicorp/vault/issues/20336" }
 false_positives:
-  - a cluster that forms has no quorum until enough members are up
+  - a cluster that is still forming has no quorum until enough members are up
   - a planned shutdown of the whole cluster
 cases:
   fires:

@@ -2,7 +2,7 @@ id: split-brain
 title: Split brain
 status: stable
 severity: critical
-summary: Two nodes act as leader, primary or master at the same time and both take writes.
+summary: Two nodes act as leader, primary or master at the same time and both accept writes.
 aliases: [dual primary, two masters, double leader, dual leader]
 symptoms:
   - two nodes both say they are the master
@@ -174,37 +174,37 @@ signals:
   - { signal: full-resync, from: culprit, weight: 1 }
   - { signal: partition-detected, from: any, weight: 1 }
 expects:
-  - a second node took the primary role while the first had not given it up
-  - the first goes on accepting writes, which clients on its side see as successful
-  - after the heal one of them is demoted and its own writes are thrown away
+  - a second node became primary before the first stepped down
+  - the first keeps accepting writes, which clients on its side see as successful
+  - after the partition heals, one is demoted and its writes are discarded
 contradicts:
   - the old primary was down, or had stepped down, before the new one took over
-  - the old primary refused writes while it was cut off
+  - the old primary rejected writes while it was partitioned
 causes: [lost-update, state-divergence, split-brain-recovery, dirty-read]
 confusable:
-  - { pattern: network-partition, tell: 'A partition alone is no split brain; the old primary must have taken writes.' }
+  - { pattern: network-partition, tell: 'A partition alone is not split brain; the old primary must have accepted writes.' }
   - { pattern: stale-leader, tell: 'A stale leader only serves or tries to write; here both have writes accepted.' }
   - { pattern: node-crash, tell: 'A failover after a crash leaves only one primary.' }
-  - { pattern: vote-manipulation, tell: 'If both leaders carry the same term, a vote was given twice.' }
+  - { pattern: vote-manipulation, tell: 'If both leaders have the same term, a vote was cast twice.' }
 collect:
   - role of every node over time, with who accepted writes
-  - replication positions of both primaries at the split and after the heal
+  - replication positions of both primaries at the split and after it healed
   - fencing and minimum-replica settings
 mitigations:
-  - stop writes to one of the two at once (read-only, fence, or take it off the network)
+  - stop writes to one of the two immediately (read-only, fence, or take it off the network)
   - keep a copy of the data of the side that will lose
-  - decide which side is the truth, then rebuild the other from it
+  - decide which side is authoritative, then rebuild the other from it
   - reconcile the writes of the losing side with their owners
   - require a minimum of connected replicas, leases or fencing so that it cannot happen again
 advice:
-  lasting: stop writes to one of the two leaders at once (read-only, fence, or take it off the network); the fault is on <node>
+  lasting: stop writes to one of the two leaders immediately (read-only, fence, or take it off the network); the fault is on <node>
   over:
-    - 'find what was written to <node> from <time> on and save it (backups, the clients'' logs): the side that lost has its writes discarded'
+    - "find what was written to <node> from <time> on and save it (backups, the clients' logs): the losing side's writes are discarded"
     - reconcile the writes of the losing side with their owners
-    - let a leader refuse writes when it has lost its majority, or fence it before another is promoted
+    - make a leader reject writes when it loses its majority, or fence it before another is promoted
 verify:
-  - exactly one node takes writes, and the other one follows it; both hold the same data
-  - 'writes of the losing side: each one kept, merged or reported; then cut the link again in a test and see one side refuse'
+  - exactly one node accepts writes, and the other one follows it; both hold the same data
+  - 'writes from the losing side that were not kept, merged or reported; repeat the partition in a test and confirm that one side rejects writes'
 provoke: |
   # Redis: a primary and its replica; the replica is promoted while the primary still serves.
   for port in 7001 7002; do
@@ -215,17 +215,17 @@ provoke: |
   b REPLICAOF NO ONE                       # the failover that does not fence a
   a SET from-a 1; b SET from-b 1           # both say OK
   a ROLE | head -1; b ROLE | head -1       # master, master
-  a REPLICAOF 127.0.0.1 7002; sleep 3      # the heal: a is demoted
+  a REPLICAOF 127.0.0.1 7002; sleep 3      # recovery: a is demoted
   a EXISTS from-a; a EXISTS from-b         # 0, 1: an acknowledged write is gone
   a SHUTDOWN NOSAVE; b SHUTDOWN NOSAVE
-  # The guard: CONFIG SET min-replicas-to-write 1 on a. After the failover its writes
-  # are refused with NOREPLICAS.
+  # Prevention: CONFIG SET min-replicas-to-write 1 on a. After the failover its writes are rejected with
+  # NOREPLICAS.
 metrics:
   - nodes that claim the primary role; Kafka ActiveControllerCount summed over brokers
   - writes per second and node
   - connected replicas per primary (connected_slaves in Redis INFO)
 alerts:
-  - more than one node claims the primary role for longer than one heartbeat interval; there is no healthy state in which two do
+  - more than one node claims the primary role for longer than one heartbeat interval; this never happens in a healthy cluster
   - a primary accepts writes with no connected replica for 10 seconds; if it is the isolated side, each such write will be lost
 incidents:
   - { title: 'October 21 post-incident analysis', url: "https://github.blog/2018-10-30-oct21-post-incident-analysis/", system: MySQL and Orchestrator }
@@ -234,7 +234,7 @@ incidents:
   - { title: 'Call me maybe, RabbitMQ', url: "https://aphyr.com/posts/315-call-me-maybe-rabbitmq", system: RabbitMQ }
 references:
   - { title: 'Asynchronous replication with failover: several primaries at once in Redis Sentinel', url: "https://aphyr.com/posts/287-asynchronous-replication-with-failover" }
-  - { title: 'Wording of a repmgr standby that promoted itself beside its primary', url: "https://github.com/bitnami/bitnami-docker-postgresql-repmgr/issues/118" }
+  - { title: 'Log messages of a repmgr standby that promoted itself while its primary was up', url: "https://github.com/bitnami/bitnami-docker-postgresql-repmgr/issues/118" }
 false_positives:
   - a planned switchover in which the old primary is demoted first
   - a system with several writers by design, such as multi-primary replication

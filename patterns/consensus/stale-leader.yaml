@@ -2,7 +2,7 @@ id: stale-leader
 title: Stale leader
 status: stable
 severity: high
-summary: A deposed leader does not know that it lost and goes on serving or writing until it is fenced or told.
+summary: A replaced leader does not know that it lost leadership and keeps serving or writing until it is fenced or notified.
 aliases: [zombie leader, deposed leader, outdated primary]
 symptoms:
   - deposed leader goes on answering
@@ -139,17 +139,17 @@ signals:
   - { signal: stale-read, from: client, weight: 1 }
 expects:
   - the old leader acts after the time of the new leader's election
-  - it steps down as soon as it meets the higher term
+  - it steps down as soon as it sees the higher term
   - its requests carry an older term, epoch or token than the newest one seen
 contradicts:
   - the old leader had stepped down before the new election
-  - its lease was still valid by the clock of the one who granted it
+  - its lease was still valid according to the grantor's clock
 causes: [stale-read, lost-update, dirty-read]
 confusable:
-  - { pattern: split-brain, tell: 'If the old leader''s writes were accepted and later thrown away, it is split brain.' }
-  - { pattern: process-pause, tell: 'A pause is what most often makes a leader stale; then the pause is the cause.' }
-  - { pattern: clock-skew, tell: 'If the lease ended early by one clock and not by the other, the clocks are apart.' }
-  - { pattern: stale-read, tell: 'If a mere replica served the old value, no leader was stale.' }
+  - { pattern: split-brain, tell: "If the old leader's writes were accepted and later discarded, it is split brain." }
+  - { pattern: process-pause, tell: 'A pause is the most common reason for a stale leader; then the pause is the cause.' }
+  - { pattern: clock-skew, tell: 'If the lease had expired by one clock but not by the other, the clocks are skewed.' }
+  - { pattern: stale-read, tell: 'If a replica served the old value, no leader was stale.' }
 collect:
   - term or epoch of each leader and when each acted
   - gaps in the old leader's log
@@ -161,8 +161,8 @@ mitigations:
   - use fencing tokens or epochs on every write to shared storage
   - serve reads through a quorum or a lease shorter than the election timeout
 verify:
-  - a request with an old term or token is refused; only one node answers as leader
-  - 'fencing that is too eager stops the rightful leader: watch for refused writes after a failover'
+  - a request with an old term or token is rejected; only one node acts as leader
+  - 'rejected writes after a failover, if aggressive fencing stops the current leader'
 provoke: |
   # A lock holder that is paused past its lease. One etcd on 127.0.0.1:2379 is enough.
   export ETCDCTL_API=3
@@ -172,25 +172,25 @@ provoke: |
   etcdctl lock --ttl=3 job sh worker.sh A & a=$!
   sleep 2; pkill -STOP -P $a; kill -STOP $a        # A is paused together with its lease keeper
   etcdctl lock --ttl=3 job sh worker.sh B &        # B gets the lock once the lease has expired
-  sleep 10; pkill -CONT -P $a; kill -CONT $a       # A wakes up and goes on writing
+  sleep 10; pkill -CONT -P $a; kill -CONT $a       # A resumes and keeps writing
   sleep 4; cat out
-  # See: A writes with its old, lower token after B's first line. A store that keeps the highest
-  # token seen and refuses lower ones is safe; assert that yours does.
+  # Expected: A writes with its old, lower token after B's first line. A store that keeps the highest
+  # token seen and rejects lower ones is safe; assert that yours does.
 metrics:
   - leader epoch or term per node
-  - requests refused for an old epoch or token
+  - requests rejected for an old epoch or token
   - reads and writes served by a node that is not the current leader
 alerts:
   - any request served by a node whose term is below the highest term seen; the safe number is zero
-  - a leader's own pause or sync longer than its lease; from then on it must not trust its role
+  - a pause or sync on the leader that is longer than its lease; after that it must not assume it is the leader
 incidents:
   - { title: 'Leader stuck in a disk sync revokes all leases although a new leader was elected', url: "https://github.com/etcd-io/etcd/issues/15247", system: etcd }
   - { title: 'Old leader still revokes leases after it stepped down when CPU is high', url: "https://github.com/etcd-io/etcd/issues/12528", system: etcd }
   - { title: 'Jepsen, MongoDB stale reads: an isolated old primary answers reads', url: "https://aphyr.com/posts/322-call-me-maybe-mongodb-stale-reads", system: MongoDB }
 references:
-  - { title: 'Wording of a fenced producer', url: "https://github.com/confluentinc/librdkafka/issues/3928" }
+  - { title: 'Log messages of a fenced producer', url: "https://github.com/confluentinc/librdkafka/issues/3928" }
 false_positives:
-  - a leader that hands over on purpose finishes requests it had accepted before
+  - a leader that finishes accepted requests during a planned handover
 cases:
   fires:
     - symptoms: The old leader was paused for a minute; it woke up and kept writing with its expired lease after another was elected.

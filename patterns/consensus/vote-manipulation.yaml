@@ -134,35 +134,35 @@ contradicts:
   - the first was a pre-vote
 causes: [split-brain, state-divergence]
 confusable:
-  - { pattern: leader-election-churn, tell: 'Votes for different candidates in rising terms are ordinary churn.' }
-  - { pattern: clock-skew, tell: 'With clocks apart, two terms may seem to overlap.' }
-  - { pattern: split-brain, tell: 'Two leaders of different terms need no double vote; the old one did not step down.' }
+  - { pattern: leader-election-churn, tell: 'Votes for different candidates in successive terms are ordinary election churn.' }
+  - { pattern: clock-skew, tell: 'With clock skew, two terms may appear to overlap.' }
+  - { pattern: split-brain, tell: 'Two leaders in different terms do not imply a double vote; the old one did not step down.' }
 collect:
   - every vote with member, candidate and term
   - whether the member's vote is written to disk before it is sent, and whether its disk was restored
   - processes that run with the member's identity or key, on all machines
 mitigations:
-  - take the member out of the voters and keep its data for analysis
+  - remove the member from the voters and keep its data for analysis
   - compare the data of both leaders of that term
   - make sure that votes are synced to disk and that no two processes share one identity
-  - after a disk is restored from a backup, give the member a new identity in place of its old vote
+  - after a disk is restored from a backup, give the member a new identity instead of reusing its old vote
 advice:
-  lasting: take <node> out of the voters and keep its data for analysis
+  lasting: remove <node> from the voters and keep its data for analysis
   over:
     - compare the data of the leaders of the term in which <node> voted twice, at <time>
     - make sure that votes are synced to disk and that no two processes share one identity
 verify:
-  - one vote for each member and term in the logs since, and one leader a term
-  - 'data committed in the doubtful term: compare it on all members'
+  - the logs show one vote per member and term, and one leader per term
+  - 'differences between members in the data committed during the affected term'
 provoke: |
-  // vote.mjs: a voter that crashes after its answer. Put your own voter in its place.
+  // vote.mjs: a voter that crashes after responding. Substitute your own voter.
   const disk = {};                                       // what survives a restart
   const start = () => ({ ...disk });
   function requestVote(member, term, candidate, sync) {
     if (term > member.term) Object.assign(member, { term, votedFor: undefined });
     if (term < member.term || (member.votedFor ?? candidate) !== candidate) return false;
     member.votedFor = candidate;
-    if (sync) Object.assign(disk, member);               // the fault: to answer without this
+    if (sync) Object.assign(disk, member);               // the fault: responding without this
     return true;
   }
   for (const sync of [false, true]) {
@@ -171,14 +171,14 @@ provoke: |
     const second = requestVote(start(), 5, 'b', sync);   // restarted, asked by another candidate
     console.log({ sync, first, second });
   }
-  // See: both votes are granted without the sync, only the first with it.
-  // A real member: copy its data directory, let it vote, kill -9, put the copy back, start it.
+  // Expected: both votes are granted without the sync, only the first with it. A real member: copy its
+  // data directory, let it vote, kill -9, put the copy back, start it.
 metrics:
   - votes per term and member
   - leaders per term
   - CometBFT evidence of double signing
 alerts:
-  - two different leaders in one term, or two votes of one member in one term; once is too often, since both leaders may commit
+  - two different leaders in one term, or two votes by one member in one term; alert on the first, since both leaders may commit
 incidents:
   - { title: 'Raft elects two leaders at the same term; node 0 voted for 1 and later for 2', url: "https://github.com/camunda/camunda/issues/5356", system: Zeebe }
   - { title: 'A server sends two votes to different servers in one term', url: "https://github.com/vesoft-inc/nebula/issues/2405", system: NebulaGraph }

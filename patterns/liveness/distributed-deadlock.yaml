@@ -2,7 +2,7 @@ id: distributed-deadlock
 title: Deadlock
 status: stable
 severity: high
-summary: Transactions, threads or services wait for each other in a circle, so that none goes on until one is aborted.
+summary: Transactions, threads or services wait for each other in a cycle, so none can proceed until one is aborted.
 aliases: [lock cycle, circular wait, deadlock detected]
 symptoms:
   - deadlock detected
@@ -143,42 +143,42 @@ signals:
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: no-progress, from: any, weight: 1 }
 expects:
-  - two or more parties each name the other as holder of what they wait for
+  - two or more participants each wait for something that another holds
   - the same pair of operations takes the same locks in different order
 contradicts:
-  - one long holder and many waiters without a circle
-  - the waiters go on by themselves after a while without an abort
+  - one long holder and many waiters without a cycle
+  - the waiters eventually proceed without an abort
 causes: [latency-spike, throughput-collapse, connection-exhaustion]
 confusable:
-  - { pattern: livelock, tell: 'In a livelock the parties are busy and retry; in a deadlock they wait.' }
-  - { pattern: concurrent-update-conflict, tell: 'A conflict is refused at once, without waiting.' }
-  - { pattern: latency-spike, tell: 'One holder that keeps a lock long delays others without a circle.' }
+  - { pattern: livelock, tell: 'In a livelock the participants are busy and retry; in a deadlock they wait.' }
+  - { pattern: concurrent-update-conflict, tell: 'A conflicting write is rejected immediately, without waiting.' }
+  - { pattern: latency-spike, tell: 'One long-held lock delays others without a cycle.' }
   - { pattern: connection-exhaustion, tell: 'If all wait for a free connection or thread and none for a lock, the pool is too small or leaks.' }
   - { pattern: process-pause, tell: 'A paused process waits for nothing and logs nothing.' }
 collect:
   - the wait-for graph (who holds, who waits, which statement)
   - thread dumps of the processes involved
-  - the order in which each code path takes its locks or calls its neighbours
+  - the order in which each code path takes its locks or calls other services
 mitigations:
-  - end one of the parties (the youngest transaction) so that the others go on
+  - abort one participant (the youngest transaction) so that the others can proceed
   - take locks in one fixed order in all code paths
   - keep transactions short and use lock timeouts
   - do not call another service while holding a lock
 advice:
-  lasting: end one of the parties that wait at <node> (the youngest transaction) so that the others go on
+  lasting: abort one of the participants waiting at <node> (the youngest transaction) so that the others can proceed
   over:
-    - 'find the code paths that took the same locks in opposite order at <node> from <time> on: they will meet again'
+    - 'find the code paths that took the same locks in opposite order at <node> from <time> on: they will deadlock again'
     - take locks in one fixed order in all code paths
-    - keep transactions short, use lock timeouts, and try the one that was ended again
+    - keep transactions short, use lock timeouts, and retry the aborted one
 reasons:
   - signal: lock-wait
     title: '<title>'
     advice:
-      - 'find who held the locks that <node> waited for at <time>: one long transaction looks so, and so do several that wait in a circle'
+      - 'find what held the locks that <node> waited for at <time>: either one long transaction or several waiting in a cycle'
       - keep transactions short, and take locks in one fixed order
 verify:
-  - no deadlock under the same load for as long as it took to show before
-  - 'lock timeouts or a new lock order turn up as aborted or slower transactions: watch error rate and latency'
+  - no deadlock under the same load for as long as it took to appear before
+  - 'aborted or slower transactions from lock timeouts or a new lock order'
 provoke: |
   # PostgreSQL: four clients lock the same two rows in either order.
   psql -c 'CREATE TABLE account (id int PRIMARY KEY, v int); INSERT INTO account VALUES (1, 0), (2, 0)'
@@ -192,25 +192,25 @@ provoke: |
   END
   pgbench -n -f deadlock.sql -c 4 -T 10 --failures-detailed
   psql -c 'SELECT deadlocks FROM pg_stat_database WHERE datname = current_database()'
-  # See: a handful of transactions in 10 s, deadlock failures, and in the server's log
-  # 'deadlock detected' with 'Process ... waits for ...; blocked by process ...'.
-  # With least(:a, :b) in the first update and greatest(:a, :b) in the second there are none.
+  # Expected: a handful of transactions in 10 s, deadlock failures, and in the server's log 'deadlock
+  # detected' with 'Process ... waits for ...; blocked by process ...'. With least(:a, :b) in the first
+  # update and greatest(:a, :b) in the second there are none.
 metrics:
   - deadlocks per minute (pg_stat_database deadlocks, Innodb_deadlocks in MariaDB)
   - sessions that wait for a lock, and the longest wait
   - threads blocked, and tasks finished, per service
 alerts:
   - more than one deadlock a minute for 10 minutes; the database resolves each, but a code path takes locks in the wrong order
-  - tasks in progress above 0 and none finished for a minute while the CPU is idle; a circle among services is resolved by nobody
+  - tasks in progress above 0 and none finished for a minute while the CPU is idle; nothing resolves a deadlock between services automatically
 incidents:
   - { title: 'Deadlock between batch updates of the same blocks', url: "https://github.com/blockscout/blockscout/issues/6734", system: PostgreSQL }
   - { title: 'Deadlock when batches of errors are written in different order', url: "https://github.com/openobserve/openobserve/pull/13487", system: PostgreSQL }
   - { title: 'A lower pod is not made anew until its successor is ready, and the successor waits for it', url: "https://github.com/kubernetes/kubernetes/issues/38418", system: Kubernetes StatefulSet }
 references:
-  - { title: 'One order of locks in all transactions', url: "https://github.com/blockscout/blockscout/pull/2619" }
-  - { title: 'Wording of InnoDB deadlocks', url: "https://github.com/openobserve/openobserve/issues/5229" }
+  - { title: 'A consistent lock order in all transactions', url: "https://github.com/blockscout/blockscout/pull/2619" }
+  - { title: 'Log messages of InnoDB deadlocks', url: "https://github.com/openobserve/openobserve/issues/5229" }
 false_positives:
-  - single deadlocks under load that the client retries
+  - occasional deadlocks under load that the client retries
 cases:
   fires:
     - symptoms: 'Everything hangs although the CPU is idle: service A waits for B while B waits for a lock that A holds.'

@@ -2,7 +2,7 @@ id: livelock
 title: Livelock
 status: stable
 severity: high
-summary: Parties are busy, retry and give way to each other, or process the same poison message for ever, and nothing is finished.
+summary: Participants keep retrying and yielding to each other, or process the same poison message forever, and nothing completes.
 aliases: [busy without progress, poison message, starvation]
 symptoms:
   - busy but no progress
@@ -157,38 +157,38 @@ signals:
   - { signal: conflict, from: any, weight: 1 }
   - { signal: lock-wait, from: any, weight: 1 }
 expects:
-  - attempts rise steadily while the count of completed work stands still
-  - the same identifier turns up again and again
+  - attempts rise steadily while the count of completed work stays flat
+  - the same identifier keeps recurring
 contradicts:
-  - the parties wait without activity
+  - the participants wait without activity
   - some of the work is completed
 causes: [throughput-collapse, message-duplication, latency-spike, task-double-claim]
 confusable:
   - { pattern: distributed-deadlock, tell: 'In a deadlock there is no activity.' }
-  - { pattern: retry-storm, tell: 'A retry storm is about load; a livelock can be two parties only.' }
-  - { pattern: crash-loop, tell: 'If the process dies over the message each time, it is a crash loop.' }
-  - { pattern: leader-election-churn, tell: 'If what repeats is the election and leaders are won and lost, it is churn.' }
-  - { pattern: concurrent-update-conflict, tell: 'If writers are refused now and then and get through on a retry, they only conflict.' }
+  - { pattern: retry-storm, tell: 'A retry storm is about load; a livelock can involve just two participants.' }
+  - { pattern: crash-loop, tell: 'If the process crashes on the message each time, it is a crash loop.' }
+  - { pattern: leader-election-churn, tell: 'If elections repeat and leaders keep changing, it is election churn.' }
+  - { pattern: concurrent-update-conflict, tell: 'If writers are occasionally rejected and succeed on a retry, it is only a conflict.' }
 collect:
   - the identifiers that repeat, with their counts
-  - attempts against completions over time
-  - who changed the object last, for each change of one that never settles
+  - attempts versus completions over time
+  - the writer of each change to an object that never settles
 mitigations:
-  - stop one of the parties, or move the poison message aside
+  - stop one of the participants, or move the poison message aside
   - add jitter and a limit to retries, then a dead-letter queue
-  - let one party win (priorities, ordered locks)
-  - write only when something changed, so that a controller's own update does not wake it again
+  - let one participant win (priorities, ordered locks)
+  - write only when something changed, so that a controller's own update does not trigger it again
 advice:
-  lasting: stop one of the parties (<node>), or move the message that they try again and again aside
+  lasting: stop one of the participants (<node>), or set aside the message that they keep retrying
   over:
-    - find what <node> tried again and again from <time> on, and what ended that
+    - find what <node> kept retrying from <time> on, and what stopped it
     - add jitter and a limit to retries, then a dead-letter queue
-    - let one party win (priorities, ordered locks)
+    - let one participant win (priorities, ordered locks)
 verify:
   - completions rise with attempts; the same item is not attempted twice in a row
-  - what was set aside (dead letters, the party that was stopped) is worked off or reported
+  - work that was set aside (dead letters, the stopped participant) and is not yet processed or reported
 provoke: |
-  # Redis streams: a message that no worker can handle is taken over again and again.
+  # Redis streams: a message that no worker can handle is reclaimed repeatedly.
   redis-server --port 7001 --save '' --daemonize yes; sleep 1
   r() { redis-cli -p 7001 "$@"; }
   r XGROUP CREATE jobs g 0 MKSTREAM; r XADD jobs '*' body '{broken'
@@ -197,18 +197,18 @@ provoke: |
     r XAUTOCLAIM jobs g worker-$((n % 2)) 0 0 COUNT 1 >/dev/null    # reads, fails, no XACK
   done
   r XPENDING jobs g - + 10      # one message, delivered 51 times, still pending
-  # The guard: give up after some deliveries.
+  # Prevention: give up after some deliveries.
   id=$(r XPENDING jobs g - + 1 | head -1)
   r XADD dead '*' id $id; r XACK jobs g $id; r XPENDING jobs g      # nothing pending
   r SHUTDOWN NOSAVE
 metrics:
-  - attempts against completions, per queue or controller
+  - attempts versus completions, per queue or controller
   - deliveries per message, highest value (Redis XPENDING, RabbitMQ x-delivery-count)
   - rabbitmq_global_messages_dead_lettered_delivery_limit_total
   - workqueue_retries_total and workqueue_adds_total of Kubernetes controllers
 alerts:
-  - one message delivered more than 10 times; a passing fault is over by then
-  - attempts above 0 and completions 0 for 10 minutes; nothing else looks busy and idle at once
+  - one message delivered more than 10 times; a transient fault is over by then
+  - attempts above 0 and completions 0 for 10 minutes; the system is busy but makes no progress
 incidents:
   - { title: 'Two raft nodes caught in an election loop', url: "https://github.com/camunda/camunda/issues/11665", system: Zeebe }
   - { title: 'Failing messages are redelivered without end, since their redelivery count is not set', url: "https://github.com/apache/pulsar-client-node/issues/368", system: Pulsar }
@@ -217,7 +217,7 @@ references:
   - { title: 'Infinite redelivery loops and blocked queues', url: "https://github.com/symfony/symfony/pull/34107" }
   - { title: 'RabbitMQ, Prometheus metrics', url: "https://github.com/rabbitmq/rabbitmq-server/blob/main/deps/rabbitmq_prometheus/metrics.md" }
 false_positives:
-  - retries with growing pauses against a dependency that is down
+  - retries with increasing backoff against a dependency that is down
 cases:
   fires:
     - symptoms: A malformed message makes the handler fail and is redelivered at once, for ever; the workers are busy and nothing is completed.

@@ -2,7 +2,7 @@ id: orphaned-task
 title: Orphaned task
 status: stable
 severity: high
-summary: A worker or agent claims a task and disappears. Its lease runs out or has none, and nobody takes the task over.
+summary: A worker or agent claims a task and disappears. The lease expires or does not exist, and no other worker takes over.
 aliases: [stuck task, abandoned task, expired task lease]
 symptoms:
   - dead worker still holds the task
@@ -121,28 +121,28 @@ contradicts:
   - the task was handed to another worker within the lease time
 causes: [throughput-collapse, milestone-skew, message-delay]
 confusable:
-  - { pattern: zombie-process, tell: 'If the old worker is alive and works on although another took over, it is a zombie; an orphan has nobody.' }
+  - { pattern: zombie-process, tell: 'If the old worker keeps working after another took over, it is a zombie; an orphaned task has no worker.' }
   - { pattern: task-double-claim, tell: 'Two owners are a double claim; here there is none.' }
   - { pattern: distributed-deadlock, tell: 'If live workers wait for each other, each task has an owner.' }
-  - { pattern: node-crash, tell: 'The crash explains why the worker is gone; this pattern is about nobody noticing on behalf of its task.' }
+  - { pattern: node-crash, tell: 'The crash explains why the worker is gone; this pattern is about its task not being reassigned.' }
 collect:
   - tasks in progress with owner, time of claim and last heartbeat
   - the list of live workers at that time
-  - log of the reaper or scheduler that should return such tasks
+  - log of the reaper or scheduler that should requeue such tasks
 mitigations:
-  - return tasks whose owner is not alive to the queue, after checking that they may run twice
-  - give each claim a lease that the worker renews, and a reaper that returns what is not renewed
+  - requeue tasks whose owner is dead, after checking that they are safe to run twice
+  - give each claim a lease that the worker renews, and a reaper that requeues expired tasks
   - look for expired leases of all owners, not only those of the worker's own id
   - free slots of expired claims when counting capacity
   - make the work idempotent or fence the old owner before handing it over
 advice:
-  lasting: return the tasks of <node> to the queue, after checking that they may run twice
+  lasting: requeue the tasks of <node>, after checking that they are safe to run twice
   over:
     - check that the tasks which <node> held at <time> were finished, and only once
-    - give each claim a lease that the worker renews, and a reaper that returns what is not renewed
+    - give each claim a lease that the worker renews, and a reaper that requeues expired tasks
 verify:
-  - every task in progress has a live owner; end a worker on purpose and see its task taken over
-  - 'tasks that were returned ran twice where the old owner was alive after all: look for doubled effects'
+  - every task in progress has a live owner; when a worker is killed in a test, its task is taken over
+  - 'duplicate side effects from requeued tasks whose old owner was still alive'
 provoke: |
   # A worker takes a task and is killed; its replacement comes up with another id.
   ./worker --id w-1 & W=$!
@@ -151,18 +151,18 @@ provoke: |
   ./worker --id w-2 &
   sleep 120
   psql -c "select id, worker_id, now() - claimed_at as age from tasks where state = 'processing' and worker_id = 'w-1'"
-  # To see: the row stays 'processing' for w-1 for ever, w-2 takes other tasks. With a reaper
-  # (update tasks set state = 'pending' where state = 'processing' and lease_until < now()) it returns.
-metrics: [tasks in progress without a live owner, age of the oldest claim, expired leases per hour, tasks returned to the queue]
+  # Expected: the row stays 'processing' for w-1 forever, w-2 takes other tasks. With a reaper (update
+  # tasks set state = 'pending' where state = 'processing' and lease_until < now()) it is requeued.
+metrics: [tasks in progress without a live owner, age of the oldest claim, expired leases per hour, tasks requeued]
 alerts:
-  - a task is in progress for longer than its lease plus two rounds of the reaper. By then it should have been returned.
-  - tasks in progress exceed the capacity of the live workers. The difference has no owner.
+  - a task is in progress for longer than its lease plus two rounds of the reaper. By then it should have been requeued.
+  - tasks in progress exceed the capacity of the live workers. The excess tasks have no owner.
 incidents:
   - { title: 'Tasks of terminated pods stay in processing, one for 38 days', url: "https://github.com/vectorize-io/hindsight/pull/625", system: Hindsight }
   - { title: 'A task is processing on a worker that does not exist', url: "https://github.com/dask/distributed/issues/3256", system: Dask }
   - { title: 'A task of a terminated worker stays RUNNING because workers get random ids', url: "https://github.com/startreedata/thirdeye/pull/412", system: ThirdEye }
 references:
-  - { title: 'Line of a run lease that expired', url: "https://github.com/dagucloud/dagu/issues/2378" }
+  - { title: 'Log line for an expired run lease', url: "https://github.com/dagucloud/dagu/issues/2378" }
 false_positives:
   - a long task whose worker is alive but reports progress only at the end
 cases:

@@ -2,7 +2,7 @@ id: poison-message
 title: Poison message
 status: stable
 severity: high
-summary: One message cannot be handled by any consumer. It is delivered again after each failure, and it blocks or kills the consumers.
+summary: One message cannot be handled by any consumer. It is redelivered after each failure, and it blocks or crashes the consumers.
 aliases: [poison pill, unprocessable message, message of death]
 symptoms:
   - the same message fails on every delivery
@@ -124,9 +124,9 @@ contradicts:
   - the failure names something outside of the message, such as a database that is down
 causes: [crash-loop, livelock, throughput-collapse, message-duplication, message-delay, message-loss, replication-lag, leader-election-churn, membership-flapping, network-partition]
 confusable:
-  - { pattern: livelock, tell: 'In a livelock the parties disturb each other and no single message is to blame; here the same id fails again and again.' }
-  - { pattern: crash-loop, tell: 'If the process fails before it takes any message, the message is not the cause.' }
-  - { pattern: message-duplication, tell: 'If the message is handled well and comes again all the same, the acknowledgement is lost.' }
+  - { pattern: livelock, tell: 'In a livelock the participants interfere with each other and no single message is at fault; here the same id keeps failing.' }
+  - { pattern: crash-loop, tell: 'If the process fails before it receives any message, the message is not the cause.' }
+  - { pattern: message-duplication, tell: 'If the message is handled successfully but still redelivered, the acknowledgement is lost.' }
   - { pattern: memory-exhaustion, tell: 'If any large message kills the consumer, the limit is at fault; if only this one does, its content is.' }
 collect:
   - the message itself, with headers and delivery count
@@ -136,38 +136,38 @@ mitigations:
   - set the message aside (dead letter queue, a file) and let the queue move on
   - set a delivery limit and a dead letter queue on every queue
   - acknowledge or reject without requeue when the message cannot be parsed; requeue only what may succeed later
-  - mend the handler with the message as test case, then feed it in again
+  - fix the handler with the message as a test case, then replay it
 advice:
-  lasting: set the message that fails at <node> aside (dead letter queue, a file) and let the queue move on
+  lasting: set aside the message that fails at <node> (dead letter queue, a file) so that the queue can proceed
   over:
     - 'find the message that failed at <node> from <time> on, and set it aside if it is still queued: it may also have been dropped'
     - set a delivery limit and a dead letter queue on every queue
-    - mend the handler with the message as test case, then feed it in again
+    - fix the handler with the message as a test case, then replay it
 reasons:
   - signal: program-error
     mostly: true
     title: '<title>'
     advice:
-      - read the first stack trace of <node>, and find what changed at <time> in what that code is given (a message, a row, an answer, a flag)
-      - undo that change, or mend the values; a restart does not help
-      - let the code refuse such a value by itself, with the one that failed as its test
+      - read the first stack trace of <node>, and find what changed at <time> in that code's input (a message, a row, a response, a flag)
+      - revert that change, or fix the values; a restart does not help
+      - make the code reject such values, and use the failing one as a test case
     verify:
       - the requests or jobs that threw succeed, and that exception has stopped on all instances
-      - work that failed or was half done meanwhile; more such values that nobody has asked for yet
+      - work that failed or was left incomplete; more such values that have not been read yet
 verify:
-  - the queue moves on, and redeliveries fall to zero
-  - 'the dead letter queue: good messages that were set aside with the bad one'
+  - the queue is draining, and redeliveries fall to zero
+  - 'valid messages sent to the dead letter queue along with the bad one'
 provoke: |
   # RabbitMQ: a consumer that rejects with requeue what it cannot parse.
   rabbitmqadmin declare queue name=orders
   rabbitmqadmin publish routing_key=orders payload='{not json'
   # consumer:  try { JSON.parse(msg.content) ; ch.ack(msg) } catch { ch.nack(msg, false, true) }
-  # To see: thousands of deliveries a second of one message, "redelivered": true, CPU of broker and
-  # consumer high, later messages slow or stuck. Then bound it and see it stop:
+  # Expected: thousands of deliveries a second of one message, "redelivered": true, CPU of broker and
+  # consumer high, later messages slow or stuck. Then set a delivery limit, and it stops:
   rabbitmqadmin declare queue name=orders2 arguments='{"x-queue-type": "quorum", "x-delivery-limit": 5, "x-dead-letter-exchange": "", "x-dead-letter-routing-key": "dead"}'
 metrics: [redeliveries per second, highest delivery count, messages in dead letter queues, age of the oldest unacknowledged message, restarts of consumers]
 alerts:
-  - a message is delivered more than five times. What fails for a passing reason succeeds earlier.
+  - a message is delivered more than five times. Transient failures clear sooner.
   - the dead letter queue is not empty. Each entry is a message that somebody must look at.
 incidents:
   - { title: 'A task that gets its consumer killed is requeued as it was, and the crash loop never ends', url: "https://github.com/taskiq-python/taskiq-aio-pika/issues/35", system: RabbitMQ }

@@ -2,7 +2,7 @@ id: causal-order-violation
 title: Causal order violation
 status: stable
 severity: high
-summary: An effect is seen before its cause, such as an answer before the question or a reference to something that does not exist yet.
+summary: An effect is seen before its cause, such as a reply before its request or a reference to something that does not exist yet.
 aliases: [causality violation, happened-before violation, effect before cause]
 symptoms:
   - reply seen before the request
@@ -141,7 +141,7 @@ signals:
   - { signal: stale-read, from: any, weight: 2 }
 expects:
   - an observer records the dependent event and then the event it depends on
-  - the two events took different ways (partitions, replicas, queues), each of which kept its own order
+  - the two events took different paths (partitions, replicas, queues), each of which kept its own order
 contradicts:
   - the order is right by sequence or vector clock and wrong only by wall clock
   - neither event could have known of the other; they are concurrent
@@ -149,27 +149,27 @@ causes: [state-divergence, lost-update]
 confusable:
   - { pattern: clock-skew, tell: 'If logical order is kept and only the timestamps disagree, the clock is wrong.' }
   - { pattern: message-reordering, tell: 'Reordering concerns one sender; causality spans several.' }
-  - { pattern: stale-read, tell: 'A read that is merely old breaks no order; here the effect is there without its cause.' }
+  - { pattern: stale-read, tell: 'A stale read violates no ordering; here the effect is visible without its cause.' }
   - { pattern: message-loss, tell: 'If the cause never arrives, it was lost.' }
 collect:
   - the chain of events with logical clocks or request identifiers
   - the replicas that served each step
   - read and write concern, or session token, of each client
 mitigations:
-  - compare by logical clock, not by time, to see whether it is real
+  - compare events by logical clock, not wall clock, to confirm the violation
   - pass causal tokens (session, version vector, last seen index) along with requests
   - read from a replica that has seen the cause
-  - hold an event back until what it depends on is there, and bound that wait
+  - hold an event until its dependencies arrive, and limit that wait
 advice:
-  lasting: compare the events of <node> by logical clock, not by time, to see whether it is real
+  lasting: compare the events of <node> by logical clock, not wall clock, to confirm the violation
   over:
-    - compare the events of <node> from <time> on by logical clock, not by time, to see whether it was real
+    - compare the events of <node> from <time> on by logical clock, not wall clock, to confirm the violation
     - pass causal tokens (session, version vector, last seen index) along with requests
 verify:
   - a checker that reads what it wrote finds no violation for an hour of usual load
-  - 'reads that wait for their cause make latency grow: watch the slowest percentile'
+  - 'higher tail latency from reads that wait for their dependencies'
 provoke: |
-  // causal.mjs: two partitions replicate to one replica, each in order; the one of the posts is slow
+  // causal.mjs: two partitions replicate to one replica, each in order; the posts partition is slow
   const replica = new Map();
   const replicate = (key, value, delayMs) => setTimeout(() => replica.set(key, value), delayMs);
   replicate('post:1', { text: 'hello' }, 300);
@@ -180,8 +180,8 @@ provoke: |
     }
   }, 50);
   setTimeout(() => clearInterval(reader), 400);
-  // See: some lines, then quiet once the post is there. Show 'comment:7' only when
-  // replica.has(value.on) holds, and no line is left.
+  // Expected: a few lines, which stop once the post arrives. If 'comment:7' is shown only when
+  // replica.has(value.on) is true, there are none.
 metrics:
   - reads that wait for a causal token, and for how long
   - events held back for a missing dependency, and the age of the oldest

@@ -146,17 +146,17 @@ signals:
   - { signal: request-timeout, from: client, weight: 1 }
 expects:
   - the time between send and receive of the same message grows
-  - messages wait at one place (queue, buffer of a consumer, unacknowledged set) whose count rises
+  - messages accumulate in one place (queue, consumer buffer, unacknowledged set)
 contradicts:
   - clocks of sender and receiver differ by the same amount
   - the messages never arrive
 causes: [latency-spike, message-reordering, retry-storm]
 confusable:
   - { pattern: message-loss, tell: 'Lost messages never arrive.' }
-  - { pattern: clock-skew, tell: 'A constant difference in both directions, one early and one late, is the clock.' }
-  - { pattern: replication-lag, tell: 'If copies of data and not messages are late, it is replication.' }
-  - { pattern: process-pause, tell: 'If a burst follows a silence of the consumer itself, the consumer was paused.' }
-  - { pattern: hot-spot, tell: 'If one partition alone is late while the others are fresh, that partition is hot.' }
+  - { pattern: clock-skew, tell: 'A constant offset that is positive in one direction and negative in the other is clock skew.' }
+  - { pattern: replication-lag, tell: 'If replicas are behind rather than messages, it is replication lag.' }
+  - { pattern: process-pause, tell: "If a burst follows a gap in the consumer's own log, the consumer was paused." }
+  - { pattern: hot-spot, tell: 'If only one partition is delayed, that partition is hot.' }
 collect:
   - send and receive times of the same messages
   - queue depth and consumer rate
@@ -164,17 +164,17 @@ collect:
 mitigations:
   - find the hop where messages wait (broker queue, consumer, network)
   - add consumers or speed up the handler
-  - lower the prefetch, so that one slow consumer does not sit on messages that others could take
+  - lower the prefetch, so that one slow consumer does not hold messages that others could take
   - drop or expire what is too old to matter
 advice:
   lasting: find the hop where messages wait on their way to <node> (broker queue, consumer, network)
   over:
-    - find where messages waited from <time> on (queue depth, the handling times of <node>), and whether any came too late to count
+    - find where messages waited from <time> on (queue depth, the handling times of <node>), and whether any arrived too late to be useful
     - add consumers or speed up the handler
     - drop or expire what is too old to matter
 verify:
   - the age of the oldest message is back at its usual value and stays there at peak load
-  - faster consumers press on what they call; order and prefetch may have changed
+  - more downstream load from faster consumers; changes in ordering and prefetch
 provoke: |
   # Redis streams: the producer is fast, the one consumer takes a message every half second.
   redis-server --port 7001 --save '' --daemonize yes; sleep 1
@@ -187,16 +187,16 @@ provoke: |
     sleep 0.5; r XACK jobs g $id >/dev/null
   done
   r SHUTDOWN NOSAVE
-  # See: each message is later than the one before, although none is lost.
-  # With a second consumer the delay grows half as fast.
+  # Expected: each message is later than the one before, although none is lost. With a second consumer the
+  # delay grows half as fast.
 metrics:
   - age of the oldest message, and end-to-end delay, 99th percentile
   - Kafka records-lag-max per consumer
   - rabbitmq_queue_messages_ready, rabbitmq_queue_messages_unacked per queue
-  - rate of consumption against rate of publishing
+  - rate of consumption versus rate of publishing
 alerts:
-  - the age of the oldest message exceeds what the receiver may wait; age counts, since the same depth is seconds for one queue and hours for another
-  - the backlog grows for 15 minutes in a row; a burst is worked off by then, a lasting shortage is not
+  - the oldest message is older than the receiver can tolerate; alert on age, since the same depth is seconds for one queue and hours for another
+  - the backlog grows for 15 minutes in a row; a burst drains by then, a capacity shortage does not
 incidents:
   - { title: 'Messages handled two minutes late although the queue looks empty; the consumer had prefetched them', url: "https://github.com/celery/py-amqp/issues/290", system: RabbitMQ }
   - { title: 'Message consumed three days after it was published; a consumer that held it without an acknowledgement is suspected', url: "https://github.com/rabbitmq/rabbitmq-server/issues/13829", system: RabbitMQ }
@@ -204,7 +204,7 @@ incidents:
 references:
   - { title: 'RabbitMQ, Prometheus metrics', url: "https://github.com/rabbitmq/rabbitmq-server/blob/main/deps/rabbitmq_prometheus/metrics.md" }
 false_positives:
-  - messages with a delivery time set on purpose
+  - messages with a delivery time set deliberately
   - a batch consumer that runs once an hour by design
 cases:
   fires:

@@ -177,37 +177,37 @@ signals:
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: writes-discarded, from: any, weight: 1 }
 expects:
-  - identifiers on the sending side that never appear on the receiving side, or a hole in a sequence that is not filled later
-  - a drop, an expiry, a skipped offset or a lost log end at one hop at that time
+  - identifiers on the sending side that never appear on the receiving side, or a gap in a sequence that is not filled later
+  - a drop, an expiry, a skipped offset or a truncated log at one hop at that time
 contradicts:
   - the missing messages arrive later
-  - the sender got an error for them and did not send them again
+  - the sender got an error for them and did not resend them
 causes: [state-divergence, causal-order-violation]
 confusable:
-  - { pattern: message-delay, tell: 'Delayed messages arrive in the end.' }
+  - { pattern: message-delay, tell: 'Delayed messages arrive eventually.' }
   - { pattern: lost-update, tell: 'A stored value that disappears is a lost update.' }
-  - { pattern: disk-full, tell: 'A broker that cannot store drops; then the disk is the cause.' }
-  - { pattern: byzantine-silent-failure, tell: 'If the messages still lie in the queue and its consumer is up and idle, the consumer is silent.' }
+  - { pattern: disk-full, tell: 'A broker that cannot store messages drops them; then the disk is the cause.' }
+  - { pattern: byzantine-silent-failure, tell: 'If the messages are still in the queue and its consumer is up but idle, it is a silent member.' }
 collect:
   - identifiers sent, acknowledged and received
   - drops, overflows and expiries at each hop
   - acknowledgement and durability settings of publisher and broker
 mitigations:
-  - find the hop between the last trace of a lost message and the first place it is missing
-  - send the missing messages again from the source if it still has them
+  - find the hop between where a lost message was last seen and where it is first missing
+  - resend the missing messages from the source if it still has them
   - confirm only after durable storage on enough replicas, acknowledge only after processing
-  - bound and watch queues; use a dead-letter queue in place of dropping
+  - bound and monitor queues; use a dead-letter queue instead of dropping
 advice:
-  lasting: find the hop before or at <node> between the last trace of a lost message and the first place it is missing
+  lasting: find the hop, at or before <node>, between where a lost message was last seen and where it is first missing
   over:
-    - list the messages that are missing at <node> from <time> on, and send them again while the source still has them
-    - find the hop between the last trace of a lost message and the first place it is missing
+    - list the messages that are missing at <node> from <time> on, and resend them while the source still has them
+    - find the hop between where a lost message was last seen and where it is first missing
     - confirm only after durable storage on enough replicas, acknowledge only after processing
 verify:
-  - as many messages consumed as published over a full run, no holes in the sequence
-  - 'resending what was lost doubles what had arrived after all: see that handlers are idempotent'
+  - as many messages consumed as published over a full run, no gaps in the sequence
+  - 'duplicates from resending messages that did arrive; handlers must be idempotent'
 provoke: |
-  # Redis publish/subscribe keeps nothing: what is published while the subscriber is away is lost.
+  # Redis publish/subscribe keeps nothing: what is published while the subscriber is disconnected is lost.
   redis-server --port 7001 --save '' --daemonize yes; sleep 1
   r() { redis-cli -p 7001 "$@"; }
   r SUBSCRIBE news >got & sleep 1
@@ -216,19 +216,19 @@ provoke: |
   r PUBLISH news 2                  # 0: nobody got it, and the publisher got no error
   r SUBSCRIBE news >>got & sleep 1  # the subscriber is back
   r PUBLISH news 3; sleep 1
-  grep -A2 '^message' got           # 1 and 3; a check for holes in the numbers finds 2
+  grep -A2 '^message' got           # 1 and 3; a check for gaps in the numbers finds 2
   r SHUTDOWN NOSAVE
   # The same with a stream and a consumer group (XADD, XREADGROUP, XACK): nothing is missing.
 metrics:
-  - published against consumed, per topic
+  - published versus consumed, per topic
   - rabbitmq_global_messages_unroutable_dropped_total, rabbitmq_global_messages_dead_lettered_maxlen_total
   - rabbitmq_channel_messages_unconfirmed
   - Kafka UncleanLeaderElectionsPerSec
-  - holes in the sequence numbers that the receiver sees
+  - gaps in the sequence numbers that the receiver sees
 alerts:
-  - rabbitmq_global_messages_unroutable_dropped_total rises at all; the publisher gets no error, so nobody else will tell
-  - UncleanLeaderElectionsPerSec above 0; acknowledged records may be cut off with each
-  - a hole in a sequence that stays open for longer than the worst delay
+  - rabbitmq_global_messages_unroutable_dropped_total rises at all; the publisher gets no error, so nothing else reports it
+  - UncleanLeaderElectionsPerSec above 0; each one may truncate acknowledged records
+  - a gap in a sequence that stays open for longer than the worst delay
 incidents:
   - { title: 'Messages lost on streams that stalled without quorum', url: "https://github.com/nats-io/nats-server/issues/6236", system: NATS }
   - { title: 'Jepsen, NATS 2.12.1: acknowledged messages lost, since data is flushed to disk every two minutes', url: "https://jepsen.io/analyses/nats-2.12.1", system: NATS }

@@ -2,7 +2,7 @@ id: message-reordering
 title: Message reordering
 status: stable
 severity: medium
-summary: Messages of one sender or key are processed in another order than they were sent.
+summary: Messages from one sender or key are processed in a different order than they were sent.
 aliases: [out of order, sequence violation]
 symptoms:
   - messages processed out of order
@@ -149,32 +149,32 @@ expects:
   - a retry, a redelivery, a rebalance or parallel handling of one key at that time
 contradicts:
   - the messages belong to different keys or partitions, which are not ordered
-  - the late number was handled before; it is a repetition
+  - the late number was handled before; it is a duplicate
 causes: [causal-order-violation, state-divergence, lost-update]
 confusable:
   - { pattern: message-duplication, tell: 'A repeated old number is a duplicate.' }
-  - { pattern: clock-skew, tell: 'If only the times are out of order and the sequence is not, it is the clock.' }
-  - { pattern: causal-order-violation, tell: 'If the messages come from different senders and depend on each other, it is causality.' }
+  - { pattern: clock-skew, tell: 'If only the timestamps are out of order and the sequence is not, it is clock skew.' }
+  - { pattern: causal-order-violation, tell: 'If the messages come from different senders and depend on each other, it is a causal order violation.' }
   - { pattern: message-loss, tell: 'If the skipped number never comes, it was lost.' }
 collect:
   - sequence numbers per key at sender and receiver
   - retries, parallel consumers and partition changes
 mitigations:
-  - process one key in one place at a time
+  - process each key on one consumer at a time
   - limit requests in flight or use an idempotent producer
-  - refuse or buffer messages that come too early
+  - reject or buffer messages that arrive early
   - drop an update whose version is lower than the stored one
 advice:
-  lasting: let <node> process one key in one place at a time
+  lasting: make <node> process each key on one consumer at a time
   over:
-    - 'check the state of the keys whose messages came out of order at <node> from <time> on: an older update may have won'
-    - process one key in one place at a time
+    - 'check the state of the keys whose messages arrived out of order at <node> from <time> on: an older update may have won'
+    - process each key on one consumer at a time
     - drop an update whose version is lower than the stored one
 verify:
-  - no older version overwrites a newer one; sequence numbers of each key only rise
-  - 'one consumer or one request in flight for each key costs throughput: watch the backlog'
+  - no older version overwrites a newer one; sequence numbers of each key only increase
+  - 'a growing backlog, since one consumer or one in-flight request per key reduces throughput'
 provoke: |
-  // reorder.mjs: several requests in flight, and the first try of one of them is lost
+  // reorder.mjs: several requests in flight, and the first attempt of one of them is lost
   const arrived = [];
   async function send(seq, attempt = 1) {
     await new Promise((done) => setTimeout(done, 10));
@@ -186,9 +186,9 @@ provoke: |
   arrived.length = 0;
   for (const seq of [1, 2, 3, 4]) await send(seq);
   console.log('one in flight', arrived);                    // [ 1, 2, 3, 4 ]
-  // See: the retry lands behind its successors; with one request in flight it cannot. A Kafka
-  // producer does the same with enable.idempotence=false, several
-  // max.in.flight.requests.per.connection and retries, while its broker is restarted.
+  // Expected: the retry arrives after its successors; with one request in flight it cannot. A Kafka
+  // producer does the same with enable.idempotence=false, several max.in.flight.requests.per.connection
+  // and retries, while its broker is restarted.
 metrics:
   - sequence inversions per key at the receiver
   - retries of the producer, and its requests in flight per connection

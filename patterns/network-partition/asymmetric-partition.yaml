@@ -2,7 +2,7 @@ id: asymmetric-partition
 title: Asymmetric or partial partition
 status: stable
 severity: critical
-summary: Only one direction, or only one pair of nodes, is cut while both still reach others. Nodes disagree on who is alive.
+summary: Traffic fails in only one direction, or between one pair of nodes, while both still reach others. Nodes disagree on which are alive.
 aliases: [partial partition, one-way partition, non-transitive network, half-open link]
 symptoms:
   - A and B cannot reach each other but both reach C
@@ -151,60 +151,62 @@ signals:
   - { signal: vote-refused, from: any, weight: 1 }
 expects:
   - exactly one pair (or one direction) is reported as broken; a third node keeps both links
-  - the node that cannot hear the leader starts elections that the others, who hear it, refuse
-  - suspicions are refuted again and again
-  - calls of the cut pair end by timeout while both answer a third node
+  - the node that cannot reach the leader starts elections, which the other nodes reject because they still reach it
+  - nodes are repeatedly suspected and then confirmed alive
+  - calls between the affected pair time out while both respond to a third node
 contradicts:
   - all other nodes lost the same node at the same time
-  - the node that is said to be gone is silent
+  - the node reported as unreachable logs nothing
 causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse]
 confusable:
   - { pattern: network-partition, tell: 'In a full partition all nodes on one side lose all on the other; here a third node reaches both.' }
-  - { pattern: tls-auth-failure, tell: 'A refused certificate or password is named in the line and the TCP connection itself succeeds.' }
-  - { pattern: dns-failure, tell: 'A name that one node resolves differently breaks one direction too; the line then names the resolver.' }
-  - { pattern: leader-election-churn, tell: 'Churn that always comes from the same node, which the others refuse while they hear the leader, is this cut; churn on any node is not.' }
-  - { pattern: membership-flapping, tell: 'In flapping all observers see the member come and go together; here the observers contradict each other at the same moment.' }
+  - { pattern: tls-auth-failure, tell: 'A rejected certificate or password is named in the error, and the TCP connection succeeds.' }
+  - { pattern: dns-failure, tell: 'A name that one node resolves differently breaks one direction too; the error then names the resolver.' }
+  - { pattern: leader-election-churn, tell: 'Elections that one node keeps starting, and that the others reject while they reach the leader, indicate this partition; elections from any node do not.' }
+  - { pattern: membership-flapping, tell: 'In flapping all observers see the member leave and rejoin together; here the observers contradict each other at the same moment.' }
 collect:
-  - what each node says of each other one, as a matrix over time
+  - each node's view of every other node, as a matrix over time
   - a packet capture on both ends of the broken pair
   - firewall rules and routes on both hosts, and the MTU on the path
 mitigations:
-  - draw the reachability matrix; the pair or direction that fails names the link
+  - build the reachability matrix; the failing pair or direction identifies the link
   - drain or restart the node with the bad link so that the rest agrees on the membership
-  - repair the link (firewall rule, route, cable, MTU, switch) before letting the node back
-  - switch on pre-vote, check-quorum or indirect probes where the system has them
+  - repair the link (firewall rule, route, cable, MTU, switch) before the node rejoins
+  - enable pre-vote, check-quorum or indirect probes where the system has them
 advice:
-  lasting: try the links of <node> in both directions (nc -vz to the cluster ports), and look at the firewall rules and routes at both ends
+  lasting: test the links of <node> in both directions (nc -vz to the cluster ports), and check the firewall rules and routes at both ends
   over:
-    - find what changed on the links of <node> at <time> (firewall rule, route, MTU, switch port), or it will come again
+    - find what changed on the links of <node> at <time> (firewall rule, route, MTU, switch port), or it will recur
     - check that all members agree on the membership again
-    - switch on pre-vote, check-quorum or indirect probes where the system has them
+    - enable pre-vote, check-quorum or indirect probes where the system has them
 verify:
   - each node reaches each other one, in both directions, on the cluster ports
-  - the same rule, route or switch on other pairs; the node that was left out has caught up
+  - the same rule, route or switch affecting other pairs; the excluded node not catching up
 provoke: |
-  # Three nodes a, b and c; run on node a. It no longer hears b, b still hears a, c keeps both links.
+  # Three nodes a, b and c; run on node a. It stops receiving from b, b still receives from a, and c keeps
+  # both links.
   B=10.0.0.2
   iptables -I INPUT -s "$B" -j DROP
   sleep 60
   iptables -D INPUT -s "$B" -j DROP
-  # The whole pair instead of one direction: drop output as well.
+  # To block both directions, drop output as well.
   #   iptables -I OUTPUT -d "$B" -j DROP
-  # To see: a and b report each other as gone, c reports neither. If b led, a asks for votes and c
-  # refuses, because c still hears the leader. A reachability matrix has one bad cell, not a row.
-metrics: [peers that each node sees as up (a matrix), indirect against direct probe failures, elections started per node, votes refused because a leader is known, packet loss per direction]
+  # Expected: a and b report each other as unreachable, and c reports neither. If b was the leader, a
+  # requests votes and c rejects them, because c still reaches the leader. A reachability matrix has one
+  # bad cell, not a row.
+metrics: [peers that each node sees as up (a matrix), indirect versus direct probe failures, elections started per node, votes rejected because a leader is known, packet loss per direction]
 alerts:
-  - two nodes differ for more than two failure-detection times on whether a third is alive. Any plain failure is agreed upon by then, so a lasting disagreement means a partial cut.
-  - one node starts three or more elections in five minutes that the others refuse. A node that hears its leader starts none.
+  - two nodes disagree on whether a third is alive for more than twice the failure-detection time. Nodes agree on a plain failure by then, so this means a partial partition.
+  - one node starts three or more elections in five minutes that the others reject. A node that reaches its leader starts none.
 incidents:
   - { title: 'A Byzantine failure in the real world', url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/", system: etcd }
   - { title: 'A separated server enters an endless election loop and the others refuse its votes', url: "https://github.com/hashicorp/consul/issues/4084", system: Consul }
   - { title: 'A node that can send but not receive disrupts a whole Raft group', url: "https://github.com/Hoverbear/old-raft-rs/issues/27", system: c5 (Raft) }
 references:
-  - { title: 'Consul server log of refused votes', url: "https://github.com/hashicorp/consul/issues/4084" }
+  - { title: 'Consul server log of rejected votes', url: "https://github.com/hashicorp/consul/issues/4084" }
 false_positives:
   - one node notices the loss of a peer some seconds later than the others
-  - a peer that is just restarting is seen as up by some and as down by others for one probe interval
+  - a restarting peer is seen as up by some nodes and down by others for one probe interval
 cases:
   fires:
     - symptoms: Node A and node B cannot reach each other, but both reach node C, so they disagree on who is alive.

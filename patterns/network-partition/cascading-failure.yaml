@@ -2,7 +2,7 @@ id: cascading-failure
 title: Cascading failure
 status: stable
 severity: critical
-summary: One component fails or slows, its callers run out of patience, threads or connections, and fail in their turn up to the edge.
+summary: One component fails or slows down, its callers time out or run out of threads or connections, and the failure spreads up to the edge.
 aliases: [cascade, domino failure, knock-on failure, dependency failure]
 symptoms:
   - services fail one after the other
@@ -148,50 +148,50 @@ signals:
   - { signal: circuit-open, from: any, weight: 1 }
   - { signal: overload, from: any, weight: 1 }
 expects:
-  - errors appear first at the deepest component and move towards the edge
-  - callers quote the error of the component they call, nested one in the other
-  - the callers recover in the reverse order once the deepest one does
+  - errors appear first at the most downstream component and move toward the edge
+  - callers log the nested error of the component they call
+  - the callers recover in reverse order once the most downstream component does
 contradicts:
   - only one service has errors
   - all services began to fail at the same moment with unrelated errors
-  - the deepest component is healthy and idle while its callers fail
+  - the most downstream component is healthy and idle while its callers fail
 causes: [latency-spike, throughput-collapse, connection-exhaustion, retry-storm, message-loss, message-delay]
 confusable:
-  - { pattern: retry-storm, tell: 'In a retry storm the load itself (retries) is what hurts, and it goes on after the first fault is over.' }
-  - { pattern: connection-exhaustion, tell: 'If the limit is on the server and nothing below it is slow, the connections are the cause and not a consequence.' }
-  - { pattern: network-partition, tell: 'In a partition the components on each side work among themselves.' }
-  - { pattern: metastable-failure, tell: 'If the deepest component is healthy again, the load is back to normal and the errors still go on, the state sustains itself.' }
-  - { pattern: crash-loop, tell: 'If one component alone restarts and nothing that calls it fails, it is no cascade.' }
+  - { pattern: retry-storm, tell: 'In a retry storm the retries themselves cause the overload, and it continues after the original fault is over.' }
+  - { pattern: connection-exhaustion, tell: 'If the limit is on the server and nothing downstream is slow, the connections are the cause and not a consequence.' }
+  - { pattern: network-partition, tell: 'In a partition the components on each side still reach each other.' }
+  - { pattern: metastable-failure, tell: 'If the downstream component has recovered, the load is normal and errors continue, the failure is metastable.' }
+  - { pattern: crash-loop, tell: 'If one component restarts and none of its callers fail, it is not a cascade.' }
 collect:
   - the first error of each service, ordered by time
   - the call graph, or traces of failed requests
-  - state of the deepest component just before the first error (pauses, locks, disk, restarts)
+  - state of the most downstream component just before the first error (pauses, locks, disk, restarts)
 mitigations:
-  - mend the deepest component first, the one whose own errors name no other
+  - 'fix the most downstream component first: the one whose errors name no other'
   - shed load at the edge and open circuit breakers to the failing component
   - cap retries and shorten timeouts so that callers release threads and connections
   - bring services back from the bottom up, with limited traffic
 advice:
-  lasting: 'mend <node> first: the errors of the others lead there'
+  lasting: "fix <node> first: the other services' errors trace back to it"
   over:
-    - 'find what befell <node> at <time> (its own log, locks, load, a change): the errors of the others lead there'
+    - "find what happened to <node> at <time> (its log, locks, load, a change): the other services' errors trace back to it"
     - cap retries and shorten timeouts so that callers release threads and connections
-    - put circuit breakers before it, so that its callers stay up without it
+    - put circuit breakers in front of it, so that its callers stay up without it
 verify:
-  - the deepest component answers as fast as before, then each caller above it, without help
-  - 'bringing traffic back at once overloads what just recovered: raise it in steps and watch queues'
+  - the most downstream component is back at its normal latency, and then each caller recovers on its own
+  - 'renewed overload if all traffic returns at once; ramp it up in steps and monitor queues'
 provoke: |
-  # Slow the deepest component (the database host) while a load test runs at the edge.
+  # Slow the most downstream component (the database host) while a load test runs at the edge.
   tc qdisc add dev eth0 root netem delay 5s
   sleep 120
   tc qdisc del dev eth0 root
-  # To see, in this order: slow calls in the service next to the database, waiters in its connection
+  # Expected, in this order: slow calls in the service next to the database, waiters in its connection
   # pool, timeouts in the caller above it, 503 at the edge. After the delay is gone the errors must end
   # within one client timeout; if they do not, look for retries that keep the load up.
-metrics: [error rate per service and dependency, in-flight requests, pool waiters, queue depth, latency of each dependency, 'requests turned away by circuit breakers (Envoy: upstream_cx_overflow, upstream_rq_pending_overflow)']
+metrics: [error rate per service and dependency, in-flight requests, pool waiters, queue depth, latency of each dependency, 'requests rejected by circuit breakers (Envoy: upstream_cx_overflow, upstream_rq_pending_overflow)']
 alerts:
-  - two services that call each other are above 5 % errors in the same five minutes. One alone is its own fault; two along a call edge are a cascade.
-  - requests waiting for an upstream connection (upstream_rq_pending_active in Envoy) grow for two minutes. They grow before the first request is turned away.
+  - two services that call each other are above 5% errors in the same five minutes. Errors in one service are a local fault; errors in both caller and callee are a cascade.
+  - requests waiting for an upstream connection (upstream_rq_pending_active in Envoy) grow for two minutes. They grow before the first request is rejected.
 incidents:
   - { title: 'A Byzantine failure in the real world', url: "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/", system: etcd and PostgreSQL }
   - { title: 'Health checks that ask the database take all pods out of service', url: "https://github.com/rubygems/rubygems.org/pull/1898", system: RubyGems.org on Kubernetes }
@@ -199,7 +199,7 @@ incidents:
 references:
   - { title: 'Statistics of an Envoy cluster', url: "https://www.envoyproxy.io/docs/envoy/latest/_sources/configuration/upstream/cluster_manager/cluster_stats.rst.txt" }
 false_positives:
-  - short errors of callers while one instance is replaced in a rolling restart
+  - brief caller errors while one instance is replaced in a rolling restart
 cases:
   fires:
     - symptoms: One slow dependency made its callers run out of threads, and in the end the whole platform was down.

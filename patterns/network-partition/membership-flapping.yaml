@@ -2,7 +2,7 @@ id: membership-flapping
 title: Membership flapping
 status: stable
 severity: high
-summary: A member leaves and comes back again and again, and each change costs the group an election, a rebalance or a resync.
+summary: A member repeatedly leaves and rejoins, and each change triggers an election, a rebalance or a resync.
 aliases: [flapping node, link flap, rebalance loop, bouncing member]
 symptoms:
   - node goes down and up every few seconds
@@ -148,38 +148,38 @@ signals:
   - { signal: member-removed, from: peer, weight: 1, times: 2 }
   - { signal: session-replaced, from: any, weight: 2, times: 3 }
 expects:
-  - three or more losses and returns of the same member in a short time, told by more than one observer
+  - the same member leaves and rejoins three or more times in a short period, as reported by more than one observer
   - the member itself does not restart
-  - the losses come at about the period of the failure detector, or of a load on the member
+  - the interval between drops matches the failure detector's period, or a periodic load on the member
 contradicts:
-  - the member was gone once and stayed gone
-  - each return is preceded by a start banner of the member (it restarts)
+  - the member left once and did not return
+  - each return is preceded by a startup banner of the member (it restarts)
 causes: [leader-election-churn, split-brain, latency-spike, replication-lag, message-duplication, throughput-collapse]
 confusable:
-  - { pattern: crash-loop, tell: 'In a crash loop each return comes with a start banner; here the process lives on.' }
-  - { pattern: network-partition, tell: 'One long loss is a partition.' }
+  - { pattern: crash-loop, tell: 'In a crash loop each rejoin has a startup banner; here the process keeps running.' }
+  - { pattern: network-partition, tell: 'One long outage is a partition.' }
   - { pattern: process-pause, tell: 'Repeated pauses leave gaps in the member''s own log.' }
   - { pattern: asymmetric-partition, tell: 'If the same two observers always disagree about the member, one link is bad and the member does not flap.' }
-  - { pattern: leader-election-churn, tell: 'If only the role moves and all members stay, it is churn.' }
+  - { pattern: leader-election-churn, tell: 'If only leadership moves and all members stay, it is election churn.' }
 collect:
-  - times of each loss and return, and their period
+  - the time of each leave and rejoin, and the interval between them
   - the member's own log, pauses and CPU throttling at those times
   - packet loss and link state of its network port
 mitigations:
   - take the flapping member out of the group so that the rest is stable
   - check its link, CPU quota and garbage collection against the heartbeat timeout
   - give the failure detector more slack (timeout, multiplier, session time) if the member is only slow
-  - let it back when it has been steady for a while
+  - re-add it after it has been stable for a while
 advice:
   lasting: take <node> out of the group so that the rest is stable
   over:
-    - 'check the link, CPU quota and garbage collection of <node> from <time> on against the heartbeat timeout: a calm may be only the next pause in it'
+    - 'check the link, CPU quota and garbage collection of <node> from <time> on against the heartbeat timeout: the flapping may resume'
     - give the failure detector more slack (timeout, multiplier, session time) if the member was only slow
 verify:
   - the membership stays unchanged for an hour, under load
-  - the member that was taken out has caught up; a larger timeout notices real failures later
+  - the removed member not catching up; slower failure detection if the timeout was raised
 provoke: |
-  # Cut one member off for longer than the failure detector waits, and let it back, again and again.
+  # Repeatedly partition one member for longer than the failure detector's timeout, then reconnect it.
   PEERS="10.0.0.1 10.0.0.2"
   for round in 1 2 3 4 5; do
     for p in $PEERS; do iptables -I INPUT -s "$p" -j DROP; iptables -I OUTPUT -d "$p" -j DROP; done
@@ -187,8 +187,8 @@ provoke: |
     for p in $PEERS; do iptables -D INPUT -s "$p" -j DROP; iptables -D OUTPUT -d "$p" -j DROP; done
     sleep 20
   done
-  # To see: at the peers five pairs of "failed" and "joined", and after each a rebalance, election or
-  # resync. The member's own log shows no start banner in between.
+  # Expected: at the peers five pairs of "failed" and "joined", and after each a rebalance, election or
+  # resync. The member's own log shows no startup banner in between.
 metrics: [joins and leaves per minute and member, rebalances per hour, heartbeat round-trip time, packet loss, CPU throttling of the member]
 alerts:
   - the same member leaves and joins three times in ten minutes. A restart accounts for one, a deployment for one.
@@ -198,7 +198,7 @@ incidents:
   - { title: 'Only one server flaps its membership all the time', url: "https://github.com/hashicorp/consul/issues/3141", system: Consul }
   - { title: 'A sleep in the handler stops heartbeats, the consumer leaves and rejoins in a loop', url: "https://github.com/dpkp/kafka-python/issues/2070", system: Kafka }
 references:
-  - { title: 'Lines of members that fail and join', url: "https://github.com/hashicorp/consul/issues/1337" }
+  - { title: 'Log lines of members that fail and join', url: "https://github.com/hashicorp/consul/issues/1337" }
   - { title: 'Broker log of members removed on heartbeat expiration', url: "https://github.com/spring-attic/spring-cloud-stream-binder-kafka/issues/664" }
 false_positives:
   - a rolling restart takes each member out and back once

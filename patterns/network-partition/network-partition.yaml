@@ -2,7 +2,7 @@ id: network-partition
 title: Network partition
 status: stable
 severity: critical
-summary: A node or a group of nodes is cut off from the rest while both sides keep running. Each side sees the other as gone.
+summary: A node or a group of nodes cannot reach the rest while both sides keep running. Each side sees the other as down.
 aliases: [partition, netsplit, isolated node, cluster split, network split]
 symptoms:
   - nodes cannot reach each other although all of them run
@@ -156,52 +156,53 @@ signals:
   - { signal: peer-reachable, from: any, weight: 1 }
 expects:
   - both sides report the other as unreachable, and report it within one failure-detection time
-  - the isolated node goes on logging while it is cut off
-  - connections end by timeout or "no route to host", not by "connection refused"
-  - the links come back together at one moment when the network heals
+  - the isolated node keeps logging during the partition
+  - connections fail with a timeout or "no route to host", not "connection refused"
+  - all links recover at the same time when the partition heals
   - clients on the majority side see at most a short gap, clients on the minority side see errors throughout
 contradicts:
-  - the suspected node logged nothing in that time, or started again with a new banner
-  - the suspected node announced an orderly stop just before
-  - the only errors are "connection refused" (the host answers, so the network works)
-  - only one pair of nodes complains while both reach all others
+  - the suspected node logged nothing in that time, or restarted with a startup banner
+  - the suspected node logged a graceful shutdown just before
+  - the only errors are "connection refused" (the host responds, so the network works)
+  - only one pair of nodes reports errors while both reach all others
 causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse]
 confusable:
-  - { pattern: node-crash, tell: 'A crashed node says nothing and starts again with a banner; an isolated one goes on logging.' }
-  - { pattern: process-pause, tell: 'A paused process has a gap in its own log and then goes on with the same process id; an isolated one has no gap.' }
-  - { pattern: asymmetric-partition, tell: 'In a full partition every link across the cut fails in both directions; here only some links or one direction do.' }
-  - { pattern: membership-flapping, tell: 'Flapping means many short losses; a partition is one long loss.' }
+  - { pattern: node-crash, tell: 'A crashed node logs nothing and restarts with a startup banner; a partitioned one keeps logging.' }
+  - { pattern: process-pause, tell: 'A paused process has a gap in its own log and then resumes with the same process id; a partitioned one has no gap.' }
+  - { pattern: asymmetric-partition, tell: 'In a full partition every link between the sides fails in both directions; in a partial one only some links or one direction do.' }
+  - { pattern: membership-flapping, tell: 'Flapping is many short outages; a partition is one long outage.' }
   - { pattern: dns-failure, tell: 'If addresses can be reached and only names fail, the resolver is at fault.' }
-  - { pattern: partition-detection-delay, tell: 'If the link was down long before anyone said so, the late notice is a fault of its own.' }
+  - { pattern: partition-detection-delay, tell: 'If the link was down long before any node reported it, the slow detection is a separate fault.' }
 collect:
-  - logs of both sides for the minute before and after, above all of the node said to be gone
+  - logs from both sides for the minute before and after, especially from the unreachable node
   - a reachability matrix (each node to each node, on the cluster ports) during the event
   - firewall, security-group and routing changes at that time
   - switch and interface counters, kernel log of the hosts
 mitigations:
-  - find the cut (ping and TCP to the cluster ports from each node to each other) and undo the last network or firewall change
+  - locate the partition (ping and TCP to the cluster ports between all nodes) and revert the last network or firewall change
   - keep clients on the side that has the majority; take the minority out of the load balancer
   - do not force a new leader or bootstrap on the minority side
-  - after the heal check that every replica has caught up before failing anything back
+  - after the partition heals, check that every replica has caught up before failing back
   - look for writes that were accepted on both sides
 advice:
-  lasting: find the cut (ping and TCP to the cluster ports, from <node> to the others and back) and undo the last network or firewall change
+  lasting: locate the partition (ping and TCP to the cluster ports, from <node> to its peers and back) and revert the last network or firewall change
   over:
-    - find what cut <node> off at <time> (firewall or route changes, link events in the kernel log, the switch), or it will come again
-    - check that any replica on <node> has caught up before failing anything back
-    - look for work that failed meanwhile, and for writes that the smaller side took
+    - find what partitioned <node> at <time> (firewall or route changes, link events in the kernel log, the switch), or it will recur
+    - check that any replica on <node> has caught up before failing back
+    - look for work that failed during the partition, and for writes that the minority side accepted
 verify:
-  - every node lists all others as reachable, and replication is level on all of them
-  - writes taken on both sides and clients left on the wrong side; the same cut may come back with the next change of rules
+  - every node lists all others as reachable, and all replicas have caught up
+  - writes accepted on both sides; clients left on the wrong side; a repeat with the next firewall change
 provoke: |
-  # On the node to be cut off: drop all that comes from and goes to its peers, keep your own shell.
+  # On the node to partition, drop all traffic to and from its peers. Your own shell stays connected.
   PEERS="10.0.0.1 10.0.0.2"
   for p in $PEERS; do iptables -I INPUT -s "$p" -j DROP; iptables -I OUTPUT -d "$p" -j DROP; done
   sleep 60
   for p in $PEERS; do iptables -D INPUT -s "$p" -j DROP; iptables -D OUTPUT -d "$p" -j DROP; done
-  # DROP, not REJECT: a cut network answers nothing, while REJECT looks like a dead process.
-  # To see: both sides report the other within one failure-detection time; the cut-off node goes on
-  # logging; clients that reach only that node get errors; after the heal all links return together.
+  # Use DROP, not REJECT: a partitioned network returns nothing, while REJECT looks like a crashed
+  # process.
+  # Expected: both sides report the other within one failure-detection time; the partitioned node keeps
+  # logging; clients that reach only that node get errors; when it heals all links recover together.
 metrics: [connected peers per node, failed heartbeats per peer pair, cluster size as each node sees it, TCP retransmissions, 'leader changes (etcd: etcd_server_leader_changes_seen_total), whether a leader is known (etcd_server_has_leader)']
 alerts:
   - a node sees fewer members than the cluster has for longer than one failure-detection time plus a restart. A rolling restart stays below that.
@@ -212,12 +213,12 @@ incidents:
   - { title: 'One half-detached agent sends failure rumours through the whole cluster', url: "https://github.com/hashicorp/consul/issues/5928", system: Consul }
 references:
   - { title: 'etcd metrics', url: "https://etcd.io/docs/v3.3/metrics/" }
-  - { title: 'Wording of an Apache Ignite node that is cut off', url: "https://github.com/nextflow-io/nextflow/issues/830" }
-  - { title: 'Wording of repmgr that cannot reach its upstream', url: "https://github.com/EnterpriseDB/repmgr/issues/573" }
-  - { title: 'Wording of librdkafka that loses its brokers', url: "https://github.com/confluentinc/librdkafka/issues/1101" }
-  - { title: 'Wording of a Pulsar broker that loses ZooKeeper', url: "https://github.com/apache/pulsar/issues/16140" }
+  - { title: 'Log messages of a partitioned Apache Ignite node', url: "https://github.com/nextflow-io/nextflow/issues/830" }
+  - { title: 'Log messages of repmgr when it cannot reach its upstream', url: "https://github.com/EnterpriseDB/repmgr/issues/573" }
+  - { title: 'Log messages of librdkafka when it loses its brokers', url: "https://github.com/confluentinc/librdkafka/issues/1101" }
+  - { title: 'Log messages of a Pulsar broker that loses ZooKeeper', url: "https://github.com/apache/pulsar/issues/16140" }
 false_positives:
-  - a node that is being restarted looks unreachable to its peers for some seconds
+  - a node that is being restarted looks unreachable to its peers for a few seconds
   - peers that are not up yet while a cluster forms
 cases:
   fires:

@@ -2,7 +2,7 @@ id: clock-skew
 title: Clock skew
 status: stable
 severity: high
-summary: The clock of a node is wrong or jumps, so timestamps, leases, tokens and certificates are misjudged.
+summary: A node's clock is wrong or jumps, so timestamps, leases, tokens and certificates are evaluated incorrectly.
 aliases: [clock drift, time jump, clocks out of sync, NTP failure]
 symptoms:
   - clocks of the nodes differ by seconds
@@ -147,8 +147,8 @@ signals:
   - { signal: auth-failure, from: any, weight: 1 }
 expects:
   - one node's log time runs ahead of or behind the others for the same exchanged message
-  - the log of the node itself jumps forward or backward
-  - errors about leases, tokens or certificates on one host only, and they end when its clock is set
+  - timestamps in the node's own log jump forward or backward
+  - lease, token or certificate errors occur on one host only, and stop when its clock is corrected
 contradicts:
   - the difference is a whole number of hours (a time zone)
   - replies always follow requests within the round trip
@@ -156,46 +156,46 @@ causes: [causal-order-violation, stale-read, lost-update, tls-auth-failure, lead
 confusable:
   - { pattern: process-pause, tell: 'A gap followed by lines with correct time is a pause; a clock jump leaves the new times wrong.' }
   - { pattern: tls-auth-failure, tell: 'A certificate "not yet valid" on one host only points to its clock.' }
-  - { pattern: message-delay, tell: 'With true clocks a late message is late at every observer.' }
-  - { pattern: causal-order-violation, tell: 'If only the printed times are out of order and the logic is right, it is skew; if an effect is used before its cause, order was lost.' }
+  - { pattern: message-delay, tell: 'With correct clocks, a late message is late for every observer.' }
+  - { pattern: causal-order-violation, tell: 'If only the timestamps are out of order and the behavior is correct, it is skew; if an effect is used before its cause, ordering was violated.' }
 collect:
-  - offset of each host against a time source (chronyc tracking, ntpq)
+  - offset of each host versus a time source (chronyc tracking, ntpq)
   - pairs of send and receive lines of the same message on two nodes
-  - events of the hypervisor (snapshot, migration) at the jump
+  - hypervisor events (snapshot, migration) at the time of the jump
 mitigations:
-  - measure the offset of each host and mend its time service
-  - take a node with a large offset out before its clock is set, then restart it
-  - slew small offsets, step only stopped processes
+  - measure the offset of each host and fix its time service
+  - take a node with a large offset out of service before setting its clock, then restart it
+  - slew small offsets; step the clock only while processes are stopped
   - use monotonic clocks for durations and logical clocks for order
 advice:
-  lasting: measure the offset of <node> (chronyc tracking, timedatectl) and mend its time service
+  lasting: measure the offset of <node> (chronyc tracking, timedatectl) and fix its time service
   over:
-    - check that the clock of <node> is right now (chronyc tracking), and find what set it at <time> (its time service, a resumed or moved machine)
-    - slew small offsets, step only stopped processes
+    - check that the clock of <node> is correct now (chronyc tracking), and find what changed it at <time> (its time service, a resumed or migrated VM)
+    - slew small offsets; step the clock only while processes are stopped
     - use monotonic clocks for durations and logical clocks for order
 verify:
   - offsets of all hosts are below a few milliseconds, and stay so for an hour
-  - 'what was written with wrong times: leases, tokens, expiry dates, "last write wins" records'
+  - 'data written with wrong timestamps: leases, tokens, expiry dates, "last write wins" records'
 provoke: |
-  # One process with a wrong clock, the host untouched. libfaketime reaches programs that ask the C
-  # library for the time (Java, Python); not Go, and Redis with jemalloc does not start under it.
+  # Skew one process without touching the host. libfaketime works for programs that get the time from the
+  # C library (Java, Python), not for Go. Redis with jemalloc does not start under it.
   faketime -f '+5m' java -jar node.jar --name n3 &
-  # A whole virtual machine (never a host that others use):
+  # An entire virtual machine (never a shared host):
   timedatectl set-ntp false; date -s '+5 minutes'; sleep 60; timedatectl set-ntp true
-  # To see: n3's log lines are five minutes ahead of the lines of its peers for the same message;
-  # systems that check offsets name it ("clock synchronization error", "clock skew"); tokens and new
-  # certificates are refused on one side only. A step backwards shows as a jump in n3's own log.
-metrics: ['clock offset per host (node_timex_offset_seconds)', 'whether the clock is synchronised (node_timex_sync_status)', lease and token errors]
+  # Expected: n3's log lines are five minutes ahead of the lines of its peers for the same message;
+  # systems that check offsets report it ("clock synchronization error", "clock skew"); tokens and new
+  # certificates are rejected on one side only. A step backward shows as a jump in n3's own log.
+metrics: ['clock offset per host (node_timex_offset_seconds)', 'whether the clock is synchronized (node_timex_sync_status)', lease and token errors]
 alerts:
-  - the offset of a host is above 50 ms and growing for two minutes. That is far above what a synchronised clock shows and far below the 500 ms at which CockroachDB, for one, shuts a node down.
-  - a host has not been synchronised for ten minutes. Drift is only a matter of time then.
+  - the offset of a host is above 50 ms and growing for two minutes. That is far above what a synchronized clock shows and far below the 500 ms at which CockroachDB, for one, shuts a node down.
+  - a host has not been synchronized for ten minutes. Its clock will drift.
 incidents:
   - { title: 'My cluster crashes every night, nodes are more than 500 ms apart', url: "https://github.com/cockroachdb/cockroach/issues/56573", system: CockroachDB }
   - { title: 'How and why the leap second affected Cloudflare DNS', url: "https://blog.cloudflare.com/how-and-why-the-leap-second-affected-cloudflare-dns/", system: Cloudflare DNS }
   - { title: 'Database reports a clock error after the host said that it is synchronised', url: "https://github.com/oxidecomputer/omicron/issues/3831", system: CockroachDB }
 references:
   - { title: 'Alert rules for host clocks', url: "https://github.com/stackhpc/stackhpc-kayobe-config/pull/356/files" }
-  - { title: 'Lines of a clock synchronization error', url: "https://github.com/cockroachdb/cockroach/issues/46718" }
+  - { title: 'Log lines of a clock synchronization error', url: "https://github.com/cockroachdb/cockroach/issues/46718" }
 false_positives:
   - logs in different time zones
   - lines that were buffered and written late

@@ -2,7 +2,7 @@ id: cluster-id-mismatch
 title: Member of another cluster
 status: stable
 severity: high
-summary: A node comes with the id, the name or the data of another cluster; it and its peers reach each other, and turn each other away.
+summary: A node has the id, name or data of another cluster; it can reach its peers, but they reject each other.
 aliases: [system identifier differs, cluster UUID mismatch, inconsistent cluster id, incompatible clusterIDs]
 symptoms:
   - cluster ID mismatch
@@ -47,39 +47,39 @@ accounts:
 signals:
   - { signal: cluster-mismatch, from: culprit, weight: 3 }
 expects:
-  - records that hold two ids or names of clusters against each other
-  - they begin with a start of one node, after it was wiped, restored, cloned or set up anew
+  - log lines that report two different cluster ids or names
+  - the errors begin when one node starts after being wiped, restored, cloned or reinstalled
 contradicts:
   - the node has taken part in the cluster since its last start
-  - the refusals speak of a password, a cookie or a certificate
+  - the errors mention a password, a cookie or a certificate
 causes: [crash-loop, node-crash, network-partition, asymmetric-partition, replication-lag, quorum-loss, split-brain, membership-flapping, state-divergence, tls-auth-failure, version-skew, stale-read]
 confusable:
-  - { pattern: tls-auth-failure, tell: 'A refused login speaks of a secret or a certificate, and a new one mends it.' }
+  - { pattern: tls-auth-failure, tell: 'An authentication failure mentions a secret or a certificate, and replacing it fixes the error.' }
   - { pattern: split-brain, tell: 'Both sides of a split brain have the same cluster id, and a common history.' }
-  - { pattern: network-partition, tell: 'Across a partition nothing is answered; here the answer is a refusal, at once.' }
+  - { pattern: network-partition, tell: 'In a partition requests get no response; here they are rejected immediately.' }
 collect:
-  - the cluster id as each node has it (etcdctl endpoint status, meta.properties, pg_controldata)
-  - what was done to the data folder and the settings of the node before its last start
+  - the cluster id on each node (etcdctl endpoint status, meta.properties, pg_controldata)
+  - changes to the node's data directory and configuration before its last start
 mitigations:
   - find out which side has the data that you want; it is not always the larger one
-  - stop the other side and put its data folder aside, since clients may have written to it
-  - add it as a new member with an empty folder and the cluster's settings, or clone it from the primary; never edit the stored id
+  - stop the other side and keep a copy of its data directory, since clients may have written to it
+  - add it as a new member with an empty directory and the cluster's settings, or clone it from the primary; never edit the stored id
 advice:
-  lasting: compare the cluster id or name of <node> with that of its peers; if theirs is right, stop it, put its data folder aside and add it anew
+  lasting: compare the cluster id or name of <node> with that of its peers; if theirs is right, stop it, move its data directory aside and re-add it
   over:
-    - ask what <node> was started with at <time> (an empty or foreign data folder, another cluster name)
-    - 'see whether clients reached it meanwhile: what they wrote there is not in the cluster'
+    - find out what <node> was started with at <time> (an empty or foreign data directory, another cluster name)
+    - 'check whether clients reached it in that time: their writes are not in the cluster'
 verify:
-  - all nodes report one cluster id, and the node is in the list of members and has caught up
-  - no write that the node acknowledged while it was apart is missing
+  - all nodes report one cluster id, and the node is in the member list and has caught up
+  - missing writes that the node acknowledged while it was outside the cluster
 provoke: |
-  # Three members of etcd. Stop one, and start it with the same name and addresses:
+  # Three etcd members. Stop one, and start it with the same name and addresses:
   rm -rf /var/lib/etcd/member
   etcd --initial-cluster-token staging ...
-  # To see: all three log "cluster ID mismatch" many times a second; the other two keep their leader.
-metrics: [the cluster id that each node reports, members in the cluster's list against machines that run]
+  # Expected: all three log "cluster ID mismatch" many times a second; the other two keep their leader.
+metrics: [the cluster id that each node reports, listed cluster members versus running machines]
 alerts:
-  - two nodes of one cluster report different ids. Their processes run and their ports answer, so no probe tells.
+  - two nodes of one cluster report different ids. Their processes run and their ports respond, so probes do not detect it.
 incidents:
   - { title: 'A new member that is started as a founder has another cluster id', url: "https://github.com/etcd-io/etcd/issues/13462", system: etcd }
   - { title: 'A database that was created anew after a crash is not let in', url: "https://github.com/patroni/patroni/issues/1744", system: Patroni }
@@ -87,7 +87,7 @@ incidents:
 references:
   - { title: 'etcd, runtime reconfiguration', url: "https://etcd.io/docs/v3.5/op-guide/runtime-configuration/" }
 false_positives:
-  - a member of a former cluster calls an address that was given to a new one; the new one is well
+  - a member of an old cluster connects to an address reassigned to a new one; the new cluster is healthy
 cases:
   fires:
     - symptoms: The member that we rebuilt is ignored by the others with a cluster ID mismatch.

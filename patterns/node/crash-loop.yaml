@@ -2,7 +2,7 @@ id: crash-loop
 title: Crash loop
 status: stable
 severity: critical
-summary: A process starts, fails and is started again and again, mostly with the same error.
+summary: A process repeatedly starts, fails and is restarted, usually with the same error.
 aliases: [CrashLoopBackOff, restart loop, boot loop]
 symptoms:
   - pod in CrashLoopBackOff
@@ -133,98 +133,98 @@ signals:
   - { signal: data-corruption, from: culprit, weight: 1 }
 expects:
   - three or more starts of one process in a short time
-  - each ends with the same last error
+  - each run ends with the same error
 contradicts:
-  - each start follows an orderly stop (a rolling restart, a deployment)
-  - the process stays up between the reports (then it is the reporter that repeats)
+  - each start follows a graceful shutdown (a rolling restart, a deployment)
+  - the process stays up between the reports (only the report repeats)
 causes: [quorum-loss, membership-flapping, replication-lag, cascading-failure]
 confusable:
-  - { pattern: node-crash, tell: 'One crash and one start is no loop.' }
+  - { pattern: node-crash, tell: 'One crash and one restart is not a loop.' }
   - { pattern: membership-flapping, tell: 'A flapping member does not restart.' }
-  - { pattern: tls-auth-failure, tell: 'If the process ends because a credential is refused, that is the cause.' }
-  - { pattern: poison-message, tell: 'If it starts well and dies each time it takes the same message, the message is the cause.' }
-  - { pattern: disk-full, tell: 'If the last error of each start names space, the disk is the cause.' }
+  - { pattern: tls-auth-failure, tell: 'If the process exits because a credential is rejected, that is the cause.' }
+  - { pattern: poison-message, tell: 'If it starts normally and crashes each time it receives the same message, the message is the cause.' }
+  - { pattern: disk-full, tell: 'If the last error of each run is about disk space, the disk is the cause.' }
 collect:
   - the last lines before each exit, and the exit code
   - what changed before the first failing start (version, configuration, data files)
   - the supervisor's log
 mitigations:
-  - stop the restarts and keep the data directory as it is
+  - stop the restarts and leave the data directory untouched
   - read the last error before each exit; it names the cause in most cases
   - roll back the last change of version or configuration
-  - if a data file is damaged, rebuild the node from a healthy replica
+  - if a data file is corrupt, rebuild the node from a healthy replica
 advice:
-  lasting: stop the restarts of <node> and keep its data directory as it is
+  lasting: stop the restarts of <node> and leave its data directory untouched
   over:
-    - 'find what set off the loop of <node> at <time>, and what ended it: a restart alone mends nothing'
-    - check that its data is whole and that it has caught up
+    - 'find what started the crash loop of <node> at <time>, and what ended it: a restart alone fixes nothing'
+    - check that its data is intact and that it has caught up
 reasons:
   - signal: port-taken
-    title: '<title>: its port is taken'
-    over: find what held the port on <node> at <time>, and see that it cannot take it again
+    title: '<title>: its port is in use'
+    over: find what held the port on <node> at <time>, and prevent it from taking the port again
     advice:
-      - find what holds the port on <node> (ss -ltnp), often an old process of its own; end that or give it another port
+      - find what holds the port on <node> (ss -ltnp), often an old instance; stop that process or use another port
   - signal: address-not-own
-    title: '<title>: it is to listen on an address that is not its own'
-    over: find why <node> lacked its address at <time> (a start before the network was up, a setting of another machine)
+    title: '<title>: its listen address is not a local address'
+    over: find why <node> did not have its address at <time> (started before the network was up, another host's configuration)
     advice:
-      - compare the address that <node> is told to listen on with those that it has (ip address)
+      - compare the configured listen address of <node> with its actual addresses (ip address)
   - signal: file-not-permitted
-    title: '<title>: it may not read or write its files'
-    over: find what changed the owner, mode or mount of the files of <node> at <time>, and whether it does so on other nodes
+    title: '<title>: access to its files is denied'
+    over: find what changed the owner, mode or mount of the files of <node> at <time>, and whether other nodes are affected
     advice:
       - compare the owner, mode and mount options of the path in the error with the user that <node> runs as; do not delete the data
   - signal: library-missing
     title: '<title>: a module or library is missing'
-    over: find how a release that lacked it reached <node>, and which release runs there now
+    over: find how a release without it reached <node>, and which release runs there now
     advice:
-      - install on <node> what the error names, or go back to the last release; then see that the same release has not reached the others
+      - install the missing dependency on <node>, or roll back; then check that the same release has not reached other nodes
   - signal: setting-refused
-    title: '<title>: its configuration is not accepted'
-    over: see that what was corrected on <node> is corrected where its configuration comes from
+    title: '<title>: its configuration is invalid'
+    over: check that the fix on <node> was also made in the source of its configuration
     advice:
-      - correct or undo the last change of the configuration of <node>; the error names the place
+      - fix or revert the last configuration change on <node>; the error gives the location
       - check the same change on the other members before any of them is restarted
   - signal: data-locked
-    title: '<title>: its data are locked by another process'
-    over: find what else used the data folder of <node> at <time>, and check that the data are whole
+    title: '<title>: its data is locked by another process'
+    over: find what else used the data directory of <node> at <time>, and check that the data is intact
     advice:
-      - find the process that still uses the data folder of <node> (fuser, a second instance on the same volume); remove a lock file only where none does
+      - find the process that still uses the data directory of <node> (fuser, a second instance on the same volume); remove a lock file only if no process does
   - signal: membership-lost
-    title: '<title>: the cluster does not take it as it is'
-    over: see that the list of members holds <node> once, and that it has caught up
+    title: '<title>: the cluster rejects it in its current state'
+    over: check that the member list contains <node> once, and that it has caught up
     advice:
-      - take <node> out of the list of members, add it again, and start it with an empty data folder as one that joins; first see that the others have a quorum
+      - check that the other members have a quorum; then remove <node> from the member list, re-add it, and start it as a joining member with an empty data directory
   - signal: killed-from-outside
     title: '<node> is killed at every start'
-    over: find what killed <node> from <time> on, most often the kernel for want of memory (journalctl -k; MemoryMax of its unit)
+    over: find what killed <node> from <time> on, usually the kernel's OOM killer (journalctl -k; MemoryMax of its unit)
     advice:
-      - find what kills <node>, most often the kernel for want of memory (journalctl -k; MemoryMax of its unit)
+      - find what kills <node>, usually the kernel's OOM killer (journalctl -k; MemoryMax of its unit)
   - signal: not-last-to-leave
-    title: '<title>: it may lack the last changes'
+    title: '<title>: it may be missing the latest changes'
     advice:
-      - compare the last sequence number of <node> with those of all other members (grastate.dat, --wsrep-recover), and found the cluster from the highest
+      - compare the last sequence number of <node> with those of all other members (grastate.dat, --wsrep-recover), and bootstrap the cluster from the highest
   - signal: data-of-other-version
-    title: '<title>: its data are not of its version'
-    over: find which version ran on <node> at <time>, and pin it so that it does not change by itself
+    title: '<title>: its data is from another version'
+    over: find which version ran on <node> at <time>, and pin it so that it cannot change unexpectedly
     advice:
-      - compare the version in the error with the one that runs on <node> (an image tag that moved, a rollback), and start the one that wrote the data; a version that never existed means a damaged file
-      - do not let it make its data folder anew before that is copied
+      - compare the version in the error with the one that runs on <node> (an image tag that moved, a rollback), and start the one that wrote the data; a version that never existed means a corrupt file
+      - back up its data directory before letting it reinitialize
 verify:
-  - the process runs longer than ten times the old loop, under load, without a restart
-  - what the rollback or the rebuilt data took away; the alarm that must fire if it loops again
+  - the process runs under load without a restart for ten times the period of the loop
+  - changes or data lost in the rollback or rebuild; a missing alert for the next crash loop
 provoke: |
   # Kubernetes: a container that fails each time it starts.
   kubectl run boom --image=busybox --restart=Always -- sh -c 'echo "config missing"; exit 1'
   kubectl get pod boom -w            # Error, then CrashLoopBackOff, the wait grows up to five minutes
   kubectl logs boom --previous       # the last error before the exit: the line that matters
   kubectl delete pod boom
-  # systemd: damage a copy of the configuration of a unit with Restart=always and start it; the journal
+  # systemd: break a copy of the configuration of a unit with Restart=always and start it; the journal
   # ends with "Start request repeated too quickly".
 metrics: ['restarts (kube_pod_container_status_restarts_total)', 'waiting with reason CrashLoopBackOff (kube_pod_container_status_waiting_reason)', time since start, exit codes]
 alerts:
   - a container waits with reason CrashLoopBackOff for 15 minutes (the rule KubePodCrashLooping). One bad start during a deployment is over by then.
-  - three starts within ten minutes without an orderly stop. The second one was the chance to recover.
+  - three starts within ten minutes without a graceful shutdown. A transient fault would have cleared by the second.
 incidents:
   - { title: 'Brokers rebuild a damaged index at start, are killed for memory or by the probe, and start again', url: "https://github.com/Yolean/kubernetes-kafka/issues/206", system: Kafka }
   - { title: 'A database pod with 101 restarts because its clock is off', url: "https://github.com/cockroachdb/cockroach/issues/69753", system: CockroachDB }
@@ -232,7 +232,7 @@ incidents:
 references:
   - { title: 'The alert rule KubePodCrashLooping', url: "https://github.com/kubernetes-monitoring/kubernetes-mixin" }
 false_positives:
-  - a batch container that ends on purpose and is started anew
+  - a batch container that exits by design and is restarted
   - a deployment that replaces each instance once
 cases:
   fires:

@@ -2,7 +2,7 @@ id: data-corruption
 title: Data corruption
 status: stable
 severity: critical
-summary: What a node has stored is damaged; it fails where it reads that place, and a restart does not help.
+summary: A node's stored data is corrupt; the node fails when it reads that data, and a restart does not help.
 aliases: [bit rot, torn write, checksum failure, corrupt file]
 symptoms:
   - data file is corrupt
@@ -55,34 +55,34 @@ signals:
   - { signal: data-corruption, from: culprit, weight: 3 }
   - { signal: disk-error, from: culprit, weight: 1 }
 expects:
-  - the node names a file, block or offset, and the same one at every try
-  - its peers read the same data without complaint
+  - the node reports the same file, block or offset on every attempt
+  - its peers read the same data without errors
 contradicts:
-  - only the last record of a log is torn, and the node cuts it off and goes on
-  - every node fails alike from the moment of an upgrade
+  - only the last record of a log is torn, and the node truncates it and continues
+  - every node fails the same way after an upgrade
 causes: [node-crash, crash-loop, replication-lag, cascading-failure]
 confusable:
-  - { pattern: state-divergence, tell: 'Replicas that have diverged each read their own data well; they only disagree.' }
+  - { pattern: state-divergence, tell: 'Diverged replicas each read their own data without errors; they only disagree.' }
   - { pattern: poison-message, tell: 'A poison message is stored as it was sent, and fails every reader on every node.' }
-  - { pattern: version-skew, tell: 'Files of another version are refused on every node that was changed, from its first start.' }
+  - { pattern: version-skew, tell: 'Files from another version are rejected on every changed node, from its first start.' }
 collect:
   - the file, block or offset that the errors name
-  - the kernel's log of that machine and the disk's SMART data
+  - the kernel log of that machine and the disk's SMART data
   - whether the machine lost power or was reset, and when
 mitigations:
-  - stop the node and copy its data folder before anything repairs it
-  - make sure that another replica, or a backup, holds the data and reads it well
-  - rebuild the node from that, on another disk if this one shows errors
-  - let a repair tool cut out the damage only where no good copy exists, since that loses data
+  - stop the node and copy its data directory before any repair
+  - confirm that another replica or a backup has a readable copy of the data
+  - rebuild the node from that copy, on another disk if this one shows errors
+  - let a repair tool discard corrupt data only if no good copy exists, since that loses data
 advice:
-  lasting: stop <node> and copy its data folder before anything repairs it
+  lasting: stop <node> and copy its data directory before any repair
   over:
-    - 'compare the data of <node> with another replica or a backup: if anything repaired it since <time>, that may have cut out what was damaged'
-    - look for errors of its disk (kernel log, SMART)
+    - 'compare the data of <node> with another replica or a backup: a repair since <time> may have discarded corrupt data'
+    - check for disk errors (kernel log, SMART)
     - rebuild the node from a good copy if they differ
 verify:
-  - a full read of the node's data (a scrub, a dump, a check of checksums) finds no error
-  - no backup or replica that was made from the node meanwhile holds the damage
+  - a full read of the node's data (a scrub, a dump, checksum verification) finds no error
+  - backups or replicas made from the node in that time, which may contain the corruption
 provoke: |
   # PostgreSQL, in a cluster made with initdb --data-checksums.
   psql -c 'create table t as select generate_series(1, 100000) n' -c checkpoint
@@ -91,19 +91,20 @@ provoke: |
   dd if=/dev/urandom of=$FILE bs=1 seek=20000 count=64 conv=notrunc
   pg_ctl start
   psql -c 'select count(*) from t'
-  # To see: the server starts as if all were well. Every read of that table fails at block 2; other tables are read.
-metrics: ['failed checksums (checksum_failures in pg_stat_database)', errors of scrubs, reallocated sectors and media errors of disks]
+  # Expected: the server starts normally. Every read of that table fails at block 2; other tables are
+  # readable.
+metrics: ['failed checksums (checksum_failures in pg_stat_database)', scrub errors, reallocated sectors and media errors of disks]
 alerts:
-  - any failed checksum of stored data. It does not mend itself, and backups copy it.
-  - no full read of a replica's data for longer than backups are kept. Damage may then outlive the last good copy.
+  - any checksum failure in stored data. Corruption does not repair itself, and backups copy it.
+  - no full read of a replica's data for longer than backups are kept. Corruption may then outlive the last good copy.
 incidents:
   - { title: 'A member cannot read its log after its host was powered off', url: "https://github.com/etcd-io/etcd/issues/11220", system: etcd }
   - { title: 'The last entries of the log are zeroes after a hard reboot; the member is added anew', url: "https://github.com/etcd-io/etcd/issues/11488", system: etcd }
 references:
   - { title: 'A torn write at the end of a log', url: "https://github.com/etcd-io/etcd/issues/5230" }
 false_positives:
-  - a torn last record that recovery cuts off after a crash
-  - a checksum of a message that was damaged on its way and is sent again
+  - a torn last record that recovery truncates after a crash
+  - a checksum error in a message that was corrupted in transit and is resent
 cases:
   fires:
     - symptoms: Since the power loss the data file is corrupt, the checksum of one stored block does not match.

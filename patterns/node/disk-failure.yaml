@@ -2,7 +2,7 @@ id: disk-failure
 title: Failing disk
 status: stable
 severity: critical
-summary: A device answers with I/O errors, or its file system has turned read-only; there is space, and nothing can be written.
+summary: A device returns I/O errors, or its file system has become read-only; there is free space, but writes fail.
 aliases: [EIO, EROFS, read-only remount, dead drive]
 symptoms:
   - input/output error on the data volume
@@ -57,37 +57,38 @@ accounts:
 signals:
   - { signal: device-failed, from: culprit, weight: 3 }
 expects:
-  - the operating system's own error (EIO, EROFS) for files of one machine, which could be written before
-  - its peers write the same data without complaint
+  - operating system errors (EIO, EROFS) on one machine for files that were writable before
+  - its peers write the same data without errors
 contradicts:
-  - the same node says that no space is left
+  - the same node reports that no space is left
   - the path has been read-only since the start, as in a hardened container
 causes: [node-crash, crash-loop, quorum-loss, leader-election-churn, message-loss, throughput-collapse, replication-lag, network-partition, cascading-failure, livelock, data-corruption]
 confusable:
-  - { pattern: disk-full, tell: 'A full disk says that no space is left, and df shows it.' }
-  - { pattern: data-corruption, tell: 'Damaged data is read without an error of the device, and fails its checksum.' }
+  - { pattern: disk-full, tell: 'A full disk reports that no space is left, and df shows it.' }
+  - { pattern: data-corruption, tell: 'Corrupt data is read without a device error, and fails its checksum.' }
   - { pattern: slow-disk, tell: 'A slow disk still writes.' }
 collect:
-  - the kernel's log of that machine (dmesg, journalctl -k) and the disk's SMART data
+  - the kernel log of that machine (dmesg, journalctl -k) and the disk's SMART data
   - whether the file system is mounted read-only (findmnt), and how full it is (df -h)
-  - events of the storage behind a network volume
+  - events from the storage backend of a network volume
 mitigations:
-  - take the node out of service, if it has not ended by itself
-  - replace the device, or check the file system (fsck) and mount it anew
-  - rebuild the node from a replica, since a write that failed may have left its files torn
+  - take the node out of service if it is still running
+  - replace the device, or check the file system (fsck) and remount it
+  - rebuild the node from a replica, since a failed write may have corrupted its files
 advice:
-  lasting: take <node> out of service, and read its kernel log for errors of the device (dmesg, smartctl, findmnt)
+  lasting: take <node> out of service, and read its kernel log for device errors (dmesg, smartctl, findmnt)
   over:
     - 'read the kernel log of <node> at <time>: a device that failed once will fail again (dmesg, smartctl)'
-    - compare its data with another replica, since a write that failed may have left its files torn
+    - compare its data with another replica, since a failed write may have corrupted its files
 verify:
-  - the node writes and syncs again, and the kernel reports no new error of the device
-  - no acknowledged write is missing on the node, and its files pass their checksums
+  - the node writes and syncs again, and the kernel reports no new device errors
+  - acknowledged writes missing on the node, and files that fail their checksums
 provoke: |
-  # The data folder on an ext4 file system of its own, mounted with errors=remount-ro.
+  # Put the data directory on a dedicated ext4 file system mounted with errors=remount-ro.
   echo test > /sys/fs/ext4/$(basename $(findmnt -no SOURCE /var/lib/etcd))/trigger_fs_error
   etcdctl put key value
-  # To see: the member ends at its next write with "read-only file system"; the others go on without it.
+  # Expected: the member exits at its next write with "read-only file system"; the others continue without
+  # it.
 metrics: [node_filesystem_readonly, I/O errors and media errors of each device]
 alerts:
   - a file system that holds data is mounted read-only. Some servers stay in their cluster and fail every write.
@@ -98,7 +99,7 @@ references:
   - { title: 'ext4(5), the option errors=remount-ro', url: "https://man7.org/linux/man-pages/man5/ext4.5.html" }
 false_positives:
   - a program that tries to write its settings or a kernel parameter in a container whose root is read-only
-  - an input/output error of a socket or a terminal
+  - an I/O error on a socket or a terminal
 cases:
   fires:
     - symptoms: The file system was remounted read-only after the kernel reported I/O errors of the device.

@@ -2,7 +2,7 @@ id: dns-failure
 title: Name resolution failure
 status: stable
 severity: high
-summary: A host name cannot be resolved, or resolves to the wrong address, so that connections are not even tried.
+summary: A host name cannot be resolved, or resolves to the wrong address, so connections are never attempted.
 aliases: [DNS outage, unknown host, no such host, resolver failure]
 symptoms:
   - no such host
@@ -132,49 +132,49 @@ signals:
   - { signal: request-failed, from: client, weight: 1 }
 expects:
   - the name that fails is quoted in the error
-  - calls to addresses that need no lookup go on
-  - errors of all callers of one resolver begin and end at the same moment
+  - calls to addresses that need no lookup still work
+  - errors start and stop at the same time for all clients of one resolver
 contradicts:
   - the address is resolved and the connection then fails
   - the same name is resolved at the same moment on the same host by another process
 causes: [cascading-failure, retry-storm, latency-spike, connection-exhaustion, split-brain-recovery]
 confusable:
   - { pattern: network-partition, tell: 'If all names fail on one host and its resolver is unreachable, the network of that host is the cause.' }
-  - { pattern: node-crash, tell: 'In orchestrators the name of a dead instance disappears; then the crash is the cause.' }
+  - { pattern: node-crash, tell: 'Orchestrators remove the name of a crashed instance; then the crash is the cause.' }
   - { pattern: tls-auth-failure, tell: 'A name that resolves to the wrong host shows as a certificate for another name.' }
-  - { pattern: partition-detection-delay, tell: 'If the name still resolves to a dead host, the record is late and the resolver is well.' }
+  - { pattern: partition-detection-delay, tell: 'If the name still resolves to a dead host, the record is stale and the resolver is healthy.' }
 collect:
   - which names fail, from which hosts, with which resolver
-  - answers of the resolver now (dig, nslookup) and its own log
-  - changes of zones, service discovery or search domains
+  - the resolver's current responses (dig, nslookup) and its log
+  - changes to zones, service discovery or search domains
 mitigations:
-  - ask the resolver and the authority directly to see which one fails
+  - query the resolver and the authoritative server directly to see which one fails
   - restart or bypass the failing resolver; use a cached address for a while
-  - undo the last change of the zone or of service discovery
-  - keep caches with sensible lifetimes and more than one resolver
+  - revert the last change to the zone or service discovery
+  - cache with sensible TTLs and use more than one resolver
 advice:
-  lasting: from <node>, ask the resolver and the authority directly for the name in these lines (dig), to see which one fails; if neither answers, ping a peer by its address, for a machine that is cut off finds no names either
+  lasting: from <node>, query the resolver and the authoritative server for the failing name (dig) to see which one fails; if neither responds, ping a peer by IP address, since a partitioned host cannot resolve names either
   over:
-    - find what changed at <time> in the resolver, the zone or service discovery; the fault showed on <node>
-    - keep caches with sensible lifetimes and more than one resolver
+    - find what changed at <time> in the resolver, the zone or service discovery; the fault appeared on <node>
+    - cache with sensible TTLs and use more than one resolver
 verify:
   - each client resolves each name it uses, against each resolver, at its usual rate
-  - 'addresses that were pinned or cached to get by: undo them, or they break at the next move'
+  - 'addresses pinned or cached as a workaround; remove them, or they break when the host moves'
 provoke: |
-  # One host no longer hears its resolver; addresses still work. (Dropping the questions in OUTPUT fails
-  # at once, as the sender is told: that is a refused, not a silent resolver.)
+  # Block the resolver's replies on one host; IP addresses still work. (Dropping the queries in OUTPUT
+  # fails immediately, which simulates a refusal, not a silent resolver.)
   iptables -I INPUT -p udp --sport 53 -j DROP; iptables -I INPUT -p tcp --sport 53 -j DROP
   time getent hosts db.internal || echo 'no answer'; nc -zv 10.0.0.5 5432
   iptables -D INPUT -p udp --sport 53 -j DROP; iptables -D INPUT -p tcp --sport 53 -j DROP
-  # A whole cluster (test cluster only):
+  # An entire cluster (test cluster only):
   kubectl -n kube-system scale deployment coredns --replicas=0
-  # To see: calls by name hang for the resolver timeout (5 s a question, 20 s in all by default) and then fail with the name
-  # in the error (EAI_AGAIN, "no such host", "Temporary failure in name resolution"); calls to
-  # addresses and open connections go on.
-metrics: ['share of failed answers (coredns_dns_responses_total by rcode)', 'lookup latency (coredns_dns_request_duration_seconds)', cache hit rate, lookup errors as clients count them]
+  # Expected: calls by name hang for the resolver timeout (5 s per query, 20 s in all by default) and then
+  # fail with the name in the error (EAI_AGAIN, "no such host", "Temporary failure in name resolution");
+  # calls to addresses and open connections continue.
+metrics: ['share of failed responses (coredns_dns_responses_total by rcode)', 'lookup latency (coredns_dns_request_duration_seconds)', cache hit rate, lookup errors seen by clients]
 alerts:
-  - more than 3 % of answers are SERVFAIL for ten minutes. NXDOMAIN is normal with search domains, SERVFAIL is not.
-  - p99 of lookups above 4 s. Clients give up at 5 s.
+  - more than 3% of responses are SERVFAIL for ten minutes. NXDOMAIN is normal with search domains, SERVFAIL is not.
+  - p99 of lookups above 4 s. Clients time out at 5 s.
 incidents:
   - { title: 'Unexplained DNS request timeouts from all pods', url: "https://github.com/kubernetes/kubernetes/issues/89686", system: Kubernetes }
   - { title: 'Lookups in an endless loop for names that do not exist overload the resolver', url: "https://github.com/coredns/coredns/issues/4470", system: CoreDNS }

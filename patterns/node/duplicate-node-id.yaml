@@ -1,8 +1,8 @@
 id: duplicate-node-id
-title: Two nodes under one id
+title: Duplicate node id
 status: stable
 severity: high
-summary: Two running nodes have the same id or name, mostly since one is a clone of the other; the second is turned away, or they push each other out in turn.
+summary: Two running nodes have the same id or name, usually because one is a clone; the second is rejected, or they keep evicting each other.
 aliases: [conflicting node ID, same server_uuid, duplicate broker id, cloned machine]
 symptoms:
   - conflicting node ID
@@ -41,37 +41,37 @@ accounts:
 signals:
   - { signal: id-in-use, from: culprit, weight: 3 }
 expects:
-  - records that name one id or name with two addresses
-  - they begin with the start of one of the two, and go on while both run
+  - log lines that show one id or name with two addresses
+  - the errors begin when one of the two starts, and continue while both run
 contradicts:
-  - it ends by itself within a session timeout, as when a node that restarted meets its former self
-  - the ids that differ are those of the cluster
+  - it clears within a session timeout, as when a restarted node conflicts with its old session
+  - the mismatched ids are cluster ids
 causes: [crash-loop, node-crash, network-partition, asymmetric-partition, replication-lag, membership-flapping, split-brain, version-skew, concurrent-update-conflict, stale-read]
 confusable:
-  - { pattern: cluster-id-mismatch, tell: 'There two ids differ that should be equal; here two are equal that should differ.' }
-  - { pattern: membership-flapping, tell: 'A member that flaps has one address, and stays away when the other machine is stopped.' }
+  - { pattern: cluster-id-mismatch, tell: 'In a cluster id mismatch two ids differ that should be equal; here two are equal that should differ.' }
+  - { pattern: membership-flapping, tell: 'A flapping member has one address, and stopping the other machine does not bring it back.' }
 collect:
-  - the id and the name of each node, from its data folder and its settings
-  - how the newer of the two was made (a clone, a restored snapshot, a template)
+  - the id and the name of each node, from its data directory and its settings
+  - how the newer of the two was created (a clone, a restored snapshot, a template)
 mitigations:
   - stop the newer of the two
-  - give it an id of its own, or empty its data folder where the id is kept there, and add it as a new member
-  - mend the image or the template, so that the id is made at the first start
+  - give it a unique id, or empty its data directory if the id is stored there, and add it as a new member
+  - fix the image or template so that the id is generated at first start
 advice:
-  lasting: stop <node>, give it an id of its own and add it as a new member; the quoted lines name its twin
+  lasting: stop <node>, give it a unique id and add it as a new member; the quoted lines name the other node
   over:
-    - ask how <node> came by the id of another node at <time> (a clone, a restored snapshot, a template)
-    - compare its data and that of its twin with the others, since each may have missed what the other got
+    - find out how <node> got another node's id at <time> (a clone, a restored snapshot, a template)
+    - compare the data of both nodes with their peers, since each may have missed updates that the other received
 verify:
-  - the list of members has as many entries as machines run, each with one address
-  - the twin has all its data, and the next machine made from the same image gets an id of its own
+  - the member list has one entry per running machine, each with one address
+  - data missing on the other node with that id; new machines from the same image reusing the id
 provoke: |
-  # Three servers of NATS with JetStream. Stop one, and start it under the name of another:
+  # Three NATS servers with JetStream. Stop one, and start it under the name of another:
   sed -i 's/server_name: nats-c/server_name: nats-b/' nats.conf && nats-server -c nats.conf
-  # To see: the two close their route with "Duplicate Server Name" every second.
-metrics: [members in the cluster's list against machines that run, changes of address of one member]
+  # Expected: the two close their route with "Duplicate Server Name" every second.
+metrics: [listed cluster members versus running machines, address changes per member]
 alerts:
-  - the cluster lists fewer members than machines run. Both processes are up, so no probe tells.
+  - the cluster lists fewer members than there are running machines. Both processes are up, so probes do not detect it.
 incidents:
   - { title: 'A node restored from a snapshot joins while the original lives', url: "https://github.com/hashicorp/consul/issues/13037", system: Consul }
   - { title: 'Two hosts make the same node id', url: "https://github.com/hashicorp/consul/issues/9467", system: Consul }
@@ -79,7 +79,7 @@ incidents:
 references:
   - { title: 'machine-id(5)', url: "https://man7.org/linux/man-pages/man5/machine-id.5.html" }
 false_positives:
-  - a pod that is back under its name with a new address, until the others have forgotten the old one
+  - a pod that returns with the same name and a new address, until its peers drop the old one
 cases:
   fires:
     - symptoms: The cloned machine cannot join because of a conflicting node ID.

@@ -2,7 +2,7 @@ id: faulty-release
 title: Faulty release
 status: stable
 severity: high
-summary: A new build or a changed setting fails by itself, on each instance from the moment that it has it, and is mended by taking it back.
+summary: A new build or configuration change fails on each instance that receives it, and a rollback fixes it.
 aliases: [bad deploy, bad release, bad config push, broken rollout, failed canary]
 symptoms:
   - bad deploy
@@ -25,33 +25,33 @@ accounts:
   - Reverting the commit and deploying once more brought production back.
 expects:
   - the first error of each instance comes after its own restart or reload
-  - instances that do not have the change yet serve the same requests well
-  - it ends where the change is taken back, and not with a mere restart
+  - instances that do not have the change yet serve the same requests normally
+  - the errors stop after a rollback, but not after a plain restart
 contradicts:
-  - instances that were not changed fail in the same way from the same moment on
+  - unchanged instances start failing in the same way at the same time
   - the errors were there before the first instance was changed
 causes: [cascading-failure, crash-loop, retry-storm, throughput-collapse, livelock, poison-message]
 confusable:
-  - { pattern: version-skew, tell: 'Skew needs two versions that meet, and ends when all have the new one; a faulty release gets worse as it spreads.' }
-  - { pattern: cascading-failure, tell: 'If old and new instances fail alike from one moment on, it is something that they call.' }
-  - { pattern: crash-loop, tell: 'There the new process does not stay up; here it runs, and fails some of its work.' }
+  - { pattern: version-skew, tell: 'Version skew needs two versions that interact, and ends when all run the new one; a faulty release gets worse as it spreads.' }
+  - { pattern: cascading-failure, tell: 'If old and new instances start failing at the same time, a dependency is the cause.' }
+  - { pattern: crash-loop, tell: 'In a crash loop the new process does not stay up; here it runs, and some of its work fails.' }
 collect:
   - when each instance got which build and which settings
   - the difference between the two, in code, settings, secrets and flags
   - the first error of a changed instance, with its stack trace and its route
 mitigations:
-  - stop the rollout and go back to the build and the settings before it, unless data was written that only the new ones read
-  - compare the two (code, settings, secrets, flags) where the failing requests or jobs pass
-  - repeat the work that failed or was half done meanwhile
-  - give the next one to a few instances first, and compare their errors by route with those of the rest
+  - stop the rollout and roll back the build and configuration, unless data was written that only the new version can read
+  - diff the two releases (code, settings, secrets, flags) along the path of the failing requests or jobs
+  - rerun work that failed or was left incomplete
+  - deploy the next release to a few instances first, and compare their errors per route with the rest
 advice:
-  lasting: stop the rollout where it has not come yet, and move the work of <node> there
+  lasting: stop the rollout, and move the work of <node> to instances that it has not reached
   over:
-    - keep what <node> got from going out again as it is
-    - repeat the work that failed or was half done from <time> on
-    - give the next release to a few instances first, and compare their errors by route with those of the rest
+    - block the release that <node> received from being deployed again unchanged
+    - rerun work that failed or was left incomplete from <time> on
+    - deploy the next release to a few instances first, and compare their errors per route with the rest
 verify:
-  - each instance runs the build and the settings that it should, and the requests that failed succeed on all of them
+  - each instance runs the intended build and configuration, and the requests that failed succeed on all of them
   - rows, messages and cache entries that the faulty release wrote; the next deployment bringing it back
 provoke: |
   # A service whose second release reads a variable that its environment lacks.
@@ -59,10 +59,10 @@ provoke: |
   echo 'require("http").createServer((q, r) => { try { r.end(process.env.REGION.trim()) }
     catch (e) { console.error(new Date(), e); r.writeHead(500).end() } }).listen(8080)' > v2.js
   for v in v1 v2 v1; do node $v.js & sleep 1; curl -s -o /dev/null -w "$v %{http_code}\n" localhost:8080; kill $!; wait; done
-  # To see: 200, 500, 200. The process starts well each time, and only the second one throws.
-metrics: [errors and durations by route and by version, instances per version, times of deployments and of changed settings]
+  # Expected: 200, 500, 200. The process starts normally each time, and only the second one throws.
+metrics: [errors and durations by route and by version, instances per version, times of deployments and configuration changes]
 alerts:
-  - instances with the new version fail a route several times as often as those with the old one. Both get the same requests, so it is not the users.
+  - instances with the new version fail a route several times as often as those with the old one. Both get the same requests, so the traffic is not the cause.
 incidents:
   - { title: 'An image that reads a column which production lacks answers 500 for 47 minutes, until it is rolled back', url: "https://github.com/scaleapi/llm-engine/pull/817", system: LLM Engine }
   - { title: 'Requests are answered with 500 until recently deployed code is rolled back', url: "https://github.com/CrossRef/rest-api-doc/issues/147", system: Crossref }
@@ -70,7 +70,7 @@ incidents:
 references:
   - { title: 'The Site Reliability Workbook: Canarying Releases', url: "https://sre.google/workbook/canarying-releases" }
 false_positives:
-  - errors of the first seconds after a start, while caches and pools are empty
+  - errors in the first seconds after a start, while caches and pools are empty
   - a deployment that happened to run while something else broke
 cases:
   fires:

@@ -2,7 +2,7 @@ id: node-crash
 title: Node crash
 status: stable
 severity: critical
-summary: A process or host ended without an orderly stop; it may have come back later.
+summary: A process or host stopped without a graceful shutdown; it may have restarted later.
 aliases: [process died, killed, host failure, panic, segfault]
 symptoms:
   - process died unexpectedly
@@ -151,61 +151,61 @@ signals:
   - { signal: connection-reset, from: peer, weight: 2 }
   - { signal: peer-unreachable, from: peer, weight: 1 }
 expects:
-  - the node's log stops in the middle of ordinary work, with no line of a stop
+  - the node's log stops during normal work, with no shutdown message
   - peers see resets or end-of-file at once, and then "connection refused"
-  - if it comes back there is a start banner, often with crash recovery
+  - if it restarts there is a startup banner, often with crash recovery
 contradicts:
   - the node logged a signal or a shutdown request before it stopped
-  - the node goes on after the gap with the same process id
+  - the node continues after the gap with the same process id
 causes: [leader-election-churn, quorum-loss, replication-lag, message-loss, message-duplication, cascading-failure, latency-spike, retry-storm, connection-exhaustion, throughput-collapse, message-delay, orphaned-task, data-corruption]
 confusable:
-  - { pattern: network-partition, tell: 'Cut-off nodes go on logging, and peers see timeouts rather than resets and refusals.' }
-  - { pattern: process-pause, tell: 'A paused process goes on without a banner.' }
+  - { pattern: network-partition, tell: 'Partitioned nodes keep logging, and peers see timeouts rather than resets and refused connections.' }
+  - { pattern: process-pause, tell: 'A paused process resumes without a startup banner.' }
   - { pattern: crash-loop, tell: 'Three or more starts in a short time.' }
-  - { pattern: memory-exhaustion, tell: 'If the last lines or the kernel speak of memory, memory is the cause.' }
-  - { pattern: disk-full, tell: 'If the last lines speak of space, the disk is the cause.' }
-  - { pattern: poison-message, tell: 'If node after node dies right after taking the same message, the message is the cause.' }
+  - { pattern: memory-exhaustion, tell: 'If the last lines or the kernel mention memory, memory is the cause.' }
+  - { pattern: disk-full, tell: 'If the last lines mention disk space, the disk is the cause.' }
+  - { pattern: poison-message, tell: 'If one node after another crashes right after receiving the same message, the message is the cause.' }
 collect:
   - the last lines of the node and its standard error, where panics go
   - kernel log and supervisor log (systemd, kubelet, container runtime) of the host at that time
   - core dump or crash report
 mitigations:
-  - read the exit reason (panic text, signal, exit code, out-of-memory kill) in its supervisor and the kernel log
-  - if it is one of a cluster, check that the others have a quorum and a leader
+  - check the supervisor and kernel logs for the exit reason (panic text, signal, exit code, out-of-memory kill)
+  - if it is part of a cluster, check that the others have a quorum and a leader
   - restart the node and watch it catch up
-  - if it dies again, keep it out and follow the reason
+  - if it crashes again, keep it out of service and investigate the exit reason
 advice:
-  lasting: read why <node> ended (panic text, signal, exit code, out-of-memory kill) in its supervisor and the kernel log
+  lasting: check the supervisor and kernel logs for why <node> exited (panic text, signal, exit code, out-of-memory kill)
   over:
-    - read why <node> ended at <time> (panic text, signal, exit code, out-of-memory kill) in its supervisor and the kernel log
-    - check that it has caught up, and what became of the work that it held
-    - if it dies again, keep it out and follow the reason
+    - check the supervisor and kernel logs for why <node> exited at <time> (panic text, signal, exit code, out-of-memory kill)
+    - check that it has caught up, and what happened to its in-flight work
+    - if it crashes again, keep it out of service and investigate the exit reason
 verify:
-  - the node serves its share and has caught up; no start without an orderly stop before it since
-  - 'why it died: without the exit reason it will again; see how the rest carried its load meanwhile'
+  - the node serves its share of traffic, has caught up, and has had no further unclean restart
+  - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'
 provoke: |
-  # A process that ends without a word:
+  # A process that exits without logging:
   kill -9 "$(pgrep -o -f my-server)"
-  # A process that says why (a core dump and a signal in the supervisor's log):
+  # A process that leaves a reason (a core dump and a signal in the supervisor's log):
   kill -SEGV "$(pgrep -o -f my-server)"
-  # A host that ends, in a virtual machine only:
+  # A host crash, in a virtual machine only:
   echo 1 > /proc/sys/kernel/sysrq; echo c > /proc/sysrq-trigger
-  # To see: the log stops in the middle; on kill -9 peers get a reset at once and then "connection
-  # refused"; on a host crash they get nothing and time out; after the restart there is a banner and
-  # often a line of crash recovery.
+  # Expected: the log stops abruptly; on kill -9 peers get a reset at once and then "connection refused";
+  # on a host crash they get nothing and time out; after the restart there is a banner and often a crash
+  # recovery message.
 metrics: [process uptime, restarts, exit codes, up (whether the target can be scraped), core dumps]
 alerts:
-  - uptime falls to zero without an orderly stop before it. A restart by hand is announced.
+  - uptime falls to zero without a graceful shutdown before it. A manual restart logs a shutdown.
   - fewer members are up than the quorum plus one. One more crash stops the cluster.
 incidents:
   - { title: 'Both nodes die with a segmentation fault within five minutes', url: "https://github.com/rabbitmq/rabbitmq-server/issues/459", system: RabbitMQ }
   - { title: 'Replica crashes by signal 11 while it flushes old data', url: "https://github.com/redis/redis/issues/3691", system: Redis }
 references:
-  - { title: 'Lines of a Redis crash report', url: "https://github.com/redis/redis/issues/3691" }
-  - { title: 'Wording of a Flink task manager that is gone', url: "https://github.com/j3-signalroom/apache_flink-kickstarter/issues/797" }
+  - { title: 'Log lines of a Redis crash report', url: "https://github.com/redis/redis/issues/3691" }
+  - { title: 'Log messages for a lost Flink task manager', url: "https://github.com/j3-signalroom/apache_flink-kickstarter/issues/797" }
 false_positives:
-  - an orderly stop whose last line was cut off
-  - logs that end because the collection ended
+  - a graceful shutdown whose last line was truncated
+  - logs that end because log collection stopped
 cases:
   fires:
     - symptoms: The database server died with a segmentation fault in the night.

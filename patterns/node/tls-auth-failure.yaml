@@ -1,8 +1,8 @@
 id: tls-auth-failure
-title: Refused login between components
+title: TLS or authentication failure
 status: stable
 severity: high
-summary: One component refuses another's certificate, password, token or cookie, so they cannot work together although the network is fine.
+summary: One component rejects another's certificate, password, token or cookie, so they cannot communicate although the network is fine.
 aliases: [certificate expired, TLS handshake failure, authentication failure, mTLS failure, cookie mismatch]
 symptoms:
   - certificate has expired
@@ -147,121 +147,121 @@ signals:
   - { signal: connection-reset, from: any, weight: 1 }
   - { signal: peer-unreachable, from: peer, weight: 1 }
 expects:
-  - refusals repeat at the rate of reconnects from one moment on
+  - rejections start at one point in time and repeat with every reconnect
   - TCP connections succeed; the error comes after
-  - one side names the reason (expired, unknown authority, wrong password)
+  - one side logs the reason (expired, unknown authority, wrong password)
 contradicts:
   - errors are timeouts or refused connections only
-  - single failed logins of a user among many successful ones
+  - occasional failed user logins among many successful ones
   - the same two components talk to each other over the same port at that moment
 causes: [quorum-loss, replication-lag, node-crash, crash-loop, cascading-failure, membership-flapping]
 confusable:
   - { pattern: clock-skew, tell: 'If only one host finds the certificate expired or not yet valid, look at its clock.' }
   - { pattern: network-partition, tell: 'In a partition the TCP connection fails.' }
-  - { pattern: dns-failure, tell: 'A name that resolves to another host gives a certificate for the wrong name.' }
-  - { pattern: certificate-rotation, tell: 'If certificates or their authority were replaced just before, and some components use the new and some the old, it is the rotation.' }
+  - { pattern: dns-failure, tell: 'A name that resolves to another host presents a certificate for the wrong name.' }
+  - { pattern: certificate-rotation, tell: 'If certificates or their CA were replaced just before, and some components use the new and some the old, the rotation is the cause.' }
 collect:
   - validity, issuer and names of the certificate that is served (openssl s_client)
-  - what was rotated or deployed just before the first refusal
-  - the reason on the refusing side
+  - what was rotated or deployed just before the first rejection
+  - the reason logged by the rejecting side
 mitigations:
-  - read the reason on the side that refuses
-  - put the right certificate, authority or secret on the culprit and reload it
-  - when rotating, trust old and new authority on all nodes first, then replace certificates
-  - watch expiry dates
+  - read the reason logged by the rejecting side
+  - install the correct certificate, CA or secret on the faulty node and reload it
+  - when rotating, trust the old and new CA on all nodes first, then replace certificates
+  - monitor expiry dates
 advice:
-  lasting: read the reason on the side that refuses, and compare the certificate or secret of <node> with that of a member that is let in
+  lasting: read the reason logged by the rejecting side, and compare the certificate or secret of <node> with that of a working member
   over:
-    - find what changed in the certificates or secrets of <node> at <time>, and whether the same awaits other nodes
-    - when rotating, trust old and new authority or secret on all nodes first, then replace them
-    - watch expiry dates
+    - find what changed in the certificates or secrets of <node> at <time>, and whether other nodes will be affected
+    - when rotating, trust the old and new CA or secret on all nodes first, then replace them
+    - monitor expiry dates
 reasons:
   - signal: key-unreadable
     title: '<node> cannot read its own certificate or key'
-    over: find what changed the certificate or key files of <node> at <time>, and whether the same awaits other nodes
+    over: find what changed the certificate or key files of <node> at <time>, and whether other nodes will be affected
     advice:
-      - see that the certificate and key files of <node> are there, readable by its user, whole and a pair (openssl x509, openssl pkey)
-      - keep the last good ones at hand, and check new ones before a reload
+      - check that the certificate and key files of <node> exist, are readable by its user, are intact and match (openssl x509, openssl pkey)
+      - keep the last working files, and validate new ones before a reload
   - signal: certificate-expired
     title: '<title>: a certificate has expired'
     advice:
-      - look at the end date of the certificate of <node> (openssl x509 -enddate); renew it and reload if that has not been done
-      - 'look at the end dates on all other nodes: certificates that were issued together expire together'
+      - check the expiry date of the certificate of <node> (openssl x509 -enddate); renew it and reload if not yet done
+      - 'check the expiry dates on all other nodes: certificates issued together expire together'
       - alert on expiry dates
   - signal: name-not-certified
-    title: '<title>: a certificate is not for the name that is called'
+    title: '<title>: a certificate does not match the host name'
     advice:
       - compare the names in the certificate of <node> (openssl x509 -ext subjectAltName) with the name or address in the error
-      - issue it with that name, or call it by one that it has; do not turn the check off
+      - reissue it with that name, or connect by a name that it lists; do not disable verification
   - signal: certificate-rejected
-    title: '<title>: a certificate is not accepted'
+    title: '<title>: a certificate is rejected'
     advice:
       - compare the issuer, names and dates of the certificate of <node> with what the other end trusts
-      - when rotating, trust old and new authority on all nodes first, then replace certificates
+      - when rotating, trust the old and new CA on all nodes first, then replace certificates
   - signal: tls-to-plain
     mostly: true
-    title: '<title>: one end does not speak TLS'
+    title: '<title>: one end does not use TLS'
     advice:
-      - see what listens on that port of <node>, and whether both ends are set to TLS (scheme, port, a proxy between); no certificate is at fault
+      - check what listens on that port of <node>, and whether both ends are configured for TLS (scheme, port, a proxy in between); the certificates are not at fault
   - signal: no-access-rule
     mostly: true
-    title: '<title>: no rule of access lets it in'
+    title: '<title>: no access rule allows it'
     advice:
-      - compare the address and user in the error with the rules of access (pg_hba.conf, the hosts of the account); see whether the address of <node> has changed
-      - add the rule and reload; the password was never looked at
+      - compare the address and user in the error with the access rules (pg_hba.conf, the account's allowed hosts); check whether the address of <node> has changed
+      - add the rule and reload; the password was never checked
   - signal: token-expired
     mostly: true
     title: '<title>: a token has expired'
     advice:
-      - find why the token or key of <node> was not renewed in time, and give it a new one
-      - 'compare the clocks of both ends: a fresh token has expired for one that is ahead'
+      - find why the token or key of <node> was not renewed in time, and issue a new one
+      - 'compare the clocks of both ends: a new token looks expired to a host whose clock is ahead'
   - signal: cluster-secret-differs
     mostly: true
-    title: '<title>: the cluster''s secret differs'
+    title: '<title>: the cluster secret does not match'
     advice:
       - compare the cluster's shared secret (cookie, gossip key) on <node> with that of the other members, by its checksum
       - when rotating, install the new secret on all members before any uses it
   - signal: password-rejected
     mostly: true
-    title: '<title>: a password is not accepted'
+    title: '<title>: a password is rejected'
     advice:
-      - compare the user and password that the refused end sends with what the server has; begin at <node>, and ask which was changed last
-      - after a rotation, restart or reload whatever read the old password at its start
+      - compare the user and password that the client sends with those on the server; start at <node>, and find out which changed last
+      - after a rotation, restart or reload whatever read the old password at startup
   - signal: host-blocked
     title: '<title>: the server has blocked that address'
     advice:
-      - find what breaks off handshakes from the address in the error (a health check that only opens the port, a bad link); then flush the host cache of the server that <node> calls
-      - no password is at fault; raising max_connect_errors only delays the next block
+      - find what aborts handshakes from the address in the error (a health check that only opens the port, a bad link); then flush the host cache of the server that <node> calls
+      - the password is not at fault; raising max_connect_errors only delays the next block
   - signal: right-lacking
     mostly: true
-    title: '<title>: a right is lacking'
+    title: '<title>: a permission is missing'
     advice:
-      - compare what the refused requests at <node> ask for with the grants of their user (roles, ACLs); the login itself works
-      - 'ask what was changed last: the grants, or a release that needs more of them'
+      - compare the permissions that the denied requests at <node> need with the user's grants (roles, ACLs); the login itself works
+      - 'find out what changed last: the grants, or a release that needs more of them'
 verify:
-  - each pair of components logs in, after a restart of both
-  - a check that was loosened or a secret that was shared to get by; old credentials that still work
+  - each pair of components authenticates after both are restarted
+  - checks loosened or secrets shared as a workaround; old credentials that still work
 provoke: |
-  # A server whose certificate ended a day ago (libfaketime makes it), and a client that checks it.
+  # A server whose certificate expired a day ago (created with libfaketime), and a client that checks it.
   faketime '2 days ago' openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=node1 -keyout key.pem -out cert.pem
   openssl s_server -accept 8443 -cert cert.pem -key key.pem -quiet &
   openssl s_client -connect localhost:8443 -CAfile cert.pem -verify_return_error < /dev/null
-  # To see: TCP connects, then "certificate has expired"; the server logs the client's alert. A wrong
-  # password instead: start one node with another cluster cookie or replication password and watch both
-  # sides; only the refusing one names the reason.
+  # Expected: TCP connects, then "certificate has expired"; the server logs the client's alert. For a
+  # wrong password: start one node with another cluster cookie or replication password and watch both
+  # sides; only the rejecting side logs the reason.
 metrics: [failed handshakes per peer, days until certificate expiry, failed logins per component]
 alerts:
-  - a certificate ends within 14 days. That leaves time for a rotation in working hours.
-  - more than ten refused handshakes or logins a minute between two components. They retry with the same credential and will not mend themselves.
+  - a certificate expires within 14 days. That leaves time for a rotation in working hours.
+  - more than ten rejected handshakes or logins a minute between two components. They retry with the same credential and will not recover on their own.
 incidents:
   - { title: 'Failed to verify client certificate, it has expired or is not yet valid', url: "https://github.com/etcd-io/etcd/issues/15740", system: etcd }
   - { title: 'Two etcd members unhealthy, certificate expired or not yet valid', url: "https://github.com/kubernetes/kubeadm/issues/2177", system: Kubernetes }
   - { title: 'Certificates expired, cluster down', url: "https://github.com/kelseyhightower/kubernetes-the-hard-way/issues/711", system: Kubernetes }
 references:
-  - { title: 'Lines of rejected connections in etcd', url: "https://github.com/etcd-io/etcd/issues/15740" }
+  - { title: 'Log lines of rejected connections in etcd', url: "https://github.com/etcd-io/etcd/issues/15740" }
 false_positives:
   - password guessing from the internet against a public port
-  - load balancer probes that close the connection within the handshake
+  - load balancer probes that close the connection during the handshake
 cases:
   fires:
     - symptoms: The certificates of the cluster have expired and the members reject each other.

@@ -108,7 +108,7 @@ signals:
   - { signal: version-mismatch, from: any, weight: 3 }
   - { signal: schema-mismatch, from: any, weight: 2 }
 expects:
-  - start banners of the nodes name different versions
+  - the nodes' startup banners show different versions
   - errors begin with the first upgraded (or rolled back) node and only between old and new
   - errors name a version, a format, a feature or an unknown field
 contradicts:
@@ -116,50 +116,50 @@ contradicts:
   - nodes of the same version fail among themselves in the same way
 causes: [network-partition, state-divergence, crash-loop, replication-lag, cascading-failure]
 confusable:
-  - { pattern: faulty-release, tell: 'If the new version fails alone too, it is broken; skew needs two versions that meet.' }
-  - { pattern: network-partition, tell: 'In a partition connections fail; here they succeed and the content is refused.' }
-  - { pattern: certificate-rotation, tell: 'If the refusal names a certificate or an authority, the rotation is the cause.' }
+  - { pattern: faulty-release, tell: 'If the new version also fails on its own, it is broken; skew needs two versions that interact.' }
+  - { pattern: network-partition, tell: 'In a partition connections fail; here they succeed and the content is rejected.' }
+  - { pattern: certificate-rotation, tell: 'If the error names a certificate or a CA, the rotation is the cause.' }
   - { pattern: state-divergence, tell: 'If old and new nodes accept each other but compute different results, they diverge; the versions are then the cause.' }
 collect:
   - version and build of each node, and when each was started
   - the first error between an old and a new node, with both logs
-  - feature flags, protocol and schema versions in force
+  - feature flags, protocol and schema versions in effect
 mitigations:
   - halt the upgrade; bring all nodes to one version, forward if data was already written in the new format
   - upgrade in the order and in the steps that the release notes allow, without skipping a version
-  - switch on new formats and features only when every node runs the new version
+  - enable new formats and features only when every node runs the new version
   - test each pair of adjacent versions side by side, with a rollback in the middle
 advice:
   lasting: halt the upgrade at <node>; bring all nodes to one version, forward if data was already written in the new format
   over:
-    - check that all nodes run one version now, and what <node> wrote in another format from <time> on
+    - check that all nodes run one version now, and find what <node> wrote in another format from <time> on
     - upgrade in the order and in the steps that the release notes allow, without skipping a version
     - test each pair of adjacent versions side by side, with a rollback in the middle
 reasons:
   - signal: declared-otherwise
     mostly: true
-    title: 'a queue or exchange is declared otherwise than it exists, as <node> tells'
+    title: '<node> reports a queue or exchange redeclared with different arguments'
     advice:
-      - find the client that declares it with the arguments in the error of <node>, and declare it as it is; the servers need no upgrade
+      - find the client that declares it with the arguments in the error of <node>, and make them match the existing ones; the servers need no upgrade
       - 'to change it, use a policy or move to a new name: deleting it loses its messages'
 verify:
-  - all nodes report one version, and no message is refused for its version
-  - data that the newer version wrote and the older cannot read, where it was rolled back
+  - all nodes report one version, and no message is rejected for its version
+  - after a rollback, data written by the newer version that the older one cannot read
 provoke: |
   # Two versions in one cluster, and a rollback after the new one has written (docker compose, N and N-1).
   docker compose up -d n1 n2 n3                                   # all on N-1
   docker compose run -d --name n3-new new-version ...             # n3 on N: the rolling upgrade, one node
   ./workload --seconds 60                                         # writes through old and new nodes
   docker compose stop n3-new && docker compose up -d n3           # back to N-1 on the same data
-  # A case that fits on one line: a data file of a newer Redis given to an older one.
+  # A simpler case: give an older Redis the data file of a newer one.
   docker run --rm -v "$PWD/data:/data" redis:7.2 sh -c 'redis-server --daemonize yes --dir /data; sleep 1; redis-cli set a b; redis-cli save'
   docker run --rm -v "$PWD/data:/data" redis:6.2 redis-server --dir /data
-  # To see: "Can't handle RDB format version" and an exit; in a cluster: refused joins or undecodable
+  # Expected: "Can't handle RDB format version" and an exit; in a cluster: rejected joins or undecodable
   # messages that begin with the first node of the other version.
-metrics: [nodes per version, age of the oldest version since the upgrade began, messages refused for their version, feature or protocol level in force]
+metrics: [nodes per version, age of the oldest version since the upgrade began, messages rejected for their version, feature or protocol level in effect]
 alerts:
   - two versions run side by side for longer than an upgrade takes. A node was forgotten or the upgrade has stopped.
-  - messages are refused for their version. Healthy neighbours of adjacent versions refuse none.
+  - messages are rejected for their version. Healthy nodes on adjacent versions reject none.
 incidents:
   - { title: 'After a partial rollback two nodes break each other with protocol violations', url: "https://github.com/redpanda-data/redpanda/issues/5506", system: Redpanda }
   - { title: 'Old nodes trip over manifests written by new ones in a rolling upgrade', url: "https://github.com/redpanda-data/redpanda/issues/6837", system: Redpanda }

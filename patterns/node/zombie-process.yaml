@@ -2,7 +2,7 @@ id: zombie-process
 title: Zombie process
 status: stable
 severity: critical
-summary: A process or worker that was declared dead, and replaced, is alive and goes on working; two of them act for one task, role or partition.
+summary: A process or worker that was declared dead and replaced is still working, so two of them act on one task, role or partition.
 aliases: [zombie worker, unfenced worker, faked death, ghost instance]
 symptoms:
   - worker was declared dead but goes on working
@@ -76,54 +76,54 @@ signals:
   - { signal: member-removed, from: peer, weight: 1 }
   - { signal: pause-noted, from: culprit, weight: 1 }
 expects:
-  - lines of the old process after the moment at which it was declared dead
+  - the old process logs lines after it was declared dead
   - two processes write for the same task or partition with different generations or owners
-  - the old one logs no loss of its lease, or logs it and goes on
+  - the old process does not log the loss of its lease, or logs it and continues
 contradicts:
   - the old process logged nothing after it was declared dead
-  - every later write of the old process was refused (then fencing has worked)
+  - every later write of the old process was rejected (then fencing has worked)
 causes: [message-duplication, state-divergence, lost-update, split-brain]
 confusable:
-  - { pattern: stale-leader, tell: 'A stale leader holds a role of the cluster; a zombie is any worker whose work was given away.' }
-  - { pattern: process-pause, tell: 'The pause is why it was declared dead; the pattern is what it does after it wakes.' }
-  - { pattern: task-double-claim, tell: 'If nobody was declared dead before the second claim, the claim itself let two in.' }
-  - { pattern: orphaned-task, tell: 'An orphaned task has no worker; the task of a zombie has one too many.' }
+  - { pattern: stale-leader, tell: 'A stale leader holds a cluster role; a zombie is any worker whose work was reassigned.' }
+  - { pattern: process-pause, tell: 'The pause is why it was declared dead; this pattern is what it does after it resumes.' }
+  - { pattern: task-double-claim, tell: 'If no worker was declared dead before the second claim, the claim itself allowed two owners.' }
+  - { pattern: orphaned-task, tell: "An orphaned task has no worker; a zombie's task has two." }
 collect:
   - time at which it was declared dead, and all its lines and writes after that
   - generation, epoch or lease id on the writes of both
-  - what it was told (session lost, revoked) and what it did
+  - the notifications it received (session lost, revoked) and how it reacted
 mitigations:
-  - stop the old process for certain (kill it, fence its host or its credentials) before or right after the takeover
+  - make sure the old process is stopped (kill it, fence its host or its credentials) before or right after the takeover
   - compare what both wrote since the takeover
-  - give each claim a growing generation and let the resource refuse older ones (fencing token)
-  - let a worker stop by itself when it cannot renew its lease, by its own monotonic clock, before the lease ends
-  - check the generation before each effect that cannot be undone
+  - give each claim an increasing generation and make the resource reject older ones (fencing token)
+  - make a worker that cannot renew its lease stop before the lease expires, using its own monotonic clock
+  - check the generation before each irreversible side effect
 verify:
-  - end the old process, and see a write with its generation refused
-  - what both did since the takeover; a fence that is too eager stops the rightful owner
+  - the old process is stopped, and a write with its generation is rejected
+  - conflicting work by both since the takeover; aggressive fencing that stops the current owner
 provoke: |
-  # A worker pauses past its session timeout, is replaced, and wakes up.
+  # A worker pauses past its session timeout, is replaced, and resumes.
   ./worker --id w-1 & W1=$!
   ./worker --id w-2 &
   sleep 10; kill -STOP $W1
   sleep 60                       # longer than the session or lease: w-2 takes over
   kill -CONT $W1; sleep 10
   psql -c "select worker_id, generation, count(*) from effects where at > now() - interval '15 seconds' group by 1, 2"
-  # To see without fencing: effects of w-1 (old generation) and of w-2 side by side. With a check such as
-  # "insert ... where generation >= (select max(generation) from claims where task = ...)" only w-2's.
-metrics: [writes refused for an old generation, processes alive that the registry lists as dead, time from loss of the lease to the last effect]
+  # Expected without fencing: effects of w-1 (old generation) and of w-2 side by side. With a check such
+  # as "insert ... where generation >= (select max(generation) from claims where task = ...)" only w-2's.
+metrics: [writes rejected for an old generation, processes alive that the registry lists as dead, time from loss of the lease to the last side effect]
 alerts:
-  - a write with an old generation arrives. It was refused this time; the process that sent it is still running.
-  - a host that is listed as dead sends metrics or logs. Stop it by hand.
+  - a write with an old generation arrives. It was rejected this time; the process that sent it is still running.
+  - a host that is listed as dead sends metrics or logs. Stop it manually.
 incidents:
   - { title: 'Data is duplicated because a worker under load was only believed dead', url: "https://github.com/apache/dolphinscheduler/issues/8110", system: Apache DolphinScheduler }
   - { title: 'A worker that lost its heartbeat runs on next to its replacement', url: "https://github.com/Netflix/mantis/pull/794", system: Mantis }
 references:
   - { title: 'Workers that check their generation before each side effect', url: "https://github.com/coalesce-labs/catalyst/issues/1476" }
-  - { title: 'How a worker can be sure that the server does not think it has timed out', url: "https://github.com/Netflix/conductor/issues/162" }
+  - { title: 'How a worker can confirm that the server has not timed it out', url: "https://github.com/Netflix/conductor/issues/162" }
 false_positives:
-  - a process that finishes what it had begun before it was told, within the grace period
-  - zombies of the operating system (a child that was not waited for), which do no work
+  - a process that finishes in-flight work within the grace period
+  - operating system zombies (unreaped child processes), which do no work
 cases:
   fires:
     - symptoms: A worker was declared dead and replaced, but it goes on working, so the task runs twice.

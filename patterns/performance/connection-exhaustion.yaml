@@ -2,7 +2,7 @@ id: connection-exhaustion
 title: Connections exhausted
 status: stable
 severity: high
-summary: A server's connection limit, a process's file descriptors, or a client's pool run out, and further clients are refused or wait in vain.
+summary: A server's connection limit, a process's file descriptors, or a client's pool run out, and further clients are refused or time out.
 aliases: [too many connections, too many open files, pool exhausted, connection leak, max clients]
 symptoms:
   - too many clients already
@@ -148,62 +148,62 @@ signals:
   - { signal: request-timeout, from: client, weight: 1 }
   - { signal: request-failed, from: client, weight: 1 }
 expects:
-  - the number of open connections grew to a round limit before the first refusal
-  - those who are connected already go on
-  - refusals end as soon as some client lets go of its connections
+  - open connections grew to a round-number limit before the first refusal
+  - clients that are already connected keep working
+  - refusals stop as soon as a client releases its connections
 contradicts:
   - the server itself was paused, down or locked when the pool ran out (then the pool is a consequence)
-  - refusals come while the count is far below every limit
+  - connections are refused while the count is far below every limit
 causes: [cascading-failure, latency-spike, throughput-collapse, retry-storm, node-crash]
 confusable:
   - { pattern: cascading-failure, tell: 'If queries were slow first and the pool filled behind them, the slow component is the cause.' }
   - { pattern: process-pause, tell: 'A pool that times out while the server is silent points to the server.' }
   - { pattern: distributed-deadlock, tell: 'If all connections wait for one lock, the lock is the cause.' }
-  - { pattern: memory-exhaustion, tell: 'A server that refuses clients for lack of memory says so; its count of connections is below the limit.' }
+  - { pattern: memory-exhaustion, tell: 'A server that refuses clients for lack of memory reports that; its connection count is below the limit.' }
 collect:
   - open connections by client and state, now and over time
-  - limits in force (server, process, pool)
-  - who opened connections without closing them
-  - the sum of all pool sizes of all instances against the limit of the server
+  - limits in effect (server, process, pool)
+  - which clients opened connections without closing them
+  - the sum of all pool sizes of all instances versus the limit of the server
 mitigations:
-  - find the client with most connections and restart or throttle it
-  - end idle sessions
+  - find the client with the most connections and restart or throttle it
+  - close idle sessions
   - raise the limit only if memory and descriptors allow it
   - put a pooler in front and set pool sizes so that their sum stays below the limit
-  - mend the leak (close in every path, leak detection)
+  - fix the leak (close in every path, leak detection)
 advice:
-  lasting: find who holds most connections at <node> (ss -tnp, the server's list of sessions) and restart or throttle it
+  lasting: find the client with the most connections to <node> (ss -tnp, the server's session list) and restart or throttle it
   over:
-    - find who held the connections of <node> at <time>, and whether their number is growing again
+    - find which clients held the connections of <node> at <time>, and whether their number is growing again
     - put a pooler in front and set pool sizes so that their sum stays below the limit
     - raise the limit only if memory and descriptors allow it
 reasons:
   - signal: threads-exhausted
-    title: '<node> could start no more threads'
+    title: '<node> could not create more threads'
     advice:
-      - count the threads of <node> against its limit (ulimit -u, pids.max, TasksMax)
-      - find the pool without a bound, or what leaves its children behind
+      - compare the thread count of <node> with its limit (ulimit -u, pids.max, TasksMax)
+      - find the unbounded pool, or the process that leaks child processes
   - signal: watches-exhausted
-    title: '<node> can watch no more files'
+    title: '<node> ran out of file watches'
     advice:
-      - raise fs.inotify.max_user_watches and max_user_instances on the machine of <node>; no disk is full, whatever the error says
+      - raise fs.inotify.max_user_watches and max_user_instances on the machine of <node>; the disk is not full, despite the error text
       - find which process holds the watches (/proc/*/fdinfo), and whether their number only grows
   - signal: conntrack-full
-    title: 'the connection table of the kernel of <node> is full'
+    title: "the kernel's connection tracking table on <node> is full"
     advice:
       - 'compare nf_conntrack_count with nf_conntrack_max on <node>: every service there loses packets, and sees timeouts'
-      - raise the limit, and find who opens so many short connections (conntrack -L)
+      - raise the limit, and find what opens so many short connections (conntrack -L)
   - signal: accept-queue-full
     mostly: true
-    title: '<node> accepts connections more slowly than they come'
+    title: '<node> accepts connections more slowly than they arrive'
     advice:
-      - see whether the process on that port of <node> is stalled or rushed (ss -ltn shows its queue); it is seldom an attack
+      - check whether the process on that port of <node> is stalled or overloaded (ss -ltn shows its queue); it is rarely an attack
       - raise its backlog and net.core.somaxconn, and have clients reconnect with jitter
   - signal: descriptors-exhausted
     title: '<node> ran out of file descriptors'
     advice:
-      - count what the process on <node> holds open (ls -l /proc/PID/fd) against its limit (/proc/PID/limits)
-      - if the count only grows, find who leaks (sockets in CLOSE_WAIT, deleted files); else raise the limit (LimitNOFILE, ulimit -n)
+      - compare the open file descriptors of the process on <node> (ls -l /proc/PID/fd) with its limit (/proc/PID/limits)
+      - if the count only grows, find the leak (sockets in CLOSE_WAIT, deleted files); otherwise raise the limit (LimitNOFILE, ulimit -n)
   - signal: ports-exhausted
     title: '<node> ran out of local ports'
     advice:
@@ -211,38 +211,38 @@ reasons:
       - keep connections open and reuse them; widening net.ipv4.ip_local_port_range only buys time
   - signal: pool-exhausted
     mostly: true
-    title: 'the connection pool of <node> ran dry'
+    title: 'the connection pool of <node> was exhausted'
     advice:
-      - find what holds the pooled connections of <node> (slow queries, open transactions, a path that never gives one back)
-      - 'if it filled again without a restart, or others ran dry with it, suspect no leak: see whether its server answered'
-      - turn on leak detection, and bound the time that a connection may be held
+      - find what holds the pooled connections of <node> (slow queries, open transactions, a code path that never releases one)
+      - 'if the pool recovered without a restart, or other pools were exhausted too, a leak is unlikely: check whether its server was responding'
+      - enable leak detection, and limit how long a connection may be held
       - enlarge the pool only if the server's limit allows it for all instances together
   - signal: workers-exhausted
     mostly: true
     title: 'all workers of <node> were busy'
     advice:
-      - find what the workers of <node> wait for (its slow log, its status page); mostly it is a server that they call
-      - raise their number only if the requests grew in number and not in time, and memory allows it
+      - find what the workers of <node> wait for (its slow log, its status page); usually it is a downstream server
+      - add workers only if requests became more frequent rather than slower, and memory allows it
   - signal: session-limit-reached
     mostly: true
     title: '<node> reached its limit of channels, subscriptions or requests in flight'
     advice:
-      - 'find the client that holds most of them at <node>: one that opens them for each request and never closes them reaches any limit'
+      - 'find the client that holds the most at <node>: one that opens them for each request and never closes them reaches any limit'
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours
-  - 'higher limits cost memory, smaller pools make callers wait: watch both'
+  - 'higher memory use from raised limits, and callers waiting on smaller pools'
 provoke: |
   # PostgreSQL with its default of 100 connections: hold more than that open.
   for i in $(seq 1 120); do psql -h db -c 'select pg_sleep(120)' & done
   psql -h db -c 'select 1'
-  # To see: "sorry, too many clients already", or "remaining connection slots are reserved ..." just
-  # below the limit. Who holds them:
+  # Expected: "sorry, too many clients already", or "remaining connection slots are reserved ..." just
+  # below the limit. To list the holders:
   psql -h db -U postgres -c "select usename, application_name, state, count(*) from pg_stat_activity group by 1, 2, 3 order by 4 desc"
-  # A leak in a pool: take a connection in a test and never return it, once more than the pool is large.
-  # File descriptors: ulimit -n 64 before the start of the process, then open 100 sockets to it.
-metrics: ['open connections against the limit, by client', 'pool: hikaricp.connections.active, .pending and .timeout (HikariCP)', upstream_cx_overflow (Envoy), open file descriptors against the limit]
+  # A pool leak: in a test, take one more connection than the pool size and never return them. File
+  # descriptors: run ulimit -n 64 before starting the process, then open 100 sockets to it.
+metrics: ['open connections versus the limit, by client', 'pool: hikaricp.connections.active, .pending and .timeout (HikariCP)', upstream_cx_overflow (Envoy), open file descriptors versus the limit]
 alerts:
-  - open connections above 80 % of the limit for five minutes. The rest is what a deployment needs while old and new instances run side by side.
+  - open connections above 80% of the limit for five minutes. A deployment needs the headroom while old and new instances run side by side.
   - threads wait for a pool connection (pending above zero) for one minute. A pool of the right size has waiters for milliseconds only.
 incidents:
   - { title: 'Postgres runs out of slots many times an hour, 55 pools of 25 against 200', url: "https://github.com/ProjectSidewalk/SidewalkWebpage/issues/5238", system: PostgreSQL }
@@ -252,7 +252,7 @@ references:
   - { title: 'What "Connection is not available, request timed out" means', url: "https://github.com/brettwooldridge/HikariCP/issues/859" }
   - { title: 'Metrics of HikariCP', url: "https://docs.datadoghq.com/integrations/hikaricp" }
 false_positives:
-  - refused connections in the seconds of a planned switch-over
+  - refused connections for a few seconds during a planned switchover
 cases:
   fires:
     - symptoms: The connection pool is exhausted; callers wait for a free connection and run into a timeout.

@@ -2,7 +2,7 @@ id: disk-full
 title: Disk full
 status: stable
 severity: critical
-summary: A disk, volume or storage quota is full; writes fail, and many systems stop or turn read-only.
+summary: A disk, volume or storage quota is full; writes fail, and many systems stop or become read-only.
 aliases: [no space left on device, ENOSPC, quota exceeded, out of disk space]
 symptoms:
   - no space left on device
@@ -141,9 +141,9 @@ signals:
   - { signal: panic, from: culprit, weight: 1 }
   - { signal: read-only-rejected, from: client, weight: 1 }
 expects:
-  - the first rare line before the trouble names the lack of space
-  - the process stops, restarts in vain, or refuses writes from then on
-  - usage of the volume grew for hours or days towards its size or quota
+  - the first unusual line before the errors reports a lack of space
+  - the process stops, fails to restart, or refuses writes from then on
+  - usage of the volume grew for hours or days toward its size or quota
 contradicts:
   - only temporary files of another program are affected
   - writes to the same volume by another process succeed
@@ -151,82 +151,82 @@ causes: [node-crash, crash-loop, quorum-loss, leader-election-churn, message-los
 confusable:
   - { pattern: slow-disk, tell: 'A slow disk still writes.' }
   - { pattern: node-crash, tell: 'The crash that follows is a consequence.' }
-  - { pattern: memory-exhaustion, tell: 'Lack of memory is named as memory, by the process, the kernel or an alarm.' }
-  - { pattern: crash-loop, tell: 'If each start ends with a lack of space, the disk is the cause of the loop.' }
+  - { pattern: memory-exhaustion, tell: 'Memory exhaustion is reported as such by the process, the kernel or an alarm.' }
+  - { pattern: crash-loop, tell: 'If each start fails for lack of space, the disk is the cause of the loop.' }
 collect:
   - free space and inodes of the volumes of the node (df -h, df -i)
   - what grew (logs, write-ahead log kept for a replica, snapshots, dumps)
-  - quotas set inside the system
+  - quotas configured in the software
 mitigations:
-  - free space or extend the volume; remove old logs and dumps first, never the write-ahead log by hand
-  - find what grew, such as a replication slot or retention that no longer cleans
-  - clear the alarm or read-only flag where the system keeps one
+  - free space or extend the volume; remove old logs and dumps first, never the write-ahead log manually
+  - find what grew, such as a replication slot or retention that stopped deleting data
+  - clear the alarm or read-only flag if the system has one
   - restart the process if it stopped, and watch it recover
   - alert at 80 percent
 advice:
-  lasting: free space on <node> or extend the volume; remove old logs and dumps first, never the write-ahead log by hand
+  lasting: free space on <node> or extend the volume; remove old logs and dumps first, never the write-ahead log manually
   over:
-    - see how much space <node> has now (df -h, df -i), and find what had filled it by <time>
-    - clear the alarm or read-only flag where the system keeps one
-    - check that what it wrote last is whole
+    - check how much space <node> has now (df -h, df -i), and find what filled it by <time>
+    - clear the alarm or read-only flag if the system has one
+    - check that its last writes are intact
 reasons:
   - signal: shared-memory-full
     title: 'the shared memory of <node> is full'
     advice:
-      - 'look at the size of /dev/shm on <node>, not at its disks: a container has 64 MB unless it is given more (shm_size)'
+      - 'check the size of /dev/shm on <node>, not its disks: a container gets 64 MB by default (shm_size)'
   - signal: inodes-exhausted
     title: '<node> ran out of inodes'
     advice:
-      - find the folder with very many small files on <node> (df -i, du --inodes); df -h may show free space
+      - find the directory with many small files on <node> (df -i, du --inodes); df -h may show free space
   - signal: stale-handle
     mostly: true
-    title: '<node> lost files of a network file system'
+    title: '<node> lost access to files on a network file system'
     advice:
-      - find what replaced the file or the export that <node> had open (another client, a failover of the file server); then open it anew, or mount again
+      - find what replaced the file or the export that <node> had open (another client, a failover of the file server); then reopen the file or remount
   - signal: backend-quota-reached
     title: 'the database of <node> reached its quota'
     advice:
-      - compact the history at <node>, defragment one member after the other, then etcdctl alarm disarm; free disk space does not help
+      - compact the history at <node>, defragment one member at a time, then run etcdctl alarm disarm; freeing disk space does not help
       - find what writes so many revisions, and turn on --auto-compaction-retention
-      - raise --quota-backend-bytes only if the live data need it
+      - raise --quota-backend-bytes only if the live data needs it
   - signal: quota-exceeded
     title: '<node> used up its disk quota'
     advice:
-      - look at the quota of the user or volume of <node> (quota, repquota, the volume's size); df may show free space
-      - remove old logs and dumps or raise the quota; never delete the write-ahead log by hand
+      - check the quota of the user or volume of <node> (quota, repquota, the volume's size); df may show free space
+      - remove old logs and dumps or raise the quota; never delete the write-ahead log manually
   - signal: watermark-reached
     mostly: true
     title: 'the free disk space of <node> fell below its watermark'
-    over: 'see how far <node> is above its watermark now: one that is just above it falls below again'
+    over: 'check how far <node> is above its watermark now: with a small margin it will fall below again'
     advice:
-      - free space on <node> or extend the volume until it is above the watermark; never delete its data files by hand
-      - see that the alarm or the read-only block is lifted, and find what grew
+      - free space on <node> or extend the volume until it is above the watermark; never delete its data files manually
+      - check that the alarm or the read-only block is cleared, and find what grew
   - signal: temporary-file
     mostly: true
     title: '<title>: a query fills it with temporary files'
     advice:
-      - find the query that spills on <node> (the statement beside the error, log_temp_files); the space is free again once it has failed
-      - bound what one query may write (temp_file_limit), or keep temporary files on a disk of their own
+      - find the query that spills on <node> (the statement next to the error, log_temp_files); the space is released when the query fails
+      - limit what one query may write (temp_file_limit), or put temporary files on a separate disk
 verify:
-  - free space grows or holds at the usual write rate; writes succeed on every node
-  - the node that had stopped has caught up, its data is whole, and what was deleted is not missed
+  - free space is stable or growing at the usual write rate; writes succeed on every node
+  - a stopped node that has not caught up or has corrupt data; deleted files that are still needed
 provoke: |
-  # A small volume as data directory, filled on purpose (needs root):
+  # A small volume as data directory, filled deliberately (needs root):
   mkdir -p /mnt/small && mount -t tmpfs -o size=256m tmpfs /mnt/small
   etcd --data-dir /mnt/small/etcd & sleep 3  # takes 123 MB for its first log files
   fallocate -l 120M /mnt/small/filler        # leaves little room
-  # Or instead the quota inside the system, without touching a disk:
+  # Or exceed the database's own quota, without filling a disk:
   etcd --data-dir /tmp/etcd --quota-backend-bytes=$((16*1024*1024)) &
   while dd if=/dev/urandom bs=512K count=1 2>/dev/null | base64 -w0 | etcdctl put k; do :; done
-  # To see on the full disk: "cannot commit tx (... no space left on device)" and the process ends. At the
-  # quota: "mvcc: database space exceeded", reads still answered, "alarm:NOSPACE" in etcdctl alarm list.
-  # To mend: etcdctl compact REVISION; etcdctl defrag; etcdctl alarm disarm
+  # Expected on the full disk: "cannot commit tx (... no space left on device)" and the process exits. At
+  # the quota: "mvcc: database space exceeded", reads still served, "alarm:NOSPACE" in etcdctl alarm list.
+  # To fix: etcdctl compact REVISION; etcdctl defrag; etcdctl alarm disarm
   umount /mnt/small
-metrics: [free bytes and inodes per volume, growth per hour, size of the write-ahead log and what holds it (replication slots, failed archiving), etcd_mvcc_db_total_size_in_bytes against the quota]
+metrics: [free bytes and inodes per volume, growth per hour, 'size of the write-ahead log and what retains it (replication slots, failed archiving)', etcd_mvcc_db_total_size_in_bytes versus the quota]
 alerts:
-  - a volume will be full within four hours at the growth of the last hour. That is time enough to act, and it catches fast growth below any fixed share.
-  - 80 % of a volume or quota is used. Compaction, defragmentation and dumps need room of their own.
-  - the write-ahead log holds more than ten times its usual size. A replica or the archiving has stopped and nothing else will say so.
+  - a volume will be full within four hours at the last hour's growth rate. That leaves time to act, and catches fast growth below a fixed threshold.
+  - 80% of a volume or quota is used. Compaction, defragmentation and dumps need extra space.
+  - the write-ahead log is more than ten times its usual size. A replica or archiving has stopped, and nothing else reports it.
 incidents:
   - { title: 'Archiving stopped silently, 887 GB of log segments filled the disk', url: "https://github.com/internetarchive/openlibrary/issues/13549", system: PostgreSQL (Open Library) }
   - { title: 'pg_wal eats the disk because of an inactive replication slot', url: "https://github.com/zalando/postgres-operator/issues/2012", system: PostgreSQL }
@@ -234,7 +234,7 @@ incidents:
 references:
   - { title: 'How the NOSPACE alarm is cleared', url: "https://github.com/etcd-io/etcd/issues/11309" }
 false_positives:
-  - quota messages of one user or tenant on a system that has room
+  - quota messages for one user or tenant on a system that has free space
 cases:
   fires:
     - symptoms: The volume is full and the broker has stopped.

@@ -2,7 +2,7 @@ id: limit-reached
 title: Fixed limit reached
 status: stable
 severity: high
-summary: A count that only grows (ids, addresses, shards, series) has reached its limit, so that nothing new is taken, while disk, memory and connections are fine.
+summary: A growing count (ids, addresses, shards, series) has reached its limit, so nothing new can be created although disk, memory and connections are fine.
 aliases: [transaction id wraparound, sequence exhausted, integer primary key overflow, IP exhaustion, maximum shards open]
 symptoms:
   - transaction id wraparound
@@ -33,65 +33,65 @@ accounts:
 signals:
   - { signal: limit-reached, from: culprit, weight: 3 }
 expects:
-  - whatever makes a new thing of one kind is refused with the same error; what exists goes on working
-  - the count stands at a round number or a power of two
+  - every attempt to create one type of object fails with the same error; existing objects keep working
+  - the count is at a round number or a power of two
 contradicts:
-  - it passes by itself within a minute, as a limit of requests a second does
-  - a restart mends it, as it does with descriptors and connections
+  - it clears within a minute, as a per-second rate limit does
+  - a restart fixes it, as with file descriptors and connections
 causes: [cascading-failure, throughput-collapse, message-loss, message-duplication, retry-storm, crash-loop]
 confusable:
-  - { pattern: disk-full, tell: 'There bytes have run out and all writes fail; here a count has, and df shows room.' }
-  - { pattern: connection-exhaustion, tell: 'Connections come free when their holders end; ids, shards and series do not.' }
+  - { pattern: disk-full, tell: 'On a full disk all writes fail; here a count has run out, and df shows free space.' }
+  - { pattern: connection-exhaustion, tell: 'Connections are freed when their holders exit; ids, shards and series are not.' }
 collect:
-  - the count and its limit, from the error or the server's own figures
-  - the count over the last weeks, to tell steady growth from a sudden leak
+  - the count and its limit, from the error or the server's statistics
+  - the count over the last weeks, to distinguish steady growth from a sudden leak
 mitigations:
   - raise the limit, or remove what is no longer needed, to make room for now
-  - find what makes the count grow, and whether it ever gives anything back
+  - find what makes the count grow, and whether anything is ever released
   - alert on the share of the limit that is used
 advice:
   lasting: read the limit and the count in the quoted lines; raise it at <node> or remove what is no longer needed, since a restart frees nothing
   over:
-    - see how much room <node> has had since <time>, and when at this pace it is used up again
-    - find what was refused meanwhile, and whether its senders tried again
+    - check how much headroom <node> has had since <time>, and when it will run out again at this rate
+    - find which requests were rejected, and whether their senders retried
 reasons:
   - signal: transaction-ids-exhausted
-    title: '<node> runs out of transaction ids'
-    over: see how far age(datfrozenxid) at <node> has fallen, and find what kept vacuum back until <time>
+    title: '<node> is running out of transaction ids'
+    over: check how far age(datfrozenxid) at <node> has fallen, and find what blocked vacuum until <time>
     advice:
-      - end what holds the oldest transaction id at <node> (pg_prepared_xacts, pg_stat_activity, pg_replication_slots)
+      - terminate whatever holds the oldest transaction id at <node> (pg_prepared_xacts, pg_stat_activity, pg_replication_slots)
       - VACUUM the tables with the greatest age(relfrozenxid), without FULL; a restart does not help
   - signal: sequence-exhausted
-    title: 'a counter of ids at <node> is at its end'
-    over: see whether the column at <node> was widened, or its counter only set back and will run out again
+    title: 'an id sequence at <node> is exhausted'
+    over: check whether the column at <node> was widened, or its sequence was only reset and will run out again
     advice:
       - widen the column and its sequence at <node> to 64 bits; that rewrites the table, so plan for its lock
-      - see which other columns of 32 bits are near their end, foreign keys to this one too
+      - check which other 32-bit columns are near their limit, including foreign keys to this one
   - signal: account-used-up
-    title: 'the credit or quota of an account is used up, as <node> tells'
+    title: "<node> reports that an account's credit or quota is used up"
     advice:
-      - see the usage and the billing of the account in the errors of <node>; trying again does not help, though the status may be 429
-      - 'find what used it up until <time>: a loop, a new caller, a key in other hands'
+      - check usage and billing for the account in the errors of <node>; retrying does not help, even if the status is 429
+      - 'find what used it up until <time>: a loop, a new caller, a leaked key'
   - signal: rate-limited
-    title: 'calls of <node> are turned away by a rate limit'
+    title: 'calls from <node> are rejected by a rate limit'
     advice:
-      - read the limit in the lines of <node>, and find who shares that account and called more from <time> on (a loop, a batch, retries)
-      - queue the calls below the limit, wait as Retry-After says, or have the limit raised
+      - read the limit in the log of <node>, and find who shares that account and sent more calls from <time> on (a loop, a batch, retries)
+      - queue calls to stay below the limit, honor Retry-After, or request a higher limit
   - signal: addresses-exhausted
-    title: '<node> has no more addresses to give'
-    over: see how many addresses <node> has free now, and whether those of holders that are gone come back
+    title: '<node> has no addresses left to allocate'
+    over: check how many free addresses <node> has now, and whether those of departed holders are released
     advice:
-      - compare the addresses that <node> has reserved with those in use, and free those of holders that are gone
+      - compare the addresses that <node> has reserved with those in use, and release those of departed holders
       - if all are in use, widen the range or shorten the leases
 verify:
-  - a new thing of that kind is made without an error, and the count has room for months
-  - what was refused meanwhile and never sent again; other counts of the same kind that are near their limits
+  - a new object of that type is created without an error, and the count has months of headroom
+  - rejected requests that were never retried; similar counts that are near their limits
 provoke: |
   # PostgreSQL:
   psql -c "create table t (id serial); select setval('t_id_seq', 2147483647)"
   psql -c "insert into t default values"
-  # To see: "nextval: reached maximum value of sequence", while "select * from t" works.
-metrics: [each count as a share of its limit, days until the limit at the present pace]
+  # Expected: "nextval: reached maximum value of sequence", while "select * from t" works.
+metrics: [each count as a share of its limit, days until the limit at the current rate]
 alerts:
   - a count is above half of its limit, or will reach it within a month. Widening a column or a subnet takes weeks.
 incidents:
@@ -101,7 +101,7 @@ incidents:
 references:
   - { title: 'PostgreSQL: routine vacuuming', url: "https://www.postgresql.org/docs/current/routine-vacuuming.html" }
 false_positives:
-  - a tenant that is held to its quota, as it should be
+  - a tenant that is correctly limited by its quota
 cases:
   fires:
     - symptoms: Every insert fails since the sequence of the table reached its maximum value.

@@ -2,7 +2,7 @@ id: memory-leak
 title: Memory leak
 status: stable
 severity: high
-summary: Memory use grows steadily under a steady load until collections get long or the process dies.
+summary: Memory use grows steadily under a steady load until GC pauses get long or the process crashes.
 aliases: [heap growth, leaking memory, unbounded cache]
 symptoms:
   - memory grows until the process is restarted
@@ -145,11 +145,11 @@ contradicts:
   - memory levels off at a set cache size
 causes: [memory-exhaustion, process-pause, node-crash, crash-loop, latency-spike]
 confusable:
-  - { pattern: memory-exhaustion, tell: 'A sudden rise with a burst of work is no leak.' }
-  - { pattern: process-pause, tell: 'Long collections late in the life of the process are a consequence of the leak.' }
-  - { pattern: crdt-merge-conflict, tell: 'If what grows are markers of deleted items in a replicated document, they are kept on purpose until every replica has seen them.' }
+  - { pattern: memory-exhaustion, tell: 'A sudden rise with a burst of work is not a leak.' }
+  - { pattern: process-pause, tell: "Long GC pauses late in the process's lifetime are a consequence of the leak." }
+  - { pattern: crdt-merge-conflict, tell: 'If the growth is tombstones in a replicated document, they are kept by design until every replica has seen them.' }
 collect:
-  - memory and load over the whole life of the process
+  - memory and load over the lifetime of the process
   - two heap dumps some time apart
   - version and configuration changes since the growth began
 mitigations:
@@ -164,8 +164,8 @@ advice:
     - roll back the version in which the growth began
     - bound caches and listeners
 verify:
-  - memory after collection is level over several hours of usual load
-  - restarts that hide the leak; caches that were cut and now miss
+  - memory after garbage collection is flat over several hours of normal load
+  - restarts that hide the leak; more misses in caches that were shrunk
 provoke: |
   // node --expose-gc leak.test.mjs: memory after a full collection must not grow with the rounds.
   const heapAfter = async (rounds) => {
@@ -177,11 +177,11 @@ provoke: |
   const early = await heapAfter(1000);
   const late = await heapAfter(10_000);
   assert(late - early < 1024 * 1024, `${(late - early) / 10_000} bytes are kept per request`);
-  // To see it fail: add `emitter.on('change', () => request)` in the handler and never remove it.
-metrics: [resident memory over the life of the process, heap after full collection, object counts by kind, goroutines, threads or listeners, time in garbage collection]
+  // To make it fail: add `emitter.on('change', () => request)` in the handler and never remove it.
+metrics: [resident memory over the life of the process, heap after full collection, object counts by kind, 'goroutines, threads or listeners', time in garbage collection]
 alerts:
-  - memory after collection has grown for six hours while the request rate has not. A warm cache is done growing by then.
-  - at the growth of the last day the limit is reached within two days. That leaves a working day for a planned restart.
+  - memory after collection has grown for six hours while the request rate has not. A warm cache has stopped growing by then.
+  - at the last day's growth rate the limit is reached within two days. That leaves a working day for a planned restart.
 incidents:
   - { title: 'Memory leak when many clients watch events', url: "https://github.com/hashicorp/consul/issues/3941", system: Consul }
   - { title: 'Memory and goroutines leak until the process is killed', url: "https://github.com/gitpod-io/gitpod/issues/3107", system: Gitpod }
@@ -189,8 +189,8 @@ incidents:
 references:
   - { title: 'How a leak was narrowed down with a heap profile', url: "https://github.com/hashicorp/consul/issues/3941" }
 false_positives:
-  - the file cache of the operating system, which is given back under pressure
-  - a heap that grows to its set size because nothing forces a collection
+  - the operating system's page cache, which is released under pressure
+  - a heap that grows to its configured size because nothing forces a collection
 cases:
   fires:
     - symptoms: Memory of the gateway grows by 50 MB an hour and never goes down until it is restarted.

@@ -2,7 +2,7 @@ id: metastable-failure
 title: Metastable failure
 status: stable
 severity: critical
-summary: A passing trigger pushes a loaded system into a state that keeps itself up (wasted work, retries, cold caches, backlog). The system stays overloaded after the trigger is gone and at a load that it used to carry.
+summary: A temporary trigger pushes a loaded system into a self-sustaining overload (wasted work, retries, cold caches, backlog). It stays overloaded after the trigger is gone, at a load it handled before.
 aliases: [overload that outlives its trigger, self-sustaining overload, congestive collapse, goodput collapse after recovery]
 symptoms:
   - system stays overloaded after the trigger is gone
@@ -80,31 +80,31 @@ signals:
   - { signal: overload, from: culprit, weight: 1, times: 3 }
   - { signal: request-timeout, from: client, weight: 1, times: 3 }
 expects:
-  - the offered load of users is back at its usual level and errors go on
-  - the server is busy, and little of its work is of use to a caller
-  - cutting the load far below usual for a short while, and raising it slowly, cures it
+  - user load is back at its usual level and errors continue
+  - the server is busy, but little of its work is useful to callers
+  - briefly cutting the load far below normal, then raising it slowly, fixes it
 contradicts:
   - errors end within one timeout of the end of the trigger
-  - the load or the capacity is still not what it was before the trigger
+  - load or capacity has not returned to its level before the trigger
 causes: [throughput-collapse, cascading-failure, latency-spike, connection-exhaustion]
 confusable:
-  - { pattern: retry-storm, tell: 'Retries are the most usual engine of it. If they are switched off and the overload stays, look for another one (backlog, cold caches, lost capacity).' }
-  - { pattern: thundering-herd, tell: 'A herd is a trigger that passes by itself; the metastable state is what may remain.' }
-  - { pattern: throughput-collapse, tell: 'If the load is above what the system ever carried, it is plain overload.' }
-  - { pattern: cascading-failure, tell: 'A cascade ends when its deepest component is well again.' }
+  - { pattern: retry-storm, tell: 'Retries are the most common driver. If the overload persists with retries disabled, look for another (backlog, cold caches, lost capacity).' }
+  - { pattern: thundering-herd, tell: 'A thundering herd is a short-lived trigger; the metastable state is what may remain.' }
+  - { pattern: throughput-collapse, tell: 'If the load is above what the system ever handled, it is plain overload.' }
+  - { pattern: cascading-failure, tell: 'A cascade ends when its most downstream component recovers.' }
 collect:
   - load, goodput and errors from before the trigger until now, on one graph
-  - age of requests when work on them begins, against the callers' timeout
+  - age of requests when work on them begins, versus the callers' timeout
   - cache hit rate, share of retries and length of backlogs over the same time
 mitigations:
-  - cut the load far below usual (shed at the edge, stop retries, close to some users) until queues are empty and caches are warm
-  - throw away queued work whose callers have given up
+  - cut the load far below usual (shed at the edge, stop retries, block some users) until queues are empty and caches are warm
+  - drop queued work whose callers have timed out
   - raise the load again in steps
-  - run with room between usual load and collapse, bound queues by age, serve newest first under overload
-  - limit retries by a budget and pass deadlines on, so that no work is done in vain
+  - keep headroom above normal load, limit queues by age, and serve newest first under overload
+  - set a retry budget and propagate deadlines, so that no work is wasted
 verify:
-  - the system stays well after the relief is taken back, at full load
-  - 'bring the trigger back in a test: the load must fall again by itself'
+  - the system stays healthy at full load after load shedding is removed
+  - 'a relapse when the trigger is repeated in a test; the load must fall again on its own'
 provoke: |
   // Capacity 100/s, load 80/s, callers wait 1 s and try three times. A burst of 10 s, then normal load.
   const queue = []; let good = 0, wasted = 0;
@@ -118,12 +118,12 @@ provoke: |
     else { wasted++; if (request.attempt < 3) arrive(request.attempt + 1); }
   }, 10);
   setInterval(() => { console.log({ good, wasted, queued: queue.length }); good = wasted = 0; }, 1000);
-  // To see: 75 to 80 good a second, in the burst 0, and 0 for ever after it while the load is 80 again.
-  // Dropping requests older than 1 s before working on them, or queue.pop(), brings it back.
-metrics: [goodput against throughput, age of requests when work begins, share of work whose caller has gone, cache hit rate, retries per request, queue length]
+  // Expected: 75 to 80 good per second, 0 during the burst, and 0 indefinitely after it although the load
+  // is 80 again. Dropping requests older than 1 s before processing them, or queue.pop(), restores it.
+metrics: [goodput versus throughput, age of requests when work begins, share of work whose caller has gone, cache hit rate, retries per request, queue length]
 alerts:
-  - offered load is back to normal for five minutes and goodput is below half of normal. It will not come back by itself.
-  - the age of requests when work begins is above the callers' timeout. All work is in vain from then on.
+  - offered load is back to normal for five minutes and goodput is below half of normal. It will not recover on its own.
+  - the age of requests when work begins is above the callers' timeout. All work is wasted from then on.
 incidents:
   - { title: 'Sprout does not fully recover from an overload of one minute', url: "https://github.com/Metaswitch/sprout/issues/1234", system: Clearwater Sprout }
   - { title: 'A restart sets off a cascade that lasts twelve hours and grows', url: "https://github.com/freenet/freenet-core/pull/3210", system: Freenet }

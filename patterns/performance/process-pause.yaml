@@ -2,7 +2,7 @@ id: process-pause
 title: Process pause
 status: stable
 severity: high
-summary: A process stands still for seconds (garbage collection, SIGSTOP, frozen virtual machine, swapping) and then goes on as if nothing had happened.
+summary: A process stops running for seconds (garbage collection, SIGSTOP, frozen virtual machine, swapping) and then resumes, unaware of the pause.
 aliases: [stop the world, GC pause, frozen process, VM freeze, stalled process, suspended VM]
 symptoms:
   - node froze for some seconds and then continued
@@ -148,56 +148,56 @@ signals:
   - { signal: member-suspected, from: peer, weight: 1 }
 expects:
   - a gap in the process's own log while its peers and clients wait for it
-  - no start banner after the gap; the same process id goes on
+  - no startup banner after the gap; the process id is unchanged
   - right after the gap a burst of timeouts, late heartbeats or a lost lease
-  - new connections are still accepted by the kernel and then get no answer
+  - new connections are still accepted by the kernel and then get no response
 contradicts:
-  - a start banner or another process id after the gap
-  - the process logged ordinary work during the time
+  - a startup banner or another process id after the gap
+  - the process logged normal work during that time
 causes: [leader-election-churn, stale-leader, split-brain, membership-flapping, cascading-failure, latency-spike, connection-exhaustion, throughput-collapse, retry-storm, message-delay, message-duplication]
 confusable:
-  - { pattern: node-crash, tell: 'A crashed process comes back with a banner.' }
-  - { pattern: network-partition, tell: 'A cut-off process goes on logging and complains of its peers during the cut.' }
-  - { pattern: slow-disk, tell: 'A slow disk is named by the process itself with durations, and reads go on.' }
+  - { pattern: node-crash, tell: 'A crashed process restarts with a startup banner.' }
+  - { pattern: network-partition, tell: 'A partitioned process keeps logging and reports its peers as unreachable.' }
+  - { pattern: slow-disk, tell: 'With a slow disk the process logs slow sync times, and reads continue.' }
   - { pattern: clock-skew, tell: 'After a clock jump the times stay wrong.' }
-  - { pattern: zombie-process, tell: 'The pause ends and the process goes on; if it then works on with a role or task that was given away meanwhile, that is the damage to look for.' }
+  - { pattern: zombie-process, tell: 'If the process resumes and keeps working on a role or task that was reassigned during the pause, check for damage from that.' }
 collect:
   - the process's log around the gap, and the gap's length
   - garbage-collection log, CPU throttling, swap and steal time of the host
   - events of the hypervisor or orchestrator (snapshot, migration, freeze)
 mitigations:
-  - check whether the process lost a lease or leadership in the gap and acts on it now
-  - find what stopped it (garbage collection log, hypervisor events, SIGSTOP, swap)
+  - check whether the process lost a lease or leadership during the pause and still acts on it
+  - find what paused it (garbage collection log, hypervisor events, SIGSTOP, swap)
   - give it enough memory and turn off swap; tune the collector
   - set lease and session times above the longest expected pause, and fence late writers
 advice:
-  lasting: take a stack dump of <node> and look at its state (T or D in ps); fence it before it wakes if it held a lease or the lead
+  lasting: take a stack dump of <node> and check its state (T or D in ps); if it held a lease or leadership, fence it before it resumes
   over:
-    - find what stopped <node> at <time> (garbage collection log, hypervisor events, SIGSTOP, swap)
-    - check whether it acted on a lease or a lead that it had lost meanwhile
+    - find what paused <node> at <time> (garbage collection log, hypervisor events, SIGSTOP, swap)
+    - check whether it acted on a lease or leadership that it lost during the pause
     - set lease and session times above the longest expected pause, and fence late writers
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
-  - what the process did with a lease it had lost; longer leases notice real deaths later
+  - actions taken under an expired lease; slower crash detection if leases were lengthened
 provoke: |
-  # Stop a process for longer than its lease or session lasts, then let it go on.
+  # Pause a process for longer than its lease or session, then resume it.
   PID=$(pgrep -o -f my-server)
   kill -STOP "$PID"; sleep 20; kill -CONT "$PID"
-  # To see: a gap of 20 s in its log and no start banner after it; peers report timeouts while the port
-  # still accepts connections; right after the gap late timers, lost leases, a higher term.
-  # A whole machine instead of one process: virsh suspend VM; sleep 20; virsh resume VM
+  # Expected: a gap of 20 s in its log and no startup banner after it; peers report timeouts while the
+  # port still accepts connections; right after the gap late timers, lost leases, a higher term. For a
+  # virtual machine instead of one process: virsh suspend VM; sleep 20; virsh resume VM
 metrics: [longest pause, time in garbage collection (jvm_gc_pause_seconds), CPU throttled time, steal time, major page faults, event-loop or timer delay]
 alerts:
-  - a pause longer than half of the heartbeat or session timeout. One twice as long costs a failover.
-  - more than 10 % of the time in garbage collection for five minutes. The long collection comes next.
+  - a pause longer than half of the heartbeat or session timeout. One twice as long causes a failover.
+  - more than 10% of the time in garbage collection for five minutes. A long GC pause usually follows.
 incidents:
   - { title: 'Data nodes leave the cluster because of long collections', url: "https://github.com/elastic/elasticsearch/issues/10604", system: Elasticsearch }
   - { title: 'One node in a collection loop of 30 s pauses makes the cluster unresponsive', url: "https://github.com/elastic/elasticsearch/issues/9212", system: Elasticsearch }
 references:
-  - { title: 'Lines of the collection monitor', url: "https://github.com/elastic/elasticsearch/issues/9212" }
-  - { title: 'Wording of Apache Ignite about long pauses and blocked threads', url: "https://github.com/nlpcrafters/nlpcraft/issues/98" }
+  - { title: 'Log lines of the GC monitor', url: "https://github.com/elastic/elasticsearch/issues/9212" }
+  - { title: 'Apache Ignite log messages about long pauses and blocked threads', url: "https://github.com/nlpcrafters/nlpcraft/issues/98" }
 false_positives:
-  - a node that has nothing to do logs nothing
+  - an idle node that logs nothing
 cases:
   fires:
     - symptoms: A stop-the-world garbage collection of 40 seconds made the node miss its heartbeats, then it went on.

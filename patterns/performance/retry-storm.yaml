@@ -2,7 +2,7 @@ id: retry-storm
 title: Retry storm
 status: stable
 severity: critical
-summary: Failures make clients retry, the retries add load, and the load causes more failures; it lasts after the first fault is gone.
+summary: Failures make clients retry, the retries add load, and the load causes more failures; it continues after the original fault is gone.
 aliases: [thundering herd, reconnect storm, retry amplification, metastable failure]
 symptoms:
   - requests multiplied after a short failure
@@ -142,36 +142,36 @@ signals:
 expects:
   - attempts per second rise to a multiple of the usual, at several layers
   - the called component rejects or times out although its own dependencies are fine
-  - errors go on after the trigger is over
+  - errors continue after the trigger is over
 contradicts:
   - the number of attempts did not grow
   - the called component was down or paused for the whole time
 causes: [cascading-failure, throughput-collapse, latency-spike, connection-exhaustion, message-duplication, message-delay]
 confusable:
-  - { pattern: cascading-failure, tell: 'If errors end as soon as the deepest component recovers, retries were only a symptom.' }
+  - { pattern: cascading-failure, tell: 'If errors end as soon as the most downstream component recovers, retries were only a symptom.' }
   - { pattern: process-pause, tell: 'Retries against a paused process are a consequence of the pause.' }
-  - { pattern: thundering-herd, tell: 'In a herd many clients act once at the same moment; in a storm each of them acts many times.' }
-  - { pattern: metastable-failure, tell: 'If the overload stays after trigger and retries are both gone, something else keeps it up (cold caches, a backlog, lost capacity).' }
+  - { pattern: thundering-herd, tell: 'In a thundering herd many clients act once at the same time; in a retry storm each acts many times.' }
+  - { pattern: metastable-failure, tell: 'If the overload persists after trigger and retries are both gone, something else sustains it (cold caches, a backlog, lost capacity).' }
 collect:
-  - attempts against distinct requests, by layer
+  - attempts versus distinct requests, by layer
   - retry settings (count, backoff, jitter) of every caller
   - capacity limit of the component that rejects
 mitigations:
-  - cut the retries (switch them off, open circuit breakers) or shed load at the edge until the queue is empty
-  - let traffic back slowly
+  - reduce retries (disable them, open circuit breakers) or shed load at the edge until the queue is empty
+  - restore traffic gradually
   - retry in one layer only, with exponential backoff, jitter and a retry budget
   - reject early and cheaply when overloaded
 advice:
-  lasting: cut the retries that go to <node> (switch them off, open circuit breakers) or shed load at the edge until the queue is empty
+  lasting: reduce retries to <node> (disable them, open circuit breakers) or shed load at the edge until the queue is empty
   over:
-    - 'find what made the calls to <node> fail at <time>, and in how many layers they are tried again: the next hiccup will start it anew'
+    - 'find why calls to <node> failed at <time>, and how many layers retry them: the next brief failure will restart the storm'
     - retry in one layer only, with exponential backoff, jitter and a retry budget
     - reject early and cheaply when overloaded
 verify:
-  - attempts for each request are back near one, and stay so when a callee fails on purpose
-  - 'fewer retries let short faults through to users: watch the error rate at the edge'
+  - attempts per request are back near one, and stay there when a dependency failure is injected
+  - 'a higher error rate at the edge, since fewer retries expose brief faults to users'
 provoke: |
-  // A server for 100 requests/s, users at 80/s, three attempts at each of two layers, no backoff to speak of.
+  // A server for 100 requests/s, users at 80/s, three attempts at each of two layers, almost no backoff.
   let up = true, tokens = 100, attempts = 0, good = 0, bad = 0;
   setInterval(() => { tokens = Math.min(tokens + 10, 100); }, 100);
   const server = async () => { if (!up || tokens-- <= 0) throw new Error('overloaded'); };   // refusing costs, too
@@ -182,11 +182,11 @@ provoke: |
   setInterval(user, 1000 / 80);
   setTimeout(() => { up = false; }, 5000); setTimeout(() => { up = true; tokens = 0; }, 10_000);
   setInterval(() => { console.log({ up, attempts, good, bad }); attempts = good = bad = 0; }, 1000);
-  // To see: about 150 attempts and 75 good a second; in the outage 900 attempts; after it still 900
-  // attempts and none good, though the server is up. With one attempt per user it is well at once.
+  // Expected: about 150 attempts and 75 good a second; in the outage 900 attempts; after it still 900
+  // attempts and none good, though the server is up. With one attempt per user it recovers immediately.
 metrics: [attempts per distinct request, 'retries per second (Envoy: upstream_rq_retry, upstream_rq_retry_overflow)', rejected requests, goodput]
 alerts:
-  - retries are more than 20 % of all requests of a caller for two minutes. A service that is well needs them for few requests in a hundred.
+  - retries are more than 20% of all requests of a caller for two minutes. A healthy service retries only a few percent.
   - attempts rise while successes fall. Any other overload shows only one of the two.
 incidents:
   - { title: 'Ten more attempts of one slow deletion queue behind its locks and turn it into an outage', url: "https://github.com/inngest/website/pull/1912", system: Inngest and PostgreSQL }
@@ -196,7 +196,7 @@ references:
   - { title: 'Retry statistics of Envoy and what they mean', url: "https://www.netdata.cloud/guides/envoy/envoy-upstream-rq-retry-overflow/" }
   - { title: 'Metastable failures in distributed systems, taken up as test cases', url: "https://github.com/SREGym/SREGym/issues/240" }
 false_positives:
-  - a single client that retries against a service that is well
+  - a single client that retries against a healthy service
 cases:
   fires:
     - symptoms: After a short outage all clients reconnected at once and their retries kept the server overloaded.

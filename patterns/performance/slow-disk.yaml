@@ -2,7 +2,7 @@ id: slow-disk
 title: Slow disk
 status: stable
 severity: high
-summary: Writing or syncing to disk takes hundreds of milliseconds or seconds; everything that waits for durability waits with it.
+summary: Writing or syncing to disk takes hundreds of milliseconds or seconds; every durable write is delayed.
 aliases: [slow fsync, disk stall, I/O saturation, high disk latency]
 symptoms:
   - fsync takes too long
@@ -143,47 +143,47 @@ signals:
   - { signal: heartbeat-late, from: culprit, weight: 1 }
   - { signal: request-timeout, from: client, weight: 1 }
 expects:
-  - durations of sync or flush far above the usual, named by the node itself
+  - the node reports sync or flush times far above normal
   - writes are slow and reads from memory are not
 contradicts:
-  - the line only guesses at a slow disk ("likely from") and no sync duration is reported
+  - the line only suggests a slow disk ("likely from") and no sync duration is reported
   - reads from memory are as slow as writes
 causes: [latency-spike, consensus-timeout, leader-election-churn, replication-lag, throughput-collapse, asymmetric-partition]
 confusable:
   - { pattern: process-pause, tell: 'After a pause some systems blame the disk; look for a gap in the node''s own log and for reported sync times.' }
   - { pattern: disk-full, tell: 'A full disk refuses writes.' }
-  - { pattern: latency-spike, tell: 'If a disk is named with durations it is the cause of the spike.' }
+  - { pattern: latency-spike, tell: 'If slow disk operations are logged with durations, the disk is the cause of the spike.' }
   - { pattern: memory-exhaustion, tell: 'A host that swaps is slow at everything, and its memory is full.' }
 collect:
-  - sync durations in the log against time
-  - iostat or node metrics of the device (await, utilisation, queue)
-  - other users of the device (backup, compaction, log shipping, neighbours)
+  - logged sync durations over time
+  - iostat or node metrics of the device (await, utilization, queue)
+  - other users of the device (backup, compaction, log shipping, neighbors)
 mitigations:
-  - if the node leads, move that role away from it
+  - if the node is the leader, transfer leadership to another node
   - stop or throttle the other users of the disk
   - move the write-ahead log to its own fast device, or replace the failing one
   - check cloud volume limits and burst credits
 advice:
-  lasting: see who else uses the disk of <node> (iostat -x, iotop); if it leads, move that role away
+  lasting: check what else uses the disk of <node> (iostat -x, iotop); if it is the leader, transfer leadership
   over:
-    - find what used or throttled the disk of <node> from <time> on (a backup, a compaction, a neighbour, burst credits)
+    - find what used or throttled the disk of <node> from <time> on (a backup, a compaction, a noisy neighbor, burst credits)
     - move the write-ahead log to its own fast device, or replace the failing one
 verify:
   - sync times are back at their usual percentiles under the same write load
-  - whatever was moved or throttled off the disk now presses elsewhere
+  - extra load elsewhere from the work that was moved or throttled
 provoke: |
   # Add 500 ms to every write of a device with the device mapper, and put the data directory on it.
   DEV=/dev/vdb
   dmsetup create slow --table "0 $(blockdev --getsz $DEV) delay $DEV 0 0 $DEV 0 500"
   mount /dev/mapper/slow /var/lib/etcd      # a file system made on it before
   # Without a spare device: systemd-run --scope -p 'IOWriteBandwidthMax=/dev/vda 1M' etcd ...
-  # To see: the sync duration is named in the log and in etcd_disk_wal_fsync_duration_seconds; a leader
+  # Expected: the sync duration appears in the log and in etcd_disk_wal_fsync_duration_seconds; a leader
   # on that disk misses heartbeats, and elections follow. Reads from memory stay fast.
   umount /var/lib/etcd; dmsetup remove slow
-metrics: ['sync latency as the process sees it (etcd_disk_wal_fsync_duration_seconds)', device await and utilisation, queue depth, burst balance of cloud volumes]
+metrics: ['sync latency as the process sees it (etcd_disk_wal_fsync_duration_seconds)', device await and utilization, queue depth, burst balance of cloud volumes]
 alerts:
-  - p99 of WAL syncs above 10 ms for ten minutes. etcd's FAQ names 10 ms as the bound of a disk that is fast enough.
-  - a single sync takes longer than a heartbeat interval. A leader on that disk is about to be deposed.
+  - p99 of WAL syncs above 10 ms for ten minutes. etcd's FAQ gives 10 ms as the limit for a fast enough disk.
+  - a single sync takes longer than a heartbeat interval. A leader on that disk is about to lose leadership.
 incidents:
   - { title: 'All leases are revoked when the leader is stuck in a slow fdatasync', url: "https://github.com/etcd-io/etcd/issues/15247", system: etcd }
   - { title: 'Frequent leader elections, syncs of 2.9 s on a disk that is too slow', url: "https://github.com/etcd-io/etcd/issues/13587", system: etcd }

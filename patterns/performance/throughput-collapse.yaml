@@ -2,7 +2,7 @@ id: throughput-collapse
 title: Throughput collapse
 status: stable
 severity: high
-summary: The rate of completed work falls to a fraction although work is offered.
+summary: The rate of completed work falls to a fraction of normal although requests keep arriving.
 aliases: [throughput drop, stalled processing, goodput collapse]
 symptoms:
   - requests per second dropped
@@ -160,11 +160,11 @@ contradicts:
   - the rate follows the offered load all the time
 causes: [connection-exhaustion, cascading-failure, retry-storm, message-delay]
 confusable:
-  - { pattern: livelock, tell: 'In a livelock the work is busy and finishes nothing.' }
+  - { pattern: livelock, tell: 'In a livelock the workers are busy and complete nothing.' }
   - { pattern: retry-storm, tell: 'If the attempts rise while successes fall, retries make it worse.' }
   - { pattern: latency-spike, tell: 'If all requests are completed, only later, it is latency.' }
-  - { pattern: hot-spot, tell: 'If one shard or row is the only slow one, the load sits there.' }
-  - { pattern: metastable-failure, tell: 'If the rate stays low after the load went back to normal, the state sustains itself.' }
+  - { pattern: hot-spot, tell: 'If only one shard or row is slow, it is a hot spot.' }
+  - { pattern: metastable-failure, tell: 'If the rate stays low after the load went back to normal, the failure is metastable.' }
 collect:
   - offered and completed work per second by component
   - locks, pools, queues and CPU of the component with the lowest rate
@@ -175,11 +175,11 @@ mitigations:
 advice:
   lasting: find the bottleneck at <node> (lock, pool, disk, one partition) and relieve it
   over:
-    - find what <node> waited for from <time> on (lock, pool, disk, one partition), and see that the backlog is worked off
+    - find what <node> waited for from <time> on (lock, pool, disk, one partition), and check that the backlog has drained
     - add capacity only where the bottleneck was
 verify:
-  - completed work is back at its usual rate while the same work is offered
-  - 'the backlog of the bad time: work it off in steps, and watch latency meanwhile'
+  - completed work is back at its usual rate under the same offered load
+  - 'higher latency from the remaining backlog; drain it in steps'
 provoke: |
   # All clients update one row: the lock is the bottleneck, and more clients make it worse.
   psql -c 'create table counter (id int primary key, n int); insert into counter values (1, 0)'
@@ -187,9 +187,9 @@ provoke: |
   pgbench -n -f one-row.sql -c 1  -T 20 | grep tps
   pgbench -n -f one-row.sql -c 8  -T 20 | grep tps
   pgbench -n -f one-row.sql -c 90 -T 20 | grep tps
-  # To see: the rate stops growing after a few clients and then falls, while waiters on the row lock
+  # Expected: the rate stops growing after a few clients and then falls, while waiters on the row lock
   # (pg_stat_activity, wait_event_type = 'Lock') grow with the number of clients.
-metrics: [completed per second, offered per second, queue depth, lock waits, utilisation, requests turned away]
+metrics: [completed per second, offered per second, queue depth, lock waits, utilization, requests rejected]
 alerts:
   - completed work is below half of what is offered for five minutes. The rest is queueing or failing.
   - the completed rate falls while the offered rate rises. From that point each retry makes it worse.
@@ -200,7 +200,7 @@ incidents:
 references:
   - { title: 'Roblox and HashiCorp on contention in Consul and BoltDB', url: "https://blog.roblox.com/2022/01/roblox-return-to-service-10-28-10-31-2021" }
 false_positives:
-  - a pause of the load generator or of the upstream
+  - a pause in the load generator or upstream
 cases:
   fires:
     - symptoms: Throughput fell to nearly zero under load although the workers are busy; the queue only grows.

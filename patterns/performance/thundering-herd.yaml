@@ -2,7 +2,7 @@ id: thundering-herd
 title: Thundering herd
 status: stable
 severity: high
-summary: Very many clients act at the same moment (reconnect, list everything again, fetch an expired cache entry, wake up for one lock), and the peak overloads the server that woke them.
+summary: Many clients act at the same time (reconnect, relist, fetch an expired cache entry, wake up for one lock), and the spike overloads the server.
 aliases: [stampede, cache stampede, dogpile, reconnect stampede]
 symptoms:
   - thundering herd after a restart
@@ -101,15 +101,15 @@ signals:
   - { signal: connection-established, from: culprit, weight: 1, times: 5 }
 expects:
   - a peak of connections or of the same request within a second or two, many times the usual rate
-  - one event just before it that all clients saw (restart, expiry, election, full minute)
+  - one event just before it that all clients saw (restart, expiry, election, start of a minute)
   - each client acts once, or once per event
 contradicts:
   - the rate rises slowly
   - the peak comes from a few clients
 causes: [retry-storm, metastable-failure, connection-exhaustion, latency-spike, cascading-failure]
 confusable:
-  - { pattern: retry-storm, tell: 'In a herd each client acts once at the same moment; in a storm the same clients come again and again after failures.' }
-  - { pattern: metastable-failure, tell: 'A herd passes; if the overload stays, it has become metastable.' }
+  - { pattern: retry-storm, tell: 'In a thundering herd each client acts once at the same time; in a retry storm the same clients keep retrying after failures.' }
+  - { pattern: metastable-failure, tell: 'A thundering herd is brief; if the overload persists, it has become metastable.' }
   - { pattern: hot-spot, tell: 'A hot spot takes most of the load all the time, a herd for a moment.' }
   - { pattern: connection-exhaustion, tell: 'If the count of connections stays at the limit after the peak, they leak or the limit is too low.' }
 collect:
@@ -117,14 +117,14 @@ collect:
   - the event just before the peak, and which clients saw it
   - reconnect, refresh and expiry settings of the clients (delay, jitter)
 mitigations:
-  - let clients in slowly (limit new connections per second, queue handshakes) until the peak is over
-  - add random delay to reconnects, refreshes, expiries and timers
+  - admit clients gradually (limit new connections per second, queue handshakes) until the peak is over
+  - add jitter to reconnects, refreshes, expiries and timers
   - let one caller fetch an expired entry while the others wait or get the old one
-  - resume watches from where they were in place of listing everything again
+  - resume watches from their last position instead of relisting everything
   - restart servers one at a time and drain their clients gradually
 verify:
-  - 'restart or expire on purpose: clients come back spread over time'
-  - 'jitter and limits delay the last clients: see how long a full return takes'
+  - 'after a deliberate restart or expiry, client reconnects are spread over time'
+  - 'slow recovery of the last clients because of jitter and limits; measure the full reconnect time'
 provoke: |
   // 2,000 clients of one server, which restarts; each reconnects as soon as it notices.
   const clients = Array.from({ length: 2000 }, () => makeClient({ port: 7000 }));
@@ -133,12 +133,12 @@ provoke: |
   await Promise.all(clients.map(connect));
   await server.restart();
   console.table(server.opensPerSecond());
-  // To see with delayMs = () => 0: nearly all opens and lists in one second, handshakes time out. With
+  // Expected with delayMs = () => 0: nearly all opens and lists in one second, handshakes time out. With
   // delayMs = () => Math.random() * 30_000 about 70 a second, and none fails.
-metrics: [new connections per second, identical requests in flight, cache misses per second and key, ratio of the highest second to the median minute]
+metrics: [new connections per second, identical requests in flight, cache misses per second and key, ratio of the peak second to the median minute]
 alerts:
   - new connections in one second are above ten times the median. Plan restarts and expiries so that they are spread.
-  - more than ten identical cache fills are in flight. One would do.
+  - more than ten identical cache fills are in flight. One is enough.
 incidents:
   - { title: 'All clients try to reconnect in the same second when the auth server restarts', url: "https://github.com/gravitational/teleport/issues/6889", system: Teleport }
   - { title: 'Every reconnect loads the whole tree again, reads go from 600 to 30,000 a second', url: "https://github.com/python-zk/kazoo/issues/664", system: ZooKeeper (kazoo) }
@@ -147,7 +147,7 @@ incidents:
 references:
   - { title: 'Ways to spread relists', url: "https://github.com/kubernetes/kubernetes/issues/6770" }
 false_positives:
-  - the first connections of all clients while a system is brought up on purpose
+  - the initial connections of all clients during a planned startup
   - a load test that starts all users at once
 cases:
   fires:

@@ -2,7 +2,7 @@ id: concurrent-update-conflict
 title: Concurrent update conflict
 status: stable
 severity: medium
-summary: Two writers change the same thing at once and one is refused; many of them slow or stop the work.
+summary: Two writers update the same item concurrently and one is rejected; frequent conflicts slow or stop the work.
 aliases: [write conflict, optimistic locking failure, serialization failure, version conflict]
 symptoms:
   - optimistic locking failure
@@ -151,36 +151,36 @@ signals:
   - { signal: retry, from: any, weight: 1 }
   - { signal: write-failed, from: any, weight: 1 }
 expects:
-  - refusals name the same key, row or object
-  - the refused writer reads again and retries
+  - the errors name the same key, row or object
+  - the rejected writer reads again and retries
 contradicts:
   - both writes were accepted
-  - the refused writer was alone on the key; its version was old for another reason, such as a stale cache
+  - the rejected writer was the only writer of the key; its version was old for another reason, such as a stale cache
 causes: [latency-spike, throughput-collapse, livelock, distributed-deadlock]
 confusable:
-  - { pattern: lost-update, tell: 'If nothing is refused and a value disappears, the update was lost.' }
+  - { pattern: lost-update, tell: 'If nothing is rejected and a value disappears, the update was lost.' }
   - { pattern: distributed-deadlock, tell: 'A deadlock involves waiting.' }
-  - { pattern: livelock, tell: 'If the same writers refuse each other for ever and none gets through, it is a livelock.' }
-  - { pattern: hot-spot, tell: 'If one key takes most of all traffic, reads as well, the key is hot.' }
-  - { pattern: stale-read, tell: 'If the writer is refused although nobody else writes, it read an old version.' }
+  - { pattern: livelock, tell: 'If the same writers keep conflicting and none succeeds, it is a livelock.' }
+  - { pattern: hot-spot, tell: 'If one key gets most of the traffic, including reads, it is a hot spot.' }
+  - { pattern: stale-read, tell: 'If the write is rejected although there is no other writer, it was based on a stale read.' }
 collect:
   - keys and writers that conflict
-  - rate of conflicts against writes
-  - time between the read and the write of each refused transaction
+  - rate of conflicts versus writes
+  - time between the read and the write of each rejected transaction
 mitigations:
   - let one writer own the key, or queue the updates
   - shorten transactions and retry with backoff
   - split the hot object
-  - write only the field that changed (patch, increment) in place of the whole object
+  - write only the field that changed (patch, increment) instead of the whole object
 advice:
-  lasting: let one writer own the key that is fought over at <node>, or queue the updates
+  lasting: let one writer own the contended key at <node>, or queue the updates
   over:
-    - find which writers met on one key at <node> from <time> on, and whether the updates that lost were tried again
+    - find which writers conflicted on one key at <node> from <time> on, and whether the rejected updates were retried
     - let one writer own the key, or queue the updates
-    - write only the field that changed (patch, increment) in place of the whole object
+    - write only the field that changed (patch, increment) instead of the whole object
 verify:
-  - conflicts are back at their usual share under the same writers
-  - 'retries and locks that were added lengthen writes: watch latency and lock waits'
+  - the conflict rate is back to normal with the same writers
+  - 'higher write latency and lock waits from added retries and locks'
 provoke: |
   # PostgreSQL: eight clients change one row under serializable isolation.
   psql -c 'CREATE TABLE counter (id int PRIMARY KEY, v int); INSERT INTO counter VALUES (1, 0)'
@@ -189,24 +189,24 @@ provoke: |
   pgbench -n -f conflict.sql -c 8 -T 5 --failures-detailed    # most fail: serialization failures
   pgbench -n -f conflict.sql -c 1 -T 5 --failures-detailed    # one writer: none fails
   pgbench -n -f conflict.sql -c 8 -T 5 --max-tries=20 --failures-detailed
-  # See in the server's log: 'could not serialize access due to concurrent update'. With retries
-  # fewer fail and each takes longer; more clients do not give more commits.
+  # Expected in the server log: 'could not serialize access due to concurrent update'. With retries fewer
+  # fail and each takes longer; more clients do not give more commits.
 metrics:
   - conflicts per write and key
   - retries per transaction
   - wsrep_local_cert_failures and wsrep_local_bf_aborts (Galera)
   - writers per key
 alerts:
-  - more than 5 percent of writes to one key refused for 10 minutes; retries then cost more than an owner or a queue would
-  - a writer that uses up all its retries; its update is not done
+  - more than 5 percent of writes to one key rejected for 10 minutes; retries then cost more than an owner or a queue would
+  - a writer exhausts its retries; its update is not applied
 incidents:
   - { title: 'Operator retries at once after a 409 conflict, which may loop while its reads are stale', url: "https://github.com/lightbend/cloudflow/issues/424", system: Cloudflow on Kubernetes }
   - { title: 'Controllers edit the same object; conflicts drop them out of the reconciliation', url: "https://github.com/elastic/cloud-on-k8s/issues/477", system: Elastic Cloud on Kubernetes }
   - { title: 'Cluster conflict due to certification failure with few writes per minute', url: "https://forums.percona.com/t/wsrep-cluster-conflict-due-to-certification-failure/8218", system: Percona XtraDB Cluster }
 references:
-  - { title: 'Galera, multi-master conflicts: wording and status variables', url: "https://galeracluster.com/library/kb/multi-master-conflicts.html" }
+  - { title: 'Galera, multi-master conflicts: error messages and status variables', url: "https://galeracluster.com/library/kb/multi-master-conflicts.html" }
 false_positives:
-  - single conflicts that a controller retries are normal
+  - occasional conflicts that a controller retries are normal
 cases:
   fires:
     - symptoms: Two controllers update the same object and one is refused with a version conflict.

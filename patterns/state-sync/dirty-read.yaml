@@ -2,7 +2,7 @@ id: dirty-read
 title: Dirty read
 status: stable
 severity: high
-summary: A read returns data of a write that was not committed, or was rolled back later.
+summary: A read returns data from a write that was not committed, or was rolled back later.
 aliases: [read uncommitted, phantom value]
 symptoms:
   - read returned a value that was rolled back
@@ -139,14 +139,14 @@ signals:
   - { signal: stale-leader, from: any, weight: 1 }
 expects:
   - a value is read that no committed write explains
-  - the write that made it was rolled back, refused or thrown away at a failover after the read
+  - the write that produced it was rolled back, rejected or discarded in a failover after the read
 contradicts:
   - the write was committed before the read ended
   - the value was committed once and is only old
 causes: [lost-update, state-divergence]
 confusable:
   - { pattern: stale-read, tell: 'A stale value was committed once.' }
-  - { pattern: split-brain, tell: 'Reads from the side that loses are dirty; the split is then the cause.' }
+  - { pattern: split-brain, tell: 'Reads from the losing side of a split brain are dirty; the split brain is then the cause.' }
   - { pattern: lost-update, tell: 'If the write had been acknowledged as durable, the update was lost.' }
 collect:
   - the history of the key with commits and rollbacks
@@ -154,20 +154,20 @@ collect:
   - read and write concern, and the node that served the read
 mitigations:
   - raise the isolation level or read with majority concern
-  - check what was decided on the values that were rolled back
+  - check which decisions were based on the rolled-back values
   - read from the current leader only, confirmed by a lease or a quorum
 verify:
-  - a reader beside a writer that rolls back never sees its value
-  - 'a stricter isolation level makes transactions wait or abort: watch both'
+  - a concurrent reader never sees the value of a write that is rolled back
+  - 'more waiting or aborted transactions under a stricter isolation level'
 provoke: |
-  # Redis: a reader sees a write that the group throws away.
+  # Redis: a reader sees a write that the group discards.
   for port in 7001 7002; do
     redis-server --port $port --save '' --repl-diskless-sync-delay 0 --daemonize yes
   done; sleep 1
   a() { redis-cli -p 7001 "$@"; }; b() { redis-cli -p 7002 "$@"; }
   b REPLICAOF 127.0.0.1 7001; sleep 3
-  b REPLICAOF NO ONE                     # b is promoted, a has not heard of it
-  a SET order:7 paid                     # on its way to nowhere
+  b REPLICAOF NO ONE                     # b is promoted, a does not know
+  a SET order:7 paid                     # will be discarded
   a GET order:7                          # 'paid': the reader ships the goods
   a REPLICAOF 127.0.0.1 7002; sleep 3    # a joins the new primary
   a GET order:7; b GET order:7           # (nil), (nil): no history holds the value that was read
@@ -179,13 +179,13 @@ metrics:
   - reads below majority or below committed isolation, by client
   - reads from members that were demoted
 alerts:
-  - a node that served reads is rolled back; every such read is in doubt and its users must be told
+  - a node that served reads is rolled back; every such read is suspect and its users must be notified
 incidents:
   - { title: 'VoltDB 6.3', url: "https://aphyr.com/posts/331-jepsen-voltdb-6-3", system: VoltDB }
   - { title: 'Jepsen, MongoDB stale reads: reads return data of writes that never should have occurred', url: "https://aphyr.com/posts/322-call-me-maybe-mongodb-stale-reads", system: MongoDB }
   - { title: 'Jepsen, Redis-Raft 1b3fbf6: aborted reads', url: "https://jepsen.io/analyses/redis-raft-1b3fbf6", system: Redis-Raft }
 references:
-  - { title: 'Wording of a MongoDB member that rolls back its writes', url: "https://github.com/bitnami/charts/issues/18231" }
+  - { title: 'Log messages of a MongoDB member that rolls back its writes', url: "https://github.com/bitnami/charts/issues/18231" }
 false_positives:
   - a session that reads its own write before it commits
 cases:

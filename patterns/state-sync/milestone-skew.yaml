@@ -2,7 +2,7 @@ id: milestone-skew
 title: Milestone skew
 status: stable
 severity: medium
-summary: Agents or workers that should pass a common step together are in different phases. Some wait at a barrier that others never reach, or build on a step that is not done.
+summary: Agents or workers that should pass a step together are in different phases. Some wait at a barrier that others never reach, or depend on an unfinished step.
 aliases: [phase skew, barrier mismatch, agents in different phases]
 symptoms:
   - agents are in different phases of the plan
@@ -99,36 +99,36 @@ signals:
   - { signal: barrier-timeout, from: any, weight: 3 }
   - { signal: no-progress, from: any, weight: 1 }
 expects:
-  - the last step that each party logged differs
-  - those in front wait in the same call, those behind wait for something else or took another branch
-  - each party decided by a local value (own clock, own data, own count) whether to enter the step
+  - the last step that each participant logged differs
+  - the participants that are ahead wait in the same call; those behind wait for something else or took another branch
+  - each participant used a local value (its clock, data or count) to decide whether to enter the step
 contradicts:
-  - all parties are in the same step and wait for a common outside resource
-  - the party behind is dead
+  - all participants are in the same step and wait for a shared external resource
+  - the participant that is behind has crashed
 causes: [distributed-deadlock, throughput-collapse, causal-order-violation]
 confusable:
-  - { pattern: distributed-deadlock, tell: 'In a deadlock the parties hold what the others need; here one of them never came to the meeting point.' }
-  - { pattern: node-crash, tell: 'If the missing party is dead, its death is the cause.' }
+  - { pattern: distributed-deadlock, tell: 'In a deadlock each participant holds what another needs; here one never reached the barrier.' }
+  - { pattern: node-crash, tell: 'If the missing participant crashed, the crash is the cause.' }
   - { pattern: orphaned-task, tell: 'If the step that is missing has no live owner, it is orphaned.' }
-  - { pattern: latency-spike, tell: 'A straggler that arrives late is slow; skew means that it will not arrive.' }
+  - { pattern: latency-spike, tell: 'A straggler that arrives late is slow; with skew it never arrives.' }
 collect:
-  - the last step or phase logged by each party, with time
-  - stacks of the parties that wait and of those that do not
-  - the conditions by which a party enters the step
+  - the last step or phase logged by each participant, with time
+  - stack traces of both waiting and non-waiting participants
+  - the conditions by which a participant enters the step
 mitigations:
-  - stop all parties and start them from the last step that all of them completed
+  - stop all participants and restart them from the last step that all completed
   - let one coordinator decide on each step and send the decision to all
   - enter barriers under conditions that are the same everywhere (step number, never a local clock)
-  - give every barrier a timeout that names who is missing
+  - give every barrier a timeout that reports the missing participant
   - mark a milestone as reached only when every part of it is confirmed
 advice:
-  lasting: find the party that <node> waits for, by the last step that each has logged, and take its stack before stopping all
+  lasting: find which participant <node> is waiting for, from the last step each logged, and take its stack trace before stopping them all
   over:
-    - find the party that <node> waited for at <time>, by the last step that each has logged
-    - give every barrier a timeout that names who is missing
+    - find which participant <node> waited for at <time>, from the last step each logged
+    - give every barrier a timeout that reports the missing participant
 verify:
-  - all parties name the same phase, and the barrier opens
-  - 'parties that skipped a step to get by: what the step should have made'
+  - all participants report the same phase, and the barrier opens
+  - 'missing output from steps that were skipped as a workaround'
 provoke: |
   // Each worker decides by its own clock whether to save a checkpoint, and saving waits for all.
   const barrier = new Barrier(workers.length);
@@ -140,12 +140,12 @@ provoke: |
     }
   };
   await Promise.all(workers.map(run));
-  // To see: sooner or later one worker is a millisecond past the 10 s and waits at the barrier, the
-  // others wait in allReduce, for ever. With `if (step % 100 === 0)` it cannot happen.
-metrics: [step or phase per party, largest difference between parties, time spent waiting at barriers, barriers that timed out]
+  // Expected: sooner or later one worker is a millisecond past the 10 s and waits at the barrier, the
+  // others wait in allReduce, forever. With `if (step % 100 === 0)` it cannot happen.
+metrics: [step or phase per participant, largest difference between participants, time spent waiting at barriers, barriers that timed out]
 alerts:
-  - the phases of two parties differ by more than one for longer than a usual phase lasts. One of them will not come.
-  - a party waits at a barrier for longer than three times the median. Name the missing one in the alert.
+  - the phases of two participants differ by more than one for longer than a usual phase lasts. One of them will never arrive.
+  - a participant waits at a barrier for longer than three times the median. Name the missing one in the alert.
 incidents:
   - { title: 'One process enters the checkpoint block with its barrier and the others do not', url: "https://github.com/speechbrain/speechbrain/issues/1166", system: SpeechBrain }
   - { title: 'Rank 0 waits at a barrier, the other ranks are still fetching data', url: "https://github.com/dylanyunlon/Neuron_SP/issues/73", system: Neuron_SP }

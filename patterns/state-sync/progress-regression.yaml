@@ -1,8 +1,8 @@
 id: progress-regression
-title: Progress goes backwards
+title: Progress regression
 status: stable
 severity: medium
-summary: Recorded progress falls, a finished task runs again in the books, or agents report different progress for the same work, because updates overtake or overwrite each other.
+summary: Recorded progress decreases, a finished task shows as running again, or agents report different progress for the same work, because updates are reordered or overwrite each other.
 aliases: [non-monotonic progress, progress disagreement, finished job set back to running]
 symptoms:
   - progress goes backwards
@@ -105,42 +105,43 @@ signals:
   - { signal: message-reordered, from: any, weight: 1 }
   - { signal: stale-read, from: any, weight: 1 }
 expects:
-  - two writers, or one writer whose updates overtook each other, between the higher and the lower value
+  - two writers, or reordered updates from one writer, between the higher and the lower value
   - the update with the lower value was made earlier and stored later
-  - the work itself did not start again
+  - the work itself did not restart
 contradicts:
-  - the task was restarted on purpose from an earlier checkpoint
+  - the task was restarted deliberately from an earlier checkpoint
   - the total grew, so that the same count is a smaller share
 causes: [milestone-skew, task-double-claim]
 confusable:
-  - { pattern: message-reordering, tell: 'Reordering is the fault in transport; it only sets progress back where the store takes any value it is given.' }
+  - { pattern: message-reordering, tell: 'Reordering is a transport fault; it moves progress backward only if the store accepts any value.' }
   - { pattern: stale-read, tell: 'If only one reader sees the lower value and the store holds the higher one, the read was stale.' }
   - { pattern: lost-update, tell: 'If the result of the work is gone too, an update was lost; here only the record of progress is wrong.' }
-  - { pattern: task-double-claim, tell: 'If two owners work on one task, each reports its own progress; the claim is the cause.' }
+  - { pattern: task-double-claim, tell: 'If two owners work on one task, each reports its own progress; the double claim is the cause.' }
 collect:
-  - all progress updates of the task with their sender, time of making and time of storing
+  - all progress updates of the task with their sender, creation time and storage time
   - the statement that stores progress (its condition)
-  - who else writes state or status of the task (reaper, user interface, callbacks)
+  - what else writes state or status of the task (reaper, user interface, callbacks)
 mitigations:
   - store progress only if it is higher (UPDATE ... WHERE progress < new) and state only along allowed transitions
-  - give each update a sequence number of its attempt and drop older ones
-  - derive totals from the finished parts in place of adding up reports
+  - give each update a sequence number within its attempt and drop older ones
+  - derive totals from the finished parts instead of adding up reports
   - write state and counters in one transaction
 verify:
-  - recorded progress only rises, and all agents report the same
-  - 'tasks that ran again because their record fell back: look for doubled effects'
+  - recorded progress only increases, and all agents report the same value
+  - 'duplicate side effects from tasks that reran because their progress was reset'
 provoke: |
-  // Two updates of one task arrive in reverse order; the store must not take the older one.
+  // Two updates of one task arrive in reverse order; the store must not accept the older one.
   const store = makeStore();
   await store.report({ task: 't1', attempt: 1, seq: 2, done: 70, state: 'running' });
   await store.report({ task: 't1', attempt: 1, seq: 3, done: 100, state: 'done' });
   await store.report({ task: 't1', attempt: 1, seq: 1, done: 61, state: 'running' });   // late
   assert.deepEqual(await store.get('t1'), { done: 100, state: 'done' });
-  // To see it fail: a store with "update tasks set done = ?, state = ? where id = ?" ends at 61, running.
-metrics: [progress updates that were refused as older, decreases of stored progress, tasks that left a final state, difference between agents' reports of one task]
+  // To make it fail: a store with "update tasks set done = ?, state = ? where id = ?" ends at 61,
+  // running.
+metrics: [progress updates rejected as stale, decreases of stored progress, tasks that left a final state, difference between agents' reports of one task]
 alerts:
-  - a task leaves a final state. No transition leads out of it.
-  - stored progress of one attempt decreases. Work that is done stays done.
+  - a task leaves a final state. No valid transition allows that.
+  - stored progress of one attempt decreases. Within one attempt it should only increase.
 incidents:
   - { title: 'A finished job is pulled back to running by a slower worker', url: "https://github.com/RolnickLab/antenna/pull/1338", system: Antenna }
   - { title: 'The percentage of a copy job goes from 70 to 69 and later to 61', url: "https://github.com/FredHutch/motuz/issues/355", system: Motuz }
@@ -148,7 +149,7 @@ incidents:
 references:
   - { title: 'A client that breaks when progress decreases', url: "https://github.com/ESA-VirES/VirES-Python-Client/issues/27" }
 false_positives:
-  - the share falls because more work was found
+  - the percentage falls because more work was found
   - a new attempt starts at zero
 cases:
   fires:

@@ -2,7 +2,7 @@ id: replication-lag
 title: Replication lag
 status: stable
 severity: medium
-summary: A replica is behind its source, or no longer follows it, so its reads are old and a failover would lose writes.
+summary: A replica is behind its source, or no longer follows it, so its reads are stale and a failover would lose writes.
 aliases: [replica lag, follower behind, standby behind, out of sync replica]
 symptoms:
   - replica is minutes behind
@@ -162,35 +162,35 @@ signals:
   - { signal: full-resync, from: any, weight: 1 }
   - { signal: connection-timeout, from: any, weight: 1 }
 expects:
-  - the distance between source and replica grows over several reports
-  - it shrinks again only after a cause is gone, or a new copy is made
+  - the lag between source and replica grows over several reports
+  - the lag shrinks only after its cause is removed or the replica is rebuilt
 contradicts:
   - the replica reports that it is in sync
-  - the source writes nothing, so that the time since the last change grows without any distance
+  - the source is idle, so the time since the last change grows without any real lag
 causes: [stale-read, lost-update, disk-full]
 confusable:
   - { pattern: network-partition, tell: 'If the replica lost its connection for a time, the network is the cause.' }
   - { pattern: slow-disk, tell: 'A replica that applies slowly often has a slow disk.' }
-  - { pattern: tls-auth-failure, tell: 'A replica whose login is refused does not lag, it stops.' }
-  - { pattern: state-divergence, tell: 'A replica that holds something else at the same position has diverged.' }
-  - { pattern: message-delay, tell: 'If a consumer of a queue is behind and not a copy of data, it is delayed messages.' }
+  - { pattern: tls-auth-failure, tell: 'A replica whose login is rejected stops replicating entirely.' }
+  - { pattern: state-divergence, tell: 'A replica that holds different data at the same position has diverged.' }
+  - { pattern: message-delay, tell: 'If a queue consumer is behind rather than a replica, it is message delay.' }
 collect:
   - replication position of source and replicas over time
   - state of the replication connection and its errors
   - disk, CPU and long queries on the replica
 mitigations:
-  - see whether the replica is connected, and mend the connection first
+  - check whether the replica is connected, and fix the connection first
   - if a needed log segment is gone, rebuild the replica or restore the segment from the archive
-  - stop long queries or heavy writes that hold the replay
-  - keep lagging replicas out of reads and of failover
+  - stop long queries or heavy writes that block replay
+  - exclude lagging replicas from reads and failover
 advice:
-  lasting: see whether the replication of <node> is connected, and mend the connection first
+  lasting: check whether replication on <node> is connected, and fix the connection first
   over:
-    - check that the replication of <node> is level again, and find what held it up at <time>
-    - keep lagging replicas out of reads and of failover
+    - check that replication on <node> has caught up, and find what delayed it at <time>
+    - exclude lagging replicas from reads and failover
 verify:
-  - the replica is level with its source and stays so at peak write rate
-  - reads and failover candidates that were taken away come back; a rebuilt replica is whole
+  - the replica has caught up with its source and keeps up at peak write rate
+  - replicas still excluded from reads and failover; incomplete data on a rebuilt replica
 provoke: |
   # PostgreSQL: a primary on port 5432 with a streaming standby on 5433
   # (pg_basebackup -D standby -R -X stream, then start it with port=5433).
@@ -202,17 +202,17 @@ provoke: |
   psql -p 5433 -c 'SELECT now() - pg_last_xact_replay_timestamp() AS behind'
   psql -p 5433 -c 'SELECT pg_wal_replay_resume()'; sleep 2
   psql -p 5432 -c 'SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), replay_lsn) FROM pg_stat_replication'
-  # See: tens of megabytes behind while it is paused, near 0 after. Stop the standby instead and
-  # repeat pgbench and CHECKPOINT three times (max_wal_size=32MB, min_wal_size=32MB, no replication
-  # slot): at its start it logs 'requested WAL segment ... has already been removed'.
+  # Expected: tens of megabytes behind while it is paused, near 0 after. Stop the standby instead and
+  # repeat pgbench and CHECKPOINT three times (max_wal_size=32MB, min_wal_size=32MB, no replication slot):
+  # at its start it logs 'requested WAL segment ... has already been removed'.
 metrics:
   - lag in bytes and in seconds per replica (pg_stat_replication replay_lsn and replay_lag)
   - state of the replication connection
   - size of the log kept for replicas, and free disk on the source
 alerts:
-  - lag in bytes grows for 10 minutes in a row; a replica that keeps up shrinks between bursts
-  - the kept log is within an hour of the limit at the current write rate; after that the replica must be rebuilt
-  - a replica is absent from pg_stat_replication; one that is gone reports no lag at all
+  - lag in bytes grows for 10 minutes in a row; a replica that keeps up catches up between bursts
+  - the retained log is within an hour of the limit at the current write rate; after that the replica must be rebuilt
+  - a replica is absent from pg_stat_replication; a disconnected replica reports no lag at all
 incidents:
   - { title: 'Postmortem of database outage of January 31: replication lagged until it stopped, and the secondary had to be rebuilt', url: "https://about.gitlab.com/blog/2017/02/10/postmortem-of-database-outage-of-january-31/", system: PostgreSQL }
   - { title: 'Requested log segment has already been removed', url: "https://github.com/timescale/helm-charts/issues/138", system: PostgreSQL }
@@ -220,7 +220,7 @@ incidents:
 references:
   - { title: 'Meaning of write, flush and replay lag (PostgreSQL documentation change)', url: "https://postgrespro.com/media/maillist_attaches/pgsql-hackers/2017/03/23/CAEepm=276vBF3795z45VA_31v3XsxYuh7OqNUKgtK8CYN1yiow@mail.gmail.com/replication-lag-v7.patch" }
 false_positives:
-  - a replica that is delayed on purpose
+  - a replica that is delayed deliberately
   - a replica that is being loaded for the first time
 cases:
   fires:

@@ -168,38 +168,38 @@ causes: [lost-update, causal-order-violation]
 confusable:
   - { pattern: dirty-read, tell: 'A dirty read returns a value that was never committed.' }
   - { pattern: lost-update, tell: 'If the newer value never comes back, it is lost.' }
-  - { pattern: replication-lag, tell: 'If every read of one replica is old, its lag is the cause and this its consequence.' }
-  - { pattern: stale-leader, tell: 'If the node that answered still believed that it led, it is a stale leader.' }
-  - { pattern: causal-order-violation, tell: 'If an effect is seen without its cause, the order is broken, not only the age.' }
+  - { pattern: replication-lag, tell: 'If every read from one replica is stale, its replication lag is the cause.' }
+  - { pattern: stale-leader, tell: 'If the node that served the read still believed it was the leader, it is a stale leader.' }
+  - { pattern: causal-order-violation, tell: 'If an effect is visible without its cause, it is a causal order violation, not just staleness.' }
 collect:
   - times of write acknowledgement and read, and the nodes that served them
   - replication state of the node that served the read
   - caches between the reader and the store, with their time to live
 mitigations:
   - read from the leader or with a quorum where it matters
-  - take the lagging replica out of reads
+  - stop sending reads to the lagging replica
   - pass a token of the last seen position with each read
 advice:
-  lasting: read from the leader or with a quorum in place of <node> where it matters
+  lasting: where it matters, read from the leader or with a quorum instead of from <node>
   over:
-    - find what was decided on the old values that were read at <node> from <time> on
+    - find which decisions were based on stale values read at <node> from <time> on
     - read from the leader or with a quorum where it matters
     - pass a token of the last seen position with each read
 reasons:
   - signal: recovery-conflict
     mostly: true
-    title: 'queries at <node> are cancelled so that a standby can replay'
+    title: 'queries at <node> are canceled so that a standby can replay'
     advice:
-      - find the long queries at <node>; run them where the replay may wait (max_standby_streaming_delay), or turn on hot_standby_feedback at the price of bloat
+      - find the long queries at <node>; run them where replay can wait (max_standby_streaming_delay), or turn on hot_standby_feedback at the cost of bloat
   - signal: revision-compacted
     mostly: true
-    title: 'a reader at <node> asks for a history that was compacted'
+    title: 'a reader at <node> requests history that was compacted'
     advice:
-      - have the reader at <node> list anew and watch from the current revision; what it holds is old until then
+      - make the reader at <node> relist and watch from the current revision; its data is stale until then
       - find why it fell behind, or keep a longer history (--auto-compaction-retention)
 verify:
-  - a checker that writes and reads at once sees its own write each time
-  - reads that go to the leader or to a quorum add load and latency there
+  - a checker that reads immediately after writing always sees its own write
+  - extra load and latency from reads sent to the leader or a quorum
 provoke: |
   # PostgreSQL: a primary on port 5432 with a streaming standby on 5433
   # (pg_basebackup -D standby -R -X stream, then start it with port=5433).
@@ -208,8 +208,8 @@ provoke: |
   psql -p 5432 -qAt -c 'UPDATE price SET v = 12 WHERE id = 1' -c 'SELECT v FROM price'    # 12
   psql -p 5433 -qAt -c 'SELECT v FROM price'                                              # 10, stale
   sleep 6; psql -p 5433 -qAt -c 'SELECT v FROM price'                                     # 12
-  # The guard: take the position after the write (pg_current_wal_insert_lsn() on the primary) and
-  # read from the standby only once pg_last_wal_replay_lsn() has reached it.
+  # Prevention: take the position after the write (pg_current_wal_insert_lsn() on the primary) and read
+  # from the standby only once pg_last_wal_replay_lsn() has reached it.
 metrics:
   - age of the value read, from a probe that writes a time and reads it on each replica
   - replication lag of every node that serves reads

@@ -178,37 +178,37 @@ signals:
   - { signal: startup-failed, from: culprit, weight: 1 }
 expects:
   - a comparison of two copies fails at the same position
-  - the difference stays when writes stop and the replica has caught up
+  - the difference persists when writes stop and the replica has caught up
 contradicts:
   - the copies differ only because one is behind
-  - the comparison took the two copies at different positions
+  - the comparison read the two copies at different positions
 causes: [stale-read, lost-update, replication-lag, crash-loop, network-partition, asymmetric-partition]
 confusable:
-  - { pattern: replication-lag, tell: 'A replica that is behind holds a prefix; a diverged one holds something else.' }
-  - { pattern: split-brain, tell: 'If two primaries took writes, that is the cause.' }
-  - { pattern: stale-read, tell: 'If the difference is gone after a while, the read was old.' }
+  - { pattern: replication-lag, tell: 'A lagging replica holds a prefix of the data; a diverged one holds different data.' }
+  - { pattern: split-brain, tell: 'If two primaries accepted writes, that is the cause.' }
+  - { pattern: stale-read, tell: 'If the difference is gone after a while, the read was stale.' }
   - { pattern: slow-disk, tell: 'If the kernel or the drive reports read or checksum errors on that node, its storage is the cause.' }
 collect:
   - position and checksum of each replica at the same point
   - versions of all members and the upgrade history
   - crashes, restores and manual changes on the member that differs
 mitigations:
-  - stop reads from the replica in doubt
-  - find the copy that is right (majority, newest acknowledged writes)
+  - stop reads from the suspect replica
+  - find the correct copy (majority, newest acknowledged writes)
   - rebuild the wrong copy from it
-  - look for the write or upgrade at which they parted
-  - after a heal, reconcile by a rule that loses nothing silently (version vectors, merge, a queue for people)
+  - look for the write or upgrade at which they diverged
+  - after a partition heals, reconcile with a rule that loses nothing silently (version vectors, merge, a manual review queue)
 advice:
   lasting: stop reads from <node>
   over:
-    - 'compare the data of <node> with that of its peers: that the complaints since <time> have ended does not make them equal'
+    - 'compare the data of <node> with its peers: the errors since <time> have stopped, but the copies may still differ'
     - rebuild the wrong copy from the right one (majority, newest acknowledged writes)
-    - look for the write or upgrade at which they parted
+    - look for the write or upgrade at which they diverged
 verify:
   - counts and checksums are equal on all replicas, twice, some time apart
-  - 'the cause: the write or upgrade at which they parted, or they will part again'
+  - 'renewed divergence, unless the write or upgrade that caused it is found'
 provoke: |
-  # Redis: a replica that takes a write of its own.
+  # Redis: a replica that accepts a local write.
   for port in 7001 7002; do
     redis-server --port $port --save '' --repl-diskless-sync-delay 0 --daemonize yes
   done; sleep 1
@@ -221,15 +221,15 @@ provoke: |
     redis-cli -p $port --scan | sort | while read key; do echo $key $(redis-cli -p $port GET $key); done | md5sum
   done
   b INFO replication | grep -E 'link_status|slave_repl_offset'; a INFO replication | grep '^master_repl_offset'
-  # See: the link is up and the offsets are equal, so no lag explains it, and yet the sums differ.
+  # Expected: the link is up and the offsets are equal, so no lag explains it, but the checksums differ.
   a SHUTDOWN NOSAVE; b SHUTDOWN NOSAVE
 metrics:
   - checksum per copy at the same position, compared on a schedule
-  - revision or row count per member against the others
+  - revision or row count per member versus the others
   - errors of the apply thread
 alerts:
-  - two copies differ at the same position; there is no harmless number of them
-  - an apply error on one replica only; from then on it goes its own way or stops
+  - two copies differ at the same position; any difference is a fault
+  - an apply error on one replica only; from then on it diverges or stops
 incidents:
   - { title: 'Inconsistent revision and data occurs', url: "https://github.com/etcd-io/etcd/issues/13766", system: etcd }
   - { title: 'Raft index is healthy on all members and yet the revision of one is far off', url: "https://github.com/etcd-io/etcd/issues/13654", system: etcd }

@@ -110,17 +110,17 @@ expects:
   - the second write replaced the first owner without an error
   - it happens more often the more workers there are and the shorter the tasks
 contradicts:
-  - the second claim came after the lease of the first had run out
-  - the second claim was refused
+  - the second claim came after the lease of the first had expired
+  - the second claim was rejected
 causes: [message-duplication, lost-update, concurrent-update-conflict, livelock]
 confusable:
   - { pattern: message-duplication, tell: 'If the queue delivered the task twice, each worker claimed its own delivery; here one record was claimed by two.' }
-  - { pattern: concurrent-update-conflict, tell: 'A conflict that is refused and retried is locking that works; here both claims succeeded.' }
-  - { pattern: zombie-process, tell: 'If the first owner had been declared dead before, the second claim was right and the first should have been fenced.' }
-  - { pattern: split-brain, tell: 'Two schedulers that both think they lead hand out every task twice, not one now and then.' }
+  - { pattern: concurrent-update-conflict, tell: 'A conflict that is rejected and retried means locking works; here both claims succeeded.' }
+  - { pattern: zombie-process, tell: 'If the first owner had been declared dead before, the second claim was valid and the first should have been fenced.' }
+  - { pattern: split-brain, tell: 'Two schedulers that both act as leader assign every task twice, not just an occasional one.' }
 collect:
   - all claims of the task with time, owner and version as each worker read and wrote it
-  - the statement that claims (its condition and isolation level)
+  - the statement that claims a task (its condition and isolation level)
   - how many rows each claim changed
 mitigations:
   - stop one of the two owners and find out what both have written
@@ -135,8 +135,8 @@ advice:
     - claim in one atomic step (UPDATE ... WHERE state = 'free' and one changed row, SELECT ... FOR UPDATE SKIP LOCKED, compare-and-swap on a version)
     - put a unique constraint on the running claim of a task
 verify:
-  - each task has one owner under the concurrency that doubled it before
-  - what the second run of each doubled task did; claims that now wait for a lock
+  - each task has one owner under the concurrency that caused the double claim
+  - side effects of the second run of each task; claims that wait for a lock
 provoke: |
   // Two workers, one free task, a claim in two steps.
   const claim = async (worker) => {
@@ -147,11 +147,12 @@ provoke: |
   };
   const [a, b] = await Promise.all([claim('a'), claim('b')]);
   assert.notEqual(a, b);     // fails: both got the same id
-  // With "update ... where id = ? and state = 'free'" and a check of the changed rows it holds.
-metrics: [claims per task, claims that changed no row, tasks with two finishers, effects refused by an idempotency key]
+  // With "update ... where id = ? and state = 'free'" and a check of the changed rows the assertion
+  // passes.
+metrics: [claims per task, claims that changed no row, tasks completed by two workers, side effects rejected by an idempotency key]
 alerts:
-  - a task has two different owners without an expired lease between them. That is never right.
-  - effects refused as duplicates rise with the number of workers. The claim lets pairs through.
+  - a task has two different owners without an expired lease between them. That is never valid.
+  - side effects rejected as duplicates increase with the number of workers. The claim is not atomic.
 incidents:
   - { title: 'Two workers with different process ids lock and execute the same job', url: "https://github.com/collectiveidea/delayed_job/issues/534", system: delayed_job }
   - { title: 'When running many simultaneous workers, a job can be run twice', url: "https://github.com/seatgeek/djjob/issues/2", system: DJJob }
@@ -159,7 +160,7 @@ incidents:
 references:
   - { title: 'Atomic claims with SKIP LOCKED', url: "https://github.com/nextcloud/server/pull/61053" }
 false_positives:
-  - two attempts of one task after a failure, one after the other
+  - two sequential attempts at one task after a failure
 cases:
   fires:
     - symptoms: Two agents claimed the same task within a few milliseconds and both did the work; the optimistic locking let both claims through.
