@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=hints.schema.json
-# What single words hint at, in a record that no phrase of signals/ knows. A record needs a word of each list; the first hint
-# that fits counts. A hint alone is nothing: it is heeded where no failure is known, and the records bear each other out.
-# A * after a word stands for any ending of it, a $ for the end of the message.
+# Keyword rules for records that no phrase in signals/ matches. A record needs one word from each list, and the first matching
+# rule wins. A keyword match is weak evidence: README.md lists when it is used.
+# A trailing * matches any word ending; a trailing $ matches the end of the message.
 - signal: planned-maintenance
   words:
     - [planned, user initiated, user requested, on request, administrative*, switchover, handover, handing over,

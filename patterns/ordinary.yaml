@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=ordinary.schema.json
-# What people write that is no distributed failure. It explains words away that would speak for a pattern.
+# Reports that are not distributed failures. They keep ordinary requests from matching a pattern.
 - id: log-wording
   summary: A log line is too loud, unclear or repeated; nothing is wrong.
   symptoms:

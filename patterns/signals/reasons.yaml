@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../signals.schema.json
-# None of these is trouble by itself: each says in which way a fault came about that the same record states (`reasons` of a pattern).
+# These signals are not faults on their own. Each identifies the variant of a fault in the same record (a pattern's `reasons`).
 - signal: descriptors-exhausted
   summary: What has run out are file descriptors.
   tone: neutral
