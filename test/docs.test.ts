@@ -12,6 +12,7 @@ import { fencedBlocks, prose } from './fenced-blocks.ts';
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const DOCUMENTS = [
   '.',
+  'docs',
   'reference',
   'reference/checklists',
   'patterns',
@@ -25,6 +26,8 @@ const PATTERNS = CATEGORIES.flatMap((category) =>
   namesIn(`patterns/${category}`, '.yaml').map((name) => ({ category, slug: name.slice(0, -5) })),
 );
 const README = read('README.md');
+const TOOLS_PAGE = read('docs/tools.md');
+const CATALOG_PAGE = read('patterns/README.md');
 const PACKAGE = z
   .object({ version: z.string(), scripts: z.record(z.string(), z.string()) })
   .parse(JSON.parse(read('package.json')));
@@ -90,7 +93,12 @@ describe.each(DOCUMENTS)('%s', (path) => {
   });
 });
 
-describe('README', () => {
+describe('the manual', () => {
+  it('has a README under 10 KB that links to every page', () => {
+    expect(Buffer.byteLength(README)).toBeLessThan(10_000);
+    expect(namesIn('docs', '.md').filter((name) => !README.includes(`](docs/${name})`))).toEqual([]);
+  });
+
   it('says which patterns no rule of the diagnosis reports', () => {
     const rules = ['src/diagnosis', 'src/analysis/review']
       .flatMap((folder) =>
@@ -102,11 +110,12 @@ describe('README', () => {
       .map(read)
       .join();
     const unnamed = PATTERNS.map(({ slug }) => slug).filter((slug) => !rules.includes(`'${slug}'`));
-    expect(README).toContain(`but what they bring about: ${unnamed.sort().join(', ')}.`);
+    expect(CATALOG_PAGE).toContain(`only their effects: ${unnamed.sort().join(', ')}.`);
   });
 
   it('lists the tools, in their order', () => {
-    expect(firstCells(README, 'Tools')).toEqual(TOOLS.map((tool) => tool.name));
+    for (const page of [README, TOOLS_PAGE])
+      expect(firstCells(page, 'Tools')).toEqual(TOOLS.map((tool) => tool.name));
   });
 
   it('lists the commands', () => {
@@ -114,31 +123,31 @@ describe('README', () => {
       const match = /defineCommand\(\{\s+name: '([\w-]+)'/.exec(read(`src/commands/${name}`));
       return match === null ? [] : [`dsdebug ${match[1]}`];
     });
-    expect(firstCells(README, 'Command line').sort()).toEqual(commands.sort());
+    expect(firstCells(TOOLS_PAGE, 'Command line').sort()).toEqual(commands.sort());
   });
 
   it('lists the environment variables that are read', () => {
     const sources = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
     const code = sources.filter((name) => name.endsWith('.ts')).map((name) => read(join('src', name)));
     const used = code.join('\n').match(/(?<=env\.)DSDEBUG_\w+/g) ?? [];
-    expect(firstCells(README, 'Environment').sort()).toEqual([...new Set(used)].sort());
+    expect(firstCells(TOOLS_PAGE, 'Environment').sort()).toEqual([...new Set(used)].sort());
   });
 
   it('lists the failure patterns by area', () => {
     for (const category of CATEGORIES) {
       const slugs = PATTERNS.filter((pattern) => pattern.category === category).map(({ slug }) => slug);
-      expect(README).toContain(`| \`${category}\` | ${slugs.sort().join(', ')} |`);
+      expect(CATALOG_PAGE).toContain(`| \`${category}\` | ${slugs.sort().join(', ')} |`);
     }
   });
 
   it('shows the configuration that mcp.json holds, with absolute paths', () => {
-    const block = fencedBlocks(README).find(({ info }) => info === 'json');
+    const block = fencedBlocks(read('docs/install.md')).find(({ info }) => info === 'json');
     const config = z.object({
       mcpServers: z.object({ dsdebug: z.strictObject({ command: z.string(), args: z.array(z.string()) }) }),
     });
     const shown = config.parse(JSON.parse(block?.lines.join('\n') ?? '')).mcpServers.dsdebug;
     const shipped = config.parse(JSON.parse(read('mcp.json'))).mcpServers.dsdebug;
-    expect(shown.command).toBe(shipped.command);
+    expect(shown.command).toBe(`/path/to/${shipped.command}`);
     expect(shown.args[0]).toMatch(/^\/.*\/dist\/cli\.js$/);
     expect(shipped.args).toEqual(['dist/cli.js', ...shown.args.slice(1, 2)]);
   });

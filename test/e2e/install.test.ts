@@ -106,8 +106,8 @@ describe('npm install from a git URL', { timeout: 0 }, () => {
 describe('the tarball', { timeout: 0 }, () => {
   const prefix = join(folder, 'global');
   const installed = join(prefix, 'lib/node_modules', NAME);
-  let tarball;
-  let files;
+  let tarball = '';
+  let files = [];
 
   beforeAll(async () => {
     symlinkSync(join(ROOT, 'node_modules'), join(repository, 'node_modules'));

@@ -9,7 +9,7 @@ export const MOST_IF_UNDECIDED = 0.75;
 
 /**
  * How often a finding with such traits is right, 0..1: a logistic regression fitted on labelled incidents
- * (`reference/calibration.md`). Without one the strength that its rule states is taken for it.
+ * (`docs/accuracy.md`). Without one the strength that its rule states is taken for it.
  */
 export function confidenceOf(traits: Traits, calibration: Calibration | undefined): number {
   if (calibration === undefined) return traits.strength;
