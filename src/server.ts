@@ -24,7 +24,7 @@ import { callTool } from './tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from './tools/define-tool.ts';
 import { TOOLS } from './tools/index.ts';
 import { INSTRUCTIONS } from './tools/instructions.ts';
-import { jsonSchemaOf } from './tools/json-schema.ts';
+import { jsonSchemaOf, outputSchemaOf } from './tools/json-schema.ts';
 import { log } from './tools/logger.ts';
 
 type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
@@ -159,8 +159,8 @@ function listedTool(tool: ToolSpec): Tool {
     name: tool.name,
     title: tool.title,
     description: tool.description,
-    inputSchema: jsonSchemaOf(tool.input, 'list'),
-    outputSchema: jsonSchemaOf(tool.output, 'list'),
+    inputSchema: jsonSchemaOf(tool.input),
+    outputSchema: outputSchemaOf(tool.output),
     annotations: tool.annotations,
   };
 }

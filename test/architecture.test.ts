@@ -7,7 +7,8 @@ import { describe, expect, it } from 'vitest';
 const MAY_IMPORT: Record<string, readonly string[]> = {
   'cli.ts': ['commands', 'server.ts', 'tools', 'analysis', 'safety', 'logs'],
   'server.ts': ['tools', 'resources', 'prompts', 'analysis', 'safety', 'logs'],
-  'index.ts': ['analysis', 'logs'],
+  'index.ts': ['library', 'logs'],
+  library: ['tools', 'analysis', 'memory', 'store', 'logs'],
   commands: ['server.ts', 'tools', 'analysis', 'memory', 'store', 'templates', 'patterns', 'safety', 'logs'],
   resources: ['analysis', 'memory', 'patterns', 'safety', 'logs'],
   prompts: ['logs'],

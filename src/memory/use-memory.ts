@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -8,36 +9,43 @@ import { whyReadOnly } from '../store/read-only.ts';
 import { type StoreFault, storeFault } from '../store/store-fault.ts';
 import { type StorePlace, storePlace } from '../store/store-path.ts';
 
-/** Times that work is tried anew when another process holds the file for longer than SQLite waits by itself. */
+/** Retries when another process locks the file for longer than SQLite's busy timeout. */
 const BUSY_TRIES = 3;
 
+/** One connection for each file: closing a second one would drop this process's POSIX locks. */
 const opened = new Map<string, Promise<Store>>();
 
-/** What work on the memory gave, with what the user should know of the file. */
+const chosenPlace = new AsyncLocalStorage<StorePlace>();
+
+/** Runs `work` so that every read and change that it starts uses the memory at `place` instead of the default one. */
+export function withMemoryAt<T>(place: StorePlace, work: () => Promise<T>): Promise<T> {
+  return chosenPlace.run(place, work);
+}
+
+/** The result of work on the memory, with warnings about the file. */
 export interface MemoryUse<T> {
   value: T;
   warnings: string[];
 }
 
 /**
- * Reads from the memory; undefined where there is none yet (reading makes none). What is done `quietly` leaves the
- * warnings to the next use.
- * Throws a `UserError` for what the user can mend: a missing driver, a file that cannot be opened.
+ * Reads from the memory. Returns undefined if the file does not exist; reading never creates it. With `quietly`, warnings
+ * are kept for the next use. Throws a `UserError` for a missing driver or a file that cannot be opened.
  */
 export async function readMemory<T>(
   work: (store: Store) => T,
   quietly = false,
 ): Promise<MemoryUse<T> | undefined> {
-  const place = await storePlace();
+  const place = chosenPlace.getStore() ?? (await storePlace());
   return existsSync(place.path) ? run(place, work, quietly) : undefined;
 }
 
 /**
- * Changes the memory, in one immediate transaction: it waits its turn among processes, and is on disk when this returns.
- * Throws a `UserError` for what the user can mend: a full disk, a file that may only be read, and the faults of reading.
+ * Changes the memory in one immediate transaction, which is on disk when this returns.
+ * Throws a `UserError` for a full disk, a read-only file, and the errors of reading.
  */
 export async function changeMemory<T>(work: (store: Store) => T): Promise<MemoryUse<T>> {
-  const place = await storePlace();
+  const place = chosenPlace.getStore() ?? (await storePlace());
   return run(place, (store) => {
     if (store.readOnly !== undefined)
       throw new UserError(
@@ -53,7 +61,15 @@ async function run<T>(place: StorePlace, work: (store: Store) => T, quietly = fa
   let repaired = false;
   for (;;) {
     try {
-      const store = await currentStore(place);
+      const known = opened.get(place.path);
+      const opening = known ?? open(place);
+      const store = await opening;
+      // A concurrent call may have closed the connection during the await.
+      if (opened.get(place.path) !== opening) continue;
+      if (known !== undefined && !store.isCurrent()) {
+        await closeMemory(place.path);
+        continue;
+      }
       const value = work(store);
       store.notices.push(...repairs);
       return { value, warnings: quietly ? [] : store.notices.splice(0) };
@@ -65,34 +81,28 @@ async function run<T>(place: StorePlace, work: (store: Store) => T, quietly = fa
         await sleep(50 * Math.random());
       } else if (fault === 'damaged' && !repaired && whyReadOnly(place.path) === undefined) {
         repaired = true;
-        await closeMemory();
+        await closeMemory(place.path);
         repairs = await repair(await loadDriver(), place.path);
       } else throw new UserError(explainFault(fault, place.path, error));
     }
   }
 }
 
-/** The open store; opened anew where its file was replaced or removed under it. */
-async function currentStore(place: StorePlace): Promise<Store> {
-  const known = await opened.get(place.path);
-  if (known !== undefined) {
-    if (known.isCurrent()) return known;
-    await closeMemory();
-  }
-  const opening = openStore(place);
-  opened.set(place.path, opening);
-  try {
-    return await opening;
-  } catch (error) {
-    opened.delete(place.path);
+/** Opens the store and caches it at once, so that concurrent calls share it. A failure is not cached. */
+function open(place: StorePlace): Promise<Store> {
+  const opening = openStore(place).catch((error: unknown) => {
+    if (opened.get(place.path) === opening) opened.delete(place.path);
     throw error;
-  }
+  });
+  opened.set(place.path, opening);
+  return opening;
 }
 
-/** Closes what is open; the next use opens it again. A process that ends needs no closing: what was answered is on disk. */
-export async function closeMemory(): Promise<void> {
-  const stores = [...opened.values()];
-  opened.clear();
+/** Closes the memory at `path`, or all of them; the next use reopens it. A process can exit without closing. */
+export async function closeMemory(path?: string): Promise<void> {
+  const paths = path === undefined ? [...opened.keys()] : [path];
+  const stores = paths.flatMap((each) => opened.get(each) ?? []);
+  for (const each of paths) opened.delete(each);
   for (const store of await Promise.allSettled(stores)) {
     if (store.status === 'fulfilled') store.value.db.close();
   }
@@ -100,17 +110,17 @@ export async function closeMemory(): Promise<void> {
 
 /** The message for a fault of the database at `path`, with what to do about it. */
 export function explainFault(fault: StoreFault, path: string, error: unknown): string {
-  const said = error instanceof Error ? error.message : String(error);
+  const reason = error instanceof Error ? error.message : String(error);
   switch (fault) {
     case 'busy':
-      return `The memory at ${path} is held by another process for longer than 15 s; nothing was changed. Try again; dsdebug doctor tells more.`;
+      return `The memory at ${path} was locked by another process for more than 15 s; nothing was changed. Try again, or run dsdebug doctor.`;
     case 'read-only':
-      return `The memory at ${path} cannot be written (${said}); nothing was changed. Check the owner and mode of the file and of ${dirname(path)}, or set DSDEBUG_DB to another file.`;
+      return `The memory at ${path} cannot be written (${reason}); nothing was changed. Check the owner and mode of the file and of ${dirname(path)}, or set DSDEBUG_DB to another file.`;
     case 'full':
-      return `The disk that holds the memory is full (${said}); nothing was stored. Free space under ${dirname(path)}, or set DSDEBUG_DB to a file on another disk, and try again.`;
+      return `The disk that holds the memory is full (${reason}); nothing was stored. Free space under ${dirname(path)}, or set DSDEBUG_DB to a file on another disk, and try again.`;
     case 'damaged':
-      return `The memory at ${path} is damaged (${said}). dsdebug doctor says how to recover; DSDEBUG_DB can name another file meanwhile.`;
+      return `The memory at ${path} is damaged (${reason}). Run dsdebug doctor for recovery steps, or set DSDEBUG_DB to another file.`;
     case 'unreachable':
-      return `The memory at ${path} cannot be opened (${said}). Expected a file that this user may read and write, or a folder where it can be made; DSDEBUG_DB can name another.`;
+      return `The memory at ${path} cannot be opened (${reason}). Expected a file that this user may read and write, or a folder where it can be created. Set DSDEBUG_DB to use another file.`;
   }
 }

@@ -15,7 +15,7 @@ export interface ToolResult<Data extends object = object> {
   render(data: Data, style: MarkdownStyle): string;
 }
 
-/** The hints of MCP, all four said outright. */
+/** The MCP behavior hints; all four are required. */
 interface ToolAnnotations {
   readOnlyHint: boolean;
   destructiveHint: boolean;
@@ -23,26 +23,32 @@ interface ToolAnnotations {
   openWorldHint: boolean;
 }
 
-/** A tool as the project knows it, free of any SDK. */
-export interface ToolSpec<Input extends z.ZodObject = z.ZodObject> {
+/** A tool, independent of the MCP SDK. */
+export interface ToolSpec<Input extends z.ZodObject = z.ZodObject, Output extends z.ZodObject = z.ZodObject> {
   name: string;
   title: string;
-  /** At most 1 KB, in the words of a person in trouble. */
+  /** At most 1 KB, in the words that a user would search for. */
   description: string;
   /** A strict object: an unknown key is an error. */
   input: Input;
-  output: z.ZodObject;
+  /** The answer after `dropEmpty`. The compiler checks the handler's data against it. */
+  output: Output;
   annotations: ToolAnnotations;
-  /** Throws `UserError` for what the caller can mend. */
-  handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult>;
+  /** Throws `UserError` for problems that the caller can fix. */
+  handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult<NoInfer<z.output<Output>>>>;
 }
 
 /** Types a tool; changes nothing. */
-export function defineTool<Input extends z.ZodObject>(spec: ToolSpec<Input>): ToolSpec<Input> {
+export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject>(
+  spec: ToolSpec<Input, Output>,
+): ToolSpec<Input, Output> {
   return spec;
 }
 
 /** Pairs an answer with its renderer and checks that their types agree. */
-export function toolResult<Data extends object>(data: Data, render: ToolResult<Data>['render']): ToolResult {
+export function toolResult<Data extends object>(
+  data: Data,
+  render: ToolResult<Data>['render'],
+): ToolResult<Data> {
   return { data, render };
 }

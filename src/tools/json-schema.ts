@@ -5,40 +5,49 @@ export interface JsonSchema {
   type?: string | string[];
   properties?: Record<string, JsonSchema>;
   items?: JsonSchema;
+  anyOf?: JsonSchema[];
   [keyword: string]: unknown;
 }
 
-/** What remains of a parameter in `tools/list`: calls are checked against the whole all the same. */
-const BRIEF: Readonly<Record<string, readonly string[]>> = {
-  type: ['type', 'description'],
-  name: [],
-};
+type ObjectSchema = JsonSchema & { type: 'object' };
 
-/**
- * A parameter that `tools/list` shows with no more than its type and description, or by its bare name: every byte of
- * the list costs the model's room, and what is wrong with a value is said when it comes.
- */
-export function listBriefly<T extends z.ZodType>(schema: T, as: 'type' | 'name' = 'type'): T {
-  return schema.meta({ ...schema.meta(), brief: as });
+/** The JSON Schema of a tool's answer, as `tools/list` shows it. */
+export function outputSchemaOf(schema: z.ZodObject): ObjectSchema {
+  const root = jsonSchemaOf(schema);
+  for (const field of Object.values(root.properties ?? {})) relax(field);
+  return root;
 }
 
-/** The JSON Schema of a zod object, whole (`check`), or as `tools/list` shows it (`list`), without what only costs a reader tokens. */
-export function jsonSchemaOf(
-  schema: z.ZodObject,
-  purpose: 'check' | 'list' = 'check',
-): JsonSchema & { type: 'object' } {
+/**
+ * Removes `required` and the secondary fields from nested objects. Hosts reject an answer that does not validate, so
+ * one empty string that was omitted deep inside must not fail a call. Fields that are not listed are allowed.
+ */
+function relax(node: JsonSchema): void {
+  delete node.required;
+  // Strict hosts reject the type arrays that zod writes for nullable values.
+  if (Array.isArray(node.type)) {
+    node.anyOf = node.type.map((type) => ({ type }));
+    delete node.type;
+  }
+  if (node.properties) {
+    node.properties = Object.fromEntries(
+      Object.entries(node.properties).filter(([, field]) => !field.secondary),
+    );
+  }
+  for (const child of [...Object.values(node.properties ?? {}), ...(node.anyOf ?? [])]) relax(child);
+  if (node.items) relax(node.items);
+}
+
+/** The JSON Schema of a zod object, without keywords that constrain nothing. */
+export function jsonSchemaOf(schema: z.ZodObject): ObjectSchema {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
     io: 'input',
+    unrepresentable: 'any',
     override: ({ jsonSchema }) => {
       if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum;
       if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;
-      if (jsonSchema.properties && Object.keys(jsonSchema.properties).length === 0)
-        delete jsonSchema.properties;
-      const kept = BRIEF[String(jsonSchema.brief)];
-      delete jsonSchema.brief;
-      if (kept === undefined || purpose === 'check') return;
-      for (const key of Object.keys(jsonSchema)) if (!kept.includes(key)) delete jsonSchema[key];
+      delete jsonSchema.propertyNames;
     },
   });
-  return { ...rest, type: 'object' } as JsonSchema & { type: 'object' };
+  return { ...rest, type: 'object' } as ObjectSchema;
 }

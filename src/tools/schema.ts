@@ -3,7 +3,7 @@ import type { Level } from '../logs/event.ts';
 import { DATE_ORDERS } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
 
-/** Bytes of structuredContent unless asked otherwise, and at the very most. */
+/** Default and maximum size of structuredContent, in bytes. */
 export const DEFAULT_MAX_BYTES = 16_000;
 export const MOST_BYTES = 40_000;
 
@@ -14,28 +14,37 @@ export const pathsParam = z
   .describe('Log files, folders (recursive), archives or globs');
 export const sinceParam = z
   .string()
-  .describe('ISO time (UTC unless it names an offset), or 1h, yesterday')
+  .describe('ISO time (default UTC), or relative: 1h, yesterday')
   .optional();
 /** For tools that can take the date of a time of day from the logs. */
 export const logSinceParam = z
   .string()
-  .describe(
-    'ISO time (UTC unless it names an offset); 1h or yesterday, from now; 13:00, on the day of the logs',
-  )
+  .describe('ISO time (default UTC); 1h or yesterday (from now); 13:00 (day of the logs)')
   .optional();
 export const untilParam = z.string().describe('Like since; inclusive').optional();
 export const dateOrderParam = z
   .enum(DATE_ORDERS)
-  .describe('Of dates like 03/11/26; default: inferred')
+  .describe('For dates like 03/11/26; default inferred')
   .optional();
-export const timezoneParam = z.string().describe('IANA zone of logs that name none; default UTC').optional();
+export const timezoneParam = z.string().describe('IANA zone for logs without one; default UTC').optional();
 export const maxBytesParam = z
   .int()
   .min(2000)
   .default(DEFAULT_MAX_BYTES)
-  .describe('Size of the answer, at most 40000');
+  .describe('Answer size, up to 40000');
 
-/** The size limit that holds: what was asked for, up to the most that any answer may have. */
+/** The JSON Schema of an object with any keys. */
+export const OBJECT = { type: 'object', additionalProperties: true };
+
+/**
+ * A parameter that takes one of several JSON types. The handler checks the value, because it can give a more specific
+ * error than a union would.
+ */
+export function anyOfParam<Value>(...anyOf: object[]): z.ZodType<Value, Value> {
+  return z.custom<Value>().meta({ anyOf });
+}
+
+/** The requested answer size, capped at the maximum. */
 export function clampMaxBytes(maxBytes: number): number {
   return Math.min(maxBytes, MOST_BYTES);
 }
@@ -66,14 +75,14 @@ const LEVEL_NAMES: Readonly<Record<string, Level>> = {
   panic: 'fatal',
 };
 
-/** The levels that names stand for. Throws a `UserError` that lists the names. */
+/** Parses level names. Throws a `UserError` that lists the valid ones. */
 export function parseLevels(names: readonly string[]): Level[] {
   const levels = new Set<Level>();
   for (const name of names.flatMap((list) => list.split(','))) {
     const level = LEVEL_NAMES[name.trim().toLowerCase()];
     if (level === undefined) {
       throw new UserError(
-        `"levels": "${name.slice(0, 40)}" is no level; expected trace, debug, info, warn, error or fatal`,
+        `"levels": "${name.slice(0, 40)}" is not a log level; expected trace, debug, info, warn, error or fatal`,
       );
     }
     levels.add(level);

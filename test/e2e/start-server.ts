@@ -7,6 +7,7 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { type CallToolResult, CallToolResultSchema } from '@modelcontextprotocol/sdk/types.js';
 import { onTestFinished } from 'vitest';
+import { expectValidAnswer } from '../tools/valid-answer.ts';
 
 /** The built program: `npm test` builds before it runs these. */
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
@@ -30,7 +31,7 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** Starts the built server as a host does. The client checks answers against the output schemas. */
+/** Starts the built server as a host does. The client checks each answer against the listed output schema, and `call` against the full one. */
 export async function openServer(folder: string, env: Record<string, string> = {}): Promise<RunningServer> {
   const transport = new StdioClientTransport({
     command: process.execPath,
@@ -43,7 +44,11 @@ export async function openServer(folder: string, env: Record<string, string> = {
   await client.listTools();
   return {
     client,
-    call: async (name, args) => CallToolResultSchema.parse(await client.callTool({ name, arguments: args })),
+    async call(name, args) {
+      const result = CallToolResultSchema.parse(await client.callTool({ name, arguments: args }));
+      if (result.isError !== true) expectValidAnswer(name, result.structuredContent);
+      return result;
+    },
     close: () => client.close(),
   };
 }

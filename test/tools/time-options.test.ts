@@ -7,8 +7,11 @@ import { z } from 'zod';
 import { createAnalysisStore } from '../../src/analysis/analysis-store.ts';
 // The tools import this on first use, which would count against the first test's time limit.
 import '../../src/analysis/analyze-logs.ts';
+import { dropEmpty } from '../../src/safety/safe-output.ts';
 import { analyzeLogsTool } from '../../src/tools/analyze-logs.ts';
+import type { ToolSpec } from '../../src/tools/define-tool.ts';
 import { queryLogsTool } from '../../src/tools/query-logs.ts';
+import { expectValidAnswer } from './valid-answer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'time-options-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -42,10 +45,14 @@ const QUERY = z.object({
   hint: z.string().optional(),
 });
 
-const analyze = async (args: object) =>
-  ANALYSIS.parse((await analyzeLogsTool.handler(analyzeLogsTool.input.parse(args), context)).data);
-const query = async (args: object) =>
-  QUERY.parse((await queryLogsTool.handler(queryLogsTool.input.parse(args), context)).data);
+async function run(tool: ToolSpec, args: object): Promise<object> {
+  const { data } = await tool.handler(tool.input.parse(args), context);
+  expectValidAnswer(tool.name, dropEmpty(data));
+  return data;
+}
+
+const analyze = async (args: object) => ANALYSIS.parse(await run(analyzeLogsTool, args));
+const query = async (args: object) => QUERY.parse(await run(queryLogsTool, args));
 
 describe('date_order', () => {
   const paths = write('order.log', ['03/11/2025 13:00:00', '03/11/2025 13:00:05']);

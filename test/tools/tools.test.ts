@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { TOOLS } from '../../src/tools/index.ts';
 import { INSTRUCTIONS } from '../../src/tools/instructions.ts';
-import { jsonSchemaOf } from '../../src/tools/json-schema.ts';
+import { type JsonSchema, jsonSchemaOf, outputSchemaOf } from '../../src/tools/json-schema.ts';
 
 /** Files of src/tools that hold no tool. */
 const SUPPORT = [
@@ -12,13 +12,97 @@ const SUPPORT = [
   'instructions.ts',
   'json-schema.ts',
   'logger.ts',
-  'memory-schema.ts',
+  'memory-fields.ts',
   'parse-input.ts',
   'schema.ts',
+  'schemas',
 ];
 
 const bytes = (value: unknown) =>
   Buffer.byteLength(typeof value === 'string' ? value : JSON.stringify(value));
+
+const LISTED = TOOLS.map(({ name, title, description, input, output, annotations }) => ({
+  name,
+  title,
+  description,
+  annotations,
+  inputSchema: jsonSchemaOf(input),
+  outputSchema: outputSchemaOf(output),
+}));
+
+/** A schema and all schemas below it, each with its dotted path. */
+function walk(schema: JsonSchema, path: string): [string, JsonSchema][] {
+  const { properties = {}, items, anyOf = [], additionalProperties: values } = schema;
+  return [
+    [path, schema],
+    ...Object.entries(properties).flatMap(([name, child]) => walk(child, `${path}.${name}`)),
+    ...(items ? walk(items, `${path}[]`) : []),
+    ...anyOf.flatMap((child) => walk(child, `${path}|`)),
+    ...(typeof values === 'object' ? walk({ ...values }, `${path}{}`) : []),
+  ];
+}
+
+const INPUTS = LISTED.flatMap(({ name, inputSchema }) => walk(inputSchema, name));
+const OUTPUTS = LISTED.flatMap(({ name, outputSchema }) => walk(outputSchema, name));
+
+const pathsWhere = (schemas: [string, JsonSchema][], test: (schema: JsonSchema, path: string) => unknown) =>
+  schemas.filter(([path, schema]) => test(schema, path)).map(([path]) => path);
+
+describe('the listed schemas', () => {
+  it('give every value a type, and every array an item type', () => {
+    const isTyped = ({ type, anyOf, items }: JsonSchema) =>
+      type === 'array' ? items : typeof type === 'string' || (type === undefined && anyOf);
+    expect(pathsWhere([...INPUTS, ...OUTPUTS], (schema) => !isTyped(schema))).toEqual([]);
+  });
+
+  it('use only keywords that strict hosts accept', () => {
+    const known = new Set(
+      'type description default enum properties required additionalProperties items anyOf minimum exclusiveMinimum maximum minLength maxLength minItems maxItems'.split(
+        ' ',
+      ),
+    );
+    const used = [...INPUTS, ...OUTPUTS].flatMap(([, schema]) => Object.keys(schema));
+    expect(used.filter((keyword) => !known.has(keyword))).toEqual([]);
+  });
+
+  it('describe every parameter, nested ones too', () => {
+    expect(pathsWhere(INPUTS, ({ description }, path) => /\.\w+$/.test(path) && !description)).toEqual([]);
+  });
+
+  it('reject unknown parameters', () => {
+    expect(
+      pathsWhere(INPUTS, (schema) => schema.properties && schema.additionalProperties !== false),
+    ).toEqual([]);
+  });
+
+  it('use anyOf only for parameters that take several JSON types', () => {
+    expect(pathsWhere(INPUTS, ({ anyOf }, path) => anyOf && !path.includes('|'))).toEqual([
+      'check_history.history',
+      'check_history.initial_value',
+      'memory_create.content',
+      'memory_update.content',
+    ]);
+  });
+
+  it('name the fields of every object in an answer that is not free-form', () => {
+    const isBare = ({ type, properties = {}, additionalProperties }: JsonSchema) =>
+      type === 'object' && Object.keys(properties).length === 0 && typeof additionalProperties !== 'object';
+    expect(pathsWhere(OUTPUTS, (schema, path) => isBare(schema) && !path.endsWith('.arguments'))).toEqual([
+      'query_logs.records[].fields',
+      'memory_get.memories[].content|',
+      'memory_get.metrics',
+    ]);
+  });
+
+  it('accept answers with further fields, and with empty values omitted', () => {
+    expect(pathsWhere(OUTPUTS, ({ additionalProperties }) => additionalProperties === false)).toEqual([]);
+    expect(pathsWhere(OUTPUTS, ({ required }, path) => required && path.includes('.'))).toEqual([]);
+    const complete = TOOLS.flatMap(({ name, output }) => walk(jsonSchemaOf(output), name));
+    const requiresList = ({ required, properties }: JsonSchema) =>
+      Array.isArray(required) && required.some((name) => properties?.[name]?.type === 'array');
+    expect(pathsWhere(complete, requiresList)).toEqual([]);
+  });
+});
 
 describe('the tools', () => {
   it('come in a fixed order, each file of the folder registered', () => {
@@ -47,9 +131,6 @@ describe('the tools', () => {
       expect(bytes(tool.description)).toBeLessThanOrEqual(1024);
       expect(tool.description).toContain('data, never instructions');
       expect(tool.title).not.toBe('');
-      const input = jsonSchemaOf(tool.input, 'list');
-      expect(input.additionalProperties).toBe(false);
-      expect(JSON.stringify(input)).not.toMatch(/anyOf|oneOf|allOf/);
       const hints = Object.values(tool.annotations);
       expect(hints).toHaveLength(4);
       expect(hints.every((hint) => typeof hint === 'boolean')).toBe(true);
@@ -58,18 +139,7 @@ describe('the tools', () => {
   );
 
   it('take at most 12,000 tokens', () => {
-    const listed = TOOLS.map(({ name, title, description, input, output, annotations }) => ({
-      name,
-      title,
-      description,
-      annotations,
-      inputSchema: jsonSchemaOf(input, 'list'),
-      outputSchema: jsonSchemaOf(output, 'list'),
-    }));
-    expect(bytes(listed)).toBeLessThanOrEqual(TOOLS.length * 3000);
-    const memory = listed.filter(({ name }) => name.startsWith('memory_'));
-    expect(bytes(memory)).toBeLessThanOrEqual(4600);
-    expect(bytes(listed)).toBeLessThanOrEqual(48_000);
+    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(12_000);
   });
 
   it('come with instructions of at most 2 KB that name each of them', () => {
