@@ -45,12 +45,12 @@ export const queryLogsTool = defineTool({
     }
     const clash = args.around && NOT_WITH_AROUND.filter((name) => args[name] !== undefined);
     if (clash && clash.length > 0) {
-      throw new UserError(`query_logs: "around" shows unfiltered lines; remove ${clash.join(', ')}`);
+      throw new UserError(`query_logs: "around" shows unfiltered lines; leave out ${clash.join(', ')}`);
     }
     const groupBy = parseGrouping(args.group_by, args.bucket);
     if (args.fields && (groupBy || args.stats !== undefined)) {
       throw new UserError(
-        'query_logs: "fields" selects parts of records, but "group_by" and "stats" return no records; remove one, or use group_by "field:NAME"',
+        'query_logs: "fields" selects parts of records, but "group_by" and "stats" return no records; leave one out, or use group_by "field:NAME"',
       );
     }
     const { limit, max_bytes, ...call } = args;

@@ -195,7 +195,10 @@ export const analyzeLogsOutput = z.object({
     total: number,
     rare: templateRows,
     surging: templateRows,
-    new_since_baseline: templateRows,
+    new_since_baseline: rows({
+      ...template,
+      ...secondary({ expected: optionalNumber, g2: optionalNumber, level: optionalString }),
+    }),
   }),
   baseline: baseline.optional(),
   next_steps: nextSteps,
