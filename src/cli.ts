@@ -3,6 +3,7 @@ import type { CommandSpec, Terminal } from './commands/define-command.ts';
 import { tuneEngine } from './commands/tune-engine.ts';
 import { UserError } from './logs/user-error.ts';
 import { sanitizeLine, sanitizeLines } from './safety/safe-output.ts';
+import { cleanUpOnSignals } from './safety/write-whole.ts';
 
 /** Each command is loaded when it is called, so that `serve` starts at once. */
 const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {
@@ -65,6 +66,7 @@ async function unknownCommand(name: string): Promise<string> {
 process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 2));
 
 tuneEngine();
+cleanUpOnSignals();
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {

@@ -4,11 +4,17 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** How long to wait for the reader of a full, non-blocking pipe. */
 const PIPE_WAIT_MS = 2;
 
 const writeSome = promisify(write);
+
+let cleanupSignals: readonly NodeJS.Signals[] = [];
+
+/** Makes {@link replaceFile} handle signals. Only the command line calls this: a library does not own the process. */
+export function cleanUpOnSignals(): void {
+  cleanupSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+}
 
 /** Writes all of a text to a file descriptor, or throws: a single write may store only a part and report no error. */
 export async function writeAll(fd: number, text: string): Promise<void> {
@@ -38,7 +44,7 @@ export async function replaceFile<T>(
     process.kill(process.pid, signal);
   };
   const fd = openSync(temporary, 'wx', mode);
-  for (const signal of SIGNALS) process.once(signal, onSignal);
+  for (const signal of cleanupSignals) process.once(signal, onSignal);
   try {
     const result = await fill(fd)
       .then((value) => {
@@ -51,7 +57,7 @@ export async function replaceFile<T>(
     return result;
   } finally {
     rmSync(temporary, { force: true });
-    for (const signal of SIGNALS) process.off(signal, onSignal);
+    for (const signal of cleanupSignals) process.off(signal, onSignal);
   }
 }
 

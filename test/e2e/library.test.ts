@@ -36,7 +36,7 @@ describe('the built library', () => {
       process.on('newListener', (event) => console.log('listener for', event));
       const { analyzeLogs, openMemory } = await import('distributed-systems-debugging');
       const folder = ${JSON.stringify(folder)};
-      await analyzeLogs({ text: '2026-11-03T13:00:00Z INFO started' }, { baseFolder: folder });
+      await analyzeLogs({ text: '2026-11-03T13:00:00Z INFO started', report_path: 'r.md' }, { baseFolder: folder });
       const memory = await openMemory({ path: folder + '/memory.db' });
       await memory.create({ content: 'left open' });
     `);
