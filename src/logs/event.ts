@@ -66,7 +66,7 @@ export function lineIn({ line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>, 
 export interface LogFile {
   /** Absolute path; of an archive member, the archive's path and its own; of a pipe, the path that was given. */
   path: string;
-  /** Where its bytes are read from; without it, from `path`. */
+  /** @internal Where its bytes are read from; without it, from `path`. */
   content?: Content;
   /** Path relative to the root of the analysis, with forward slashes. */
   name: string;
