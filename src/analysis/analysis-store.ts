@@ -51,8 +51,8 @@ export function createAnalysisStore(limit: number = 16): AnalysisStore {
       if (found !== undefined) return found;
       const known = [...byId.keys()].reverse().slice(0, 5).join(', ');
       throw new UserError(
-        `unknown analysis_id "${id.slice(0, 60)}": ${known === '' ? 'no analysis was made since the server started' : `the analyses of this session are ${known}`}. ` +
-          'Call analyze_logs for a new one, or give "paths" instead.',
+        `unknown analysis_id "${id.slice(0, 60)}": ${known === '' ? 'no analysis has run since the server started' : `this session has ${known}`}. ` +
+          'Call analyze_logs to create one, or pass "paths" instead.',
       );
     },
   };

@@ -3,6 +3,7 @@ import { digestOf } from '../changes/digest.ts';
 import { type Diagnosis, diagnose } from '../diagnosis/diagnose.ts';
 import { condense } from '../diagnosis/ranking/condense.ts';
 import { findFiles } from '../logs/files/find-files.ts';
+import { counted } from '../logs/plural.ts';
 import { settleDateOrders } from '../logs/settle-date-orders.ts';
 import { settleZones } from '../logs/settle-zones.ts';
 import { timeSpansOf } from '../logs/time-spans.ts';
@@ -85,7 +86,7 @@ export async function analyzeLogs(
   const baseline = await readBaseline(request, context, vocabulary, { warnings, omissions });
   if (pass.scan.speakers.size === 0 && pass.omissions.length > 0) {
     throw new UserError(
-      'the time budget ended before the first record was read. Give fewer files or one folder at a time, or call again.',
+      'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.',
     );
   }
   if (pass.scan.speakers.size === 0) {
@@ -93,10 +94,10 @@ export async function analyzeLogs(
     const spans = during === '' ? [] : await timeSpansOf(found.files, request.timezone, context);
     const advice =
       spans.length > 0
-        ? `The logs run ${describeSpans(spans)}; choose a time within them, or leave out since and until.`
-        : 'Give logs that are not empty, or widen the time.';
+        ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit since and until.`
+        : 'Pass non-empty logs, or widen the time range.';
     throw new UserError(
-      `none of the ${found.files.length} files holds a record${during && ` between since and until (${during})`}. ` +
+      `no records found in ${counted(found.files.length, 'file')}${during && ` between since and until (${during})`}. ` +
         `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`,
     );
   }
@@ -202,7 +203,7 @@ export async function analyzeLogs(
 }
 
 const ONLY_TROUBLE =
-  'These logs hold warnings and errors alone, so that a planned restart or change of leader looks like a failure. Give the whole logs to tell them apart.';
+  'These logs contain only warnings and errors, so a planned restart or leader change looks like a failure. Provide unfiltered logs to tell them apart.';
 
 /** The request with its nodes under the names of the analysis; names that stand for none become a warning. */
 function askedOf(request: AnalyzeRequest, { input }: BuiltCase, warnings: string[]): AnalyzeRequest {
@@ -230,7 +231,7 @@ function writersOf({ speakersOf }: BuiltCase): (file: string) => string | undefi
 function unreadPart({ omissions, scan, reports }: Pass, unreadFiles: number): string | undefined {
   if (omissions.length > 0) return 'the time budget ended before all logs were read';
   const files = unreadFiles + reports.filter(({ isIncomplete }) => isIncomplete).length;
-  if (files > 0) return `${files} ${files === 1 ? 'file was' : 'files were'} not read in full (see warnings)`;
-  if (scan.variants.isFull) return 'the logs hold too many templates to list all changes';
+  if (files > 0) return `${counted(files, 'file was', 'files were')} not read in full (see warnings)`;
+  if (scan.variants.isFull) return 'the logs have too many templates to list all changes';
   return undefined;
 }

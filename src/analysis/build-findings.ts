@@ -1,5 +1,6 @@
 import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
 import type { Ranked } from '../diagnosis/ranking/rank.ts';
+import { counted } from '../logs/plural.ts';
 import { addressesIn } from '../nodes/address.ts';
 import { givenNames } from '../nodes/given-names.ts';
 import { OPAQUE_IDS } from '../nodes/opaque-ids.ts';
@@ -146,7 +147,7 @@ const SHOWN = 5;
 /** A sentence on whom the first lines of evidence are taken to mean, where they name nobody. */
 function guessesTold(quotes: readonly Quote[]): string {
   const meant = quotes.slice(0, SHOWN).flatMap(({ inferredSubject }) => inferredSubject ?? []);
-  return meant.length === 0 ? '' : ` Lines that name nobody are taken to mean ${listNames(meant)}.`;
+  return meant.length === 0 ? '' : ` Lines naming no node are assumed to mean ${listNames(meant)}.`;
 }
 
 /** A sentence on whose addresses or ids the first lines of evidence give, where they call a culprit by no name. */
@@ -165,7 +166,7 @@ function aliasesTold({ culprits }: Hypothesis, evidence: readonly Evidence[]): s
   const said = [...groupBy(told, ({ alias }) => alias)].map(
     ([alias, same]) => `${alias} is ${same.map(({ name }) => name).join(' and ')}`,
   );
-  return said.length === 0 ? '' : ` In the lines, ${said.join(', ')}.`;
+  return said.length === 0 ? '' : ` In the evidence, ${said.join(', ')}.`;
 }
 
 /** Cleaned, masked and cut. Words that did not come through that unchanged may be a secret. */
@@ -208,6 +209,6 @@ function severityOf(
 /** The summaries of the rules tell times; where no record bears one there is none to tell. */
 function untimedSummary({ support, proofs, nodes }: Hypothesis): string {
   const count = Math.max(support, proofs.length);
-  const records = count === 1 ? 'One record speaks' : `${count} records speak`;
-  return `${records} for it (${listNames(nodes)}). Without a time in them, when it began and what came first is not known.`;
+  const records = counted(count, 'record');
+  return `Based on ${records} (${listNames(nodes)}). Without timestamps, the start time and the order of events are unknown.`;
 }

@@ -15,10 +15,10 @@ const MAX_DETAIL_CHARS = 160;
 const NOT_NEW: Readonly<Record<Routine, string>> = {
   'start-up': 'only at the start of the log',
   throughout: 'occurs throughout the log',
-  planned: 'during a start or planned maintenance',
-  siblings: 'most sibling nodes log it too',
+  planned: 'during startup or planned maintenance',
+  siblings: 'most peers log it too',
   baseline: 'also in the baseline',
-  earlier: 'also before the time asked for',
+  earlier: 'also before the requested time',
 };
 
 /** A digest as an answer shows it, cleaned and masked. */
@@ -52,11 +52,7 @@ function changeRow(change: Change): ChangeRow {
   const text = quoteWithLogger(sample);
   const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);
   const isTimed = timeMs !== undefined && startMs !== undefined;
-  const note = change.isOdd
-    ? 'at start-up, but not on its sibling nodes'
-    : routine
-      ? NOT_NEW[routine]
-      : change.note;
+  const note = change.isOdd ? 'at startup, but not on its peers' : routine ? NOT_NEW[routine] : change.note;
   return {
     change: change.change,
     ...(isTimed && { time: iso(startMs) }),

@@ -99,7 +99,7 @@ export function baselineChanges(
   const missing = gone.map(({ first, nodes, expected, template }): Change => {
     const { sample } = templateAt(baseline, first, template);
     const value = { field: 'lines', before: String(Math.round(expected)), during: '0' };
-    const note = 'only in the baseline, where this file and line are';
+    const note = 'only in the baseline; file and line refer to it';
     return { ...common, change: 'stopped', sample, templateId: undefined, nodes, count: 0, value, note };
   });
   return [...slower, ...missing];

@@ -24,7 +24,7 @@ export function tellEmpty(empty: readonly EmptyLog[]): string[] {
   const named = empty.slice(0, MOST_NAMED).map(({ file }) => file);
   const more = empty.length > MOST_NAMED ? ` and ${empty.length - MOST_NAMED} more` : '';
   return [
-    `${named.join(', ')}${more}: empty. If a process should have written there, see whether it was ever started, or logs elsewhere.`,
+    `${named.join(', ')}${more}: empty. If a process should log there, check whether it ever started or logs elsewhere.`,
   ];
 }
 

@@ -1,5 +1,6 @@
 import type { Case } from '../diagnosis/case.ts';
 import { listNames } from '../diagnosis/hypothesis.ts';
+import { counted } from '../logs/plural.ts';
 import { givenNames } from '../nodes/given-names.ts';
 import { hasOwnLog } from '../nodes/node-directory.ts';
 import { groupBy } from '../statistics/group-by.ts';
@@ -41,12 +42,12 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
       if (!hasOwnLog(node))
         warnings.set(
           node.name,
-          `${node.name}: ${id} is put on it by what others say alone; its own log is not among the files. Give it, too: ${ONLY_IT}`,
+          `${node.name}: ${id} blames it based only on other nodes' reports; its own log is missing. Add it: ${ONLY_IT}`,
         );
       else if (firstMs !== undefined && start !== undefined && firstMs > Date.parse(start) + TOO_LATE_MS)
         warnings.set(
           node.name,
-          `${node.name}: its log begins at ${iso(firstMs)}, after ${id} began. If there is an older one (rotated, or of the previous container), give it, too: ${ONLY_IT}`,
+          `${node.name}: its log begins at ${iso(firstMs)}, after ${id} began. Add the older log (rotated, or from the previous container) if there is one: ${ONLY_IT}`,
         );
     }
   }
@@ -59,7 +60,7 @@ export function tellTailed({ tailed, input: { activity } }: BuiltCase): string[]
   if (tailed === undefined || cut.length === 0) return [];
   const fromMs = Math.max(...cut.map(([, { keptFromMs }]) => keptFromMs));
   return [
-    `${listNames(cut.map(([node]) => node))}: exactly ${tailed.lines} lines, as tail or the limit of an export leaves them. Before ${iso(fromMs)} lines are missing: fetch all logs by time (--since), from some minutes before the trouble.`,
+    `${listNames(cut.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} are missing: fetch all logs by time (--since), from a few minutes before the incident.`,
   ];
 }
 
@@ -72,8 +73,8 @@ function lateLogs(activity: Logs['activity']): string[] {
   if (late.length === 0) return [];
   const names = listNames(late.map(([node]) => node));
   return [
-    `${names}: no record before ${iso(Math.min(...late.map(([, { firstMs }]) => firstMs)))}, long after the logs of the same software begin. If there are older logs (rotated, or of the previous container), give them, too: a crash would stand there.`,
+    `${names}: no record before ${iso(Math.min(...late.map(([, { firstMs }]) => firstMs)))}, long after other logs of the same software begin. Add any older logs (rotated, or from the previous container): a crash would be logged there.`,
   ];
 }
 
-const ONLY_IT = 'only it tells whether the process ran on, stood still, was stopped or died.';
+const ONLY_IT = 'only it shows whether the process kept running, paused, was stopped or crashed.';

@@ -20,6 +20,6 @@ export function neighboursTold({ speakersOf, input }: BuiltCase): string[] {
   const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => quoteLine(name, MOST_CHARS));
   const more = names.length > MOST_NAMED ? ` and ${names.length - MOST_NAMED} more` : '';
   return [
-    `Other programs of these machines have troubles of their own, which were not diagnosed: ${names.slice(0, MOST_NAMED).join(', ')}${more}. If one of them is what you are after, give its lines alone.`,
+    `Other programs on these hosts logged problems that were not diagnosed: ${names.slice(0, MOST_NAMED).join(', ')}${more}. To diagnose one of them, pass only its lines.`,
   ];
 }

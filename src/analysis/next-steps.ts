@@ -23,7 +23,7 @@ export function nextSteps(
 ): NextStep[] {
   const first = evidence[0];
   if (!first) return [];
-  const around = linesAround(first, analysisId, `the lines around the most telling one, of ${first.node}`);
+  const around = linesAround(first, analysisId, `context of the key evidence line, on ${first.node}`);
   if (began === undefined) return [around, ...traceStep(evidence, paths)];
   const { startMs, onset } = began;
   const fromMs = Math.min(startMs - LOOK_AROUND_MS, onset?.earliestMs ?? startMs);
@@ -41,7 +41,7 @@ function traceStep(evidence: readonly Evidence[], paths: string[]): NextStep[] {
   for (const { text, node } of evidence) {
     const traceId = traceIdInText(text);
     if (traceId === undefined) continue;
-    const why = `the request that a line of ${node} belongs to, across all services`;
+    const why = `trace a request logged by ${node} across all services`;
     return [{ tool: 'reconstruct_trace', arguments: { paths, trace_id: traceId }, why }];
   }
   return [];
@@ -71,7 +71,7 @@ export function stepsWhereQuiet(digest: DigestRows, analysisId: string): NextSte
   const first = digest.changes.find(
     ({ row, routine, isError }) => row.count > 0 && (isError || routine !== 'start-up'),
   )?.row;
-  const why = 'the lines around the most important change: begin here if users saw a failure';
+  const why = 'context of the most important change: start here if users saw a failure';
   return first ? [linesAround(first, analysisId, why)] : [];
 }
 

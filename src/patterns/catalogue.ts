@@ -49,7 +49,7 @@ export function catalogueFromJson(json: string): Catalogue {
   const compiled: unknown = JSON.parse(json);
   if (!isCompiledCatalogue(compiled)) {
     throw new Error(
-      `The compiled catalogue is not of format "${FORMAT}". Build the project anew: npm run build.`,
+      `The compiled catalogue is not in format "${FORMAT}". Rebuild the project: npm run build.`,
     );
   }
   return {

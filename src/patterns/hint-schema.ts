@@ -5,7 +5,7 @@ const word = z
   .string()
   .regex(
     /^[a-z0-9]+(?: [a-z0-9]+)*[*$]?$/,
-    'must be lower-case words; a * at the end stands for any ending, a $ for the end of the message',
+    'must be lower-case words; a trailing * matches any suffix, a $ the end of the message',
   );
 const messages = z.array(z.string().trim().min(1)).min(1);
 
@@ -13,17 +13,17 @@ const messages = z.array(z.string().trim().min(1)).min(1);
 export const hintsFile = z
   .array(
     z.strictObject({
-      signal: slug.describe('What the words hint at'),
+      signal: slug.describe('The signal that the keywords suggest'),
       words: z
         .array(z.array(word).min(1))
         .min(1)
-        .describe('A record needs one word of each list, in any order'),
-      unless: z.array(word).min(1).optional().describe('A record with one of these does not give this hint'),
-      says: messages.describe('Messages that give this hint'),
-      silent: messages.describe('Near misses that do not'),
+        .describe('A record needs one word from each list, in any order'),
+      unless: z.array(word).min(1).optional().describe('A record with any of these words does not match'),
+      says: messages.describe('Messages that must match'),
+      silent: messages.describe('Near misses that must not match'),
     }),
   )
   .min(1)
-  .describe('What single words hint at in records that no phrase knows; the first that fits counts');
+  .describe('Keyword heuristics for records that match no phrase; the first match wins');
 
 export type HintEntry = z.infer<typeof hintsFile>[number];

@@ -114,7 +114,7 @@ function captureNamed(source: string, name: string): CaptureName {
     CAPTURES.find((capture) => capture === name) ??
     fail(
       source,
-      `has the unknown capture <${name}>; known are <${CAPTURES.join('>, <')}>; write \\< for a literal <`,
+      `has the unknown capture <${name}>; valid captures are <${CAPTURES.join('>, <')}>; write \\< for a literal <`,
     )
   );
 }
@@ -127,13 +127,13 @@ function check(source: string, segments: PhraseSegment[]): void {
     segment.parts.forEach((part, index) => {
       if (part.kind === 'text') longest = Math.max(longest, part.text.trim().length);
       else if (segment.parts[index + 1]?.kind === 'capture')
-        fail(source, 'has two captures without text between');
+        fail(source, 'has two captures without text between them');
     });
   }
   if (!segments[0]?.parts.some((part) => part.kind === 'text'))
     fail(source, 'must have text before the first ...');
   if (longest < MIN_ANCHOR_CHARS)
-    fail(source, `needs a text of at least ${MIN_ANCHOR_CHARS} characters in a row`);
+    fail(source, `needs at least ${MIN_ANCHOR_CHARS} consecutive literal characters`);
 }
 
 function fail(source: string, problem: string): never {

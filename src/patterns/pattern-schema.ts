@@ -7,7 +7,7 @@ const texts = z.array(text).default([]);
 /** Observations stand each by itself: what goes on from the one before cannot be looked for. */
 const observation = text.refine(
   (each) => !/^(?:or|and)\s/i.test(each),
-  'must be an observation by itself, not the rest of the one before',
+  'must be a complete observation, not a continuation of the previous one',
 );
 const ofNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
 const atLeast = <Item extends z.ZodType>(least: number, item: Item) =>
@@ -15,23 +15,23 @@ const atLeast = <Item extends z.ZodType>(least: number, item: Item) =>
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
 
 const reason = z.strictObject({
-  signal: slug.describe('What a record of the fault states beside it'),
-  mostly: z.boolean().default(false).describe('One such record is not enough: most must state it'),
-  title: text.describe('Of the finding; <title> stands for its usual one, <node> for the nodes at fault'),
-  advice: z.tuple([ofNode], text).describe('In place of the usual advice, while it lasts and afterwards'),
-  over: ofNode.optional().describe('In place of the first step of that, once the fault is over'),
-  verify: z.tuple([text, text]).optional().describe('In place of the usual checks of the fix'),
+  signal: slug.describe('A signal that a record of the fault also matches'),
+  mostly: z.boolean().default(false).describe('One such record is not enough: most must match'),
+  title: text.describe('Title of the finding; <title> is the default title, <node> the nodes at fault'),
+  advice: z.tuple([ofNode], text).describe('Replaces the default advice, during the fault and after it'),
+  over: ofNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
+  verify: z.tuple([text, text]).optional().describe('Replaces the default verification steps'),
 });
 
 /** One way in which a failure comes about, with what to do about it. */
 export type Reason = z.infer<typeof reason>;
 
 const caseText = {
-  symptoms: text.describe('What a person writes').optional(),
-  logs: text.describe('An excerpt of a log').optional(),
+  symptoms: text.describe('A description of the symptoms').optional(),
+  logs: text.describe('A log excerpt').optional(),
   source: z
     .url({ protocol: /^https?$/ })
-    .describe('Where it was reported; a case without was made for the test')
+    .describe('Where it was reported; a case without a source was written for the test')
     .optional(),
 };
 const saysSomething = (each: { symptoms?: string | undefined; logs?: string | undefined }): boolean =>
@@ -39,74 +39,69 @@ const saysSomething = (each: { symptoms?: string | undefined; logs?: string | un
 const needsText = 'needs symptoms or logs';
 const matchCase = z.strictObject(caseText).refine(saysSomething, needsText);
 const confusableCase = z
-  .strictObject({ ...caseText, expect: slug.describe('The pattern that it is') })
+  .strictObject({ ...caseText, expect: slug.describe('The pattern that must rank higher') })
   .refine(saysSomething, needsText);
 
 /** A failure pattern as its file states it. */
 export const patternFile = z
   .strictObject({
-    id: slug.describe('Equals the name of the file'),
+    id: slug.describe('Must equal the file name'),
     title: text,
     status: z.enum(['experimental', 'stable', 'deprecated']),
-    severity: z.enum(['critical', 'high', 'medium', 'low']).describe('When it stands as a root cause'),
+    severity: z.enum(['critical', 'high', 'medium', 'low']).describe('Severity as a root cause'),
     summary: text,
-    aliases: texts.describe('Other names people give it'),
+    aliases: texts.describe('Other common names'),
     symptoms: z.array(text).min(1, 'needs at least one symptom').describe('Short phrases people use'),
-    accounts: texts.describe('How people tell of it at length: a sentence or two each, told in many ways'),
+    accounts: texts.describe('Varied longer descriptions, a sentence or two each'),
     signals: z
       .array(
         z.strictObject({
           signal: slug,
-          from: z.enum(['culprit', 'peer', 'client', 'any']).default('any').describe('Who states it'),
+          from: z.enum(['culprit', 'peer', 'client', 'any']).default('any').describe('Which node logs it'),
           weight: z.number().positive().default(1),
-          times: z.int().min(1).default(1).describe('How often it must be stated to speak in full'),
+          times: z.int().min(1).default(1).describe('Number of matches needed for the full weight'),
         }),
       )
       .default([])
-      .describe('Signals that speak for it'),
-    expects: atLeast(2, observation).describe('What should be seen if it holds, one observation each'),
-    contradicts: atLeast(1, observation).describe('What cannot be seen if it holds, one observation each'),
-    causes: z.array(slug).default([]).describe('Patterns it brings about'),
+      .describe('Signals that support it'),
+    expects: atLeast(2, observation).describe('What to expect if the pattern applies, one observation each'),
+    contradicts: atLeast(1, observation).describe('What contradicts the pattern, one observation each'),
+    causes: z.array(slug).default([]).describe('Patterns that it can cause'),
     confusable: atLeast(
       1,
-      z.strictObject({ pattern: slug, tell: text.describe('The observation that decides') }),
-    ).describe('What looks alike'),
-    collect: atLeast(2, text).describe('What to gather to confirm or refute it'),
+      z.strictObject({ pattern: slug, tell: text.describe('The observation that distinguishes the two') }),
+    ).describe('Similar patterns'),
+    collect: atLeast(2, text).describe('What to collect to confirm or refute it'),
     mitigations: atLeast(3, text).describe('What to do, in this order'),
     advice: z
       .strictObject({
         lasting: ofNode
-          .refine((each) => !each.includes('<time>'), 'must not hold <time>: not every log tells it')
-          .describe('Stands for the first mitigation while it lasts'),
-        over: z.tuple([ofNode], text).describe('What to do when it is over; <time> is when it began'),
+          .refine((each) => !each.includes('<time>'), 'must not contain <time>: not every log has timestamps')
+          .describe('Replaces the first mitigation while the fault is ongoing'),
+        over: z.tuple([ofNode], text).describe('What to do after it has ended; <time> is when it began'),
       })
       .optional()
-      .describe('What a finding in logs advises; <node> stands for the nodes at fault'),
-    reasons: z
-      .array(reason)
-      .default([])
-      .describe('Kinds of it that are mended otherwise, the most exact first'),
+      .describe('Advice for a finding in logs; <node> is the nodes at fault'),
+    reasons: z.array(reason).default([]).describe('Variants that need a different fix, most specific first'),
     verify: z
       .tuple([text, text])
-      .describe('How to see that it is mended, and what it or its cure may have left behind or broken'),
-    provoke: text.describe(
-      'Test code, or a way to bring it about on purpose in a small cluster and to see it',
-    ),
+      .describe('How to verify the fix, and what the fault or the fix may have left behind or broken'),
+    provoke: text.describe('Test code, or a way to reproduce and observe it in a small cluster'),
     metrics: atLeast(1, text).describe('What to measure'),
-    alerts: atLeast(1, text).describe('When a person should be told, with the threshold and its reason'),
+    alerts: atLeast(1, text).describe('When to alert, with the threshold and its reason'),
     incidents: atLeast(1, z.strictObject({ ...link, system: text })).describe(
-      'Public, and read before they were cited',
+      'Public sources, read before they were cited',
     ),
     references: z.array(z.strictObject(link)).default([]),
     false_positives: texts,
     cases: z
       .strictObject({
-        fires: z.array(matchCase).min(2, 'needs at least two cases').describe('It is the first match'),
-        quiet: z.array(matchCase).min(2, 'needs at least two cases').describe('It is no match'),
+        fires: z.array(matchCase).min(2, 'needs at least two cases').describe('The pattern must rank first'),
+        quiet: z.array(matchCase).min(2, 'needs at least two cases').describe('The pattern must not match'),
         confusable: z
           .array(confusableCase)
           .min(1, 'needs at least one case')
-          .describe('Another pattern ranks before it'),
+          .describe('Another pattern must rank higher'),
       })
       .describe('What must and must not match; run by the tests'),
   })

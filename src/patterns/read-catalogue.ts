@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as z from 'zod';
+import { counted } from '../logs/plural.ts';
 import { calibrationFile } from './calibration-schema.ts';
 import type { Catalogue } from './catalogue.ts';
 import { CATEGORIES } from './categories.ts';
@@ -16,7 +17,7 @@ export class CatalogueError extends Error {
   readonly problems: readonly string[];
 
   constructor(problems: readonly string[]) {
-    super(`The pattern catalogue has ${problems.length} problem(s):\n${problems.join('\n')}`);
+    super(`The pattern catalogue has ${counted(problems.length, 'problem')}:\n${problems.join('\n')}`);
     this.problems = problems;
   }
 }
@@ -31,7 +32,7 @@ export function readCatalogue(folder: string): Catalogue {
   const problems: string[] = [];
   for (const name of foldersIn(folder)) {
     if (name === 'signals' || CATEGORIES.some((category) => category === name)) continue;
-    problems.push(`${name}/: is no category; known are ${CATEGORIES.join(', ')}`);
+    problems.push(`${name}/: is not a category; valid categories are ${CATEGORIES.join(', ')}`);
   }
   const signals = readSignals(folder, problems);
   const patterns = readPatterns(folder, problems);

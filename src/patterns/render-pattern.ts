@@ -1,3 +1,4 @@
+import { counted } from '../logs/plural.ts';
 import type { PatternEntry, Reason } from './pattern-schema.ts';
 
 /** A person needs no more wordings of the same complaint than these. */
@@ -14,19 +15,19 @@ export function renderPattern(entry: PatternEntry): string {
       'Signals in logs',
       entry.signals.map(({ signal, from }) => `${signal}${from === 'any' ? '' : ` (from the ${from})`}`),
     ),
-    list('If it holds', entry.expects),
+    list('What to expect', entry.expects),
     list('What contradicts it', entry.contradicts),
     list(
-      'What looks alike',
+      'Similar patterns',
       entry.confusable.map(({ pattern, tell }) => `dsdebug://pattern/${pattern}: ${tell}`),
     ),
     list('Collect', entry.collect),
     list('Do', entry.mitigations),
-    list('Do instead, by what the lines state', entry.reasons.map(adviceFor)),
+    list('Do instead, depending on the logged signal', entry.reasons.map(adviceFor)),
     list('Verify', entry.verify),
-    list('It brings about', entry.causes),
+    list('Can cause', entry.causes),
     list('False alarms', entry.false_positives),
-    `## Provoke\n${fenced(entry.provoke)}`,
+    `## Reproduce\n${fenced(entry.provoke)}`,
     list('Metrics', entry.metrics),
     list('Alerts', entry.alerts),
     list(
@@ -47,7 +48,7 @@ function adviceFor({ signal, advice }: Reason): string {
 
 function firstOf(symptoms: readonly string[]): string[] {
   const more = symptoms.length - MAX_SYMPTOMS;
-  return [...symptoms.slice(0, MAX_SYMPTOMS), ...(more > 0 ? [`and ${more} more wordings of these`] : [])];
+  return [...symptoms.slice(0, MAX_SYMPTOMS), ...(more > 0 ? [`and ${counted(more, 'more phrasing')}`] : [])];
 }
 
 function list(title: string, items: readonly string[]): string {

@@ -17,7 +17,7 @@ const phrase = z.string().superRefine((source, context) => {
   if (meant.length > MAX_EXPANSION)
     context.addIssue({
       code: 'custom',
-      message: `phrase "${source}" stands for more than ${MAX_EXPANSION} phrases`,
+      message: `phrase "${source}" expands to more than ${MAX_EXPANSION} phrases`,
     });
   try {
     for (const each of meant) parsePhrase(each);
@@ -32,21 +32,19 @@ const phrases = z.array(phrase).min(1, 'needs at least one phrase').transform(ex
 /** A kind of fact that log lines state, and the wording by which systems state it. */
 const signalEntry = z
   .strictObject({
-    signal: slug.describe('Type of the fact, unique over all files'),
-    summary: text.describe('What is known when a record states it'),
-    tone: z
-      .enum(['bad', 'good', 'neutral'])
-      .describe('Whether it speaks of trouble, of health, or of neither'),
+    signal: slug.describe('Name of the signal, unique across all files'),
+    summary: text.describe('What a matching record means'),
+    tone: z.enum(['bad', 'good', 'neutral']).describe('Whether it indicates a problem, health, or neither'),
     about: z
       .enum(['self', 'peer', 'either'])
-      .describe('On whom the fact is placed when the record names another node'),
+      .describe('Which node the signal applies to when the record names another node'),
     phrases: z
       .record(slug, phrases)
       .refine(
         (bySystem) => Object.keys(bySystem).length > 0,
         'needs phrases for at least one system, such as any',
       )
-      .describe('Wording by system; `any` holds wording that several systems share'),
+      .describe('Phrases by system; `any` lists phrases that several systems share'),
     unless: z
       .array(phrase)
       .default([])
@@ -54,10 +52,10 @@ const signalEntry = z
       .describe('Phrases whose presence in the record cancels the match'),
     cases: z
       .strictObject({
-        says: z.array(text).min(1, 'needs at least one record that states the signal'),
+        says: z.array(text).min(1, 'needs at least one record that matches the signal'),
         silent: z.array(text).min(1, 'needs at least one near miss'),
       })
-      .describe('Records that state the signal, and near misses that do not'),
+      .describe('Records that match the signal, and near misses that do not'),
   })
   .describe('A signal');
 

@@ -11,18 +11,15 @@ const term = z
 /** Content of `patterns/words.yaml`. */
 export const wordsFile = z
   .strictObject({
-    negators: z.array(term).min(1).describe('Words that turn what follows into its opposite'),
-    fillers: z.array(term).min(1).describe('Words that carry no meaning here'),
-    requests: z
-      .array(term)
-      .min(1)
-      .describe('One or two words, as written, that begin a sentence which asks for a change'),
-    telling: z.array(slug).describe('Concepts that name a failure by themselves'),
+    negators: z.array(term).min(1).describe('Words that negate what follows'),
+    fillers: z.array(term).min(1).describe('Stop words'),
+    requests: z.array(term).min(1).describe('One or two words, as written, that begin a change request'),
+    telling: z.array(slug).describe('Concepts that are enough to indicate a failure'),
     concepts: z
       .record(slug, z.array(term).min(1, 'needs at least one word'))
       .describe('Meaning → the words people use for it; a word may have several meanings'),
   })
-  .describe('The words in which people tell of trouble');
+  .describe('The vocabulary of symptom descriptions');
 
 /** Content of `patterns/ordinary.yaml`. */
 export const ordinaryFile = z
@@ -34,11 +31,11 @@ export const ordinaryFile = z
       accounts: z
         .array(z.string().trim().min(1))
         .default([])
-        .describe('How people tell of it at length: a sentence or two each'),
+        .describe('Longer descriptions, a sentence or two each'),
     }),
   )
   .min(1)
-  .describe('What people write that is no distributed failure');
+  .describe('Descriptions that are not distributed system failures');
 
 export type WordsEntry = z.infer<typeof wordsFile>;
 export type OrdinaryEntry = z.infer<typeof ordinaryFile>[number];

@@ -12,7 +12,7 @@ const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, ar
   [
     'message-ordering',
     'debug_message_ordering',
-    'Messages lost, doubled, late or out of order',
+    'Messages lost, duplicated, late or out of order',
     ['message-ordering', 'network-partition', 'node'],
   ],
   [
@@ -30,13 +30,13 @@ const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, ar
   [
     'performance',
     'debug_performance',
-    'Slow, stuck, or out of a resource',
+    'Slow, stuck, or out of resources',
     ['performance', 'node', 'liveness'],
   ],
   [
     'multi-agent-coordination',
     'debug_coordination',
-    'Agents or workers step on each other',
+    'Agents or workers conflict',
     ['state-sync', 'message-ordering', 'liveness'],
   ],
 ];
@@ -45,10 +45,10 @@ const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, ar
 export const checklistPrompts: readonly PromptSpec[] = CHECKLISTS.map(([checklist, name, title, areas]) => ({
   name,
   title,
-  description: `Works through the checklist "${checklist}" on the logs at hand.`,
+  description: `Works through the checklist "${checklist}" on your logs.`,
   arguments: [PATHS, SYMPTOMS],
   build: ({ paths, symptoms }) => ({
-    text: `${complaint(symptoms)}Work through the checklist below, from top to bottom. Begin with memory_search for the complaint, then analyze_logs { "paths": ${pathsIn(paths)}${areas.length > 0 ? `, "check": ${JSON.stringify(areas)}` : ''} }; if its findings lie elsewhere, call it again without "check". Tick each item with the line that answers it, or say that it cannot be answered and what would. Decide by the observations it names, not by the loudest line; test at least one rival explanation. End with the root cause, the next action and how to verify it.`,
+    text: `${complaint(symptoms)}Work through the checklist below in order. Start with memory_search for the symptoms, then analyze_logs { "paths": ${pathsIn(paths)}${areas.length > 0 ? `, "check": ${JSON.stringify(areas)}` : ''} }; if the cause is in another area, call it again without "check". For each item, cite the line that answers it, or say what evidence is missing. Decide by the listed observations, not by the noisiest error; test at least one alternative explanation. End with the root cause, the next action and how to verify it.`,
     resource: `dsdebug://checklist/${checklist}`,
   }),
 }));

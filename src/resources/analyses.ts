@@ -3,7 +3,7 @@ import { defineResource } from './define-resource.ts';
 export const analyses = defineResource({
   uri: 'dsdebug://analysis/{id}',
   title: 'Analysis reports',
-  description: 'The whole report of an analysis that analyze_logs made in this session.',
+  description: 'The full report of an analyze_logs call in this session.',
   listed: true,
   names: (context) =>
     context.analyses.list().map(({ id, root, verdict }) => ({

@@ -7,7 +7,7 @@ export const checklists = defineResource({
   uri: 'dsdebug://checklist/{name}',
   title: 'Checklists',
   description:
-    'Step by step through one kind of trouble: what to collect, how to decide, how to mend and verify.',
+    'Steps for one type of failure: what to collect, how to diagnose it, how to fix it and verify the fix.',
   listed: true,
   names: () =>
     namesInPackage(FOLDER, '.md').map((name) => ({ name, ...headOf(readInPackage(`${FOLDER}/${name}.md`)) })),

@@ -29,7 +29,7 @@ export async function readResource(uri: string, context: ResourceContext): Promi
   );
   const near = nearestName(uri, known.flat());
   throw new UserError(
-    `there is no resource ${uri.slice(0, 120)}${near ? `; did you mean ${near}?` : ''} Addresses: ${RESOURCES.map((family) => family.uri).join(', ')}`,
+    `there is no resource ${uri.slice(0, 120)}${near ? `; did you mean ${near}?` : ''} URIs: ${RESOURCES.map((family) => family.uri).join(', ')}`,
   );
 }
 

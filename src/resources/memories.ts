@@ -13,7 +13,7 @@ const MAX_NAMES = 100;
 export const memories = defineResource({
   uri: 'dsdebug://memory/{id}',
   title: 'Memories',
-  description: 'What was learned before, one memory whole: evidence, what was ruled out, links, history.',
+  description: 'One stored memory in full: evidence, what was ruled out, links, history.',
   listed: false,
   names: (_context, typed = '') => namesOf(typed),
   read: async (id) => {

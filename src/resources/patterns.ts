@@ -6,7 +6,7 @@ export const patterns = defineResource({
   uri: 'dsdebug://pattern/{slug}',
   title: 'Failure patterns',
   description:
-    'One known failure: how it shows, what contradicts it, what looks alike, what to collect and to do.',
+    'One known failure: its symptoms, what contradicts it, similar patterns, what to collect and what to do.',
   listed: false,
   names: () =>
     [...loadCatalogue().patterns.values()].map(({ id, title, summary }) => ({

@@ -8,7 +8,7 @@ export const sessions = defineResource({
   uri: 'dsdebug://session/{name}',
   title: 'Debugging sessions',
   description:
-    'Sessions on real recordings: symptom, evidence, hypotheses, what refuted them, root cause, fix, lessons. Some are told as reported.',
+    'Sessions on real recordings: symptom, evidence, hypotheses, what refuted them, root cause, fix, lessons. Some are based on reports instead.',
   listed: true,
   names: () => [...pathsByName()].map(([name, path]) => ({ name, ...headOf(readInPackage(path)) })),
   read: (name) => {

@@ -21,7 +21,7 @@ export function explainMiss(entry: SignalEntry, record: MatchedRecord): string {
   const lines = [raw, ...rest];
   for (const source of entry.unless) {
     if (lines.some((line) => matchedSpan(parsePhrase(source), line) !== undefined)) {
-      return `cancelled by unless ${JSON.stringify(source)}`;
+      return `canceled by unless ${JSON.stringify(source)}`;
     }
   }
   let best: PartialMatch | undefined;
@@ -31,7 +31,7 @@ export function explainMiss(entry: SignalEntry, record: MatchedRecord): string {
       if (partial !== undefined && partial.covered > (best?.covered ?? 0)) best = partial;
     }
   }
-  return best?.explanation ?? 'no phrase of the signal has any of its texts in the record';
+  return best?.explanation ?? 'the record contains no literal text from any phrase of the signal';
 }
 
 /** The longest beginning of a phrase that a line matches. */
@@ -46,7 +46,7 @@ function furthestMatch(source: string, line: string): PartialMatch | undefined {
     const explanation =
       known === steps.length
         ? `phrase ${JSON.stringify(source)} matches ${JSON.stringify(matched)}`
-        : `phrase ${JSON.stringify(source)} matches as far as ${JSON.stringify(matched)}; it then wants ${steps[known] ?? ''}, but there stands ${rest}`;
+        : `phrase ${JSON.stringify(source)} matches as far as ${JSON.stringify(matched)}; it then expects ${steps[known] ?? ''}, but found ${rest}`;
     return { phrase: source, covered: matched.length, explanation };
   }
   return undefined;

@@ -13,6 +13,6 @@ describe('createAnalysisStore', () => {
   });
 
   it('says what to do where nothing was analysed yet', () => {
-    expect(() => createAnalysisStore().get('a1')).toThrow(/no analysis was made since the server started/);
+    expect(() => createAnalysisStore().get('a1')).toThrow(/no analysis has run since the server started/);
   });
 });

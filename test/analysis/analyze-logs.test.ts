@@ -65,7 +65,7 @@ describe('an analysis', () => {
     expect(found).toMatchObject({ culprits: ['worker'], evidence: [{ file: 'worker.log', line: 2 }] });
     expect(JSON.stringify(found)).not.toMatch(/"(?:start|time|since)":|\d\d:\d\d/);
     expect((timeline ?? []).filter((entry) => entry.node === 'worker')).toEqual([]);
-    expect(warnings).toContainEqual(expect.stringMatching(/^worker\.log: no record bears a time/));
+    expect(warnings).toContainEqual(expect.stringMatching(/^worker\.log: no record has a timestamp/));
   });
 
   it('places a record without a time where its log stood, and does not give it that time', () => {
@@ -165,5 +165,5 @@ describe('a rotated log', () => {
 it('names in its verdict a worker whose log ends amid its work', async () => {
   const presses = (name: string, toS: number): string => service(name)(every(0.2, 0, toS, 'info "pressed"'));
   const analysis = await analyze({ 'mill1.log': presses('mill1', 200), 'mill2.log': presses('mill2', 60) });
-  expect(verdictOf(analysis)).toMatch(/^No known failure pattern.*Unsure: mill2 stopped writing/);
+  expect(verdictOf(analysis)).toMatch(/^No known failure pattern.*Uncertain: mill2 stopped writing/);
 });

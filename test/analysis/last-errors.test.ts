@@ -43,7 +43,7 @@ describe('a process that ends at every start', () => {
       const finding = await firstFinding(name, loop);
       expect(finding?.pattern).toBe('crash-loop');
       const [first] = finding?.evidence ?? [];
-      expect(first).toMatchObject({ text: expect.stringContaining(REASON), note: 'error before its end' });
+      expect(first).toMatchObject({ text: expect.stringContaining(REASON), note: 'error before exit' });
       expect(finding?.recommendations?.[0]).toContain(`${name}:${first?.line}`);
     },
   );

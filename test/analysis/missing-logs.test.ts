@@ -14,7 +14,7 @@ const known = { directory, activity: new Map() };
 describe('logs that are missing', () => {
   it('are named where a root cause is put on a node that nobody speaks for', () => {
     const [warning, ...more] = missingLogs([sampleFinding('F1', 1, { culprits: ['10.0.0.3'] })], known);
-    expect(warning).toMatch(/^10\.0\.0\.3: F1 is put on it .* its own log is not among the files/);
+    expect(warning).toMatch(/^10\.0\.0\.3: F1 blames it .* its own log is missing/);
     expect(more).toEqual([]);
   });
   it('are named once a node', () => {

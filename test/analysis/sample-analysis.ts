@@ -81,7 +81,7 @@ export function sampleAnalysis(size: number, changes: Partial<Analysis> = {}): A
     templates: { total: size * 5, rare: each(template), surging: each(template) },
     baseline: {
       root: '/var/log/last-week',
-      summary: `kinds gone: ${size}, kinds more frequent: ${size}, durations longer: ${size}`,
+      summary: `missing templates: ${size}, more frequent templates: ${size}, longer durations: ${size}`,
       scale: 1.2,
       gone: each((i) => ({ ...template(i), expected: 4.5, g2: 31.2 })),
       surging: each((i) => ({ ...template(i), expected: 0.5, g2: 44.1, level: 'error' })),

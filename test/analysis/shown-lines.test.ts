@@ -208,8 +208,8 @@ describe('a culprit that the lines of others', () => {
     ).summary;
 
   it('call by its address is told with that', () =>
-    expect(summaryWith('10.0.0.3')).toContain('In the lines, 10.0.0.3 is stock.'));
-  it('call by its name is not', () => expect(summaryWith('stock')).not.toContain('In the lines'));
+    expect(summaryWith('10.0.0.3')).toContain('In the evidence, 10.0.0.3 is stock.'));
+  it('call by its name is not', () => expect(summaryWith('stock')).not.toContain('In the evidence'));
 });
 
 describe('settings that are read anew', () => {

@@ -77,12 +77,12 @@ describe('timeouts that name nobody, and a backend whose log ends', () => {
   it('are of that backend where they begin just then, and the answer says that this is inferred', () => {
     const [first] = diagnoseLogs(logsOf(70));
     expect(first?.culprits).toEqual(['app2']);
-    expect(first?.summary).toContain('Lines that name nobody are taken to mean app2');
+    expect(first?.summary).toContain('Lines naming no node are assumed to mean app2');
   });
   it('are not where its log ended long before', () => {
     const [first] = diagnoseLogs(logsOf(35));
     expect(first?.culprits).toEqual(['www']);
-    expect(first?.summary).not.toContain('taken to mean');
+    expect(first?.summary).not.toContain('assumed to mean');
   });
 });
 

@@ -43,9 +43,9 @@ const FILES: [string, string | Buffer, number, RegExp | undefined][] = [
     'future.log',
     `${log('future', 5)}2199-01-01T00:00:00Z INFO late\n`,
     6,
-    /future\.log: 1 record lies in the future.*line 6.*until/,
+    /future\.log: 1 record is in the future.*line 6.*until/,
   ],
-  ['shuffled.log', shuffled(log('shuffled', 100)), 100, /shuffled\.log: \d+ records lie .* out of order/],
+  ['shuffled.log', shuffled(log('shuffled', 100)), 100, /shuffled\.log: \d+ records are .* out of order/],
   ['noend.log', log('noend', 5).trimEnd(), 5, undefined],
 ];
 

@@ -58,7 +58,7 @@ describe('the calls that an answer proposes', () => {
 describe('a question about a part', () => {
   it('is not answered as if the whole were healthy', async () => {
     const { verdict, omissions } = await analyze({ check: ['message-ordering'] });
-    expect(verdict).toMatch(/^Root cause, outside the areas or nodes asked for: .*network-partition/);
+    expect(verdict).toMatch(/^Root cause, outside the requested areas or nodes: .*network-partition/);
     const see = omissions.find(({ what }) => what.startsWith('findings outside'))?.see;
     expect(see).toEqual({ tool: 'analyze_logs', arguments: { paths: ['rabbitmq-network-partition/logs'] } });
   });

@@ -43,7 +43,7 @@ describe('resources', () => {
     const none = await client.complete({ ref, argument: { name: 'slug', value: 'zzz' } });
     expect(none.completion.values).toEqual([]);
     const text = await read(client, 'dsdebug://pattern/split-brain');
-    expect(text).toContain('## What looks alike');
+    expect(text).toContain('## Similar patterns');
   });
 
   it('hold the report of an analysis once it was made', async () => {
@@ -98,7 +98,7 @@ describe('resources', () => {
       /DSDEBUG_DB/,
     );
     await expect(client.readResource({ uri: 'dsdebug://pattern/x' })).rejects.toThrow(/there is no resource/);
-    expect(await read(client, 'dsdebug://pattern/disk-full')).toContain('## Provoke');
+    expect(await read(client, 'dsdebug://pattern/disk-full')).toContain('## Reproduce');
   });
 
   it.each([

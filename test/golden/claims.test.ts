@@ -22,7 +22,7 @@ describe('the answer to a recording', { timeout: 60_000 }, () => {
     const { root, findings, timeline = [] } = await answerTo('redis-sentinel', 'master-crash');
     expect(findings[0]?.summary).toContain('cache1 had the lead');
     const lines = timeline
-      .filter(({ event }) => event === 'takes the lead')
+      .filter(({ event }) => event === 'becomes leader')
       .map(({ file = '', line = 0 }) => readFileSync(join(root, file), 'utf8').split('\n')[line - 1]);
     expect(lines).toEqual([expect.stringContaining('MASTER MODE enabled')]);
   });

@@ -33,18 +33,18 @@ describe('logs of which someone kept the warnings and errors alone', () => {
   it('raise no alarm over a planned restart, and say what is missing', async () => {
     const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE);
     expect(findings.filter(isGrave)).toEqual([]);
-    expect(warnings?.join()).toContain('warnings and errors alone');
+    expect(warnings?.join()).toContain('only warnings and errors');
   });
 
   it('are known as such behind a banner that has no level', async () => {
     const { warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE, 'Welcome to the store\n');
-    expect(warnings?.join()).toContain('warnings and errors alone');
+    expect(warnings?.join()).toContain('only warnings and errors');
   });
 
   it('are known as such where they were chosen by their words', async () => {
     const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', /error|warn|fail/i);
     expect(findings.filter(isGrave)).toEqual([]);
-    expect(warnings?.join()).toContain('warnings and errors alone');
+    expect(warnings?.join()).toContain('only warnings and errors');
   });
 
   it.each([
@@ -56,7 +56,7 @@ describe('logs of which someone kept the warnings and errors alone', () => {
   ])('are not taken for such where %s', async (_, text) => {
     const lines = Array.from({ length: 30 }, (_, i) => `Nov 20 10:00:${10 + i} mill ${text(i)}\n`);
     const { warnings } = await analyseFiles({ 'mill.log': lines.join('') });
-    expect(warnings?.join() ?? '').not.toContain('warnings and errors alone');
+    expect(warnings?.join() ?? '').not.toContain('only warnings and errors');
   });
 
   it('still name what failed, less surely', async () => {
@@ -68,6 +68,6 @@ describe('logs of which someone kept the warnings and errors alone', () => {
   it('are not taken for such where other records are among them', async () => {
     const { findings, warnings } = await analyse('etcd-cut-pair', /./);
     expect(findings.filter(isGrave)).not.toEqual([]);
-    expect(warnings?.join() ?? '').not.toContain('warnings and errors alone');
+    expect(warnings?.join() ?? '').not.toContain('only warnings and errors');
   });
 });

@@ -29,5 +29,5 @@ it('writes nothing when a reference leads nowhere', () => {
 });
 
 it('refuses to read what it did not write', () => {
-  expect(() => catalogueFromJson('{"signals":[]}')).toThrow(/not of format/);
+  expect(() => catalogueFromJson('{"signals":[]}')).toThrow(/not in format/);
 });

@@ -27,9 +27,9 @@ it('gives the white space beside a gap to the gap, as a word boundary', () => {
 });
 
 it.each([
-  ['took <secs>', /unknown capture <secs>; known are <ms>.* write \\< for a literal </],
-  ['ab', /at least 3 characters/],
-  ['   a', /at least 3 characters/],
+  ['took <secs>', /unknown capture <secs>; valid captures are <ms>.* write \\< for a literal </],
+  ['ab', /at least 3 consecutive/],
+  ['   a', /at least 3 consecutive/],
   ['', /text before the first|both sides/],
   ['<peer> ... down', /text before the first/],
   ['starting ...', /text on both sides of \.\.\.; write \\\.\.\. for three literal dots/],

@@ -56,7 +56,7 @@ describe('names file, line, entry and key', () => {
     ],
     [
       SIGNALS.replace('[connection refused]', `['node ${LETTERS} ${LETTERS} refused']`),
-      'refused" stands for more than 400 phrases',
+      'refused" expands to more than 400 phrases',
     ],
     [
       SIGNALS.replace('[connection refused]', "['{connection|<foo>} refused']"),
@@ -95,7 +95,7 @@ describe('names file, line, entry and key', () => {
     ['collect: [open ports, ', 'collect: [', 'collect: needs at least 2'],
     ['mitigations: [start it, ', 'mitigations: [', 'mitigations: needs at least 3'],
     ['verify: [it runs, nothing else stopped]\n', '', 'verify: is missing'],
-    ['the port is closed]', 'or the port is closed]', 'expects[1]: must be an observation by itself'],
+    ['the port is closed]', 'or the port is closed]', 'expects[1]: must be a complete observation'],
     [', { logs: connection refused }', '', 'cases.fires: needs at least two cases'],
     [', { logs: connection accepted }', '', 'cases.quiet: needs at least two cases'],
   ])('for a pattern that lacks a part: %s', (part, instead, problem) => {
@@ -126,6 +126,6 @@ it('refuses a pattern whose file has another name', () => {
 
 it('refuses a folder that is no category', () => {
   expect(problemsOf({ 'nodes/a.yaml': patternText('a', 'c') })).toEqual([
-    'nodes/: is no category; known are consensus, message-ordering, state-sync, network-partition, performance, liveness, node',
+    'nodes/: is not a category; valid categories are consensus, message-ordering, state-sync, network-partition, performance, liveness, node',
   ]);
 });

@@ -15,17 +15,17 @@ const entry: SignalEntry = {
 
 it('tells which phrase came furthest and what it wanted next', () => {
   expect(explainMiss(entry, recordOf('apply took too short'))).toBe(
-    'phrase "apply took too long ... <ms>" matches as far as "apply took too"; it then wants " long", but there stands " short"',
+    'phrase "apply took too long ... <ms>" matches as far as "apply took too"; it then expects " long", but found " short"',
   );
-  expect(explainMiss(entry, recordOf('x\napply took too long (5)'))).toContain('it then wants ... <ms>');
+  expect(explainMiss(entry, recordOf('x\napply took too long (5)'))).toContain('it then expects ... <ms>');
 });
 
 it('tells which unless cancels the signal', () => {
-  expect(explainMiss(entry, recordOf('dry run: request n1 is slow'))).toBe('cancelled by unless "dry run"');
+  expect(explainMiss(entry, recordOf('dry run: request n1 is slow'))).toBe('canceled by unless "dry run"');
 });
 
 it('tells that nothing of the signal is there', () => {
-  expect(explainMiss(entry, recordOf('all is well'))).toContain('no phrase');
+  expect(explainMiss(entry, recordOf('all is well'))).toContain('no literal text');
 });
 
 it('shows the words of a record that does state the signal', () => {

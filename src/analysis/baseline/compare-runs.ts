@@ -16,12 +16,12 @@ export function compareRuns(
   const latencies = compareLatencies(run, baseline, templates);
   const slower = latencies.filter(({ z }) => z > 0).length;
   const counted: [string, number][] = [
-    ['new kinds of lines', fresh.length],
-    ['kinds gone', gone.length],
-    ['kinds more frequent', surging.length],
-    ['kinds less frequent', fading.length],
-    ['durations longer', slower],
-    ['durations shorter', latencies.length - slower],
+    ['new templates', fresh.length],
+    ['missing templates', gone.length],
+    ['more frequent templates', surging.length],
+    ['less frequent templates', fading.length],
+    ['longer durations', slower],
+    ['shorter durations', latencies.length - slower],
   ];
   const parts = counted.flatMap(([what, count]) => (count === 0 ? [] : [`${what}: ${count}`]));
   const rows = <Row>(name: string, list: readonly Row[]): Record<string, Row[]> =>
@@ -29,7 +29,7 @@ export function compareRuns(
   return {
     comparison: {
       root,
-      summary: parts.length > 0 ? parts.join(', ') : 'no difference that chance does not explain',
+      summary: parts.length > 0 ? parts.join(', ') : 'no statistically significant difference',
       scale: Number(scale.toPrecision(3)),
       ...rows('gone', gone),
       ...rows('surging', surging),

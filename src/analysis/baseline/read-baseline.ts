@@ -1,4 +1,5 @@
 import { findFiles } from '../../logs/files/find-files.ts';
+import { counted } from '../../logs/plural.ts';
 import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
@@ -30,7 +31,7 @@ export async function readBaseline(
   const pass = complete ? await scanFiles(found.files, whole, context, words) : undefined;
   if (pass === undefined || pass.omissions.length > 0) {
     notes.omissions.push({
-      what: 'the comparison with the baseline: the time budget ended before both runs were read. Give fewer files of each',
+      what: 'the baseline comparison: the time budget ended before both runs were read. Pass fewer files for each',
       count: found.files.length,
     });
     return undefined;
@@ -38,7 +39,7 @@ export async function readBaseline(
   notes.warnings.push(...found.warnings, ...pass.warnings);
   if (pass.scan.speakers.size === 0) {
     throw new UserError(
-      `none of the ${found.files.length} files of "baseline_paths" holds a record; give the logs of a healthy run, or leave it out`,
+      `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );
   }
   const built = buildCase(pass.scan, loadCatalogue());

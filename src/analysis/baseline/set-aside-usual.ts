@@ -30,6 +30,6 @@ function placesOf({ hypothesis }: Ranked): string[] {
 
 function asBackground(one: Ranked): Ranked {
   const { hypothesis } = one;
-  const summary = `${hypothesis.summary} The baseline shows the same, so it is taken for usual.`;
+  const summary = `${hypothesis.summary} The baseline shows the same, so it counts as normal.`;
   return { ...one, hypothesis: { ...hypothesis, summary, background: true } };
 }

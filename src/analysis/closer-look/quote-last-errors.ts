@@ -15,7 +15,7 @@ import { isLate } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
 
 /** The note of the line that says why a process ended. */
-export const LAST_ERROR = 'error before its end';
+export const LAST_ERROR = 'error before exit';
 
 /** Findings for which a file is read once more. */
 const MOST_READ = 3;

@@ -30,5 +30,5 @@ export function groupWarnings(files: readonly FileWarnings[]): string[] {
 function alike(names: readonly string[]): string {
   const shown = names.slice(0, NAMES_SHOWN).join(', ');
   const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
-  return `(${names.length + 1} files in all: also ${shown}${more})`;
+  return `(${names.length + 1} files in total: also ${shown}${more})`;
 }

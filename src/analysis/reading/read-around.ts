@@ -37,12 +37,12 @@ export function tellOutside({ asked, outside }: Diagnosis, findings: readonly Fi
   const isOutside = ({ time = '' }: Evidence): boolean =>
     Date.parse(time) < Math.floor(asked.fromMs) || Date.parse(time) > asked.toMs;
   const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
-  const quoted = `The lines of ${ids.join(', ')} reach beyond the time asked for: ${AROUND_MS / 60_000} minutes on either side were read to judge it. The counts are of that time alone.`;
+  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: ${AROUND_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
   const faults = outside
     .slice(0, MOST_OUTSIDE)
     .map(
       ({ title, startMs }) =>
-        `${startMs < asked.fromMs ? 'Before' : 'After'} the time asked for, from ${iso(startMs)}: ${title}. Widen since and until to see it.`,
+        `${startMs < asked.fromMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen since and until to see it.`,
     );
   return ids.length > 0 ? [quoted, ...faults] : faults;
 }

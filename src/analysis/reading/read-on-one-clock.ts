@@ -106,5 +106,5 @@ function onCommonLine(clock: WrongClock, wrong: readonly WrongClock[]): WrongClo
 
 function tell({ node, aheadMs }: WrongClock): string {
   const [is, put] = aheadMs > 0 ? ['ahead of', 'back'] : ['behind', 'forward'];
-  return `${node.name}: its clock is ${duration(Math.abs(aheadMs))} ${is} the others'. Its times were put ${put} by ${Math.abs(aheadMs)} ms; quoted lines, and queries by path, show them as written.`;
+  return `${node.name}: its clock is ${duration(Math.abs(aheadMs))} ${is} the others'. Its times were shifted ${put} by ${Math.abs(aheadMs)} ms; quoted lines and queries by path show the original times.`;
 }

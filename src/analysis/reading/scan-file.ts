@@ -1,4 +1,5 @@
 import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
+import { counted, plural } from '../../logs/plural.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import { TimeIndex } from '../closer-look/time-index.ts';
@@ -116,12 +117,12 @@ const MOST_LINES = 8;
 
 function tellJoins(name: string, joins: readonly number[]): string {
   const lines = `${joins.slice(0, MOST_LINES).join(', ')}${joins.length > MOST_LINES ? ', ...' : ''}`;
-  return `${name}: holds ${joins.length + 1} logs, one after the other (the next from line ${lines} on); each is taken for a node of its own. Separate files tell their names as well.`;
+  return `${name}: contains ${joins.length + 1} concatenated logs (split at ${plural(joins.length, 'line')} ${lines}); each is treated as a separate node. Pass separate files to get the node names too.`;
 }
 
 function tellRepeated({ name, repeatedLines = 0, isDoubled }: LogFile): string[] {
-  const overlap = `${name}: its first ${repeatedLines} lines end the piece before it too, and count once.`;
-  const doubles = `${name}: records stand twice, as of a logger with two handlers, and count once. If the program did each thing twice, that is a fault.`;
+  const overlap = `${name}: overlaps the previous file by ${counted(repeatedLines, 'line')}, counted once.`;
+  const doubles = `${name}: records appear twice, as from a logger with two handlers, and are counted once. If the program did everything twice, that is a fault.`;
   return [...(repeatedLines > 0 ? [overlap] : []), ...(isDoubled === true ? [doubles] : [])];
 }
 

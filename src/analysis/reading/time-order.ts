@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import { POD_STATUS } from '../../logs/states/pod-records.ts';
 import { isChangeOfSummerTime } from '../../logs/times/summer-time.ts';
 import { StreamSteps, type TimedRecord } from './disorder.ts';
@@ -67,34 +68,34 @@ export class TimeOrder {
     const found: string[] = [];
     if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
       found.push(
-        `${name}: no record bears a time; their order in the file is kept, but not when they happened beside those of other files. Give logs with times where there are such.`,
+        `${name}: no record has a timestamp; file order is kept, but the records cannot be ordered against other files. Provide logs with timestamps if available.`,
       );
     }
     if (this.#future > 0) {
       found.push(
-        `${name}: ${records(this.#future)} in the future, the first in line ${this.#firstFuture}: a clock, a year or "timezone" is wrong; set until to leave them out.`,
+        `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set until to exclude ${plural(this.#future, 'it', 'them')}.`,
       );
     }
     if (this.#summerTimeLine !== undefined && !this.isUnordered) {
       found.push(
-        `${name}: times jump by an hour in line ${this.#summerTimeLine}, as local ones do when summer time begins or ends; what is found within an hour of that may come of it. Set timezone (such as Europe/Berlin).`,
+        `${name}: times jump by an hour at line ${this.#summerTimeLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set timezone (such as Europe/Berlin).`,
       );
     }
     if (isSorted || this.isUnordered) {
       const { count, firstLine } = this.#steps.back;
       const outcome = isSorted
-        ? 'and was sorted by time for the analysis. Line numbers are those of the file.'
+        ? 'and was sorted by time for the analysis. Line numbers refer to the file.'
         : 'and could not be sorted within the size and time limits, so clock steps and silences in it are not reported. Sort it by time, or split it.';
       found.push(
-        `${name}: ${records(count)} before the previous one of the same node, the first in line ${firstLine}: the file is out of order ${outcome}`,
+        `${name}: ${records(count)} older than the same node's previous one, starting at line ${firstLine}: the file is out of order ${outcome}`,
       );
     } else if (this.isNewestFirst) {
       found.push(
-        `${name}: records stand newest first; they count at their own times, but the file is too large to be turned. Give it oldest first (tac).`,
+        `${name}: records are ordered newest first; their timestamps are used, but the file is too large to reverse. Pass it oldest first (tac).`,
       );
     } else if (this.#back >= MIN_STEPS_BACK && this.#back >= this.#timed * MIN_SHARE) {
       found.push(
-        `${name}: ${records(this.#back)} more than ${BACK_MS / 1000} s before the one above, the first in line ${this.#firstBack}: the file is out of order; records count at their own times. Silences and restarts are seen better in the files as they were written.`,
+        `${name}: ${records(this.#back)} more than ${BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
       );
     }
     return found;
@@ -102,5 +103,5 @@ export class TimeOrder {
 }
 
 function records(count: number): string {
-  return count === 1 ? '1 record lies' : `${count} records lie`;
+  return counted(count, 'record is', 'records are');
 }

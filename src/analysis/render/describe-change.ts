@@ -1,5 +1,12 @@
 import type { ChangeRow, NodeSummary } from '../finding.ts';
 
+/** The values of `ending` that do not read as English after "ends". */
+const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {
+  'graceful shutdown': 'with a graceful shutdown',
+  'like its siblings': 'like its peers',
+  idle: 'while idle',
+};
+
 /** The line of a change with all that goes with it, as plain text for Markdown and HTML alike. */
 export function describeChange(row: ChangeRow): string {
   const { text, exception, frame, field, before, during, after, note, finding } = row;
@@ -21,6 +28,6 @@ export function describeNodes({ nodes, node_count: count = nodes.length }: Chang
 /** How a node's log ends, as a clause that begins with a semicolon; nothing where that is not known. */
 export function describeEnding({ ending, last_line: last }: NodeSummary): string {
   if (ending === undefined) return '';
-  const how = ending === 'graceful shutdown' ? 'with a graceful shutdown' : ending;
+  const how = ENDINGS[ending] ?? ending;
   return `; ends ${how}${last ? ` (${last.file}:${last.line}: ${last.text})` : ''}`;
 }

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Finding } from '../finding.ts';
 
@@ -25,8 +26,7 @@ export function otherCauses(first: Finding, others: readonly Finding[], most: nu
   const tell = (when: string, causes: readonly Cause[]): string => {
     const shown = causes.filter((cause) => named.includes(cause)).map((cause) => told(cause, first));
     const more = causes.length - shown.length;
-    if (more > 0)
-      shown.push(shown.length > 0 ? `${more} more` : `${more} more cause${more === 1 ? '' : 's'}`);
+    if (more > 0) shown.push(shown.length > 0 ? `${more} more` : counted(more, 'more cause'));
     return shown.length === 0 ? '' : ` ${when}: ${shown.join('; ')}.`;
   };
   return tell('At the same time', beside) + tell('Before it', before) + tell('After it', after);

@@ -4,11 +4,11 @@ import type { BaselineComparison, LatencyChange, TemplateChange } from '../findi
 export function renderBaseline(comparison: BaselineComparison): string {
   const { root, summary, scale, gone, surging, fading, latencies } = comparison;
   const lines = [
-    '## Against the baseline',
+    '## Baseline comparison',
     `${summary} (baseline in ${root}; this run is ${scale} times as long or busy)`,
   ];
   const lists: [string, TemplateChange[] | undefined][] = [
-    ['Gone', gone],
+    ['Missing', gone],
     ['More frequent', surging],
     ['Less frequent', fading],
   ];
@@ -20,7 +20,7 @@ export function renderBaseline(comparison: BaselineComparison): string {
 
 function renderChange({ count, expected, g2, level, template, first, nodes }: TemplateChange): string {
   const grade = level === undefined ? '' : ` ${level}`;
-  return `${count} × where ${expected} were due (G² ${g2})${grade} ${template} (first ${first.file}:${first.line}; ${nodes.join(', ')})`;
+  return `${count} ×, expected ${expected} (G² ${g2})${grade} ${template} (first ${first.file}:${first.line}; ${nodes.join(', ')})`;
 }
 
 function renderLatency(row: LatencyChange): string {

@@ -1,3 +1,4 @@
+import { counted, countedOf } from '../../logs/plural.ts';
 import { escapeMarkup } from '../../safety/escape-markup.ts';
 import { PLAIN_STYLE } from '../../safety/markdown-style.ts';
 import type { AnalysisAnswer } from '../answer.ts';
@@ -72,10 +73,10 @@ export function renderHtml(answer: AnalysisAnswer): string {
     '<html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">',
     `<title>Log analysis ${escapeMarkup(answer.analysis_id)}</title><style>${STYLE}</style></head><body>`,
     `<h1>Log analysis</h1><p class="verdict">${escapeMarkup(answer.verdict)}</p>`,
-    `<p>${escapeMarkup(`${summary.files} files under ${answer.root}, ${summary.lines} lines, ${summary.events} records${summary.start ? `, ${summary.start} to ${summary.end ?? '?'}` : ''}`)}</p>`,
+    `<p>${escapeMarkup(`${counted(summary.files, 'file')} under ${answer.root}, ${counted(summary.lines, 'line')}, ${counted(summary.events, 'record')}${summary.start ? `, ${summary.start} to ${summary.end ?? '?'}` : ''}`)}</p>`,
     listHtml((answer.next_steps ?? []).map(stepText)),
     ...answer.findings.map(findingHtml),
-    tableHtml('What changed', ['Time', 'Change', 'Count', 'Nodes', 'Place', 'Line'], changes),
+    tableHtml('What changed', ['Time', 'Change', 'Count', 'Nodes', 'Location', 'Line'], changes),
     tableHtml(
       'All other lines',
       ['One of each template'],
@@ -83,9 +84,9 @@ export function renderHtml(answer: AnalysisAnswer): string {
     ),
     tableHtml('Connection problems', ['From', 'To', 'Problem', 'Count', 'First', 'Last'], peers),
     tableHtml('Timeline', ['Time', 'Node', 'Event', 'Finding or line'], timeline),
-    tableHtml('Alternatives', ['Pattern', 'Where', 'Status', 'Why', 'What separates them'], others),
+    tableHtml('Alternatives', ['Pattern', 'Where', 'Status', 'Why', 'How to distinguish'], others),
     tableHtml('Nodes', ['Node', 'Files', 'Lines', 'Errors', 'Warnings', 'From', 'To'], nodes),
-    tableHtml('Kinds of lines', ['Kind', 'Count', 'Template', 'First', 'Nodes'], templates),
+    tableHtml('Templates', ['Type', 'Count', 'Template', 'First', 'Nodes'], templates),
     baselineHtml(answer.baseline),
     tableHtml(
       'Warnings',
@@ -94,7 +95,7 @@ export function renderHtml(answer: AnalysisAnswer): string {
     ),
     tableHtml(
       'Left out',
-      ['What', 'How many'],
+      ['What', 'Count'],
       (answer.omissions ?? []).map(({ what, count }) => [what, count ?? '']),
     ),
     '</body></html>\n',
@@ -121,10 +122,10 @@ function baselineHtml(baseline: AnalysisAnswer['baseline']): string {
     ...place(row),
   ]);
   return [
-    `<h2>Against the baseline</h2><p>${escapeMarkup(`${baseline.summary} (baseline in ${baseline.root})`)}</p>`,
+    `<h2>Baseline comparison</h2><p>${escapeMarkup(`${baseline.summary} (baseline in ${baseline.root})`)}</p>`,
     tableHtml(
       'Changes',
-      ['Change', 'Expected', 'Here', 'Statistic', 'Template', 'First', 'Nodes'],
+      ['Change', 'Expected', 'Observed', 'Statistic', 'Template', 'First', 'Nodes'],
       [...counts, ...latencies],
       'h3',
     ),
@@ -139,7 +140,7 @@ function findingHtml(finding: Finding): string {
     `${line.file}:${line.line}`,
     line.time ?? '',
     line.note === undefined ? line.node : `${line.node} (${line.note})`,
-    line.record === undefined ? line.text : `${line.text} (of the record: ${line.record})`,
+    line.record === undefined ? line.text : `${line.text} (in record: ${line.record})`,
   ]);
   return [
     `<section class="finding"><h2>${escapeMarkup(finding.id)} <span class="badge ${finding.severity}">${finding.severity}</span> ${escapeMarkup(finding.title)}</h2>`,
@@ -152,8 +153,8 @@ function findingHtml(finding: Finding): string {
       'h3',
     ),
     tableHtml(
-      `Evidence (${rows.length} of ${finding.evidence_count} lines)`,
-      ['Place', 'Time', 'Node', 'Line'],
+      `Evidence (${countedOf(rows.length, finding.evidence_count, 'line')})`,
+      ['Location', 'Time', 'Node', 'Line'],
       rows,
       'h3',
     ),

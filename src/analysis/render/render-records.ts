@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { codeBlock } from '../../safety/escape-markup.ts';
 import type { MarkdownStyle } from '../../safety/markdown-style.ts';
 import type { StatsRow } from '../query/field-stats.ts';
@@ -10,16 +11,18 @@ import { renderOmissions } from './render-omissions.ts';
 export function renderRecords(answer: QueryAnswer, style: MarkdownStyle): string {
   const { groups, lines, records, stats, date } = answer;
   const shown = groups
-    ? `${groups.length} groups`
+    ? counted(groups.length, 'group')
     : lines
-      ? `${lines.length} lines`
+      ? counted(lines.length, 'line')
       : `${records.length} shown`;
   const facts = [
     stats && !groups ? undefined : shown,
     date && `times UTC on ${date}`,
     `files under ${answer.root}`,
   ];
-  const parts = [`**${answer.total} records match** (${present(facts).join('; ')})`];
+  const parts = [
+    `**${counted(answer.total, 'record matches', 'records match')}** (${present(facts).join('; ')})`,
+  ];
   if (answer.hint !== undefined) parts.push(answer.hint);
   if (stats) parts.push(`${stats.field}${stats.unit ? ` (${stats.unit})` : ''}: ${statsText(stats)}`);
   const rows = groups?.map(groupLine) ?? lines ?? records.flatMap(recordLines);
@@ -41,12 +44,12 @@ function groupLine({ key, count, first, start, end, stats }: GroupRow): string {
 
 function recordLines(row: RecordRow): string[] {
   const fields = Object.entries(row.fields ?? {}).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-  const more = row.more_lines === undefined ? '' : ` (+${row.more_lines} lines)`;
+  const more = row.more_lines === undefined ? '' : ` (+${counted(row.more_lines, 'line')})`;
   const text = (row.text ?? fields.join(' ')) + more;
   return present([
     present([`${row.file}:${row.line}`, row.time, row.node, row.level, text]).join('  '),
     ...(row.matches ?? []).map((match) => `    line ${match.line}: ${match.text}`),
-    row.more_matches === undefined ? undefined : `    +${row.more_matches} matching lines`,
+    row.more_matches === undefined ? undefined : `    +${counted(row.more_matches, 'matching line')}`,
   ]);
 }
 

@@ -1,4 +1,5 @@
 import { shorten } from '../../changes/shorten.ts';
+import { counted, plural } from '../../logs/plural.ts';
 import type { Analysis, DigestEntry, Finding } from '../finding.ts';
 import { PROGRAM_ERROR } from '../review/program-errors.ts';
 import { ORDERLY_STOP } from '../timeline/turns-of.ts';
@@ -33,7 +34,7 @@ function conclusion(analysis: Analysis, most: number): string {
   const doubt =
     unexplained.length === 0
       ? ''
-      : ` It does not explain these new errors: ${quotes(unexplained, most / 3)}.`;
+      : ` It does not explain ${plural(unexplained.length, 'this new error', 'these new errors')}: ${quotes(unexplained, most / 3)}.`;
   const what = `${sure(first)}: ${first.title} (${placeOf(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).${doubt}`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
@@ -73,24 +74,22 @@ function outlasting(first: Finding, findings: readonly Finding[]): Finding[] {
 }
 
 function notOver(open: readonly Finding[]): string {
-  return open.length === 0
-    ? ''
-    : ` Not over when the logs end: ${open.map(({ title }) => title).join('; ')}.`;
+  return open.length === 0 ? '' : ` Ongoing when the logs end: ${open.map(({ title }) => title).join('; ')}.`;
 }
 
 /** The gravest of what a cause brought about. */
 function ledTo(cause: Finding, grave: readonly Finding[]): string {
   const titles = grave.flatMap(({ caused_by, title }) => (caused_by?.includes(cause.id) ? title : []));
-  return titles.length === 0 ? '' : ` What followed: ${titles.slice(0, MOST_CONSEQUENCES).join('; ')}.`;
+  return titles.length === 0 ? '' : ` It led to: ${titles.slice(0, MOST_CONSEQUENCES).join('; ')}.`;
 }
 
 /** The root cause lies outside the areas or nodes that were asked for. */
 function causeOutside(cause: Finding, listed: Finding | undefined): string {
   const within = listed
     ? `Within them: ${listed.title} (${placeOf(listed)}).`
-    : 'No serious finding lies within them.';
+    : 'No serious finding within them.';
   const what = `${cause.title} (${placeOf(cause)}${timeSpan(cause)}, confidence ${cause.confidence.toFixed(2)})`;
-  return `${sure(cause)}, outside the areas or nodes asked for: ${what}. ${within}`;
+  return `${sure(cause)}, outside the requested areas or nodes: ${what}. ${within}`;
 }
 
 /** No pattern fits: what is new all the same. Only logs in which nothing is, and that were read whole, get an all-clear. */
@@ -98,37 +97,47 @@ function noKnownCause(analysis: Analysis, most: number): string {
   const { findings, digest, unexplained = [], unread } = analysis;
   const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== PROGRAM_ERROR);
   const unsure = lead
-    ? ` Unsure: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
+    ? ` Uncertain: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
     : '';
   const rest = unsure + plannedStops(analysis);
   const entries = digest?.changes ?? [];
   const rows = (test: (entry: DigestEntry) => boolean): DigestEntry[] => entries.filter(test);
-  const notable: [what: string, rows: DigestEntry[]][] = [
-    ['these errors are new', unexplained],
-    ['these errors are new', rows(({ isError, routine }) => isError && !routine)],
-    ['these warnings are new', rows(({ isProblem, routine }) => isProblem && !routine)],
+  const notable: [one: string, many: string, rows: DigestEntry[]][] = [
+    ['this error is new', 'these errors are new', unexplained],
+    ['this error is new', 'these errors are new', rows(({ isError, routine }) => isError && !routine)],
     [
-      'these warnings or errors came only during planned restarts or handovers',
+      'this warning is new',
+      'these warnings are new',
+      rows(({ isProblem, routine }) => isProblem && !routine),
+    ],
+    [
+      'this warning or error occurs only during planned restarts or handovers',
+      'these warnings or errors occur only during planned restarts or handovers',
       rows(({ isProblem, routine }) => isProblem && routine === 'planned'),
     ],
     [
+      'this error or warning is not new, but the logs may begin after the failure did',
       'these errors or warnings are not new, but the logs may begin after the failure did',
       rows(({ isProblem, routine }) => isProblem && routine !== 'baseline' && routine !== 'start-up'),
     ],
     [
+      'this error occurs only at the start of the logs',
       'these errors occur only at the start of the logs',
       rows(({ isError, routine }) => isError && routine === 'start-up'),
     ],
-    ['no error or warning is new, but other lines changed', rows(({ routine }) => !routine)],
+    [
+      'no error or warning is new, but another line changed',
+      'no error or warning is new, but other lines changed',
+      rows(({ routine }) => !routine),
+    ],
   ];
-  const [what, found] = notable.find(([, found]) => found.length > 0) ?? [];
-  if (what !== undefined && found !== undefined) {
-    const opening = `No known failure pattern; ${what}: `;
+  const [one, many, found] = notable.find(([, , found]) => found.length > 0) ?? [];
+  if (one !== undefined && found !== undefined) {
+    const opening = `No known failure pattern; ${plural(found.length, one, many)}: `;
     return `${opening}${quotes(found, most - opening.length - rest.length)}.${rest}`;
   }
   if (lead || unread !== undefined) return `No known failure pattern${whatWasRead(analysis)}.${rest}`;
-  const minor =
-    findings.length === 0 ? '' : `; ${findings.length} minor observation${findings.length === 1 ? '' : 's'}`;
+  const minor = findings.length === 0 ? '' : `; ${counted(findings.length, 'minor observation')}`;
   return `No failure found${whatWasRead(analysis)}${minor}.${rest}`;
 }
 
@@ -151,9 +160,9 @@ function quotes(rows: readonly DigestEntry[], most: number): string {
 
 function whatWasRead({ summary }: Analysis): string {
   const count = summary.nodes.length;
-  const nodes = count === 0 ? '' : ` of ${count} node${count === 1 ? '' : 's'}`;
+  const nodes = count === 0 ? '' : ` from ${counted(count, 'node')}`;
   const span = summary.start ? ` between ${summary.start} and ${summary.end ?? 'the end'}` : '';
-  return ` in ${summary.events} records${nodes}${span}`;
+  return ` in ${counted(summary.events, 'record')}${nodes}${span}`;
 }
 
 function plannedStops({ timeline = [] }: Analysis): string {
@@ -162,7 +171,7 @@ function plannedStops({ timeline = [] }: Analysis): string {
   );
   if (stopped.size === 0) return '';
   const names = [...stopped].slice(0, 4).join(', ');
-  return ` Taken as planned: graceful shutdown of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
+  return ` Assumed planned: graceful shutdown of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
 }
 
 function again(first: Finding, others: readonly Finding[]): string {

@@ -5,6 +5,7 @@ import type { Case } from '../../diagnosis/case.ts';
 import { type Hypothesis, listNames, type Proof } from '../../diagnosis/hypothesis.ts';
 import type { Ranked } from '../../diagnosis/ranking/rank.ts';
 import { clock } from '../../diagnosis/wording.ts';
+import { counted } from '../../logs/plural.ts';
 
 export const PROGRAM_ERROR = 'program-error';
 
@@ -47,13 +48,13 @@ function findingOf(errors: readonly Change[], input: Case): Ranked | undefined {
   });
   const { startMs = input.startMs, endMs = startMs, count, sample, gravity } = lead;
   const since =
-    sample.timeMs === undefined ? '' : count === 1 ? ` at ${clock(startMs)}` : ` from ${clock(startMs)} on`;
+    sample.timeMs === undefined ? '' : count === 1 ? ` at ${clock(startMs)}` : ` since ${clock(startMs)}`;
   const frame =
     sample.trace?.frame === undefined ? '' : ` It was thrown at ${shorten(sample.trace.frame, 100)}.`;
   const others =
     errors.length === 1
       ? ''
-      : ` ${errors.length - 1} other new ${errors.length === 2 ? 'error is' : 'errors are'} listed in changes.`;
+      : ` ${counted(errors.length - 1, 'other new error is', 'other new errors are')} listed in changes.`;
   const confidence = gravity === 'fatal' ? CONFIDENCE.fatal : CONFIDENCE.other;
   const hypothesis: Hypothesis = {
     pattern: PROGRAM_ERROR,
@@ -63,7 +64,7 @@ function findingOf(errors: readonly Change[], input: Case): Ranked | undefined {
     endMs,
     endUnconfirmed: true,
     title: `new error on ${writer.name}: ${quoteRecord(sample, TITLE_CHARS)}`,
-    summary: `${listNames(nodesOf(lead.nodes))} logged this error ${count === 1 ? 'once' : `${count} times`}${since}, and no known pattern explains it.${frame} The node that logs an error need not be its cause.${others}`,
+    summary: `${listNames(nodesOf(lead.nodes))} logged this error ${count === 1 ? 'once' : `${count} times`}${since}, and no known pattern explains it.${frame} The node that logs an error may not be its cause.${others}`,
     proofs,
     support: errors.reduce((sum, error) => sum + error.count, 0),
     strength: 0.6,

@@ -83,7 +83,7 @@ function limited(root: Ranked, support: Support): Partial<Ranked> {
       mostSeverity: 'low',
     };
   if (!support.hasEffect) {
-    const summary = `${hypothesis.summary} The logs show no effect of it.`;
+    const summary = `${hypothesis.summary} The logs show no impact.`;
     return {
       hypothesis: { ...hypothesis, summary },
       confidence: Math.min(confidence, isRemark ? AT_MOST.remark : AT_MOST.noEffect),
@@ -103,8 +103,8 @@ function asReport(hypothesis: Hypothesis): Hypothesis {
   return {
     ...hypothesis,
     culprits: [],
-    title: `${who} reports the end of another process${first ? `: ${quoteRecord(sampleOfLine(first), 80)}` : ''}`,
-    summary: `${who} logged this below the level of a warning and kept running. The process may have been stopped on purpose.`,
+    title: `${who} reports that another process exited${first ? `: ${quoteRecord(sampleOfLine(first), 80)}` : ''}`,
+    summary: `${who} logged this below warning level and kept running. The process may have been stopped on purpose.`,
   };
 }
 

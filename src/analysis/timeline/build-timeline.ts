@@ -25,5 +25,5 @@ function marksOf(finding: Finding, all: readonly Finding[]): TimelineEntry[] {
   const node = finding.culprits[0] ?? finding.nodes[0] ?? '';
   const begun = { time: start, node, event: title, finding: id };
   if (isMinor || !end || end === start || finding.end_unconfirmed) return [begun];
-  return [begun, { ...begun, time: end, event: `over: ${title}` }];
+  return [begun, { ...begun, time: end, event: `ended: ${title}` }];
 }

@@ -59,5 +59,5 @@ function withOthers([first, ...others]: Run): Turn {
   const names = [...new Set(others.map(({ node }) => node))];
   if (names.length === 0) return first;
   const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
-  return { ...first, event: `${first.event}; likewise ${names.slice(0, MOST_NAMES).join(', ')}${more}` };
+  return { ...first, event: `${first.event}; also ${names.slice(0, MOST_NAMES).join(', ')}${more}` };
 }

@@ -14,22 +14,22 @@ export interface Turn {
 }
 
 /** The event of a stop that was asked for. */
-export const ORDERLY_STOP = 'stops in an orderly way';
+export const ORDERLY_STOP = 'shuts down gracefully';
 /** How the event of a new leader begins. */
-export const TAKES_LEAD = 'takes the lead';
+export const TAKES_LEAD = 'becomes leader';
 
 /** What signals mean. Source and replica tell of replication in like words: those that both say leave open which it is. */
 const EVENTS: Readonly<Record<string, string>> = {
-  'leader-stepped-down': 'gives up the lead',
-  'leadership-transferred': 'tells of a handover of the lead',
+  'leader-stepped-down': 'steps down',
+  'leadership-transferred': 'reports a leadership transfer',
   'quorum-lost': 'has no quorum',
-  'quorum-regained': 'has a quorum again',
-  'partition-detected': 'names a network partition',
+  'quorum-regained': 'regains quorum',
+  'partition-detected': 'reports a network partition',
   'failover-started': 'starts a failover',
-  'read-only-rejected': 'a write is refused as read-only',
-  'copy-begun': 'copies all data anew',
-  'replication-broken': 'replication breaks off',
-  'replication-resumed': 'replication runs again',
+  'read-only-rejected': 'write rejected as read-only',
+  'copy-begun': 'full resync starts',
+  'replication-broken': 'replication stops',
+  'replication-resumed': 'replication resumes',
 };
 
 /** What a cluster that forms goes through by itself. */
@@ -52,7 +52,7 @@ export function turnsOf(model: ClusterModel): Turn[] {
       ...turnAt(
         life.startBy,
         life.node,
-        `${i === 0 ? 'starts' : 'starts again'}${versionsTold([life])}`,
+        `${i === 0 ? 'starts' : 'restarts'}${versionsTold([life])}`,
         life.startMs,
       ),
       ...endOf(model, life),
@@ -75,11 +75,12 @@ function turnAt(seen: Observation | undefined, { name }: Node, event: string, ti
 function endOf({ input }: ClusterModel, life: Life): Turn[] {
   const { node, ending, endBy, endMs, lastLine, successor } = life;
   if (ending === 'running' || endMs < (input.activity.get(node)?.firstMs ?? 0)) return [];
-  if (ending !== 'unclean' && endBy) return turnAt(endBy, node, ending === 'orderly' ? ORDERLY_STOP : 'dies');
+  if (ending !== 'unclean' && endBy)
+    return turnAt(endBy, node, ending === 'orderly' ? ORDERLY_STOP : 'crashes');
   if (lastLine === undefined) return [];
-  const next = successor ? 'another takes its place' : 'it starts again';
+  const next = successor ? 'it is replaced' : 'it restarts';
   const event =
-    ending === 'orderly' ? `${ORDERLY_STOP}, it seems: its last record` : `last record before ${next}`;
+    ending === 'orderly' ? `${ORDERLY_STOP} (inferred; its last record)` : `last record before ${next}`;
   return [{ timeMs: endMs, node: node.name, event, file: lastLine.file, line: lastLine.line }];
 }
 

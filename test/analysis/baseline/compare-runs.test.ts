@@ -44,13 +44,13 @@ function timed(seconds: number, ms: number): string {
 describe('against a baseline', () => {
   it('finds no difference to an equal run', async () => {
     const { baseline, templates } = await against(working(60), working(60));
-    expect(baseline).toMatchObject({ summary: 'no difference that chance does not explain', scale: 1 });
+    expect(baseline).toMatchObject({ summary: 'no statistically significant difference', scale: 1 });
     expect(templates.new_since_baseline).toBeUndefined();
   });
 
   it('finds no difference to a run three times as long', async () => {
     const { baseline } = await against(working(60), working(180));
-    expect(baseline?.summary).toBe('no difference that chance does not explain');
+    expect(baseline?.summary).toBe('no statistically significant difference');
     expect(baseline?.scale).toBeCloseTo(1 / 3, 1);
   });
 
@@ -139,7 +139,7 @@ describe('against a baseline', () => {
     expect(analysis.summary.events).toBeGreaterThan(0);
     expect(analysis.baseline).toBeUndefined();
     expect(analysis.omissions).toContainEqual(
-      expect.objectContaining({ what: expect.stringContaining('comparison with the baseline') }),
+      expect.objectContaining({ what: expect.stringContaining('baseline comparison') }),
     );
   });
 

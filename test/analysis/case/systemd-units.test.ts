@@ -99,9 +99,7 @@ describe('a server that has no words for its start', () => {
   it('is in a loop until systemd starts it for good, and is quoted with what it printed last', async () => {
     const [first] = (await analysed({ 'store1.log': log })).findings;
     expect(first).toMatchObject({ pattern: 'crash-loop', end: expect.stringContaining('10:01:20') });
-    expect(first?.evidence.find(({ note }) => note === 'error before its end')?.text).toContain(
-      'wrong phase',
-    );
+    expect(first?.evidence.find(({ note }) => note === 'error before exit')?.text).toContain('wrong phase');
   });
 
   it('is not started when a login or another unit is', async () => {

@@ -20,7 +20,7 @@ const tail = (text: string, lines: number): string => text.trimEnd().split('\n')
 const work = (from: number, to: number, step = 1): string =>
   every(step, from, to, 'info "profile kept" "n":#');
 const cutWarning = ({ warnings }: Analysis): string | undefined =>
-  warnings?.find((text) => text.includes('as tail'));
+  warnings?.find((text) => text.includes('suggests tail'));
 
 describe('logs that were cut to their last lines', () => {
   const [busy, calm] = [service('d1')(work(0, 200, 0.5)), service('d2')(work(0, 200))];
@@ -28,7 +28,7 @@ describe('logs that were cut to their last lines', () => {
   it('are named, with the time from which all are at hand', async () => {
     const analysis = await analyse({ 'd1.log': tail(busy, 50), 'd2.log': tail(calm, 50) });
     expect(cutWarning(analysis)).toMatch(
-      /^d1 and d2: exactly 50 lines, .* Before \S+:02:5\d\S* lines are missing/,
+      /^d1 and d2: exactly 50 lines, .* Lines before \S+:02:5\d\S* are missing/,
     );
   });
   it('are named where they share a file', async () => {

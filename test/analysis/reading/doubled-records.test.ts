@@ -21,7 +21,7 @@ describe('records that stand twice', () => {
   ])('count once where they are %s, and the answer says so', async (_, text) => {
     const { summary, warnings } = await analyseFiles({ 'shop.log': text });
     expect(summary.events).toBe(100);
-    expect(warnings?.join()).toContain('shop.log: records stand twice');
+    expect(warnings?.join()).toContain('shop.log: records appear twice');
   });
 
   it.each([

@@ -24,7 +24,7 @@ describe('pieces of one log', () => {
       'shop.log': orders(120, 300),
     });
     expect(findings).toEqual([]);
-    expect(warnings).toEqual(['shop.log: its first 80 lines end the piece before it too, and count once.']);
+    expect(warnings).toEqual(['shop.log: overlaps the previous file by 80 lines, counted once.']);
   });
 
   it.each([
@@ -32,6 +32,6 @@ describe('pieces of one log', () => {
     ['are of the same time with other records', orders(120, 300, 5_000)],
   ])('lose no record where they %s', async (_, later) => {
     const { warnings = [] } = await analyse({ 'shop.log.1': orders(0, 200), 'shop.log': later });
-    expect(warnings.join()).not.toContain('count once');
+    expect(warnings.join()).not.toContain('counted once');
   });
 });

@@ -7,7 +7,7 @@ describe('groupWarnings', () => {
   it('tells a problem of many files once, with their number and the first of them', () => {
     const files = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => zoneless(`${name}.log`));
     expect(groupWarnings(files)).toEqual([
-      'a.log: times carry no zone (6 files in all: also b.log, c.log, d.log and 2 more)',
+      'a.log: times carry no zone (6 files in total: also b.log, c.log, d.log and 2 more)',
     ]);
   });
 
@@ -16,7 +16,7 @@ describe('groupWarnings', () => {
       name: `${line}.log`,
       warnings: [`${line}.log: line ${line} is cut`],
     }));
-    expect(groupWarnings(files)).toEqual(['7.log: line 7 is cut (2 files in all: also 90.log)']);
+    expect(groupWarnings(files)).toEqual(['7.log: line 7 is cut (2 files in total: also 90.log)']);
   });
 
   it('keeps different problems, and those of one file, as they are', () => {

@@ -66,6 +66,6 @@ describe('a file with several logs, one after the other', () => {
       start: apart.findings[0]?.start,
     });
     expect(joined.summary.nodes).toHaveLength(apart.summary.nodes.length);
-    expect(joined.warnings?.join()).toContain(`holds ${Object.keys(logs).length} logs, one after the other`);
+    expect(joined.warnings?.join()).toContain(`contains ${Object.keys(logs).length} concatenated logs`);
   });
 });

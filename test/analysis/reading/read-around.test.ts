@@ -38,7 +38,7 @@ describe('since and until', () => {
     expect(findings[0]).toMatchObject({ pattern: 'node-crash', culprits: ['store-1'] });
     expect(Date.parse(findings[0]?.start ?? '')).toBeLessThanOrEqual(atSecond(901));
     expect(warnings).toContainEqual(
-      expect.stringMatching(/^The lines of F1 reach beyond the time asked for/),
+      expect.stringMatching(/^Evidence for F1 extends beyond the requested time/),
     );
   });
 
@@ -56,8 +56,8 @@ describe('since and until', () => {
   });
 
   it.each([
-    ['was over before', 960, 1_100, /^Before the time asked for, from .*: store-1 crashed/],
-    ['began after', 700, 890, /^After the time asked for/],
+    ['was over before', 960, 1_100, /^Before the requested time, from .*: store-1 crashed/],
+    ['began after', 700, 890, /^After the requested time/],
   ])('only warn of a fault that %s them', async (_, from, to, warning) => {
     const { findings, timeline, warnings } = await between(from, to);
     expect({ findings, timeline, warnings }).toEqual({

@@ -27,7 +27,10 @@ const CHANGES = [
 
 describe('local times', () => {
   it.each(CHANGES)('show no fault when summer time %s, and the zone is asked for', async (_, log) => {
-    expect(await analyse(log)).toEqual({ patterns: [], warnings: expect.stringContaining('summer time') });
+    expect(await analyse(log)).toEqual({
+      patterns: [],
+      warnings: expect.stringContaining('daylight saving'),
+    });
   });
 
   it.each(CHANGES)('run on evenly in their zone when summer time %s', async (_, log) => {
@@ -42,6 +45,6 @@ describe('local times', () => {
   ])('show a clock that is put back %s', async (_, log) => {
     const { patterns, warnings } = await analyse(log);
     expect(patterns).toContain('clock-skew');
-    expect(warnings).not.toContain('summer time');
+    expect(warnings).not.toContain('daylight saving');
   });
 });

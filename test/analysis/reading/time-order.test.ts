@@ -23,7 +23,7 @@ describe('TimeOrder', () => {
   it('warns of records out of order, and says where they begin', () => {
     const [warning, ...others] = warningsOf([0, 100, 20, 120, 40, 140, 60, 160, 80, 180, 90]);
     expect(warning).toMatch(
-      /^app\.log: 5 records lie before the previous one of the same node, the first in line 3:/,
+      /^app\.log: 5 records are older than the same node's previous one, starting at line 3:/,
     );
     expect(others).toEqual([]);
   });
@@ -35,17 +35,17 @@ describe('TimeOrder', () => {
 
   it('warns of a file that was exported newest first', () => {
     expect(warningsOf(upTo(60).reverse())).toEqual([
-      expect.stringMatching(/^app\.log: records stand newest first/),
+      expect.stringMatching(/^app\.log: records are ordered newest first/),
     ]);
   });
 
   it('takes a short log for one that stands newest first where its time only falls', () => {
-    expect(warningsOf([60, 60, 60, 1, 1])).toEqual([expect.stringMatching(/stand newest first/)]);
+    expect(warningsOf([60, 60, 60, 1, 1])).toEqual([expect.stringMatching(/ordered newest first/)]);
   });
 
   it('warns of a file without any time', () => {
     expect(warningsOf([undefined, undefined, undefined])).toEqual([
-      expect.stringMatching(/^app\.log: no record bears a time/),
+      expect.stringMatching(/^app\.log: no record has a timestamp/),
     ]);
   });
 
@@ -57,7 +57,7 @@ describe('TimeOrder', () => {
   it('warns of records in the future', () => {
     const year = 366 * 86_400;
     expect(warningsOf([0, year, 2])).toEqual([
-      expect.stringMatching(/^app\.log: 1 record lies in the future, the first in line 2:/),
+      expect.stringMatching(/^app\.log: 1 record is in the future, starting at line 2:/),
     ]);
   });
 

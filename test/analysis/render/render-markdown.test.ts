@@ -16,7 +16,7 @@ describe('renderMarkdown', () => {
       return verdictOf(sampleAnalysis(1, { findings }));
     };
     expect(verdictWith({ end_unconfirmed: true })).toContain(
-      'last told at 2026-11-02T10:00:40.000Z, with no word that it was mended',
+      'last seen at 2026-11-02T10:00:40.000Z, no recovery logged',
     );
     expect(verdictWith({})).not.toContain('mended');
   });
@@ -27,14 +27,14 @@ describe('renderMarkdown', () => {
       const findings = [sampleFinding('F1', 1), sampleFinding('F2', 1, effect)];
       return verdictOf(sampleAnalysis(1, { findings }));
     };
-    expect(verdictWith({ severity: 'high' })).toContain(' What followed: db2 crashed. ');
+    expect(verdictWith({ severity: 'high' })).toContain(' It led to: db2 crashed. ');
     expect(verdictWith({ severity: 'low' })).not.toContain('followed');
   });
 
   it('begins with the verdict: what, where, when, how sure', () => {
     const [first] = renderMarkdown(answerOf(2)).split('\n');
     expect(first).toBe(
-      '**Root cause: node-3 was cut off (F1) (network-partition on node-3, from 2026-11-02T10:00:32.000Z, lasting at the end of the logs, confidence 0.91). What followed: node-3 was cut off (F2). Do first: look at the switch between the racks.**',
+      '**Root cause: node-3 was cut off (F1) (network-partition on node-3, from 2026-11-02T10:00:32.000Z, ongoing at the end of the logs, confidence 0.91). It led to: node-3 was cut off (F2). Do first: look at the switch between the racks.**',
     );
   });
 
@@ -53,7 +53,7 @@ describe('renderMarkdown', () => {
 
   it('says plainly that nothing was found', () => {
     const text = renderMarkdown(answerOf(2, { findings: [], ruled_out: [], timeline: [] }));
-    expect(text).toMatch(/^\*\*No failure found in 1980 records of 2 nodes between .*\*\*/);
+    expect(text).toMatch(/^\*\*No failure found in 1980 records from 2 nodes between .*\*\*/);
   });
 
   it('names separate causes once each', () => {
@@ -116,16 +116,16 @@ describe('renderMarkdown', () => {
     const dead = sampleFinding('F2', 1, { pattern: 'node-crash', title: 'node-2 crashed', end: null });
     const verdictWith = (end: string | null) =>
       answerOf(1, { findings: [sampleFinding('F1', 1, { end }), dead] }).verdict;
-    expect(verdictWith('2026-11-02T10:00:40.000Z')).toContain('Not over when the logs end: node-2 crashed.');
-    expect(verdictWith(null)).not.toContain('Not over');
+    expect(verdictWith('2026-11-02T10:00:40.000Z')).toContain('Ongoing when the logs end: node-2 crashed.');
+    expect(verdictWith(null)).not.toContain('Ongoing when');
   });
 
   it('tells of a healthy run which stops were taken for planned', () => {
-    const stop = { time: '2026-11-02T10:10:00.000Z', node: 'node-2', event: 'stops in an orderly way' };
-    const crash = { time: '2026-11-02T10:20:00.000Z', node: 'node-1', event: 'dies' };
+    const stop = { time: '2026-11-02T10:10:00.000Z', node: 'node-2', event: 'shuts down gracefully' };
+    const crash = { time: '2026-11-02T10:20:00.000Z', node: 'node-1', event: 'crashes' };
     const quiet = { findings: [], ruled_out: [] };
     expect(answerOf(2, { ...quiet, timeline: [stop, crash] }).verdict).toMatch(
-      / Taken as planned: graceful shutdown of node-2\.$/,
+      / Assumed planned: graceful shutdown of node-2\.$/,
     );
     expect(answerOf(2, { ...quiet, timeline: [crash] }).verdict).not.toContain('planned');
   });
@@ -152,7 +152,7 @@ describe('renderMarkdown', () => {
   it('raises no alarm over minor findings', () => {
     const findings = [sampleFinding('F1', 1, { severity: 'low' })];
     expect(answerOf(1, { findings }).verdict).toMatch(
-      /^No known failure pattern.* Unsure: node-3 was cut off/,
+      /^No known failure pattern.* Uncertain: node-3 was cut off/,
     );
   });
 });

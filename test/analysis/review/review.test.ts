@@ -45,7 +45,7 @@ describe('confidence', () => {
   it('falls where new errors remain unexplained, and the verdict names them', async () => {
     const [plain, doubted] = [await alone(FULL), await alone(FULL, '100.5 ERROR the moon is wrong')];
     expect(doubted.findings[0]?.confidence).toBeLessThan(plain.findings[0]?.confidence ?? 0);
-    expect(doubted.verdict).toMatch(/does not explain these new errors: "the moon is wrong"/);
+    expect(doubted.verdict).toMatch(/does not explain this new error: "the moon is wrong"/);
     expect(plain.verdict).not.toContain('does not explain');
   });
 });
@@ -62,7 +62,7 @@ describe('a new error that no pattern explains', () => {
       },
     ]);
     expect(verdict).toBe(
-      'No known failure pattern; these errors are new: "the moon is wrong" (store.log:102, 3x).',
+      'No known failure pattern; this error is new: "the moon is wrong" (store.log:102, 3x).',
     );
   });
 
@@ -111,7 +111,7 @@ describe('"No failure found"', () => {
 describe('the demo', () => {
   it('names the partition also where only consensus is checked', async () => {
     const { verdict, findings } = await answerIn(DEMO, { check: ['consensus'] });
-    expect(verdict).toMatch(/^Root cause, outside the areas or nodes asked for:.*network-partition on etcd3/);
+    expect(verdict).toMatch(/^Root cause, outside the requested areas or nodes:.*network-partition on etcd3/);
     expect(findings.map(({ category }) => category)).not.toContain('network-partition');
   });
 

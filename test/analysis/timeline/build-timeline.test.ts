@@ -44,7 +44,7 @@ describe('the timeline', () => {
     const later = says(100, other, 'quorum-lost');
     const told = buildTimeline(diagnose([caseWith([node, other, third], [...lost, later])]), []);
     expect(told.map((entry) => `${entry.node} ${entry.event}`)).toEqual([
-      'n1 has no quorum; likewise n2, n3',
+      'n1 has no quorum; also n2, n3',
       'n2 has no quorum',
     ]);
   });
@@ -82,8 +82,8 @@ describe('the timeline', () => {
     const eventsOf = (turns: Observation[]) => buildTimeline(diagnosis(turns), []).map(({ event }) => event);
     expect(eventsOf(well)).toEqual([]);
     expect(eventsOf(well.toSpliced(1, 0, says(30, node, 'replication-broken')))).toEqual([
-      'replication breaks off',
-      'replication runs again',
+      'replication stops',
+      'replication resumes',
     ]);
   });
   it('leaves out the lack of a quorum while a cluster forms, and tells a later one', () => {
@@ -96,7 +96,7 @@ describe('the timeline', () => {
   });
   it('does not say of a leader who is being replaced that it takes the lead', () => {
     const turns = [says(10, other, 'leader-replaced', [node]), says(14, other, 'role-primary')];
-    expect(buildTimeline(diagnosis(turns), [])).toMatchObject([{ node: 'n2', event: 'takes the lead' }]);
+    expect(buildTimeline(diagnosis(turns), [])).toMatchObject([{ node: 'n2', event: 'becomes leader' }]);
   });
   it('keeps, where room is short, the turns nearest to each finding', () => {
     const turns = Array.from({ length: 300 }, (_, i) => {

@@ -57,8 +57,8 @@ describe('a log that begins with a start, long after the others', () => {
   it('puts no last record of it on the timeline', () => {
     const logs = cluster(refused(1, 100, 130), 130);
     const events = buildTimeline(diagnose([caseOf(logs)]), diagnoseLogs(logs)).map(({ event }) => event);
-    expect(events).toContain('starts again');
-    expect(events).not.toContain('last record before it starts again');
+    expect(events).toContain('restarts');
+    expect(events).not.toContain('last record before it restarts');
   });
 
   it.each([
