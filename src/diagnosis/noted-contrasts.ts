@@ -3,19 +3,19 @@ import type { Contrast } from '../facts/sighting.ts';
 
 /** By kind of fact: what the earlier record is, and what the later is to it. */
 const NOTES: Partial<Record<Fact['kind'], readonly [string, string]>> = {
-  duplicate: ['first time', 'repeats'],
+  duplicate: ['first occurrence', 'duplicate of'],
   'stale-version': ['newer version', 'older version than'],
   'same-before': ['one update', 'starts from the same value as'],
-  'out-of-order': ['came first', 'belongs before'],
+  'out-of-order': ['arrived first', 'belongs before'],
   'late-transfer': ['sent', 'arrival of'],
-  queue: ['sent', 'done only now, sent in'],
-  'shared-id': ['one of two with this id', 'same id as'],
-  'clock-offset': ['by one clock', 'by another clock, same id as'],
-  'time-backwards': ['last before the step', 'its clock stepped back after'],
-  'time-forwards': ['last before the step', 'its clock stepped ahead after'],
-  'no-progress': ['as it got stuck', 'no further than'],
-  'latency-shift': ['as usual', 'slower than'],
-  growth: ['as it began to grow', 'grown since'],
+  queue: ['sent', 'processed late, sent in'],
+  'shared-id': ['first with this ID', 'same ID as'],
+  'clock-offset': ['on one clock', 'on another clock, same ID as'],
+  'time-backwards': ['last line before the clock jump', 'clock jumped back after'],
+  'time-forwards': ['last line before the clock jump', 'clock jumped forward after'],
+  'no-progress': ['start of the stall', 'no progress since'],
+  'latency-shift': ['typical', 'slower than'],
+  growth: ['start of the growth', 'grown since'],
 };
 
 /** The contrasts of a fact with notes for the reader. The later record names the line of the earlier, which may be left out. */

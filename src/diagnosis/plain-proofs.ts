@@ -13,24 +13,24 @@ export function proofsOfSilence(
   weight: number,
 ): Proof[] {
   return [
-    ...(before ? [{ ...before, node, weight, note: 'last before its silence' }] : []),
-    ...(after ? [{ ...after, node, weight, note: 'first after its silence' }] : []),
+    ...(before ? [{ ...before, node, weight, note: 'last line before the gap' }] : []),
+    ...(after ? [{ ...after, node, weight, note: 'first line after the gap' }] : []),
   ];
 }
 
 /** The record with which a life begins, where there is one. A banner without a time is no part of the record before it. */
 export function proofOfStart(life: Life | undefined, weight: number): Proof[] {
-  return life?.startBy ? [{ ...proofOf(life.startBy, weight), head: undefined, note: 'it starts here' }] : [];
+  return life?.startBy ? [{ ...proofOf(life.startBy, weight), head: undefined, note: 'process start' }] : [];
 }
 
 /** The last record of a life, where it is known. */
 export function proofOfEnd(life: Life | undefined, weight: number): Proof[] {
-  return life?.lastLine ? [{ ...life.lastLine, node: life.node, weight, note: 'last before its end' }] : [];
+  return life?.lastLine ? [{ ...life.lastLine, node: life.node, weight, note: 'last line before exit' }] : [];
 }
 
 /** What tells when last words without a time were said. */
 export function recordBefore({ untimed, previous, observer }: Observation): Proof[] {
   return untimed && previous?.timeMs !== undefined
-    ? [{ ...previous, node: observer, weight: 3, note: 'last with a time before its end' }]
+    ? [{ ...previous, node: observer, weight: 3, note: 'last timestamped line before exit' }]
     : [];
 }

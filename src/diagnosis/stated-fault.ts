@@ -1,16 +1,17 @@
 import type { Node } from '../nodes/node-directory.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import { type Observation, observationsOf } from './case.ts';
+import { describeLines } from './describe-lines.ts';
 import { endOfTrouble } from './end-of-trouble.ts';
 import { neededIn } from './excerpt.ts';
-import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from './hypothesis.ts';
+import { type ClusterModel, distinct, type Hypothesis, proofOf } from './hypothesis.ts';
 import { joinPaced, sayingOf } from './join-paced.ts';
 import { takenToMean } from './naming/taken-to-mean.ts';
 import { splitAtCalm } from './split-at-calm.ts';
 import { isEcho, quotesUnnamedServer, whoseFault } from './whose-fault.ts';
 import { titleWith, withReason } from './with-reason.ts';
 import { withoutSecondHand } from './without-second-hand.ts';
-import { clock, duration, during } from './wording.ts';
+import { duration } from './wording.ts';
 
 /** A fault that the lines themselves name: a full disk, a refused password, a deadlock. */
 export interface StatedFault {
@@ -80,12 +81,12 @@ function ofUnnamedServer(
   episode: readonly Observation[],
 ): Hypothesis {
   const who = `a server that ${client.name} calls`;
-  const move = `find which server ${client.name} calls (its settings tell), and add that server's log: the fault is there`;
+  const move = `find which server ${client.name} calls (see its configuration), and add that server's log: the fault is there`;
   return {
     ...found,
     culprits: [],
     title: titleWith(found.reason, title(who, episode), who),
-    summary: `${found.summary} They pass on the answers of a server, and do not name it.`,
+    summary: `${found.summary} The error comes from a server that the log does not name.`,
     firstMove: { lasting: move, over: move },
     undecided: true,
   };
@@ -126,7 +127,7 @@ function hypothesisOf(
   const speakers = distinct(episode.map((seen) => seen.observer));
   const move = fault.move?.(node.name);
   const longestMs = longestOf(episode).attrs.ms ?? 0;
-  const longest = longestMs > 0 ? ` They tell of times up to ${duration(longestMs)}.` : '';
+  const longest = longestMs > 0 ? ` The longest reported duration is ${duration(longestMs)}.` : '';
   return {
     pattern: fault.pattern,
     culprits: [node],
@@ -140,10 +141,7 @@ function hypothesisOf(
     ...(endMs === undefined && !fault.toldOnce && { lastToldMs: last.timeMs }),
     ...(fault.toldOnce && over === undefined && endMs !== undefined && { endUnconfirmed: true }),
     title: fault.title(node.name, episode),
-    summary:
-      count === 1
-        ? `One record of ${listNames(speakers)} says so, at ${clock(first.timeMs)}.`
-        : `${count} records of ${listNames(speakers)} ${during(first.timeMs, last.timeMs)} say so.${longest}`,
+    summary: `${describeLines(episode, count)}.${count === 1 ? '' : longest}`,
     ...(move !== undefined && { firstMove: { lasting: move, over: move } }),
     proofs: pickTelling(episode).map((seen, i) => proofOf(laidAt(node, seen), 5 - i * 0.3)),
     support: count,

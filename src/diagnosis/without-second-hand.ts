@@ -70,6 +70,6 @@ function withHearers(fault: Hypothesis, others: readonly Hypothesis[]): Hypothes
   return {
     ...fault,
     nodes,
-    summary: `${fault.summary} The same words stand with ${listNames(hearers)} from then on, but only at second hand: check there too.`,
+    summary: `${fault.summary} ${listNames(hearers)} logged the same error from then on, but only second-hand; check there too.`,
   };
 }

@@ -6,11 +6,11 @@ import { when } from '../wording.ts';
 const FATES: Readonly<Record<string, { what: string; shared: string }>> = {
   'node-crash': {
     what: 'went down',
-    shared: 'their power, their host, a command that was sent to all, a request that kills each',
+    shared: 'power, host, a command sent to all of them, a request that crashes each',
   },
   'process-pause': {
-    what: 'stood still',
-    shared: 'their hypervisor, a snapshot or migration, their storage',
+    what: 'were paused',
+    shared: 'hypervisor, a snapshot or migration, storage',
   },
 };
 
@@ -40,14 +40,14 @@ export function allAtOnce(
   );
   if (wasSeenToGo) return undefined;
   const onset = commonOnset(losses, startMs);
-  const move = `look for what ${listNames(members)} share (${fate.shared}), and what befell that at <time>`;
+  const move = `check what ${listNames(members)} share (${fate.shared}) and what happened to it at <time>`;
   return {
     ...lost,
     pattern,
     startMs,
     onset,
     title: `all ${members.length} members ${fate.what} together`,
-    summary: `${listNames(members)} ${fate.what} ${when(startMs, onset)}, and none of them saw another go: the cause is something that they share.`,
+    summary: `${listNames(members)} ${fate.what} ${when(startMs, onset)}, and none saw another fail first, so the cause is something they share.`,
     firstMove: { lasting: move, over: move },
     strength: Math.max(lost.strength, ...losses.map(({ strength }) => strength)),
     proofs: losses.flatMap(({ proofs }) => proofs),

@@ -26,16 +26,16 @@ export function goneSilent(
   const startMs = missed[0]?.timeMs ?? 0;
   const silence = lastSilenceOf(input, node);
   const why = isClosed
-    ? 'Its connections are closed, as those of a process that has ended.'
-    : 'It stands still, or its machine is gone or cut off: look there, these logs cannot tell which.';
+    ? 'Its connections were closed, as when a process exits.'
+    : 'It is paused, or its host is down or partitioned. These logs cannot show which; check the host.';
   return {
     pattern: isClosed ? 'node-crash' : 'process-pause',
     culprits: [node],
     nodes: [node, ...witnesses],
     startMs,
     endMs: undefined,
-    title: `${node.name} is silent and does not answer`,
-    summary: `${node.name} wrote last at ${clock(input.activity.get(node)?.lastMs ?? startMs)}; ${listNames(witnesses)} missed it from ${clock(startMs)} on. ${why}`,
+    title: `${node.name} stopped logging and does not respond`,
+    summary: `${node.name} last logged at ${clock(input.activity.get(node)?.lastMs ?? startMs)}; ${listNames(witnesses)} could not reach it from ${clock(startMs)} on. ${why}`,
     proofs: [
       ...proofsOfSilence({ before: silence?.before }, node, 5),
       ...firstOfEach(missed).map((seen) => proofOf(seen, 4)),

@@ -59,13 +59,13 @@ export function withWanted(death: Hypothesis, calls: readonly Observation[], end
   const [call] = calls;
   const wanted = call?.subjects[0];
   if (!call || !wanted || calls.length * 2 < ends) return death;
-  const move = `find why the calls to ${wanted.name} failed at <time> (its log, the way there): the process ends with them`;
+  const move = `find why calls to ${wanted.name} failed at <time> (its log, the network path): the process exits when they fail`;
   return {
     ...death,
     firstMove: death.firstMove ?? { lasting: move, over: move },
     wanted,
     nodes: distinct(death.nodes, [wanted]),
-    summary: `${death.summary} Its last words are of a call to ${wanted.name} that failed.`,
+    summary: `${death.summary} Its last lines report a failed call to ${wanted.name}.`,
     proofs: [...death.proofs, proofOf(call, 5.5)],
   };
 }

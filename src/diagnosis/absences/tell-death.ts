@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { workloadOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
@@ -5,16 +6,15 @@ import { clock, duration, when } from '../wording.ts';
 import type { Absence } from './absences.ts';
 import type { TimeOfDeath } from './time-of-death.ts';
 
-const ASK = 'Some software is as silent when it is restarted on purpose: ask whether it was.';
-const ASK_KUBERNETES =
-  'The events of the pod tell whether it was evicted or deleted, or its machine was lost.';
+const ASK = 'Some software logs nothing on a planned restart either; ask whether this was one.';
+const ASK_KUBERNETES = "The pod's events show whether it was evicted or deleted, or its host was lost.";
 
 const MAY_HAVE_HUNG =
-  'They ran into timeouts, not into closed connections: it may have hung before it ended, or its machine was gone.';
+  'They saw timeouts, not closed connections: it may have hung before it exited, or its host was down.';
 /** The first thing to do about a process that says why it cannot start. */
 const MEND_START = {
-  lasting: 'mend what its own error names, or undo the last change, and start it again',
-  over: 'see that what its own error names is mended for good, and on the other members before their next start',
+  lasting: 'fix the error that it logged, or roll back the last change, and start it again',
+  over: 'confirm that the error it logged is fixed permanently, also on the other members before they restart',
 };
 
 /** What the log of a node tells of its death. */
@@ -43,16 +43,16 @@ export function tellDeath(
   const restarted = life?.successor ? ' or was deleted' : mayBePlanned ? ' or was restarted' : '';
   const or = lacksLastWords ? ' or was stopped' : restarted;
   const silently = isUnseen
-    ? 'was gone (its log begins only with its return: how it ended, these files do not tell)'
-    : 'stopped without a goodbye';
-  const back = life?.successor ? `${life.successor.node.name} took its place` : 'was back';
+    ? 'went down (its log starts only after that, so how it exited is unknown)'
+    : 'stopped without logging a shutdown';
+  const back = life?.successor ? `was replaced by ${life.successor.node.name}` : 'restarted';
   const later = (ms: number): string =>
-    onset ? `at ${clock(ms)}` : ms > diedMs ? `${duration(ms - diedMs)} later` : 'at once';
-  const then = toMs === undefined ? 'did not come back before the logs end' : `${back} ${later(toMs)}`;
-  const how = failedToStart ? 'could not be started (its own line says why)' : cried ? 'died' : silently;
+    onset ? `at ${clock(ms)}` : ms > diedMs ? `${duration(ms - diedMs)} later` : 'immediately';
+  const then = toMs === undefined ? 'was still down when the logs end' : `${back} ${later(toMs)}`;
+  const how = failedToStart ? 'failed to start (its log gives the reason)' : cried ? 'crashed' : silently;
   const sentences = [
     `${node.name} ${how}${onset ? ` ${when(diedMs, onset)}` : ''} and ${then}.`,
-    ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost it.`] : []),
+    ...(witnesses.length > 0 ? [`${listNames(witnesses)} lost contact with it.`] : []),
     ...(wasWaitedFor ? [MAY_HAVE_HUNG] : []),
     ...(life?.successor ? [ASK_KUBERNETES] : mayBePlanned ? [ASK] : []),
   ];
@@ -73,17 +73,17 @@ export function tellLoop(
 ): Pick<Hypothesis, 'title' | 'summary'> {
   const names = listNames(nodes);
   // Where the two differ by more, some starts or deaths left no line, or two.
-  const counted =
+  const crashes =
     Math.abs(starts - deaths) > 1
-      ? `died at least ${deaths} times`
-      : `was started ${starts} times and died ${deaths} times`;
+      ? `crashed at least ${counted(deaths, 'time')}`
+      : `started ${counted(starts, 'time')} and crashed ${counted(deaths, 'time')}`;
   return nodes.length > 1
     ? {
-        title: `pods of ${workloadOf(nodes[0]?.name ?? '')} end soon after they start`,
-        summary: `${names} each stopped without a goodbye ${span}, and the next took its place. ${ASK_KUBERNETES}`,
+        title: `pods of ${workloadOf(nodes[0]?.name ?? '')} exit soon after starting`,
+        summary: `${names} each stopped without logging a shutdown ${span} and were replaced. ${ASK_KUBERNETES}`,
       }
     : {
-        title: `${names} crashes at every start`,
-        summary: `${names} ${counted} ${span}.`,
+        title: `${names} crashes on every start`,
+        summary: `${names} ${crashes} ${span}.`,
       };
 }

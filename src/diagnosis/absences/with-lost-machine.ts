@@ -16,13 +16,13 @@ export function withLostMachine(
     return death;
   if (observationsOf(input, ['planned-maintenance'], { ...away, toMs: boot.timeMs }).length > 0) return death;
   const machine = node.housed?.machine ?? node;
-  const move = `find why the machine of ${machine.name} went down (events of its hypervisor or its management board, the kernel's last lines: journalctl -k -b -1)`;
+  const move = `find why the host of ${machine.name} went down (hypervisor or BMC events, the last kernel messages: journalctl -k -b -1)`;
   return {
     ...death,
-    title: `${node.name} went down with its machine`,
-    summary: `${death.summary} Its machine booted at ${clock(boot.timeMs)}, with no word of a shutdown before.`,
+    title: `${node.name} went down with its host`,
+    summary: `${death.summary} Its host booted at ${clock(boot.timeMs)} with no shutdown logged before.`,
     firstMove: { lasting: move, over: move },
-    proofs: [{ ...proofOf(boot, 5), node: machine, note: 'its machine boots' }, ...death.proofs],
+    proofs: [{ ...proofOf(boot, 5), node: machine, note: 'host boot' }, ...death.proofs],
     lostMachine: true,
     mayBeBenign: false,
     undecided: false,

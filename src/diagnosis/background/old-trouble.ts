@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, caseWith, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
@@ -21,7 +22,7 @@ const WORTH_A_WORD = 0.5;
 
 /** Said of a finding that may be the everyday of its system. */
 export const GOES_ON =
-  'It goes on through all the time that was read: if your trouble began later, this is not its cause.';
+  'It spans the whole period analyzed, so it is not the cause of a problem that began later.';
 
 /** Sets aside the everyday of a system: callers that hang up, and complaints that go on from first to last. */
 export function partEveryday(whole: Case): Parted {
@@ -83,7 +84,7 @@ function asBackground(times: readonly Hypothesis[]): Hypothesis {
     support,
     background: true,
     isOld: true,
-    title: `all the time: ${first.title}`,
-    summary: `${support} records tell of it at an even pace, through all the time that was read: it is not what changed in it.`,
+    title: `chronic: ${first.title}`,
+    summary: `${counted(support, 'line')} ${plural(support, 'reports', 'report')} it at a steady rate over the whole period analyzed, so it is not what changed.`,
   };
 }

@@ -13,7 +13,7 @@ const NEAR_MS = 5_000;
 export function endedByRestart(one: Ranked): void {
   const { hypothesis: restart, causedBy: cause } = one;
   if (cause === undefined || !isCure(restart, cause.hypothesis)) return;
-  const told = `It ended with a restart of ${restart.culprits[0]?.name} at ${clock(restart.startMs)}.`;
+  const told = `It ended when ${restart.culprits[0]?.name} restarted at ${clock(restart.startMs)}.`;
   cause.hypothesis = { ...cause.hypothesis, summary: `${cause.hypothesis.summary} ${told}` };
   one.hypothesis = { ...restart, background: true };
   one.causedBy = undefined;

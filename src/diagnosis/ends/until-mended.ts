@@ -56,12 +56,12 @@ export function untilMended(model: ClusterModel, fault: Hypothesis, cause?: Hypo
   const mending = mendingOf(model, fault);
   if (mending === undefined || mending.timeMs < fault.startMs)
     return (cause && withItsCause(calmed, fault, cause)) ?? calmed;
-  const proof = { ...proofOf(mending, OF_MENDING), note: 'it is over' };
+  const proof = { ...proofOf(mending, OF_MENDING), note: 'recovery' };
   return {
     ...fault,
     endMs: mending.timeMs,
     endUnconfirmed: false,
-    summary: `${fault.summary} It was over by ${clock(mending.timeMs)} (${placeOf(proof)}).`,
+    summary: `${fault.summary} Recovered by ${clock(mending.timeMs)} (${placeOf(proof)}).`,
     proofs: [...fault.proofs, proof],
   };
 }

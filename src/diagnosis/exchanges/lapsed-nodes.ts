@@ -1,4 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { byTime, type Case, type Exchange, type Observation, observationsOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
@@ -18,7 +19,7 @@ const AT_ITS_PACE = 0.5;
 const STRENGTH = 0.52;
 /** What is known of that time with such a strength is told in place of this. */
 const KNOWN = 0.4;
-const GAP_ALONE = 'This is inferred from the gap alone; a rest in that work looks the same.';
+const GAP_ALONE = 'This is inferred from the gap alone; an idle period looks the same.';
 
 /** Lapses that begin together, and the time that lies in all of them. */
 interface Spell {
@@ -104,14 +105,14 @@ function ofNode(input: Case, spell: Spell, node: Node): Hypothesis {
   if (errors.length >= missed * AT_ITS_PACE) return ofFailedWork(spell, node, errors);
   const meaning =
     wrote === undefined
-      ? 'No log of its own tells whether it stood still or was cut off.'
+      ? 'It has no log here to show whether it was paused or partitioned.'
       : wrote > 0
-        ? 'It ran meanwhile: it was cut off, or could not do that work.'
-        : 'It wrote nothing meanwhile: it stood still, or nothing reached it.';
+        ? 'It kept running, so it was partitioned or could not do that work.'
+        : 'It logged nothing meanwhile, so it was paused or received no traffic.';
   return {
     ...baseOf(spell, [node], `${node.name} and ${listNames(others)}`, `${meaning} ${GAP_ALONE}`),
     pattern: wrote === 0 ? 'process-pause' : 'network-partition',
-    title: `no work was done with ${node.name} for ${duration(toMs - fromMs)}`,
+    title: `traffic with ${node.name} stopped for ${duration(toMs - fromMs)}`,
     firstMove: tellApartMove(node.name),
   };
 }
@@ -132,13 +133,13 @@ function errorsAbout(input: Case, { fromMs, toMs }: Spell, node: Node, callers: 
 /** Work that is tried and fails tells more by its errors than by its gap, whatever their words. */
 function ofFailedWork(spell: Spell, node: Node, errors: readonly Observation[]): Hypothesis {
   const callers = listNames(distinct(errors.map(({ observer }) => observer)));
-  const meaning = `In their place stand ${errors.length} complaints about ${node.name}: read them.`;
+  const meaning = `The gap contains ${counted(errors.length, 'error')} about ${node.name}; check what was logged.`;
   const base = baseOf(spell, [node], `${node.name} and ${callers}`, meaning);
-  const move = `read what the quoted errors give as their reason, and look for it at ${node.name} (its log, disks, limits and rights)`;
+  const move = `find the reason in the quoted errors, and check for it on ${node.name} (log, disks, limits, permissions)`;
   return {
     ...base,
     pattern: 'cascading-failure',
-    title: `the work of ${callers} with ${node.name} failed for ${duration(spell.toMs - spell.fromMs)}`,
+    title: `operations of ${callers} on ${node.name} failed for ${duration(spell.toMs - spell.fromMs)}`,
     proofs: [...firstOfEach(errors).map((seen) => proofOf(seen, 5)), ...base.proofs],
     firstMove: { lasting: move, over: move },
   };
@@ -150,10 +151,10 @@ function ofLink(spell: Spell, ends: Node[]): Hypothesis {
       spell,
       ends,
       listNames(ends),
-      `Both went on with others: the way between them was broken. ${GAP_ALONE}`,
+      `Both kept working with other nodes, so the link between them was down. ${GAP_ALONE}`,
     ),
     pattern: 'asymmetric-partition',
-    title: `no work was done between ${listNames(ends)} for ${duration(spell.toMs - spell.fromMs)}`,
+    title: `traffic between ${listNames(ends)} stopped for ${duration(spell.toMs - spell.fromMs)}`,
     partial: true,
   };
 }
@@ -167,7 +168,7 @@ function baseOf({ lapses, fromMs, toMs }: Spell, culprits: Node[], between: stri
     onset: { earliestMs, latestMs: fromMs },
     endMs: toMs,
     isSeenToEnd: true,
-    summary: `The records of the usual work between ${between} stay away from ${clock(fromMs)} to ${clock(toMs)}, and then come as before. ${meaning}`,
+    summary: `Routine activity between ${between} is missing from the logs from ${clock(fromMs)} to ${clock(toMs)}, then resumes. ${meaning}`,
     proofs: lapses
       .slice(0, 3)
       .flatMap((lapse) => [proofOfLapse(lapse, 'last', 4), proofOfLapse(lapse, 'next', 4)]),

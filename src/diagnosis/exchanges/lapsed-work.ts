@@ -6,7 +6,7 @@ import { lapsesOf, proofOfLapse } from './lapses-of.ts';
 export function lapsedWork({ input }: ClusterModel, fault: Hypothesis): Sign[] {
   return lapsesOf(input, fault).map((lapse) => ({
     timeMs: lapse.last.timeMs + lapse.stepMs,
-    what: `ceased its usual work with ${lapse.subject.name}`,
+    what: `stopped its routine activity with ${lapse.subject.name}`,
     proof: proofOfLapse(lapse, 'last', 4),
     isLate: false,
     earliestMs: lapse.last.timeMs,

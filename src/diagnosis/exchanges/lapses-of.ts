@@ -37,6 +37,6 @@ export function lastToldMs({ endMs, startMs, proofs }: Hypothesis): number {
 /** One of the two records about a lapse. */
 export function proofOfLapse(lapse: ExchangeLapse, which: 'last' | 'next', weight: number): Proof {
   const { observer, subject } = lapse;
-  const note = `its usual work with ${subject.name}, ${which === 'last' ? 'for the last time' : 'again'}`;
+  const note = `routine activity with ${subject.name} ${which === 'last' ? 'stops' : 'resumes'}`;
   return { ...lapse[which], node: observer, weight, note };
 }

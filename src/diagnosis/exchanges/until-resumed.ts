@@ -28,7 +28,7 @@ export function untilResumed({ input }: ClusterModel, fault: Hypothesis): Hypoth
     ...fault,
     endMs: next.timeMs,
     endUnconfirmed: false,
-    summary: `${fault.summary} It was over by ${clock(next.timeMs)}, when ${observer.name} took up its usual work with ${subject.name} again (${placeOf(next)}).`,
+    summary: `${fault.summary} Recovered by ${clock(next.timeMs)}, when ${observer.name} resumed routine activity with ${subject.name} (${placeOf(next)}).`,
     proofs: [...fault.proofs, proofOfLapse(lapse, 'next', OF_MENDING)],
   };
 }

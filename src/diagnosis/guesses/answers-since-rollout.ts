@@ -99,7 +99,7 @@ function hypothesisOf(
   const route = answers.kind === 'bad-route' ? answers.route : undefined;
   const who = listNames(culprits);
   const errors = newErrors(input).filter((one) => culprits.includes(one.node) && overlap(one, answers, 0));
-  const change = first.signal === 'config-reloaded' ? 'a reload of settings' : 'a planned restart';
+  const change = first.signal === 'config-reloaded' ? 'a configuration reload' : 'a planned restart';
   return {
     pattern,
     culprits,
@@ -108,7 +108,7 @@ function hypothesisOf(
     endMs: endOfTrouble(input, [{ timeMs: endMs }]),
     route,
     title: `requests ${route ? `for ${route} ` : ''}${befalls} since ${change} of ${who}`,
-    summary: `${numbersOf(answers)} That began about ${clock(first.timeMs)}, with ${change} of ${first.observer.name}. Only the time connects the two.`,
+    summary: `${numbersOf(answers)} This began around ${clock(first.timeMs)}, with ${change} of ${first.observer.name}. Only timing links the two.`,
     firstMove: goBackMove(who, first.timeMs),
     proofs: [
       proofOf(first, 4.5),

@@ -86,8 +86,8 @@ function hypothesisOf(
     ...refusalsBy(input, away),
   ].find((other) => other.startMs > away.endMs && Math.abs(other.startMs - lastMs) <= SOON_MS);
   const went = again
-    ? `They end when it is away again, at ${clock(again.startMs)}: so looks a release that is taken back.`
-    : 'It may have come back with another release or setting.';
+    ? `They stop when it goes down again at ${clock(again.startMs)}, which looks like a rollback.`
+    : 'It may have come back with a different release or configuration.';
   return {
     pattern: 'faulty-release',
     culprits,
@@ -97,8 +97,8 @@ function hypothesisOf(
     ),
     startMs,
     endMs: again?.endMs,
-    title: `errors go on since ${who} came back`,
-    summary: `${who} was away for ${duration(away.endMs - startMs)} at ${clock(startMs)}, and errors last long after it is back, ${during(away.endMs, lastMs)}. ${went} Only the time connects them.`,
+    title: `errors persist since ${who} came back`,
+    summary: `${who} was unavailable for ${duration(away.endMs - startMs)} at ${clock(startMs)}, and errors continued long after it came back, ${during(away.endMs, lastMs)}. ${went} Only timing links them.`,
     firstMove: goBackMove(who, startMs),
     proofs: [...away.proofs.slice(0, 1), ...failures.flatMap(({ proofs }) => proofs)],
     support: Math.max(...failures.map(({ count }) => count)),

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Case, Observation } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
@@ -76,17 +77,17 @@ function hypothesisOf(
   const isOwn = writers.includes(first.seen.observer);
   const startMs = first.start?.startMs ?? first.seen.timeMs;
   const count = all.reduce((sum, errors) => sum + errors.count, 0);
-  const change = `${first.start ? 'a planned restart' : 'a reload of settings'}${isOwn ? '' : ` of ${listNames(culprits)}`}`;
+  const change = `${first.start ? 'a planned restart' : 'a configuration reload'}${isOwn ? '' : ` of ${listNames(culprits)}`}`;
   const versions = versionsTold(changes.flatMap(({ start }) => start ?? []));
-  const each = isOwn && writers.length > 1 ? ', each from its own change on' : '';
+  const each = isOwn && writers.length > 1 ? ', each starting with its own change' : '';
   return {
     pattern: isOwn ? 'faulty-release' : 'version-skew',
     culprits,
     nodes: distinct(culprits, writers),
     startMs,
     endMs: endOfTrouble(input, [{ timeMs: Math.max(...all.map(({ endMs }) => endMs)) }]),
-    title: `errors of a new kind at ${listNames(writers)} since ${change}`,
-    summary: `Since ${change} at ${clock(startMs)}${versions}, ${listNames(writers)} logged ${count} errors of a new kind${each}. No line here is known to say why: read them.`,
+    title: `new errors on ${listNames(writers)} since ${change}`,
+    summary: `Since ${change} at ${clock(startMs)}${versions}, ${listNames(writers)} logged ${counted(count, 'new error')}${each}. No recognized line gives the cause; check the errors.`,
     firstMove: goBackMove(listNames(culprits), startMs),
     proofs: [proofOf(first.seen, 4.5), ...firsts.flatMap(proofsOfErrors)],
     support: count,

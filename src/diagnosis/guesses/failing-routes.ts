@@ -59,16 +59,16 @@ function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypoth
   const told = errors.length > 0 ? errors : meanwhile(newErrors(input, ['warn']));
   const why =
     told.length > 0
-      ? `${errors.length > 0 ? 'Errors' : 'Warnings'} of a new kind came with it: read them.`
-      : 'Nothing in these logs is known to tell why.';
-  const move = `find what ${route} needs and the other routes do not (a query, a call, a flag), and what changed in it at <time>`;
+      ? `New ${errors.length > 0 ? 'errors' : 'warnings'} appeared at the same time; check them.`
+      : 'No recognized line gives the cause.';
+  const move = `find what only ${route} depends on (a query, a call, a flag), and what changed there at <time>`;
   return {
     pattern,
     culprits,
     nodes: distinct(culprits, [node]),
     startMs: Math.min(...same.map(({ startMs }) => startMs)),
     endMs: endOfTrouble(input, [{ timeMs: Math.max(...same.map(({ endMs }) => endMs)) }]),
-    title: `${route} ${does} at ${node.name}`,
+    title: `${route} ${does} on ${node.name}`,
     summary: `${numbersOf(worst)} ${why}`,
     firstMove: { lasting: move, over: move },
     proofs: [...sightings.map((seen) => ({ ...seen, node, weight: 4 })), ...told.flatMap(proofsOfErrors)],

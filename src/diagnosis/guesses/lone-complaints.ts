@@ -2,33 +2,39 @@ import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { byTime, type Case, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
+import { describeLines } from '../describe-lines.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { UNREACHABLE } from '../signal-groups.ts';
 import { countOf } from '../stated-fault.ts';
-import { during } from '../wording.ts';
 import { isLasting, type Spell, spellsOf } from './spells.ts';
 
 type Told = (who: string, whom: string) => string;
 /** What a signal most often means, its title and what to do first: of who says it, and of whom. */
 type Meaning = readonly [pattern: string, title: Told, move?: Told];
 
-const FAILS: Meaning = ['cascading-failure', (who, whom) => `${whom} fails the calls of ${who}`];
-const SILENT: Meaning = ['network-partition', (who, whom) => `calls of ${who} get no answer from ${whom}`];
+const FAILS: Meaning = ['cascading-failure', (who, whom) => `calls from ${who} to ${whom} fail`];
+const SILENT: Meaning = [
+  'network-partition',
+  (who, whom) => `calls from ${who} get no response from ${whom}`,
+];
 
-const LATE: Meaning = ['latency-spike', (who, whom) => `${whom} works on, but answers too late for ${who}`];
+const LATE: Meaning = [
+  'latency-spike',
+  (who, whom) => `${whom} is running but responds too slowly for ${who}`,
+];
 
 /** The first that a record states counts. */
 const MEANINGS: Readonly<Record<string, Meaning>> = {
   'read-only-rejected': [
     'stale-leader',
-    (who, whom) => `${whom} is read-only, and refuses the writes of ${who}`,
+    (who, whom) => `${whom} is read-only and rejects writes from ${who}`,
     (who) =>
-      `see whether the calls of ${who} still go to the old leader after a failover (open connections, a cached name), and connect anew; if that is the leader, its own log tells why it takes no writes`,
+      `check whether calls from ${who} still go to the old leader after a failover (open connections, cached DNS) and reconnect; if it is the current leader, its log shows why it rejects writes`,
   ],
-  overload: ['throughput-collapse', (who) => `work of ${who} is turned away as too much`],
-  'connection-refused': ['node-crash', (who, whom) => `connections of ${who} are refused by ${whom}`],
-  'connection-reset': ['node-crash', (who, whom) => `connections of ${who} are broken by ${whom}`],
+  overload: ['throughput-collapse', (who) => `requests from ${who} are rejected due to overload`],
+  'connection-refused': ['node-crash', (who, whom) => `connections from ${who} are refused by ${whom}`],
+  'connection-reset': ['node-crash', (who, whom) => `connections from ${who} are reset by ${whom}`],
   'connection-timeout': SILENT,
   'peer-unreachable': SILENT,
   'member-suspected': SILENT,
@@ -129,7 +135,7 @@ function complaintOf(records: readonly Observation[], [pattern, title, moveOf]: 
     endMs: toMs,
     title: title(who, whom),
     ...(move !== undefined && { firstMove: { lasting: move, over: move } }),
-    summary: `${size} records of ${who} ${during(fromMs, toMs)} say so, and nothing else in these logs tells why: read them, and add the log of whatever is called.`,
+    summary: `${describeLines(records, size)}. These logs show no cause; add the log of the called service.`,
     proofs: distinct(firstOfEach(records), records.slice(0, QUOTED - 1), records.slice(-1)).map((seen) =>
       proofOf(seen, 4),
     ),

@@ -38,15 +38,15 @@ function isWait({ input, isExcused }: ClusterModel, { after, gapMs, startMs, sur
 }
 
 function waited({ node, startMs, endMs, gapMs, before, after }: Silence): Hypothesis {
-  const move = `find what ${node.name} calls for that work, and read the log of that from <time> on`;
+  const move = `find what ${node.name} calls for that operation, and read that service's log from <time> on`;
   return {
     pattern: 'latency-spike',
     culprits: [],
     nodes: [node],
     startMs,
     endMs,
-    title: `one piece of work held ${node.name} up for ${duration(gapMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)}, and then told of work that had taken about as long. What it called did not answer meanwhile, or it stood still itself.`,
+    title: `one operation blocked ${node.name} for ${duration(gapMs)}`,
+    summary: `${node.name} logged nothing from ${clock(startMs)} to ${clock(endMs)}, then reported an operation that took about as long. Either a dependency did not respond or the process was paused.`,
     firstMove: { lasting: move, over: move },
     proofs: proofsOfSilence({ before, after }, node, 4),
     support: 2,

@@ -2,26 +2,26 @@ import { isProblem } from '../../logs/is-problem.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf, placesOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
+import { describeLines } from '../describe-lines.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { troublesOf } from '../stated-fault.ts';
-import { clock, during } from '../wording.ts';
 import { isLasting, spellsOf } from './spells.ts';
 
 /** What a signal most often means, and its title, of who says it. */
 type Meaning = readonly [pattern: string, title: (who: string) => string];
 
 const NO_MAJORITY: Meaning = ['quorum-loss', (who) => `${who} had no quorum or no leader`];
-const LEFT_ALONE: Meaning = ['network-partition', (who) => `${who} alone had no quorum or no leader`];
-const LOSES_TIME: Meaning = ['process-pause', (who) => `${who} lost time again and again`];
-const DIES: Meaning = ['crash-loop', (who) => `something at ${who} crashes again and again`];
-const DIED: Meaning = ['node-crash', (who) => `something at ${who} crashed or was killed`];
+const LEFT_ALONE: Meaning = ['network-partition', (who) => `only ${who} had no quorum or no leader`];
+const LOSES_TIME: Meaning = ['process-pause', (who) => `${who} stalled repeatedly`];
+const DIES: Meaning = ['crash-loop', (who) => `a process on ${who} crashes repeatedly`];
+const DIED: Meaning = ['node-crash', (who) => `a process on ${who} crashed or was killed`];
 
 /** Warnings and errors that count where they go on. Causes stand before their effects: of those of one time the first is told. */
 const LASTING: Readonly<Record<string, Meaning>> = {
-  'time-jump': ['clock-skew', (who) => `the clock of ${who} jumps`],
-  'cpu-starvation': ['process-pause', (who) => `${who} gets too little CPU`],
-  'gc-pause': ['process-pause', (who) => `${who} loses its time to the garbage collector`],
+  'time-jump': ['clock-skew', (who) => `the clock on ${who} jumps`],
+  'cpu-starvation': ['process-pause', (who) => `${who} is starved of CPU`],
+  'gc-pause': ['process-pause', (who) => `${who} is stalled by garbage collection`],
   'pause-noted': LOSES_TIME,
   'heartbeat-late': LOSES_TIME,
   panic: DIES,
@@ -29,12 +29,12 @@ const LASTING: Readonly<Record<string, Meaning>> = {
   'process-exited': DIES,
   'quorum-lost': NO_MAJORITY,
   'leader-lost': NO_MAJORITY,
-  'stale-leader': ['stale-leader', (who) => `${who} tells of a leader that acts though it was replaced`],
-  'failover-started': ['leader-election-churn', (who) => `${who} began one failover after another`],
-  'task-lease-expired': ['orphaned-task', (who) => `${who} finds tasks that their workers have left`],
-  'claim-lost': ['task-double-claim', (who) => `work is taken from ${who} before it is done`],
-  'leader-stepped-down': ['leader-election-churn', (who) => `${who} lost the lead again and again`],
-  'election-started': ['consensus-timeout', (who) => `${who} began one election after another`],
+  'stale-leader': ['stale-leader', (who) => `${who} reports a stale leader that is still active`],
+  'failover-started': ['leader-election-churn', (who) => `${who} started repeated failovers`],
+  'task-lease-expired': ['orphaned-task', (who) => `${who} reports tasks abandoned by their workers`],
+  'claim-lost': ['task-double-claim', (who) => `tasks are taken from ${who} before they finish`],
+  'leader-stepped-down': ['leader-election-churn', (who) => `${who} lost leadership repeatedly`],
+  'election-started': ['consensus-timeout', (who) => `${who} started repeated elections`],
 };
 
 /** What healthy software does not say, at whatever level: once is enough. */
@@ -42,10 +42,10 @@ const ONCE: Readonly<Record<string, Meaning>> = {
   'crash-loop-noted': DIES,
   panic: DIED,
   'process-killed': DIED,
-  'cluster-mismatch': ['cluster-id-mismatch', (who) => `${who} met a node of another cluster`],
-  'id-in-use': ['duplicate-node-id', (who) => `${who} found two nodes with one id`],
-  'partition-detected': ['network-partition', (who) => `${who} found the cluster split`],
-  'barrier-timeout': ['milestone-skew', (who) => `${who} waits at a barrier that others do not reach`],
+  'cluster-mismatch': ['cluster-id-mismatch', (who) => `${who} contacted a node of another cluster`],
+  'id-in-use': ['duplicate-node-id', (who) => `${who} found two nodes with the same ID`],
+  'partition-detected': ['network-partition', (who) => `${who} detected a partition`],
+  'barrier-timeout': ['milestone-skew', (who) => `${who} waits at a barrier that other nodes do not reach`],
 };
 
 const CALM_MS = 20_000;
@@ -110,10 +110,7 @@ function complaintOf(
   const isSure = meaning === NO_MAJORITY && (share ?? 0) >= 0.5;
   const [pattern, title] = meaning === NO_MAJORITY && !isSure ? LEFT_ALONE : meaning;
   const { size } = placesOf(records);
-  const said =
-    size === 1
-      ? `One record of ${who} at ${clock(startMs)} says so`
-      : `${size} records of ${who} ${during(startMs, records.at(-1)?.timeMs ?? startMs)} say so`;
+  const said = describeLines(records, size);
   const quoted = distinct(firstOfEach(records), records.slice(0, 3), records.slice(-1));
   return {
     pattern,
@@ -122,7 +119,7 @@ function complaintOf(
     startMs,
     endMs: endOfTrouble(input, records),
     title: title(who),
-    summary: `${said}, and nothing else in these logs tells why: read what stands before.`,
+    summary: `${said}. These logs show no cause; check the preceding lines.`,
     proofs: quoted.map((seen) => proofOf(seen, 4)),
     support: size,
     guessed: !isSure,

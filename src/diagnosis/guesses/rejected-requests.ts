@@ -1,3 +1,4 @@
+import { plural } from '../../logs/plural.ts';
 import { factsOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames } from '../hypothesis.ts';
@@ -6,8 +7,8 @@ import { explaining } from './explaining.ts';
 
 const REFUSED = [
   'tls-auth-failure',
-  'not allowed',
-  'find whose key, token or right ended at <time>, at <node> or at its callers',
+  'unauthorized',
+  'find which key, token or permission expired at <time>, on <node> or its callers',
 ] as const;
 /** By status (RFC 9110, 15.5; RFC 6585, 4): the pattern, as what requests are turned away, and what to do first. */
 const MEANINGS: Readonly<Record<number, readonly [string, string, string]>> = {
@@ -15,8 +16,8 @@ const MEANINGS: Readonly<Record<number, readonly [string, string, string]>> = {
   403: REFUSED,
   429: [
     'limit-reached',
-    'too many',
-    'find which rate limit of <node> was lowered at <time>, or who shares it',
+    'rate-limited',
+    'find which rate limit on <node> was lowered at <time>, or who shares it',
   ],
 };
 const LEAST = { records: 20, lastsMs: 30_000, share: 0.7 };
@@ -44,7 +45,7 @@ export function rejectedRequests({ input }: ClusterModel, known: readonly Hypoth
       nodes: distinct(servers, [node]),
       startMs,
       endMs: endOfTrouble(input, [{ timeMs: endMs }]),
-      title: `${listNames(servers)} turn${servers.length > 1 ? '' : 's'} requests away as ${as} (${status})`,
+      title: `${listNames(servers)} ${plural(servers.length, 'rejects', 'reject')} requests as ${as} (${status})`,
       summary: numbersOf(fact),
       firstMove: { lasting: move, over: move },
       proofs: sightings.map((seen) => ({ ...seen, node, weight: 4 })),

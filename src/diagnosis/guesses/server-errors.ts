@@ -1,3 +1,4 @@
+import { countedOf } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf } from '../case.ts';
@@ -98,7 +99,7 @@ function withCallers(input: Case, facts: readonly Errors[]): Hypothesis {
   return {
     ...one,
     nodes,
-    title: `${one.title}, which their callers pass on`,
+    title: `${one.title}, which propagate to callers`,
     summary: `${one.summary} ${source.why}`,
     proofs: [
       ...one.proofs,
@@ -123,22 +124,22 @@ function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {
   const who = listNames(nodes);
   const move =
     spared.length > 0
-      ? `compare ${who} with ${listNames(spared)} (release, settings, links), and find the errors behind these answers`
-      : `see which paths fail at ${who}, and find the errors behind these answers from <time> on`;
+      ? `compare ${who} with ${listNames(spared)} (release, configuration, network), and find the errors behind these responses`
+      : `check which paths fail on ${who}, and find the errors behind these responses from <time> on`;
   const behind = nodes.some(({ datesByRequest }) => datesByRequest)
-    ? ' A proxy logs those of the servers behind it as its own.'
+    ? ' A proxy logs the errors of its upstream servers as its own.'
     : '';
   const why = tellsOfFailedCalls(input, facts)
-    ? `Calls of ${who} failed meanwhile: look at what is called there.`
-    : 'Nothing in these logs is known to tell why.';
+    ? `Outgoing calls from ${who} also failed; check the services called.`
+    : 'No recognized line gives the cause.';
   const found: Hypothesis = {
     pattern: 'cascading-failure',
     culprits: nodes.filter(({ kind }) => kind !== 'proxy'),
     nodes,
     startMs,
     endMs: endOfTrouble(input, [{ timeMs: lastMs }]),
-    title: `requests at ${who} are answered with server errors`,
-    summary: `So were ${sum('count')} of ${sum('among')} ${during(startMs, lastMs)}${spared.length > 0 ? `; ${listNames(spared)} showed no such rise` : ''}. ${why}${behind}`,
+    title: `requests to ${who} fail with server errors`,
+    summary: `${countedOf(sum('count'), sum('among'), 'request')} failed ${during(startMs, lastMs)}${spared.length > 0 ? `; ${listNames(spared)} showed no such rise` : ''}. ${why}${behind}`,
     firstMove: { lasting: move, over: move },
     proofs: facts.flatMap(({ node, sightings }) =>
       sightings.map((seen, i) => ({ ...seen, node, weight: 4 - i / 2 })),

@@ -1,5 +1,6 @@
 import type { RateDropFact } from '../../facts/fact.ts';
 import { isProblem } from '../../logs/is-problem.ts';
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { otherInstances, standIns } from '../absences/stand-ins.ts';
 import { byTime, type Case, factsOf, type NodeFact, type Observation, observationsBy } from '../case.ts';
@@ -89,11 +90,9 @@ function idle(input: Case, drop: Drop, fellows: readonly Node[]): Hypothesis {
     pattern: 'byzantine-silent-failure',
     nodes: [node, ...fellows],
     endMs: endMs < input.endMs - EDGE_MS ? endMs : undefined,
-    title: `${node.name} ran but did no work for ${duration(endMs - startMs)}`,
-    summary: `${tellDrop(drop)} and ${listNames(fellows)} did more: it hangs, no longer asks for work, or is given none.`,
-    proofs: base.proofs
-      .slice(0, 1)
-      .map((proof) => ({ ...proof, note: 'its usual work, before that stalled' })),
+    title: `${node.name} was running but did no work for ${duration(endMs - startMs)}`,
+    summary: `${tellDrop(drop)} while ${listNames(fellows)} did more. It is hung, stopped polling for work, or is assigned none.`,
+    proofs: base.proofs.slice(0, 1).map((proof) => ({ ...proof, note: 'routine activity before the stall' })),
     isSeenToEnd: true,
     structural: true,
     guessed: true,
@@ -113,17 +112,17 @@ function cutOff(
     ...stalled,
     pattern: 'network-partition',
     nodes: distinct([node], servers),
-    title: `${node.name} seems to have lost ${listNames(servers)}, and did no work for ${duration(endMs - startMs)}`,
-    summary: `${tellDrop(drop)} and warned of ${listNames(servers)}, while ${listNames(fellows)} worked on without such a word: read the warnings.`,
+    title: `${node.name} appears to have lost contact with ${listNames(servers)} and did no work for ${duration(endMs - startMs)}`,
+    summary: `${tellDrop(drop)} and warned about ${listNames(servers)}, while ${listNames(fellows)} kept working without such warnings. Check the warnings.`,
     proofs: [...firstOfEach(warnings).map((seen) => proofOf(seen, 5)), ...stalled.proofs],
     firstMove: {
-      lasting: `try the port of ${listNames(servers)} from ${node.name} and from ${listNames(fellows)}; if both get through, restart ${node.name}: its client has not connected anew`,
-      over: `look at the network of ${node.name} from <time> on, and see that the work which it held then was done once`,
+      lasting: `test the port of ${listNames(servers)} from ${node.name} and from ${listNames(fellows)}; if both connect, restart ${node.name}: its client has not reconnected`,
+      over: `check the network of ${node.name} from <time> on, and confirm that the work it held was done exactly once`,
     },
     strength: STRENGTH,
   };
 }
 
 function tellDrop({ node, startMs, count, expected }: Drop): string {
-  return `From ${clock(startMs)} on ${node.name} logged its usual work ${count} times in place of ${Math.round(expected)},`;
+  return `From ${clock(startMs)} on, ${node.name} logged its routine work ${counted(count, 'time')} instead of ${Math.round(expected)}`;
 }

@@ -81,7 +81,7 @@ function withGuessed(known: Proposal, anew: readonly Hypothesis[], found: readon
       ...one,
       guessed: true,
       strength: Math.min(one.strength, Math.max(GUESSED + one.strength / 20, borneOut)),
-      summary: `${one.summary} This is inferred from lines whose wording is not known here: read them.`,
+      summary: `${one.summary} This is inferred from keywords in unrecognized messages; verify the quoted lines.`,
     };
   });
   const standing = known.hypotheses.filter((one) => !isSuperseded(one, anew, guessed));

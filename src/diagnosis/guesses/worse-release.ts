@@ -74,8 +74,8 @@ function newErrors(input: Case, { workload, pods, older }: PodRelease): Sign | u
   return (
     kind && {
       pattern: 'faulty-release',
-      title: `the new release of ${workload} writes errors of a new kind`,
-      summary: `Each of its pods does from its start on, the first at ${clock(kind[0]?.timeMs ?? 0)}; none of the release before did. No line here is known to say why: read them.`,
+      title: `the new release of ${workload} logs new errors`,
+      summary: `Each of its pods logs them from startup, the first at ${clock(kind[0]?.timeMs ?? 0)}; no pod of the previous release did. No recognized line gives the cause; check the errors.`,
       proofs: firstOfEach(kind).map((seen) => proofOf(seen, 4)),
       support: kind.length,
       guessed: true,
@@ -104,10 +104,10 @@ function slowness({ usualRequests }: Case, { workload, pods, older }: PodRelease
   return {
     pattern: 'latency-spike',
     title: `the new release of ${workload} is slower`,
-    summary: `A request usually takes ${duration(now.durationMs)} or more at its pods, and took ${duration(before.durationMs)} at most at those of the release before.`,
+    summary: `A typical request takes ${duration(now.durationMs)} or more on its pods, compared with at most ${duration(before.durationMs)} on the previous release.`,
     proofs: [
-      { ...before.sighting, node: before.node, weight: 4, note: 'as usual before' },
-      { ...now.sighting, node: now.node, weight: 4, note: 'as usual since' },
+      { ...before.sighting, node: before.node, weight: 4, note: 'typical before' },
+      { ...now.sighting, node: now.node, weight: 4, note: 'typical after' },
     ],
     support: now.count,
     structural: true,

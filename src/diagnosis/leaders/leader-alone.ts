@@ -45,8 +45,8 @@ function besideOther({ input, outages }: ClusterModel, reign: Reign, other: Reig
       nodes,
       startMs,
       endMs: observationsOf(input, GAVE_UP, { observer: leader, fromMs: later.timeMs })[0]?.timeMs,
-      title: `${leader.name} made itself leader beside ${other.leader.name}`,
-      summary: `${leader.name} took the lead at ${clock(startMs)} while it was out of reach, with nobody following: ask whether it was forced to form a cluster of its own. ${listNames(nodes)} both led from then on.`,
+      title: `${leader.name} made itself leader alongside ${other.leader.name}`,
+      summary: `${leader.name} became leader at ${clock(startMs)} while unreachable and without followers; ask whether it was forced to form a new cluster. ${listNames(nodes)} were both leaders from then on.`,
       proofs: [
         ...[...seen.slice(0, 1), ...other.seen.slice(0, 1)].map((one) => proofOf(one, 5)),
         proofOf(later.seen, 4),

@@ -66,8 +66,8 @@ function besideEachOther(reign: Reign, promoted: Observation, old: Node): Hypoth
     nodes: [leader, old],
     startMs,
     endMs: undefined,
-    title: `${leader.name} was promoted while ${old.name} went on as the leader`,
-    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name} wrote on, and never says that it stepped down or follows another: both act as the leader.`,
+    title: `${leader.name} was promoted while ${old.name} remained leader`,
+    summary: `${leader.name} was promoted at ${clock(startMs)}. ${old.name} kept logging and never reported stepping down or following another node, so both act as leader.`,
     proofs: [promoted, ...seen.filter((other) => other !== promoted)]
       .slice(0, 4)
       .map((one) => proofOf(one, 5)),
@@ -83,12 +83,12 @@ function besideQuietOne({ input }: ClusterModel, reign: Reign, promoted: Observa
   const ready = observationsOf(input, ['process-ready'], { observer: old }).slice(-1);
   return {
     ...both,
-    title: `${reign.leader.name} was promoted, and ${old.name} may still be the leader too`,
-    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)}. ${old.name} led before; no line says that it stepped down or was lost. Whether it still takes writes, these logs do not tell.`,
+    title: `${reign.leader.name} was promoted, and ${old.name} may also still be leader`,
+    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)}. ${old.name} was the previous leader, and no line shows that it stepped down or failed. These logs do not show whether it still accepts writes.`,
     firstMove: {
-      lasting: `ask ${old.name} for its role: this is a split brain only if it still takes writes`,
+      lasting: `check the role of ${old.name}: this is a split brain only if it still accepts writes`,
     },
-    proofs: [...both.proofs, ...ready.map((seen) => ({ ...proofOf(seen, 4), note: 'never taken back' }))],
+    proofs: [...both.proofs, ...ready.map((seen) => ({ ...proofOf(seen, 4), note: 'never revoked' }))],
     strength: 0.6,
   };
 }
@@ -151,8 +151,8 @@ function hypothesisOf(
     nodes: [old, reign.leader],
     startMs: again.readyMs,
     endMs: undefined,
-    title: `${old.name} came back beside ${reign.leader.name}, which had taken its place`,
-    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)} while ${old.name} was down. ${old.name} serves again since ${clock(again.readyMs)} and does not say, as its fellows do, that it follows another: both act as the leader.`,
+    title: `${old.name} came back as leader alongside its replacement ${reign.leader.name}`,
+    summary: `${reign.leader.name} was promoted at ${clock(reign.startMs)} while ${old.name} was down. ${old.name} has been serving again since ${clock(again.readyMs)} and, unlike its peers, does not report following another node, so both act as leader.`,
     proofs: [
       proofOf(promoted, 5),
       ...proofOfStart(again, 4),

@@ -28,8 +28,8 @@ export function withLead({ leadership, isForming }: ClusterModel, fault: Hypothe
     .filter(({ isIncumbent, startMs }) => !isIncumbent && startMs >= fromMs && startMs <= toMs)
     .find(({ leader, startMs }) => !fault.culprits.includes(leader) && !isForming(leader, startMs));
   const told = [
-    ...(before ? [`${before.leader.name} had the lead (${placeOfClaim(before)})`] : []),
-    ...(next ? [`${next.leader.name} took the lead at ${clock(next.startMs)} (${placeOfClaim(next)})`] : []),
+    ...(before ? [`${before.leader.name} was the leader (${placeOfClaim(before)})`] : []),
+    ...(next ? [`${next.leader.name} became leader at ${clock(next.startMs)} (${placeOfClaim(next)})`] : []),
   ];
   return told.length === 0 ? fault : { ...fault, summary: `${fault.summary} ${told.join('; ')}.` };
 }

@@ -45,8 +45,8 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     nodes: distinct(ends, seers, partition.nodes),
     partial: true,
     strength: Math.max(partition.strength, strength),
-    title: `${who} lost ${whom} while ${listNames(seers)} ${kept}`,
-    summary: `From ${clock(startMs)} on${lasted} ${who} had no connection with ${whom}. ${listNames(seers)} ${kept}: only some links were cut, not a node.`,
+    title: `${who} could not reach ${whom} while ${listNames(seers)} ${kept}`,
+    summary: `From ${clock(startMs)}${lasted}, ${who} had no connection to ${whom}. ${listNames(seers)} ${kept}, so only some links failed and no node was isolated.`,
     firstMove: undefined,
     undecided: false,
     // That a link was there before tells less than the loss; that it carried something meanwhile tells more.
@@ -56,7 +56,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
         .slice(0, 3)
         .map((one, i) =>
           one.timeMs < startMs
-            ? { ...proofOf(one, i === 0 ? 2.8 : 1), note: 'a link from before that held' }
+            ? { ...proofOf(one, i === 0 ? 2.8 : 1), note: 'earlier connection that stayed up' }
             : proofOf(one, 3.5),
         ),
     ],

@@ -86,8 +86,8 @@ function cutOff(
     ),
     startMs,
     endMs: ends.includes(undefined) ? undefined : Math.max(...ends.map((endMs) => endMs ?? 0)),
-    title: `${node.name} was cut off`,
-    summary: `From ${clock(startMs)} connections of ${node.name} got no answer, and from ${clock(failed.startMs)} it alone could not resolve names: it did not reach its name server either.`,
+    title: `${node.name} was partitioned`,
+    summary: `From ${clock(startMs)} on, connections from ${node.name} got no response. From ${clock(failed.startMs)} on, it alone could not resolve names, so its DNS server was unreachable too.`,
     proofs: [
       ...firstOfEach(signs).map((seen) => proofOf(seen, 4)),
       ...failed.proofs.slice(0, 1),

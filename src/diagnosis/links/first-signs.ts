@@ -46,10 +46,13 @@ function timeouts({ input }: ClusterModel, { startMs, culprits }: Hypothesis): S
   if (first === undefined || startMs - (run.at(-1)?.timeMs ?? 0) > SAME_TROUBLE_MS) return [];
   const waitedMs = toldMs(first);
   const proof = proofOf(first, 4);
-  const gaveUp = { timeMs: first.timeMs, what: 'first waited in vain', proof, isLate: true };
+  const gaveUp = { timeMs: first.timeMs, what: 'first timed out', proof, isLate: true };
   return waitedMs === undefined
     ? [gaveUp]
-    : [gaveUp, { timeMs: first.timeMs - waitedMs, what: 'began to wait in vain', proof, isLate: false }];
+    : [
+        gaveUp,
+        { timeMs: first.timeMs - waitedMs, what: 'began a wait that timed out', proof, isLate: false },
+      ];
 }
 
 /** Operations that get done in the moment in which it heals, and say how long they took. */
@@ -59,7 +62,7 @@ function heldUpWork({ input }: ClusterModel, { endMs, nodes }: Hypothesis): Sign
     .filter(({ observer }) => nodes.includes(observer))
     .map((seen) => ({
       timeMs: seen.timeMs - (toldMs(seen) ?? 0),
-      what: 'began an operation that lasted until it was over',
+      what: 'began an operation that blocked until recovery',
       proof: proofOf(seen, 4),
       isLate: false,
     }));
@@ -71,8 +74,8 @@ function stalls(model: ClusterModel, { startMs }: Hypothesis): Sign[] {
     .filter(({ endMs, after }) => endMs >= startMs && after !== undefined)
     .map(({ dueMs, before, node }) => ({
       timeMs: dueMs,
-      what: 'fell silent',
-      proof: { ...before, node, weight: 4, note: 'last before its silence' },
+      what: 'stopped logging',
+      proof: { ...before, node, weight: 4, note: 'last line before the gap' },
       isLate: false,
     }));
 }
@@ -92,8 +95,8 @@ function stoppedWork({ input, isExcused }: ClusterModel, cut: Hypothesis): Sign[
         ? []
         : {
             timeMs: startMs,
-            what: 'fell behind with its usual work',
-            proof: { ...last, node, weight: 4, note: 'its usual work, before that stalled' },
+            what: 'fell behind on its routine work',
+            proof: { ...last, node, weight: 4, note: 'routine activity before the stall' },
             isLate: false,
           },
     );
@@ -121,7 +124,7 @@ function elections({ input, isForming, isExcused }: ClusterModel, { culprits, st
     input.nodes.some((any) => isForming(any, first.timeMs) || isExcused(any, first.timeMs))
   )
     return [];
-  return [{ timeMs: first.timeMs, what: 'told of a new leader', proof: proofOf(first, 4), isLate: true }];
+  return [{ timeMs: first.timeMs, what: 'reported a new leader', proof: proofOf(first, 4), isLate: true }];
 }
 
 /** RFC 3339, with its zone. */
@@ -135,7 +138,7 @@ function lastContacts({ input }: ClusterModel, { startMs, nodes }: Hypothesis): 
     .flatMap((seen) =>
       (seen.text.match(TIME) ?? []).map((time) => ({
         timeMs: Date.parse(time),
-        what: `last heard of ${seen.subjects[0]?.name}`,
+        what: `last heard from ${seen.subjects[0]?.name}`,
         proof: proofOf(seen, 4),
         isLate: false,
       })),

@@ -52,7 +52,7 @@ export function heardByLost(model: ClusterModel, links: readonly Edge[]): Broken
     if (shown.length === 0 || heardBothWays(model, centre, { fromMs, toMs: lastMs }).length >= TIMES)
       continue;
     const seers = distinct(shown.map(({ observer }) => observer));
-    return { ends: [centre], seers, kept: `still heard ${centre.name}`, shown };
+    return { ends: [centre], seers, kept: `still heard from ${centre.name}`, shown };
   }
   return undefined;
 }
@@ -91,7 +91,7 @@ export function heardByThird(model: ClusterModel, links: readonly Edge[]): Broke
     if (shown.length < TIMES || spanMs < WITHIN_MS) continue;
     const seers = distinct(shown.map(({ observer }) => observer));
     const ends = lost.length === 1 ? [centre, ...lost] : [centre];
-    return { ends, seers, kept: `still heard ${centre.name}`, shown };
+    return { ends, seers, kept: `still heard from ${centre.name}`, shown };
   }
   return undefined;
 }
@@ -128,7 +128,7 @@ export function leftOutOfLists(
   return {
     ends: [teller, gone],
     seers: distinct(calls.map(({ observer }) => observer)),
-    kept: `still heard ${gone.name}`,
+    kept: `still heard from ${gone.name}`,
     shown: [...calls.slice(0, 2), ...between.slice(-1)],
   };
 }

@@ -61,7 +61,7 @@ export function partedAtWork(model: ClusterModel, edges: readonly Edge[]): Broke
   if (isMutual && unroutedEnd(model.input, ends, { fromMs, toMs })) return undefined;
   const rest = [...shares.keys()].filter((node) => !ends.includes(node));
   const seers = isMutual ? rest : rest.filter(({ family }) => family === caller.family);
-  return seers.length > 0 ? { ends, seers, kept: 'had no trouble', shown: [], strength: SURE } : undefined;
+  return seers.length > 0 ? { ends, seers, kept: 'had no errors', shown: [], strength: SURE } : undefined;
 }
 
 /** Whether others than the lost server still have to do with the caller, though it fails what they ask: it is not cut off. */

@@ -34,7 +34,7 @@ export function proofOfRunning(input: Case, edges: readonly Edge[], cut: readonl
         one.timeMs > fromMs &&
         one.timeMs < fromMs + (toMs - fromMs) * SURELY_AWAY,
     );
-  return seen ? [{ ...proofOf(seen, 4.5), note: 'it runs meanwhile' }] : [];
+  return seen ? [{ ...proofOf(seen, 4.5), note: 'still running' }] : [];
 }
 
 /** What is said so soon after a return is of the loss before it. */
@@ -49,8 +49,8 @@ export function proofsOfFlap(edges: readonly Edge[], recovered: readonly Observa
     const again = own.find(({ timeMs }) => timeMs > back.timeMs + AT_ONCE_MS);
     if (again === undefined || (own[0]?.timeMs ?? 0) > back.timeMs - AT_ONCE_MS) continue;
     return [
-      { ...proofOf(back, 5.1), note: 'back' },
-      { ...proofOf(again.seen, 6), note: 'lost again' },
+      { ...proofOf(back, 5.1), note: 'reachable again' },
+      { ...proofOf(again.seen, 6), note: 'unreachable again' },
     ];
   }
   return [];

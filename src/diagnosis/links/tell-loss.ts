@@ -37,10 +37,12 @@ export function tellLoss(input: Case, loss: Loss): Told {
     endMs !== undefined && clock(endMs) !== clock(startMs) && endMs > startMs
       ? ` to ${clock(endMs)} (${duration(endMs - startMs)})`
       : '';
-  const what = `From ${clock(startMs)}${until} ${isRepeated ? 'again and again ' : ''}${who} ${isPair ? 'had no connection with each other' : whoLostWhom(edges, cut)}`;
+  const what = `From ${clock(startMs)}${until}, ${who} ${isRepeated ? 'repeatedly ' : ''}${isPair ? 'could not reach each other' : whoLostWhom(edges, cut)}`;
+  const ends = edges.flatMap(({ observer, subject }) => [observer, subject]);
+  const peers = listNames(ends.filter((node) => !cut.includes(node)));
   const title = isPair
     ? `${who} could not reach each other`
-    : `${who} ${cut.length > 1 ? 'were' : 'was'} cut off`;
+    : `${who} ${cut.length > 1 ? 'were' : 'was'} partitioned${peers && ` from ${peers}`}`;
   const isMissed = edges.some(({ subject }) => cut.includes(subject));
   const silent = isMissed || isPair ? [] : silentCallees(input, edges, startMs, awayToMs);
   if (silent.length > 0) return tellUnanswered(who, title, listNames(silent), what);
@@ -56,24 +58,24 @@ export function tellLoss(input: Case, loss: Loss): Told {
   if (!isMissed || heard.some(ran))
     return {
       title: ofLink,
-      summary: `${what}; ${isRepeated ? RAN_BETWEEN : 'the processes went on running'}.`,
+      summary: `${what}; ${isRepeated ? RAN_BETWEEN : 'the processes kept running'}.`,
     };
   const hasLog = heard.some((node) => input.activity.has(node) && !isKeptOnlyAfter(input, node, awayToMs));
   const unknown = hasLog
-    ? `${who} wrote nothing for most of that time`
-    : 'no log of its own tells whether it went on running';
+    ? `${who} logged nothing for most of that time`
+    : 'no log shows whether the process kept running';
   if (isPair || cut.some((node) => routesLost(input, node, span).length > 0))
     return { title, summary: `${what}; ${unknown}.` };
   return {
-    title: `${who} did not answer`,
-    summary: `${what}; ${unknown}: a cut link, a process that stands still and a machine that is gone look alike.`,
+    title: `${who} did not respond`,
+    summary: `${what}; ${unknown}. A partition, a paused process and a host failure look the same.`,
     undecided: true,
     firstMove: tellApartMove(who),
   };
 }
 
 /** What one writes between its absences does not show that it ran during them. */
-const RAN_BETWEEN = 'a link that comes and goes looks so, and so does a process that stands still each time';
+const RAN_BETWEEN = 'a flapping link and a repeatedly paused process both look like this';
 
 const AROUND_MS = 2_000;
 /** What one that wakes finds broken it tells in the moment in which it meets the others again. */
@@ -106,8 +108,8 @@ function silentCallees(input: Case, edges: readonly Edge[], fromMs: number, toMs
 
 function tellUnanswered(caller: string, cutOff: string, callees: string, what: string): Told {
   return {
-    title: `${cutOff}, or ${callees} stood still`,
-    summary: `${what}, which wrote nothing meanwhile: a cut link looks so, and so do servers that stand still together.`,
+    title: `${cutOff}, or ${callees} stalled`,
+    summary: `${what}, which logged nothing meanwhile. A partition and paused servers both look like this.`,
     undecided: true,
     firstMove: whereHeldUp(caller, callees),
   };
@@ -123,8 +125,8 @@ function areOfRequests(input: Case, edges: readonly Edge[]): boolean {
 /** Requests that time out do not show where they were held up. */
 function tellTimedOut(caller: string, callees: string, startMs: number): Told {
   return {
-    title: `${caller} got no answer from ${callees}`,
-    summary: `From ${clock(startMs)} its requests timed out, and no line tells of a connection that could not be made: a cut link looks so, and so do servers that are slow or stand still.`,
+    title: `${caller} got no response from ${callees}`,
+    summary: `From ${clock(startMs)} on, its requests timed out, but no connection attempt is logged as failed. A partition and slow or paused servers both look like this.`,
     undecided: true,
     firstMove: whereHeldUp(caller, callees),
   };
@@ -132,8 +134,8 @@ function tellTimedOut(caller: string, callees: string, startMs: number): Told {
 
 function whereHeldUp(caller: string, callees: string): Told['firstMove'] {
   return {
-    lasting: `call ${callees} from another machine than ${caller}: if they answer, look at its link; if not, at what they share (hypervisor, storage)`,
-    over: `see in the metrics of ${callees} whether they ran at <time>: if so, look at the link of ${caller}; if not, at what they share (hypervisor, storage)`,
+    lasting: `call ${callees} from a host other than ${caller}: if that works, check the caller's network; if not, check the servers' infrastructure (hypervisor, storage)`,
+    over: `check the metrics of ${callees} for activity at <time>: if there was any, check the network of ${caller}; if not, the servers' infrastructure (hypervisor, storage)`,
   };
 }
 
@@ -149,7 +151,6 @@ function whoLostWhom(edges: readonly Edge[], cut: readonly Node[]): string {
   if (lostThem.length === 0) return `could not reach ${listNames(lostByThem) || 'the others'}`;
   if (lostByThem.length === 0) return `could not be reached by ${listNames(lostThem)}`;
   const mutual = lostThem.length === lostByThem.length && lostThem.every((node) => lostByThem.includes(node));
-  if (mutual)
-    return `could not reach ${listNames(lostThem)}, nor ${lostThem.length > 1 ? `they ${they}` : 'the other way round'}`;
+  if (mutual) return `could not reach ${listNames(lostThem)}, and vice versa`;
   return `could not reach ${listNames(lostByThem)}, and ${listNames(lostThem)} could not reach ${they}`;
 }

@@ -13,7 +13,7 @@ export function tellSides(model: ClusterModel, partition: Hypothesis, sides: rea
   if (bridge.length === 0) {
     const isCut = partition.pattern === 'network-partition' && sides.length > 2;
     const title = isCut
-      ? `${sides.flat().length} members fell apart into ${sides.length} sides`
+      ? `${sides.flat().length} members were partitioned into ${sides.length} groups`
       : partition.title;
     return { ...partition, title, summary, sides };
   }
@@ -22,14 +22,14 @@ export function tellSides(model: ClusterModel, partition: Hypothesis, sides: rea
     pattern: 'asymmetric-partition',
     nodes: distinct(partition.nodes, bridge),
     partial: true,
-    title: `${listNames(partition.culprits)} lost ${listNames(largest)} while nobody lost ${listNames(bridge)}`,
-    summary: `${summary} ${listNames(bridge)} missed none of them: only the links between the sides were cut.`,
+    title: `${listNames(partition.culprits)} could not reach ${listNames(largest)} while ${listNames(bridge)} stayed reachable`,
+    summary: `${summary} ${listNames(bridge)} reported none of them unreachable, so only the links between the groups failed.`,
   };
 }
 
 /** `Sides: a, b and c | d and e.` */
 export function listSides(sides: readonly Node[][]): string {
-  return `Sides: ${sides.map((side) => listNames(side, NAMED)).join(' | ')}.`;
+  return `Groups: ${sides.map((side) => listNames(side, NAMED)).join(' | ')}.`;
 }
 
 function bridgeOf(model: ClusterModel, parted: readonly Node[], timeMs: number): Node[] {

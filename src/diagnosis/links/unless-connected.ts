@@ -55,8 +55,8 @@ function ofSlowServers(partition: Hypothesis, caller: Node, edges: readonly Edge
     ...partition,
     pattern: 'latency-spike',
     culprits: [],
-    title: `${servers} took the connections of ${caller.name} and did not answer`,
-    summary: `${caller.name} gave up waiting for their answers ${during(span.fromMs, span.toMs)}, and never for a connection: its link was whole. On several at once it is something that they share.`,
+    title: `${servers} accepted connections from ${caller.name} but did not respond`,
+    summary: `${caller.name} timed out waiting for responses ${during(span.fromMs, span.toMs)}, but never while connecting, so its network was up. Several servers at once point to something they share.`,
     firstMove: undefined,
     strength: Math.min(partition.strength, UNLIKELY),
   };
@@ -68,8 +68,8 @@ function ofStillServer(partition: Hypothesis, server: Node, edges: readonly Edge
   return {
     ...partition,
     pattern: 'process-pause',
-    title: `${server.name} took connections and did not answer`,
-    summary: `${listNames(callers)} gave up waiting for an answer of ${server.name} ${during(span.fromMs, span.toMs)}, and never for a connection to it: its machine was reached, and its process stood still or was too slow for them.`,
+    title: `${server.name} accepted connections but did not respond`,
+    summary: `${listNames(callers)} timed out waiting for ${server.name} to respond ${during(span.fromMs, span.toMs)}, but never while connecting. Its host was reachable, and the process was paused or too slow.`,
     firstMove: undefined,
     strength: Math.max(partition.strength, isBorneOut ? BY_SEVERAL : 0),
   };

@@ -21,8 +21,8 @@ export function unlessStalled(partition: Hypothesis, edges: readonly Edge[]): Hy
   return {
     ...partition,
     culprits: members,
-    title: `${listNames(members)} all missed each other for a moment`,
-    summary: `${summary} Each timed out on every other: work that holds all of them up (an import, a schema change) looks the same.`,
+    title: `${listNames(members)} briefly lost contact with each other`,
+    summary: `${summary} Each timed out on all the others; work that blocks them all (an import, a schema change) looks the same.`,
     undecided: true,
     mayBeBenign: true,
   };

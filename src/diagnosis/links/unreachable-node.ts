@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { hasOwnLog, type Node } from '../../nodes/node-directory.ts';
 import { isKeptOnlyAfter, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
@@ -22,18 +23,20 @@ export function unreachableNode(model: ClusterModel, outage: Outage, node: Node)
   const isLoop = failed.length >= FAILED_STARTS;
   const startMs = about[0]?.timeMs ?? outage.startMs;
   const lacksLastWords = isKeptOnlyAfter(model.input, node, startMs);
-  const silence = lacksLastWords ? '; its own log begins only later' : silenceOf(model, node);
+  const silence = lacksLastWords ? '; its own log starts later' : silenceOf(model, node);
   return {
     pattern: isLoop ? 'crash-loop' : 'node-crash',
     culprits: [node],
     nodes: distinct([node], witnesses),
     startMs,
     endMs: endOfTrouble(model.input, outage.edges),
-    title: isLoop ? `${node.name} failed to start ${failed.length} times` : `${node.name} was down`,
+    title: isLoop
+      ? `${node.name} failed to start ${counted(failed.length, 'time')}`
+      : `${node.name} was down`,
     summary:
       refused.length > 0
-        ? `${listNames(witnesses)} found nothing listening at ${node.name}${silence}.`
-        : `${listNames(witnesses)} had their connections to ${node.name} closed at one blow, as when a process ends or is stopped${silence}.`,
+        ? `${listNames(witnesses)} had connections refused by ${node.name}${silence}.`
+        : `${listNames(witnesses)} lost all connections to ${node.name} at once, as when a process exits or is stopped${silence}.`,
     ...(refused.length === 0 && { undecided: true }),
     lacksLastWords,
     proofs: [
@@ -53,6 +56,6 @@ export function unreachableNode(model: ClusterModel, outage: Outage, node: Node)
 }
 
 function silenceOf({ input }: ClusterModel, node: Node): string {
-  if (input.activity.has(node)) return ', which wrote nothing meanwhile';
-  return `; its own log ${hasOwnLog(node) ? 'tells no times' : 'is not among the files'}`;
+  if (input.activity.has(node)) return '; it logged nothing meanwhile';
+  return `; its own log ${hasOwnLog(node) ? 'has no timestamps' : 'was not provided'}`;
 }

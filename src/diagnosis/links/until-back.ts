@@ -50,7 +50,7 @@ export function untilBack(model: ClusterModel, proposed: readonly Hypothesis[]):
       {
         ...cut,
         endMs: back.timeMs,
-        summary: `${cut.summary} Nothing says that it was over before ${clock(back.timeMs)}, when ${back.observer.name} tells of the return.`,
+        summary: `${cut.summary} The first sign of recovery is at ${clock(back.timeMs)}, logged by ${back.observer.name}.`,
         proofs: [...cut.proofs, proofOf(back, 2.5)],
         strength: Math.max(cut.strength, ...parts.map(({ strength }) => strength)),
       },

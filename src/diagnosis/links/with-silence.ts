@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { factsOf, observationsOf } from '../case.ts';
 import type { ClusterModel, Hypothesis } from '../hypothesis.ts';
 import { proofsOfSilence } from '../plain-proofs.ts';
@@ -36,14 +37,14 @@ export function withSilence(
   );
   if (silence === undefined) return partition;
   const { startMs, endMs } = silence;
-  const move = `find what took ${server.name} off the network at <time> (link events in its kernel log, firewall changes), or whether its hypervisor stopped it`;
+  const move = `find what took ${server.name} off the network at <time> (link events in its kernel log, firewall changes), or whether its hypervisor paused it`;
   return {
     ...partition,
     startMs,
     endMs,
     isSeenToEnd: true,
-    title: `${server.name} took no connection and had no work`,
-    summary: `${server.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before. Meanwhile ${tries.length} calls for a connection to it went unanswered, which the machine of a process that stands still would have taken: most likely it was cut off, or the whole machine stood still.`,
+    title: `${server.name} accepted no connections and did no work`,
+    summary: `${server.name} logged nothing from ${clock(startMs)} to ${clock(endMs)}, then resumed. Meanwhile ${counted(tries.length, 'connection attempt')} got no response, although the host of a paused process would still accept connections. Most likely it was partitioned, or the whole host was paused.`,
     firstMove: { lasting: move, over: move },
     proofs: [...partition.proofs, ...proofsOfSilence(silence, server, 4)],
     strength: Math.max(partition.strength, STRENGTH),

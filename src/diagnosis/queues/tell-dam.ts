@@ -1,4 +1,5 @@
 import type { Said } from '../../facts/sighting.ts';
+import { plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Case } from '../case.ts';
 import { distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
@@ -13,7 +14,7 @@ export function tellDam(input: Case, dam: Dam): Hypothesis {
   const { queue, senders, receivers, behind } = dam;
   const who = listNames(receivers);
   const contrasts = notedContrasts(queue);
-  const undone = queue.undone.map((line) => ({ ...line, note: `sent; not done by ${who}` }));
+  const undone = queue.undone.map((line) => ({ ...line, note: `sent; not processed by ${who}` }));
   const isLost = queue.fate === 'lost';
   return {
     pattern: isLost ? 'message-loss' : 'message-delay',
@@ -23,8 +24,8 @@ export function tellDam(input: Case, dam: Dam): Hypothesis {
     endMs: queue.fate === 'growing' ? undefined : queue.endMs,
     isSeenToEnd: queue.fate !== 'growing',
     title: isLost
-      ? `messages of ${listNames(senders)} never came to ${who}`
-      : `messages piled up before ${who}`,
+      ? `messages from ${listNames(senders)} never reached ${who}`
+      : `a message backlog built up for ${who}`,
     summary: [rates(dam), fate(dam), ...starved(input, dam)].join(' '),
     proofs: [...undone, ...contrasts.map(([, done]) => done)].flatMap((line) =>
       proofBy([...senders, ...behind], line),
@@ -48,18 +49,18 @@ function rates({ queue, senders, receivers, paces }: Dam): string {
   const sum = (key: 'done' | 'expected'): number =>
     Math.round(paces.reduce((all, pace) => all + pace[key], 0));
   return (
-    `${opening(time)} ${listNames(senders)} logged ${perSecond(queue.sentPerS)} messages a second (${perSecond(queue.usualPerS)} before). ` +
-    `By their ids ${listNames(receivers)} got ${sum('done') || 'none'} done, where the pace before gives ${sum('expected')}.`
+    `${opening(time)}, ${listNames(senders)} logged ${perSecond(queue.sentPerS)} messages/s (${perSecond(queue.usualPerS)} before). ` +
+    `By message ID, ${listNames(receivers)} processed ${sum('done') || 'none'}, versus ${sum('expected')} expected at the earlier rate.`
   );
 }
 
 function fate({ queue: { fate, depth, longestWaitMs, usualWaitMs, untilMs } }: Dam): string {
-  if (fate === 'lost') return `About ${depth} never came, though later ones did.`;
-  const waited = `the oldest for ${duration(longestWaitMs)} (usually ${duration(usualWaitMs)})`;
-  if (fate === 'growing') return `As the logs end about ${depth} wait or are lost, ${waited}.`;
-  const end =
-    fate === 'drained' ? `they were worked off by ${clock(untilMs)}` : 'some still wait as the logs end';
-  return `About ${depth} piled up, ${waited}; ${end}.`;
+  if (fate === 'lost') return `About ${depth} never arrived, though later ones did.`;
+  const waited = `the oldest waiting ${duration(longestWaitMs)} (normally ${duration(usualWaitMs)})`;
+  if (fate === 'growing')
+    return `When the logs end, about ${depth} ${plural(depth, 'is', 'are')} queued or lost, ${waited}.`;
+  const end = fate === 'drained' ? `it drained by ${clock(untilMs)}` : 'it had not drained when the logs end';
+  return `The backlog reached about ${depth}, ${waited}; ${end}.`;
 }
 
 /** Who writes less than this share of what it did as long before has less to do. */
@@ -76,5 +77,5 @@ function starved({ activity }: Case, { queue, behind, receivers }: Dam): string[
       own.count(startMs, endMs) / (endMs - startMs) < (own.count(fromMs, startMs) / (startMs - fromMs)) * LESS
     );
   });
-  return quiet.length > 0 ? [`Further on, ${listNames(quiet)} lacked work.`] : [];
+  return quiet.length > 0 ? [`Downstream, ${listNames(quiet)} ran short of work.`] : [];
 }

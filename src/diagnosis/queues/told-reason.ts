@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf, observationsOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
@@ -27,9 +28,9 @@ function blockedByOne({ queue: { stuckAt }, receivers }: Dam): Partial<Hypothesi
   if (stuckAt === undefined || node === undefined) return undefined;
   return {
     pattern: 'poison-message',
-    title: `${node.name} fails at one message again and again, and the others wait`,
-    summary: `${node.name} complained ${stuckAt.tries} times of the message that it had when this began.`,
-    proofs: [{ ...stuckAt.first, node, weight: 5, note: 'first of its tries' }],
+    title: `${node.name} fails repeatedly on one message, blocking the rest`,
+    summary: `${node.name} logged ${counted(stuckAt.tries, 'error')} about the message it was processing when this began.`,
+    proofs: [{ ...stuckAt.first, node, weight: 5, note: 'first attempt' }],
     strength: STRENGTH,
   };
 }
@@ -47,15 +48,15 @@ export function failsAllAlong(input: Case, { queue, receivers }: Dam): Partial<H
   if (first === undefined || isTroubled(input, queue)) return undefined;
   const count = bursts.reduce((sum, burst) => sum + burst.count, 0);
   const who = listNames(receivers);
-  const told = `All that time ${who} wrote errors, ${count} in all`;
+  const told = `Throughout, ${who} logged ${counted(count, 'error')}`;
   const proofs = proofsOfErrors(first)
     .slice(0, 1)
     .map((proof) => ({ ...proof, weight: 5, note: 'first of these errors' }));
   if (count >= queue.depth * OF_EACH) {
-    const move = `read the error of ${first.node.name} at <time>, and find what changed in the messages or in their handler`;
-    const summary = `${told}: about one for each message.`;
+    const move = `read the error on ${first.node.name} at <time>, and find what changed in the messages or their handler`;
+    const summary = `${told}, about one per message.`;
     return {
-      title: `${who} failed at each message`,
+      title: `${who} failed on every message`,
       summary,
       proofs,
       firstMove: { lasting: move, over: move },
@@ -63,8 +64,8 @@ export function failsAllAlong(input: Case, { queue, receivers }: Dam): Partial<H
   }
   return {
     pattern: 'poison-message',
-    title: `${who} failed again and again, and the messages waited`,
-    summary: `${told}: fewer than messages came, as when the first is tried anew. The errors do not say which it is.`,
+    title: `${who} failed repeatedly while messages queued up`,
+    summary: `${told}, fewer than one per message, as when the first message is retried. The errors do not identify it.`,
     proofs,
   };
 }
@@ -84,8 +85,8 @@ function calleeFails(input: Case, { queue, receivers }: Dam): Partial<Hypothesis
   return {
     pattern: 'cascading-failure',
     culprits: [callee],
-    title: `calls of ${who} to ${callee.name} fail, and messages pile up`,
-    summary: `Meanwhile ${count} records of ${who} tell of errors from ${callee.name}.`,
+    title: `calls from ${who} to ${callee.name} fail, and a backlog builds up`,
+    summary: `Meanwhile ${who} logged ${counted(count, 'error')} from ${callee.name}.`,
     proofs: firstOfEach(calls)
       .slice(0, 2)
       .map((seen) => proofOf(seen, 5)),

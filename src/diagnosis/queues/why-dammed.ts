@@ -53,21 +53,24 @@ function readingOf(model: ClusterModel, dam: Dam): Reading {
 
 function flood({ receivers }: Dam): Reading {
   const who = listNames(receivers);
-  const move = `find who sends more to ${who} from <time> on, and slow that down or add instances`;
-  return { title: `more messages came than ${who} could do`, firstMove: { lasting: move, over: move } };
+  const move = `find who sends more to ${who} from <time> on, and throttle it or add instances`;
+  return {
+    title: `messages arrived faster than ${who} could process them`,
+    firstMove: { lasting: move, over: move },
+  };
 }
 
 function slow(input: Case, { queue, receivers }: Dam): Reading {
   const shift = slowdownAt(input, queue);
   const who = listNames(receivers);
   if (shift === undefined)
-    return { pattern: 'throughput-collapse', title: `${who} did less, and messages piled up` };
+    return { pattern: 'throughput-collapse', title: `throughput of ${who} dropped, and a backlog built up` };
   const [proof] = factBase(shift, 0).proofs;
   return {
     pattern: 'latency-spike',
-    title: `${who} became slow, and messages piled up`,
-    summary: `At ${shift.node.name} each took ${duration(shift.shiftedMs)} in place of ${duration(shift.usualMs)}.`,
-    proofs: proof ? [{ ...proof, weight: 5, note: 'slow meanwhile' }] : [],
+    title: `${who} became slow, and a backlog built up`,
+    summary: `On ${shift.node.name} each took ${duration(shift.shiftedMs)} instead of ${duration(shift.usualMs)}.`,
+    proofs: proof ? [{ ...proof, weight: 5, note: 'slow during the backlog' }] : [],
   };
 }
 
@@ -90,8 +93,8 @@ function misdirected(
     pattern: 'faulty-release',
     culprits: senders,
     startMs: Math.min(start.startMs, queue.startMs),
-    title: `since a release of ${who} messages do not reach ${listNames(receivers)}`,
-    summary: `It came with a planned restart of ${start.node.name} at ${clock(start.startMs)}${versionsTold(starts)}${isTakenBack ? ', and went with the next' : ''}: compare the topic, the routing key and the form of what is sent before and after.`,
+    title: `since a release of ${who}, messages do not reach ${listNames(receivers)}`,
+    summary: `It began with a planned restart of ${start.node.name} at ${clock(start.startMs)}${versionsTold(starts)}${isTakenBack ? ' and ended with the next one' : ''}. Compare the topic, routing key and message format before and after.`,
     firstMove: goBackMove(who, start.startMs),
     tellsChange: true,
     proofs: proofOfStart(start, 4.5),
@@ -99,12 +102,12 @@ function misdirected(
 }
 
 function shared({ senders, receivers }: Dam): Reading {
-  const move = `look at the topic or queue to which ${listNames(senders)} sent from <time> on, and at what ${listNames(receivers)} all call`;
+  const move = `check the topic or queue that ${listNames(senders)} sent to from <time> on, and the shared dependencies of ${listNames(receivers)}`;
   return {
     culprits: [],
-    title: `no service got the messages of ${listNames(senders)} done`,
+    title: `no service processed the messages from ${listNames(senders)}`,
     summary:
-      'That several services stop at once points to what they share: the way of these messages, or a server.',
+      'Several services stopping at once point to something they share: the message route or a server.',
     firstMove: { lasting: move, over: move },
   };
 }
@@ -113,9 +116,9 @@ function idle(input: Case, { queue, receivers }: Dam): Reading {
   const who = listNames(receivers);
   return {
     pattern: 'throughput-collapse',
-    title: `${who} ran but got no message done`,
+    title: `${who} kept running but processed no messages`,
     ...(!isTroubled(input, queue) && {
-      summary: `Other lines of ${who} go on, and tell of no trouble known here: a handler hangs, or the subscription is gone.`,
+      summary: `${who} kept logging other lines, with no recognized errors. A handler is hung, or the subscription was lost.`,
       firstMove: consumerMove(who),
     }),
   };
@@ -136,8 +139,8 @@ function dead(input: Case, { queue, receivers }: Dam): Reading | undefined {
   if (closed === undefined) return undefined;
   return {
     pattern: 'node-crash',
-    title: `${node.name} seems to have died, and messages pile up`,
-    summary: `Its log ends without a goodbye at ${clock(lastMs)}, just when ${closed.observer.name} finds the connection of a client closed.`,
+    title: `${node.name} appears to have crashed, and a backlog builds up`,
+    summary: `Its log ends without a shutdown at ${clock(lastMs)}, just as ${closed.observer.name} reports a closed client connection.`,
     proofs: [proofOf(closed, 5), ...(still(input, { queue, receivers }).proofs ?? [])],
   };
 }
@@ -148,15 +151,15 @@ function still(input: Case, { queue, receivers }: Pick<Dam, 'queue' | 'receivers
     ({ node, startMs }) => receivers.includes(node) && Math.abs(startMs - queue.startMs) <= EDGE_MS,
   );
   const ways = [
-    ...(queue.fate === 'growing' ? ['a death'] : []),
-    'a standstill',
+    ...(queue.fate === 'growing' ? ['a crash'] : []),
+    'a pause',
     'a call without a timeout',
-    queue.flowsElsewhere ? 'a lost link to the broker' : 'a broker that delivers to nobody',
+    queue.flowsElsewhere ? 'a lost broker connection' : 'a broker that stopped delivering',
   ];
   return {
     pattern: 'process-pause',
-    title: `${who} took no message for ${duration(queue.endMs - queue.startMs)} while more kept coming`,
-    summary: `No line of ${who} is of that time: ${ways.slice(0, -1).join(', ')} and ${ways.at(-1)} all look so.`,
+    title: `${who} consumed no messages for ${duration(queue.endMs - queue.startMs)} while more arrived`,
+    summary: `${who} logged nothing in that period; ${ways.slice(0, -1).join(', ')} and ${ways.at(-1)} all look the same.`,
     firstMove: consumerMove(who),
     undecided: true,
     proofs: silences.slice(0, 2).flatMap((silence) => proofsOfSilence(silence, silence.node, 5)),
@@ -165,7 +168,7 @@ function still(input: Case, { queue, receivers }: Pick<Dam, 'queue' | 'receivers
 
 function consumerMove(who: string): Hypothesis['firstMove'] {
   return {
-    lasting: `ask the broker about the subscription of ${who}: with unacknowledged messages a handler hangs (take its stacks before a restart); without one the process or its connection is gone`,
-    over: `find what held ${who} up from <time> on: the connection to the broker, a call without a timeout, the collector, the machine`,
+    lasting: `check the subscription of ${who} on the broker: unacknowledged messages mean a hung handler (take a stack dump before restarting); no subscription means the process or its connection is gone`,
+    over: `find what blocked ${who} from <time> on: the broker connection, a call without a timeout, garbage collection, the host`,
   };
 }

@@ -46,7 +46,7 @@ function placed(model: ClusterModel, dam: Dam, others: readonly Hypothesis[]): H
 function withDoubt(dam: Hypothesis): Hypothesis {
   return {
     ...dam,
-    summary: `${dam.summary} A log that was fetched earlier than the others looks the same: fetch it again.`,
+    summary: `${dam.summary} A log collected earlier than the others looks the same; collect it again.`,
     strength: Math.min(dam.strength, UNSURE),
     guessed: true,
   };

@@ -39,10 +39,10 @@ export function afterChange(model: ClusterModel, fault: Hypothesis): Hypothesis 
 }
 
 /** What to ask for after a restart. */
-export const WHAT_CHANGES = '(a release, a setting, a secret)';
+export const WHAT_CHANGES = '(release, configuration, secrets)';
 
 function changeMove({ nodes, starts }: Rollout): Hypothesis['firstMove'] {
-  const move = `find what was changed on ${listNames(nodes)} with ${nodes.length > 1 ? 'their' : 'its'} restart at ${clock(starts[0]?.startMs ?? 0)} ${WHAT_CHANGES}: it began then`;
+  const move = `find what changed on ${listNames(nodes)} with the restart at ${clock(starts[0]?.startMs ?? 0)} ${WHAT_CHANGES}: the problem began then`;
   return { lasting: move, over: move };
 }
 
@@ -58,7 +58,7 @@ function afterOwnRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothesis
   if (start?.startBy === undefined) return undefined;
   return {
     ...fault,
-    summary: `${fault.summary} It came with a ${planned ? 'planned ' : ''}restart of ${start.node.name} at ${clock(start.startMs)}${versionsTold([start])}: ask what was changed with it ${WHAT_CHANGES}.`,
+    summary: `${fault.summary} It began with a ${planned ? 'planned ' : ''}restart of ${start.node.name} at ${clock(start.startMs)}${versionsTold([start])}; check what changed ${WHAT_CHANGES}.`,
     ...(isOfCode && !fault.firstMove && { firstMove: changeMove({ nodes: [start.node], starts: [start] }) }),
     proofs: [...fault.proofs, ...proofOfStart(start, 3)],
   };
@@ -74,11 +74,11 @@ function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothe
   const rollout = rolloutBefore(lives, fault.startMs);
   const start = rollout?.starts[0];
   if (!rollout || !start || rollout.nodes.some((node) => fault.culprits.includes(node))) return undefined;
-  const came = `It came with a planned restart of ${listNames(rollout.nodes)} at ${clock(start.startMs)}${versionsTold(rollout.starts)}, the only one about then`;
+  const came = `It began with a planned restart of ${listNames(rollout.nodes)} at ${clock(start.startMs)}${versionsTold(rollout.starts)}, the only one around then`;
   const found = {
     ...fault,
     nodes: distinct(fault.nodes, rollout.nodes),
-    summary: `${fault.summary} ${came}: the fault may lie there, and only show here.`,
+    summary: `${fault.summary} ${came}. The fault may be there and only surface here.`,
     firstMove: changeMove(rollout),
     proofs: [...fault.proofs, ...proofOfStart(start, 4.5)],
   };
@@ -93,7 +93,7 @@ function afterOthersRestart({ lives }: ClusterModel, fault: Hypothesis): Hypothe
     ...found,
     culprits: rollout.nodes,
     title: `${fault.title} since a release of ${who}`,
-    summary: `${fault.summary} ${came}${isTakenBack ? ', and went with the next' : ''}. Only the time puts the fault there.`,
+    summary: `${fault.summary} ${came}${isTakenBack ? ', and ended with the next one' : ''}. Only timing points to it.`,
     firstMove: goBackMove(who, start.startMs),
   };
 }
@@ -105,7 +105,7 @@ function afterReload(model: ClusterModel, fault: Hypothesis, nodes: readonly Nod
   const who = listNames(reloads.map(({ observer }) => observer));
   return {
     ...fault,
-    summary: `${fault.summary} Just before, at ${clock(first.timeMs)}, ${who} read ${reloads.length > 1 ? 'their' : 'its'} settings anew: ask what was changed.`,
+    summary: `${fault.summary} Just before, at ${clock(first.timeMs)}, ${who} reloaded ${reloads.length > 1 ? 'their' : 'its'} configuration; check what changed.`,
     proofs: [...fault.proofs, proofOf(first, 4.5)],
   };
 }
@@ -136,13 +136,13 @@ function unreachedSinceRestart({ input, lives }: ClusterModel, cut: Hypothesis):
   if (start?.startBy === undefined) return cut;
   const between = observationsOf(input, BACK, { fromMs: start.startMs, toMs: cut.startMs });
   if (between.some(({ subjects }) => subjects.includes(node))) return cut;
-  const tried = 'the one that the others try (their settings, their caches, the name server)';
+  const tried = 'the one its peers use (their configuration, their caches, DNS)';
   return {
     ...cut,
-    summary: `${cut.summary} It came with a restart of ${node.name} at ${clock(start.startMs)}: one that is back at another address looks the same.`,
+    summary: `${cut.summary} It began with a restart of ${node.name} at ${clock(start.startMs)}; a node that returns at a new address looks the same.`,
     firstMove: {
-      lasting: `compare the address that ${node.name} has since its restart with ${tried}`,
-      over: `see whether ${node.name} came back with another address than ${tried}`,
+      lasting: `compare the address of ${node.name} since its restart with ${tried}`,
+      over: `check whether ${node.name} came back at a different address from ${tried}`,
     },
     proofs: [...cut.proofs, ...proofOfStart(start, 3)],
   };

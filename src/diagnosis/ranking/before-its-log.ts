@@ -14,6 +14,6 @@ export function beforeItsLog({ input }: ClusterModel, hypothesis: Hypothesis): H
   return {
     ...hypothesis,
     lacksLastWords: true,
-    summary: `${summary} What ${listNames(unheard)} wrote before ${clock(fromMs)} was not fetched: it may have begun earlier, and otherwise.`,
+    summary: `${summary} Logs of ${listNames(unheard)} before ${clock(fromMs)} were not collected, so it may have begun earlier or differently.`,
   };
 }

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
@@ -92,7 +93,7 @@ function ofAllInstances(first: Hypothesis, all: readonly Hypothesis[]): Hypothes
   const others = listNames(joined.culprits.slice(1));
   return {
     ...joined,
-    summary: `${first.summary} The same befell ${others} at that time, and no instance was spared: look for what they share (a server, a setting, the load), not into one of them.`,
+    summary: `${first.summary} The same happened to ${others} at that time. All instances were affected, so check what they share (a server, configuration, load).`,
   };
 }
 
@@ -107,7 +108,7 @@ function housedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
 
 const STOPS = new Map([
   ['node-crash', 'went down'],
-  ['process-pause', 'stood still'],
+  ['process-pause', 'were paused'],
 ]);
 
 /** Fellows that die or stand still at one moment, as a third bears out and for no cause that the logs tell, have one fault: its key. */
@@ -132,7 +133,7 @@ function together(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
   return {
     ...joined,
     title: `${listNames(joined.culprits)} ${STOPS.get(first.pattern)} together`,
-    summary: `${first.summary} The same befell ${listNames(joined.culprits.slice(1))} at that moment: look for what they share (a machine, a rack, a command, a request).`,
+    summary: `${first.summary} The same happened to ${listNames(joined.culprits.slice(1))} at that moment; check what they share (a host, a rack, a command, a request).`,
   };
 }
 
@@ -199,7 +200,7 @@ function fold(ranked: readonly Ranked[], groups: readonly Ranked[][], join: Join
 function withOccurrences(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
   return {
     ...first,
-    title: `${first.title}, the first of ${all.length} times`,
+    title: `${first.title} (first of ${all.length} occurrences)`,
     summary: first.summary + periodTold(all.map(({ startMs }) => startMs)),
     occurrences: all.map(({ startMs, endMs }) => ({ startMs, endMs })),
   };
@@ -214,8 +215,8 @@ function withOthers(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
     culprits,
     endMs: Number.isFinite(endMs) ? endMs : undefined,
     endUnconfirmed: Number.isFinite(endMs) && all.some((each) => each.endUnconfirmed),
-    title: `${first.title}; likewise ${others.length > 0 ? listNames(others) : 'later'}`,
-    summary: `${first.summary} ${all.length - 1} more like it, the last from ${clock(all.at(-1)?.startMs ?? 0)}.`,
+    title: `${first.title}; also ${others.length > 0 ? listNames(others) : 'later'}`,
+    summary: `${first.summary} ${counted(all.length - 1, 'more occurrence')}, the last at ${clock(all.at(-1)?.startMs ?? 0)}.`,
     proofs: all.flatMap(({ proofs }) => proofs),
   };
 }

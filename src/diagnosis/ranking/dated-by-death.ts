@@ -1,3 +1,4 @@
+import { quoteMessage } from '../describe-lines.ts';
 import type { Hypothesis } from '../hypothesis.ts';
 import { clock } from '../wording.ts';
 import { DEATHS } from './is-near.ts';
@@ -17,13 +18,13 @@ export function datedByDeath(root: Ranked, all: readonly Ranked[]): Hypothesis {
     ({ node, timeMs }) => timeMs !== undefined && fault.culprits.includes(node),
   );
   if (death === undefined || last === undefined) return fault;
-  const died = deaths.length > 1 || death.pattern === 'crash-loop' ? 'first died' : 'died';
+  const died = deaths.length > 1 || death.pattern === 'crash-loop' ? 'first crashed' : 'crashed';
   return {
     ...fault,
     startMs: death.startMs,
     onset: death.onset,
     endMs: deaths.at(-1)?.endMs,
-    summary: `${last.node.name} says so in last words that bear no time; it ${died} at about ${clock(death.startMs)}.`,
+    summary: `${last.node.name} logged ${quoteMessage(fault.proofs[0] ?? last)} without a timestamp; it ${died} at about ${clock(death.startMs)}.`,
     proofs: [...fault.proofs, { ...last, weight: 1 }],
   };
 }

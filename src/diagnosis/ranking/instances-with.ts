@@ -29,7 +29,13 @@ export function instancesWith(
   return isOfAll && struck.length > 1 && isAlike(one) ? `${all.findIndex(isAlike)}` : undefined;
 }
 
+/** The peers that the title of a partition lists, which differ from node to node. */
+const PEERS = /(?<=partitioned) from [^\s,;]+(?:(?:, [^\s,;]+){0,2} and (?:\d+ others|[^\s,;]+))?/;
+
 /** What it says, of whomever and with whatever numbers. */
 export function harmOf({ hypothesis: { pattern, title, culprits } }: Ranked): string {
-  return `${pattern} ${title.replace(listNames(culprits), '').replace(/[\d.]+/g, '')}`;
+  return `${pattern} ${title
+    .replace(PEERS, '')
+    .replace(listNames(culprits), '')
+    .replace(/[\d.]+/g, '')}`;
 }

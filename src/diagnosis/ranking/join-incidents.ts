@@ -32,7 +32,7 @@ export function joinIncidents(model: ClusterModel, weighed: readonly Ranked[]): 
     const whole = atItsLongest(untilMended(model, sinceFirstSign(model, cause.hypothesis, all)));
     for (const one of reactions.filter(({ hypothesis }) => comesWith(hypothesis, whole))) {
       one.causedBy = cause;
-      const summary = `${one.hypothesis.summary} Only its time ties it to its cause.`;
+      const summary = `${one.hypothesis.summary} Only timing links it to its cause.`;
       one.hypothesis = { ...one.hypothesis, summary };
     }
   }

@@ -15,8 +15,8 @@ export function loopsWithDamage(hypotheses: readonly Hypothesis[]): Hypothesis[]
     if (damage === undefined) return one;
     return {
       ...one,
-      title: `${one.title}: its stored data is damaged`,
-      summary: `${one.summary} No restart will help: copy its data folder, then rebuild it from a replica or a backup.`,
+      title: `${one.title}: its stored data is corrupt`,
+      summary: `${one.summary} A restart will not help: back up its data directory, then rebuild it from a replica or a backup.`,
       proofs: [...damage.proofs.slice(0, 2).map((proof) => ({ ...proof, weight: 6 })), ...one.proofs],
     };
   });

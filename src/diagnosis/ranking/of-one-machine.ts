@@ -5,8 +5,8 @@ import { distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts'
 
 const BEFELL = new Map([
   ['node-crash', 'went down'],
-  ['process-pause', 'stood still'],
-  ['network-partition', 'was cut off'],
+  ['process-pause', 'was paused'],
+  ['network-partition', 'was partitioned'],
   ['disk-full', 'ran out of disk space'],
 ]);
 /** One software misses a member at once, another after its session has timed out; Erlang takes a minute to notice a cut. */
@@ -57,8 +57,8 @@ export function asOfMachine(any: Hypothesis, all: readonly Hypothesis[] = [any])
     culprits: [machine],
     // One that is back shows that the machine is.
     endMs: ends.length > 0 ? Math.min(...ends) : undefined,
-    title: `${machine.name} ${BEFELL.get(first.pattern)}, with ${listNames(servers)}`,
-    summary: `${first.summary} It befell ${listNames(servers)} at one time: look at their machine first.`,
+    title: `${machine.name} ${BEFELL.get(first.pattern)}, affecting ${listNames(servers)}`,
+    summary: `${first.summary} It hit ${listNames(servers)} at the same time; check their host first.`,
     proofs: all.flatMap(({ proofs }) => proofs),
     mayBeBenign: all.every(({ mayBeBenign }) => mayBeBenign),
   };

@@ -17,7 +17,7 @@ export function ofPlannedStop(model: ClusterModel, hypothesis: Hypothesis): Hypo
     ? undefined
     : (momentOf(model, hypothesis) ?? waitOf(model, hypothesis));
   if (planned === undefined) return hypothesis;
-  return { ...hypothesis, background: true, summary: `${hypothesis.summary} ${planned} then.` };
+  return { ...hypothesis, background: true, summary: `${hypothesis.summary} ${planned} at the time.` };
 }
 
 /** What was being done when a node had a moment's trouble. */
@@ -25,9 +25,9 @@ function momentOf({ isExcused, handovers }: ClusterModel, hypothesis: Hypothesis
   const { pattern, culprits, startMs, endMs = Number.POSITIVE_INFINITY } = hypothesis;
   if (!PASSING.has(pattern) || endMs - startMs > BRIEF_MS) return undefined;
   const away = culprits.find((node) => isExcused(node, startMs) || isExcused(node, startMs + BEFORE_MS));
-  if (away !== undefined) return `${away.name} was being started or stopped`;
+  if (away !== undefined) return `${away.name} was starting or stopping`;
   const isHandedOver = handovers.some(({ fromMs, toMs }) => startMs >= fromMs - BEFORE_MS && endMs <= toMs);
-  return isHandedOver ? 'The lead was being handed over' : undefined;
+  return isHandedOver ? 'Leadership was being transferred' : undefined;
 }
 
 /** The restart, or the late start of the one waited for, that a wait begins and ends with. */
@@ -43,5 +43,5 @@ function waitOf({ isExcused, lives }: ClusterModel, hypothesis: Hypothesis): str
       return before.ending === 'orderly' && stopMs <= endMs && isExcused(node, startMs + BEFORE_MS);
     });
   const away = [...lives.keys()].find((node) => isExcused(node, endMs) && isAway(node));
-  return away && `${away.name} was being started or stopped`;
+  return away && `${away.name} was starting or stopping`;
 }

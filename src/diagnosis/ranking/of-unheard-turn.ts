@@ -32,27 +32,35 @@ export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothe
   if (node.speakers.length > 0) return isOver ? ifBrief(absence, backMs) : absence;
   const fellows = fellowsOf(model, node, absence.nodes);
   const restarted = fellows.filter((fellow) => hadItsTurn(model, fellow, startMs, backMs));
-  const also = `${summary} ${listNames(restarted)} had a planned restart about then`;
+  const also = `${summary} ${listNames(restarted)} had a planned restart around then`;
   if (restarted.length > 0 && restarted.length >= Math.min(2, fellows.length))
     return isOver
-      ? { ...absence, background: true, summary: `${also}: most likely it was its turn.` }
-      : { ...absence, mayBeBenign: true, summary: `${also}: it may be its turn; see that it comes back.` };
+      ? {
+          ...absence,
+          background: true,
+          summary: `${also}, so this was most likely part of a rolling restart.`,
+        }
+      : {
+          ...absence,
+          mayBeBenign: true,
+          summary: `${also}, so this may be part of a rolling restart; confirm that it comes back.`,
+        };
   if (!isOver) return absence;
   if (backMs - startMs <= STAGGERED_MS && cameLate(model, node, startMs))
     return {
       ...absence,
       background: true,
-      summary: `${summary} The others had just started: most likely it was started later.`,
+      summary: `${summary} The others had just started, so most likely it was started later.`,
     };
   if (observationsOf(model.input, ['repeats-suppressed'], { fromMs: startMs, toMs: backMs }).length > 0)
     return {
       ...absence,
       endUnconfirmed: true,
       mayBeBenign: true,
-      summary: `${summary} Its callers hold back repeats of this error: it may have been away much longer than they tell. Ask whether it was restarted on purpose.`,
+      summary: `${summary} Its callers suppress repeats of this error, so it may have been down much longer than logged. Ask whether the restart was planned.`,
     };
   if (restarted.length > 0)
-    return { ...absence, mayBeBenign: true, summary: `${also}: ask whether it had, too.` };
+    return { ...absence, mayBeBenign: true, summary: `${also}; ask whether this was one too.` };
   return ifBrief(absence, backMs);
 }
 
@@ -62,7 +70,7 @@ function ifBrief(absence: Hypothesis, backMs: number): Hypothesis {
     ? {
         ...absence,
         mayBeBenign: true,
-        summary: `${summary} A restart on purpose is as brief: ask whether it was one.`,
+        summary: `${summary} A planned restart is just as brief; ask whether this was one.`,
       }
     : absence;
 }

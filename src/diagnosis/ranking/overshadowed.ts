@@ -28,7 +28,7 @@ export function overshadowed(one: Ranked, all: readonly Ranked[]): Hypothesis {
       isAmid(hypothesis, other.hypothesis),
   );
   if (surer === undefined) return hypothesis;
-  const doubt = `It may be only how another fault of that time looked there: ${surer.hypothesis.title}.`;
+  const doubt = `It may only be a symptom of a concurrent fault: ${surer.hypothesis.title}.`;
   return { ...hypothesis, overshadowed: true, summary: `${hypothesis.summary} ${doubt}` };
 }
 

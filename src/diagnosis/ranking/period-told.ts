@@ -11,6 +11,6 @@ export function periodTold(startsMs: readonly number[]): string {
   if (steps.length < STEPS) return '';
   const periodMs = median(steps);
   return steps.every((stepMs) => Math.abs(stepMs - periodMs) <= periodMs * EVEN)
-    ? ` It comes every ${duration(periodMs)}: look for what has that period (a job, an expiry, a rotation).`
+    ? ` It recurs every ${duration(periodMs)}; look for something with that period (a job, an expiry, a rotation).`
     : '';
 }

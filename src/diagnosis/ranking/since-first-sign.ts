@@ -37,7 +37,7 @@ export function sinceFirstSign(
     onset:
       sign.isLate || sign.earliestMs ? { earliestMs: sign.earliestMs, latestMs: sign.timeMs } : undefined,
     nodes: distinct(fault.nodes, [sign.proof.node]),
-    summary: `${fault.summary} It seems to have begun by ${clock(sign.timeMs)}, when ${sign.proof.node.name} ${sign.what}.`,
+    summary: `${fault.summary} It appears to have begun by ${clock(sign.timeMs)}, when ${sign.proof.node.name} ${sign.what}.`,
     proofs: [...fault.proofs, sign.proof],
   };
 }
@@ -55,7 +55,7 @@ function noticedLate({ input }: ClusterModel, fault: Hypothesis): Hypothesis {
     ...fault,
     onset: { earliestMs: undefined, latestMs: startMs },
     summary: waitedUntold
-      ? `${summary} Its first sign is a timeout: it began one such timeout earlier.`
+      ? `${summary} The first sign is a timeout, so it began one timeout period earlier.`
       : summary,
   };
 }

@@ -48,7 +48,7 @@ function isJustBefore({ startMs, endMs = startMs }: Hypothesis, fault: Hypothesi
 function afterRestart(fault: Hypothesis, { culprits, startMs, endMs = startMs }: Hypothesis): Hypothesis {
   return {
     ...fault,
-    summary: `${fault.summary} It came with a restart of ${culprits[0]?.name} at ${clock(endMs)}: ask what was changed with it ${WHAT_CHANGES}.`,
+    summary: `${fault.summary} It began with a restart of ${culprits[0]?.name} at ${clock(endMs)}; check what changed ${WHAT_CHANGES}.`,
     tellsChange: true,
   };
 }

@@ -18,8 +18,8 @@ export function withHeldPools(hypotheses: readonly Hypothesis[]): Hypothesis[] {
     if (users.length === 0 && held.length === 0) return slow;
     const told =
       users.length > 0
-        ? `The pool of ${listNames(users)} ran dry only after that.`
-        : `From then on ${listNames(held)} waited for something that they share.`;
+        ? `The pool of ${listNames(users)} was exhausted only afterward.`
+        : `From then on, ${listNames(held)} waited for a shared dependency.`;
     return {
       ...slow,
       nodes: distinct(slow.nodes, users, held),

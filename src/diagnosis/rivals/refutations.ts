@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { type NodeActivity, type Observation, observationsAbout, placeOf } from '../case.ts';
@@ -36,7 +37,7 @@ const startedAnew: Refutation = ({ name, starts }) => {
   const [first] = starts;
   if (first === undefined) return undefined;
   const when = starts.length > 1 ? `${starts.length} times, first at` : 'at';
-  return `${name} started anew ${when} ${clock(first.timeMs)} (${placeOf(first)})`;
+  return `${name} restarted ${when} ${clock(first.timeMs)} (${placeOf(first)})`;
 };
 
 const startedOften: Refutation = (conduct) =>
@@ -45,27 +46,27 @@ const startedOften: Refutation = (conduct) =>
 const startedSeldom: Refutation = ({ name, wrote, starts: { length } }) =>
   wrote === undefined || length >= LOOP_STARTS - 1
     ? undefined
-    : `${name} ${length === 0 ? 'did not start anew' : 'started anew only once'}`;
+    : `${name} ${length === 0 ? 'did not restart' : 'restarted only once'}`;
 
 const wroteOn: Refutation = ({ name, wrote = 0, starts }) =>
   wrote > 0 && starts.length === 0
-    ? `${name} wrote ${wrote === 1 ? 'a record' : `${wrote} records`} meanwhile and did not start anew`
+    ? `${name} logged ${counted(wrote, 'line')} meanwhile and did not restart`
     : undefined;
 
 /** A fault is told of for some time after it is over: what a node writes as it wakes falls into that time. */
 const wroteThroughout: Refutation = (conduct) => (conduct.silence ? undefined : wroteOn(conduct));
 
 const wentOn: Refutation = ({ name, isBack, starts }) =>
-  isBack && starts.length === 0 ? `${name} went on afterwards and did not start anew` : undefined;
+  isBack && starts.length === 0 ? `${name} resumed afterward without restarting` : undefined;
 
 const toldOfDeath: Refutation = ({ name, lastWords }) =>
-  lastWords && `${name} tells of its own death (${placeOf(proofOf(lastWords))})`;
+  lastWords && `${name} logged its own crash (${placeOf(proofOf(lastWords))})`;
 
 const wasRefused: Refutation = ({ name, refused }) =>
-  refused && `the machine of ${name} answered that nothing listens (${placeOf(refused)})`;
+  refused && `the host of ${name} refused the connection (${placeOf(refused)})`;
 
 const hadNoRoute: Refutation = ({ name, unrouted }) =>
-  unrouted && `the machine of ${name} could not be reached at all (${placeOf(unrouted)})`;
+  unrouted && `the host of ${name} was unreachable (${placeOf(unrouted)})`;
 
 /** What does not go with a pattern, the most decisive first. */
 const AGAINST: Readonly<Record<string, readonly Refutation[]>> = {
@@ -90,19 +91,20 @@ export function refutationsOf(model: ClusterModel, cause: Hypothesis, rival: str
 /** What the silence of the culprits leaves open. */
 export function leftOpen(model: ClusterModel, cause: Hypothesis, rival: string): string[] {
   if (cause.culprits.every((node) => node.speakers.length === 0))
-    return [`no log of ${listNames(cause.culprits)} itself is here, which would tell`];
+    return [`no log of ${listNames(cause.culprits)} was provided to confirm or refute it`];
   const silent = conductsOf(model, cause).filter(({ wrote }) => wrote === 0);
   if (rival === 'network-partition')
     return silent.map(
-      ({ name }) => `${name} wrote nothing meanwhile: cut off, it might have missed the others`,
+      ({ name }) =>
+        `${name} logged nothing meanwhile; if partitioned, it would probably have reported unreachable peers`,
     );
   if (rival === 'process-pause')
     return conductsOf(model, cause).flatMap(({ name, wrote, silence }) => {
       const when = wrote === 0 ? 'meanwhile' : silence && during(silence.fromMs, silence.toMs);
-      return when ? `${name} wrote nothing ${when}, which would fit` : [];
+      return when ? `${name} logged nothing ${when}, which is consistent with it` : [];
     });
   return rival === 'node-crash'
-    ? silent.map(({ name }) => `${name} wrote nothing meanwhile, which would fit`)
+    ? silent.map(({ name }) => `${name} logged nothing meanwhile, which is consistent with it`)
     : [];
 }
 

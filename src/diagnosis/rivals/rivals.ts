@@ -22,7 +22,7 @@ const MOST_SOUGHT = 3;
 const WORTH_A_DOUBT = 0.3;
 /** Signals of less weight are stated in many failures. */
 const TELLING = 2;
-const UNNAMED = 'not ruled out: the logs do not say which node is at fault';
+const UNNAMED = 'not ruled out: the logs do not show which node is at fault';
 
 /**
  * What else the first root causes could have been: the patterns that the catalogue calls confusable, each with what
@@ -93,15 +93,15 @@ function tellLines(
   signals: readonly string[],
   lines: readonly Observation[],
 ): string {
-  const whose = `by or about ${listNames(culprits)} at that time`;
+  const whose = `from or about ${listNames(culprits)} at that time`;
   const [first] = lines;
   if (first !== undefined) {
     const { size } = placesOf(lines);
     const some = size === 1 ? `one line ${whose} (` : `${size} lines ${whose} (first `;
-    return `${some}${placeOf(first)}) would fit it as well`;
+    return `${some}${placeOf(first)}) would also fit it`;
   }
   const sought = signals.slice(0, MOST_SOUGHT).map((signal) => signal.replaceAll('-', ' '));
   return sought.length === 0
-    ? `no line ${whose} speaks for it rather than for ${pattern}`
-    : `no line ${whose} is a sign of it (looked for: ${sought.join(', ')})`;
+    ? `no line ${whose} favors it over ${pattern}`
+    : `no line ${whose} indicates it (looked for: ${sought.join(', ')})`;
 }

@@ -1,8 +1,10 @@
+import { counted, plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf, type WrongClock } from '../case.ts';
 import { toldSteps } from '../clocks/told-steps.ts';
+import { describeLines } from '../describe-lines.ts';
 import { type ClusterModel, distinct, type Hypothesis, overlap, type Proof, proofOf } from '../hypothesis.ts';
 import { notedContrasts } from '../noted-contrasts.ts';
 import { duration } from '../wording.ts';
@@ -48,8 +50,8 @@ function allTheTime(startMs: number, { node, aheadMs, moments }: WrongClock): Hy
     ),
     startMs,
     endMs: undefined,
-    title: `all the time: the clock of ${node.name} is ${by} the others'`,
-    summary: `It tells ${moments.length} events that another node tells too, each by that much apart. Which clock shows the true time, the logs do not tell.`,
+    title: `chronic: the clock on ${node.name} is ${by} the others`,
+    summary: `${counted(moments.length, 'event')} logged by both it and another node ${plural(moments.length, 'differs', 'differ')} by that offset. The logs do not show which clock is correct.`,
     proofs,
     support: 2 * moments.length,
     strength: 0.8,
@@ -151,8 +153,8 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
     startMs,
     // A clock that stepped back and was not put right shows no end.
     endMs: endMs < startMs ? undefined : endMs,
-    title: `the clock of ${node.name} was off by about ${duration(offMs)}`,
-    summary: `${kinds.has('time-backwards') ? `Times in its log jump ${leapt ? 'ahead' : 'back'} by ${duration(offMs)}` : `Its times differ from the others' by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,
+    title: `the clock on ${node.name} was off by about ${duration(offMs)}`,
+    summary: `${kinds.has('time-backwards') ? `Its timestamps jump ${leapt ? 'forward' : 'back'} by ${duration(offMs)}` : `Its timestamps differ from those of other nodes by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,
     // What others wrote of the same ids says nothing without its counterpart.
     proofs: backwards ? proofs.filter(({ file }) => file === backwards.sightings[0]?.file) : proofs,
     contrasts: distinct([backwards ?? [], forwards ?? []].flat(), facts).flatMap(notedContrasts),
@@ -240,8 +242,8 @@ function fromWords(model: ClusterModel, known: readonly Hypothesis[]): Hypothesi
         nodes: [node, first.observer],
         startMs: first.timeMs,
         endMs: last.timeMs,
-        title: `the clock of ${node.name} differs from the others'`,
-        summary: `${list.length === 1 ? 'One record says' : `${list.length} records say`} so.`,
+        title: `the clock on ${node.name} differs from the others`,
+        summary: `${describeLines(list, list.length)}.`,
         proofs: list.slice(0, 6).map((seen) => proofOf(seen, 4)),
         support: list.length,
         strength: isOfOneDatum(list) ? ONE_DATUM : Math.min(0.9, 0.6 + 0.05 * list.length),

@@ -21,7 +21,7 @@ const DEADLOCK: StatedFault = {
   signals: ['deadlock'],
   atLeast: 1,
   strength: [0.82, 0.94],
-  title: (who) => `transactions deadlock at ${who}`,
+  title: (who) => `transactions deadlock on ${who}`,
 };
 
 const CALM_MS = 30_000;
@@ -33,7 +33,7 @@ const LOCK_WAITS: StatedFault = {
   hasReasons: true,
   atLeast: 5,
   strength: [0.35, 0.58],
-  title: (who) => `lock waits at ${who} end in failure`,
+  title: (who) => `lock waits fail on ${who}`,
   unless: isAtDatabase,
 };
 
@@ -41,7 +41,7 @@ const LOCK_WAITS: StatedFault = {
 const LOCK_QUEUES: StatedFault = {
   ...LOCK_WAITS,
   pattern: 'latency-spike',
-  title: (who) => `statements at ${who} queued before locks`,
+  title: (who) => `statements on ${who} were blocked by locks`,
   unless: (seen, model) => !isAtDatabase(seen, model),
 };
 
@@ -59,7 +59,7 @@ const DIVERGED: StatedFault = {
   signals: ['replication-diverged'],
   atLeast: 1,
   strength: [0.45, 0.85],
-  title: (who) => `the data of ${who} diverged from that of its peers`,
+  title: (who) => `data on ${who} diverged from its peers`,
 };
 
 const LAG: StatedFault = {
@@ -74,8 +74,8 @@ const LAG: StatedFault = {
       : isAnyRestarted(model, timeMs),
   title: (who, episode) =>
     episode.some((seen) => seen.signal === 'replication-lag')
-      ? `replication to ${who} fell behind`
-      : `replication with ${who} broke off`,
+      ? `replication to ${who} lagged`
+      : `replication with ${who} was interrupted`,
 };
 
 /** Whether one of several alike is being restarted as planned: its copies are missing, and not every record says whose. */
@@ -102,9 +102,9 @@ const STRANDED: StatedFault = {
   strength: [0.62, 0.9],
   place: ({ observer }) => observer,
   unless: catchesUpAnyway,
-  title: (who) => `${who} can no longer catch up: its source has removed the changes it lacks`,
+  title: (who) => `${who} cannot catch up: its source has purged the changes it needs`,
   move: (who) =>
-    `give ${who} a new copy of the data unless it has had one since, and have its source keep its log longer`,
+    `resync ${who} from a full copy unless already done, and increase log retention on its source`,
 };
 
 /** At its next try it had what it lacked, from an archive or another source, and it did not say so again. */
@@ -123,7 +123,7 @@ const LOCKED: StatedFault = {
   atLeast: 1,
   strength: [0.6, 0.7],
   title: (who) => `${who} was locked against writes`,
-  move: (who) => `find who locked ${who} (a backup, most often), and see that the lock is released`,
+  move: (who) => `find who locked ${who} (usually a backup), and make sure the lock is released`,
   toldOnce: true,
 };
 
@@ -134,9 +134,8 @@ const UNAPPLIED: StatedFault = {
   over: ['replication-resumed'],
   atLeast: 1,
   strength: [0.62, 0.75],
-  title: (who) => `${who} stopped applying the changes of its source`,
-  move: (who) =>
-    `find what stopped the replay on ${who} (a pause by command, a conflict, an error): its own lines tell`,
+  title: (who) => `${who} stopped applying changes from its source`,
+  move: (who) => `check the log of ${who} for what stopped replay (a pause command, a conflict, an error)`,
   toldOnce: true,
 };
 
@@ -145,7 +144,7 @@ const STUCK: StatedFault = {
   signals: ['no-progress'],
   atLeast: 3,
   strength: [0.4, 0.8],
-  title: (who) => `${who} reports work that makes no progress`,
+  title: (who) => `${who} reports stalled work`,
 };
 
 /** Deadlocks, livelocks, lost updates, diverged state: what processes do to each other. */
@@ -251,8 +250,8 @@ function livelocks(model: ClusterModel): Hypothesis[] {
       pattern: 'livelock',
       culprits: together.map((fact) => fact.node),
       nodes: together.map((fact) => fact.node),
-      title: `${together.map((fact) => fact.node.name).join(' and ')} busy without progress`,
-      summary: `${first.growing} grew by ${first.grownBy} while ${first.stuck} stood still from ${clock(first.startMs)} to ${clock(first.endMs)}.`,
+      title: `${together.map((fact) => fact.node.name).join(' and ')} stayed busy without progress`,
+      summary: `${first.growing} grew by ${first.grownBy} while ${first.stuck} did not change from ${clock(first.startMs)} to ${clock(first.endMs)}.`,
       contrasts: together.flatMap(notedContrasts),
       proofs: together.flatMap((fact) =>
         fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),

@@ -115,8 +115,8 @@ function cutOff(
     startMs,
     endMs: back && (back.readyMs ?? back.startMs),
     isSeenToEnd: back !== undefined,
-    title: `${node.name} was cut off and ended`,
-    summary: `From ${clock(startMs)} on ${node.name} got no answer from ${listNames(servers) || 'its server'}, and at ${clock(life.endMs)} its process ended. ${listNames(fellows)} ran on and missed nothing.`,
+    title: `${node.name} was partitioned and exited`,
+    summary: `From ${clock(startMs)} on, ${node.name} got no response from ${listNames(servers) || 'its server'}, and its process exited at ${clock(life.endMs)}. ${listNames(fellows)} kept running with no connection errors.`,
     proofs: [
       ...proofOfStart(back, 2),
       ...firstOfEach(said).map((seen) => proofOf(seen, 5)),

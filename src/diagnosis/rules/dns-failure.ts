@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { isAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Observation, observationsOf } from '../case.ts';
@@ -117,16 +118,16 @@ function sharedFailure(model: ClusterModel, group: readonly Hypothesis[]): Hypot
   const who = listNames(clients);
   const name = onlyName(model, group);
   const orBearer = name
-    ? ` All seek ${name} alone: under Docker that also fails while ${name} does not run.`
+    ? ` All look up only ${name}; under Docker that also fails while ${name} is not running.`
     : '';
   return {
     ...all,
     culprits: [],
     title: `${who} cannot resolve ${name ?? 'names'}`,
-    summary: `${all.support} records ${during(startMs, endMs)} tell of failed lookups, on ${clients.length} nodes at once. That points to what they share: the name server, its records or the way to it.${orBearer}`,
+    summary: `${counted(all.support, 'failed lookup')} ${during(startMs, endMs)}, on ${counted(clients.length, 'node')} at once. That points to something they share: the DNS server, its records or the network path to it.${orBearer}`,
     firstMove: {
-      lasting: `${name ? `see whether ${name} runs; if so, ` : ''}look at the name server that ${who} ask (their resolv.conf names it), and read its log`,
-      over: `${name ? `see whether ${name} was down; if not, ` : ''}read the log of the name server that ${who} ask, from ${clock(startMs)} on`,
+      lasting: `${name ? `check whether ${name} is running; if so, ` : ''}check the DNS server used by ${who} (see resolv.conf) and read its log`,
+      over: `${name ? `check whether ${name} was down; if not, ` : ''}read the log of the DNS server used by ${who}, from ${clock(startMs)} on`,
     },
     strength: all.support > clients.length ? Math.max(all.strength, SHARED) : all.strength,
   };
@@ -139,7 +140,7 @@ function withName(model: ClusterModel, one: Hypothesis): Hypothesis {
   return {
     ...one,
     title: `${listNames(one.culprits)} cannot resolve ${name}`,
-    summary: `${one.summary} No other name is told to fail: that name may be at fault as well as the resolver.`,
+    summary: `${one.summary} No other name is logged as failing, so either that name or the resolver may be at fault.`,
   };
 }
 
@@ -194,16 +195,16 @@ function failureOf(model: ClusterModel, server: Node, group: readonly Hypothesis
     .find((life) => life.startBy && life.startMs >= startMs - AWAY_BEFORE_MS);
   const wrote = model.input.activity.get(server)?.count(startMs, endMs) ?? 0;
   const how = back
-    ? `it started anew at ${clock(back.startMs)}`
+    ? `it restarted at ${clock(back.startMs)}`
     : wrote === 0
-      ? 'it wrote nothing meanwhile'
-      : 'it ran on meanwhile';
+      ? 'it logged nothing meanwhile'
+      : 'it kept running';
   return {
     ...all,
     culprits: [server],
     nodes: distinct([server], all.nodes),
-    title: `lookups of ${listNames(clients) || 'clients'} at ${server.name} fail`,
-    summary: `${all.support} lookups of ${listNames(clients) || 'clients'} failed from ${clock(startMs)} to ${clock(endMs)}. ${server.name} is the name server that they share; ${how}.`,
+    title: `DNS lookups from ${listNames(clients) || 'clients'} to ${server.name} fail`,
+    summary: `${counted(all.support, 'lookup')} from ${listNames(clients) || 'clients'} failed from ${clock(startMs)} to ${clock(endMs)}. ${server.name} is their DNS server; ${how}.`,
     proofs: [
       ...group.flatMap(({ proofs }) => proofs.slice(0, 4)),
       ...(back?.startBy ? [{ ...back.startBy, node: server, weight: 4 }] : []),
@@ -241,10 +242,10 @@ function missingName(
     ...all,
     culprits: clients.length === 1 && !isOfMember ? clients : sought,
     title: `${listNames(clients)} cannot resolve ${name ?? 'names'}`,
-    summary: `${all.support} records ${during(startMs, endMs)} tell of failed lookups; the answer was that there is no such name. It is wrong or not registered, or its owner is down: a container or pod that does not run has no name.`,
+    summary: `${counted(all.support, 'lookup')} failed ${during(startMs, endMs)} because the name does not exist. It is wrong or unregistered, or its owner is down: a stopped container or pod has no DNS name.`,
     firstMove: {
-      lasting: 'see whether what bears the name in these lines runs and is ready, and read its log',
-      over: `see whether what bears the name in these lines was down at ${clock(startMs)}, and read its log`,
+      lasting: 'check whether the service named in these lines is running and ready, and read its log',
+      over: `check whether the service named in these lines was down at ${clock(startMs)}, and read its log`,
     },
   };
 }

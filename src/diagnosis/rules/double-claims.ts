@@ -1,4 +1,5 @@
 import type { WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { median } from '../../statistics/quantile.ts';
 import { factsOf, observationsOf } from '../case.ts';
@@ -67,8 +68,8 @@ function heldTwice({ input, pauses }: ClusterModel, pool: WorkerPool): Hypothesi
       nodes: whoNames(input, both),
       startMs,
       endMs: Math.max(...both.map(({ last }) => last.timeMs)),
-      title: `tasks of ${listNames(culprits)} were in the hands of two workers at once`,
-      summary: `A second worker took ${listTasks(both)} while the first was still at work, usually ${duration(afterMs)} after it${afterMs > pool.usualMs ? `. A task takes ${duration(pool.usualMs)} otherwise: these may have outlasted their lease` : ''}.`,
+      title: `tasks of ${listNames(culprits)} were held by two workers at once`,
+      summary: `A second worker claimed ${listTasks(both)} while the first was still working, typically ${duration(afterMs)} later${afterMs > pool.usualMs ? `. A task normally takes ${duration(pool.usualMs)}, so these may have outlasted their lease` : ''}.`,
       proofs: proofsOfAttempts(input, both),
       support: both.length,
       strength: Math.min(0.88, 0.66 + 0.02 * pairs.length),
@@ -109,8 +110,8 @@ function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
       pattern: 'task-double-claim',
       culprits: workers,
       nodes: workers,
-      title: `${listNames(workers)} did the same tasks`,
-      summary: `${opening(during(fact.startMs, fact.endMs))} ${listNames(pair)} both logged ${fact.ids} values of ${fact.field || 'an id'}, usually ${duration(fact.apartMs)} apart; before, each came at one of them alone.`,
+      title: `${listNames(workers)} processed the same tasks`,
+      summary: `${opening(during(fact.startMs, fact.endMs))}, ${listNames(pair)} both logged ${counted(fact.ids, 'value')} of ${fact.field || 'an ID'}, typically ${duration(fact.apartMs)} apart; previously each appeared on only one of them.`,
       proofs: fact.sightings.map((sighting, i) => ({
         ...sighting,
         node: pair[i % 2] ?? fact.node,

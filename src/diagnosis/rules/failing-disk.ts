@@ -12,7 +12,7 @@ const DEVICE_FAILS: StatedFault = {
   weakAsNews: true,
   always: true,
   travels: true,
-  title: (who) => `the disk of ${who} fails, or has turned read-only`,
+  title: (who) => `the disk on ${who} is failing or read-only`,
   // Sockets fail with the same error, and so do the drives of a peer that is away, and some libraries on a full disk.
   unless: (seen, model) =>
     seen.subjects.length > 0 || saysMeanwhile(model, seen, 'no-space') || isSinceStart(seen, model),
@@ -25,7 +25,7 @@ const WRITES_FAIL: StatedFault = {
   hasReasons: true,
   atLeast: 1,
   strength: [0.48, 0.58],
-  title: (who) => `the disk of ${who} is full, or fails`,
+  title: (who) => `the disk on ${who} is full or failing`,
   unless: (seen, model) =>
     !isProblem(seen.level) || seen.subjects.length > 0 || saysMeanwhile(model, seen, 'device-failed'),
 };
@@ -78,6 +78,6 @@ export function failingDisk(model: ClusterModel): Hypothesis[] {
 /** The advice for a full disk comes second: freeing space mends no device. */
 function withLookAtBoth(fault: Hypothesis): Hypothesis {
   if (fault.reason !== undefined || fault.culprits.length === 0) return fault;
-  const move = `see whether the file system of ${listNames(fault.culprits)} is full or read-only, and read its kernel log for errors of the device`;
+  const move = `check whether the file system on ${listNames(fault.culprits)} is full or read-only, and check its kernel log for device errors`;
   return { ...fault, firstMove: { lasting: move, over: move } };
 }

@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
@@ -77,8 +78,8 @@ function failingRollout(model: ClusterModel, members: readonly Node[]): Hypothes
     ...release(model, earliest.life, [], failures),
     culprits,
     nodes: culprits,
-    title: `${who} ${culprits.length > 1 ? 'fail since they were' : 'fails since it was'} started anew`,
-    summary: `Since a planned restart at ${clock(startMs)}${versionsTold(failing.map(({ life }) => life))}, ${countOf(failures)} records of ${who} tell of failures${culprits.length > 1 ? ', of each from its own start on' : ''}; there was no such trouble before. Ask what came with it (a release, a setting).`,
+    title: `${who} ${plural(culprits.length, 'has', 'have')} been failing since a restart`,
+    summary: `Since a planned restart at ${clock(startMs)}${versionsTold(failing.map(({ life }) => life))}, ${who} logged ${counted(countOf(failures), 'failure')}${culprits.length > 1 ? ', each from its own restart on' : ''}; there were none like these before. Check what changed (release, configuration).`,
     firstMove: goBackMove(who, startMs),
   };
 }
@@ -100,7 +101,7 @@ function failingTemplates(model: ClusterModel): Hypothesis[] {
       unspecific: false,
       firstMove: goBackMove(workload, earliest.life.startMs),
       title: `the new release of ${workload} fails requests`,
-      summary: `Since its rollout at ${clock(earliest.life.startMs)}${versionsTold(pods)}, ${countOf(failures)} records of ${listNames(culprits)} tell of requests that they failed; the pods of the release before had no such trouble.`,
+      summary: `Since its rollout at ${clock(earliest.life.startMs)}${versionsTold(pods)}, ${listNames(culprits)} logged ${counted(countOf(failures), 'failed request')}; pods of the previous release had no such errors.`,
       strength: STRENGTH + WORDED,
     };
   });
@@ -146,8 +147,8 @@ function release(
     nodes: [node],
     startMs,
     endMs: ending === 'running' ? endOfTrouble(input, failures) : failures.at(-1)?.timeMs,
-    title: `${node.name} fails since it was started anew`,
-    summary: `Since its start at ${clock(startMs)}${versionsTold([life])}, ${countOf(failures)} records of ${node.name} tell of requests that it failed; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such trouble. What came with that start (a release, a setting) does not fit the rest.`,
+    title: `${node.name} has been failing since a restart`,
+    summary: `Since it started at ${clock(startMs)}${versionsTold([life])}, ${node.name} logged ${counted(countOf(failures), 'failed request')}; ${listNames(fellows)}, which ${fellows.length > 1 ? 'do' : 'does'} the same work, had no such errors. A change in that restart (release, configuration) is incompatible with the rest.`,
     firstMove: goBackMove(node.name, startMs),
     proofs: [
       ...(startBy === undefined ? [] : [proofOf(startBy, 5)]),

@@ -47,10 +47,10 @@ function throttled(
   return {
     ...tooSlow(loss, node, moments),
     structural: true,
-    summary: `From ${clock(loss.startMs)} on ${node.name} seems cut off, but the ${moments.length} times that it tells of it all fall on the same few milliseconds of each tenth of a second. So writes a process that has used up its CPU quota.`,
+    summary: `From ${clock(loss.startMs)} on, ${node.name} appears partitioned, but all ${moments.length} of its reports fall in the same few milliseconds of each 100 ms period. That is typical of a process throttled by its CPU quota.`,
     firstMove: {
-      lasting: `look at the CPU limit of ${node.name} and at how often it is throttled (nr_throttled in cpu.stat)`,
-      over: `compare the CPU limit of ${node.name} with what it used at ${clock(loss.startMs)} (nr_throttled in cpu.stat)`,
+      lasting: `check the CPU limit of ${node.name} and how often it is throttled (nr_throttled in cpu.stat)`,
+      over: `compare the CPU limit of ${node.name} with its usage at ${clock(loss.startMs)} (nr_throttled in cpu.stat)`,
     },
   };
 }
@@ -67,10 +67,10 @@ function late({ input }: ClusterModel, loss: Hypothesis, node: Node, span: Span)
   return {
     ...tooSlow(loss, node, said),
     startMs,
-    summary: `From ${clock(startMs)} on ${node.name} tells of its own delays, and from ${clock(fromMs)} on it seems cut off. No network makes a process late.`,
+    summary: `From ${clock(startMs)} on, ${node.name} reports internal delays, and from ${clock(fromMs)} on it appears partitioned. A network fault would not cause those delays.`,
     firstMove: {
-      lasting: `look at the CPU limit, the swap and the disk of ${node.name}`,
-      over: `look at what the CPU, the swap and the disk of ${node.name} did from ${clock(startMs)} on`,
+      lasting: `check the CPU limit, swap and disk of ${node.name}`,
+      over: `check CPU, swap and disk activity on ${node.name} from ${clock(startMs)} on`,
     },
   };
 }
@@ -79,7 +79,7 @@ function tooSlow(loss: Hypothesis, node: Node, shown: readonly Observation[]): H
   return {
     ...loss,
     pattern: 'process-pause',
-    title: `${node.name} ran too slowly to answer`,
+    title: `${node.name} ran too slowly to respond`,
     firstMove: undefined,
     undecided: false,
     proofs: [

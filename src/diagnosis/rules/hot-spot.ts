@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsAbout, observationsBy, observationsOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
@@ -60,7 +61,7 @@ function crowdedNodes(model: ClusterModel): Hypothesis[] {
       ...factBase(fact, 0.68),
       pattern: 'hot-spot',
       title: `${node.name} takes most of the load`,
-      summary: `From ${clock(startMs)} to ${clock(endMs)} ${node.name} logged ${workOf(node).toFixed(1)} times its usual work, each piece taking ${duration(fact.shiftedMs)} in place of ${duration(fact.usualMs)}; ${listNames(fellows)} had no more to do than before.`,
+      summary: `From ${clock(startMs)} to ${clock(endMs)}, ${node.name} logged ${workOf(node).toFixed(1)} times its normal workload, each operation taking ${duration(fact.shiftedMs)} instead of ${duration(fact.usualMs)}; load on ${listNames(fellows)} did not rise.`,
       support: fact.count,
     };
   });
@@ -125,7 +126,7 @@ function crowdAt(model: ClusterModel, group: readonly HotKey[]): Hypothesis[] {
       culprits: shard === undefined ? mostCalled(model, suffering.length > 0 ? suffering : nodes) : [shard],
       nodes: shard === undefined ? nodes : distinct([shard], nodes),
       title: `${key} takes most of the load`,
-      summary: `${Math.round(fact.share * 100)} % of ${fact.count} records of ${fact.node.name} from ${clock(fact.startMs)} to ${clock(fact.endMs)} have ${key}, usually ${Math.round(fact.usualShare * 100)} %${slowed.length > 0 ? `; meanwhile ${listNames(distinct(slowed.map(({ node }) => node)))} became slow` : ''}.`,
+      summary: `${Math.round(fact.share * 100)}% of ${counted(fact.count, 'line')} on ${fact.node.name} from ${clock(fact.startMs)} to ${clock(fact.endMs)} have ${key}, normally ${Math.round(fact.usualShare * 100)}%${slowed.length > 0 ? `; meanwhile ${listNames(distinct(slowed.map(({ node }) => node)))} became slow` : ''}.`,
       proofs: [
         ...base.proofs,
         ...group.slice(1).flatMap((other) => factBase(other, 0).proofs.slice(0, 2)),

@@ -20,12 +20,12 @@ export function hungAndKilled(model: ClusterModel): Hypothesis[] {
     );
     // A machine that loses power closes no connection until it has booted.
     if (crash === undefined || crash.lostMachine) return [];
-    const move = `find why ${node.name} hung (a stack dump before the next kill, its collector, its disk): what killed it, most likely a liveness probe or a watchdog, only answered to that`;
+    const move = `find why ${node.name} hung (a stack dump before the next kill, garbage collection, disk): the kill, most likely by a liveness probe or watchdog, was only a reaction`;
     return {
       ...crash,
       pattern: 'process-pause',
       title: `${node.name} hung for at least ${duration(closed.timeMs - waited.timeMs)} and was then killed`,
-      summary: `${node.name} wrote last at ${clock(fromMs)}. From ${clock(waited.timeMs)} on others waited for it in vain; its connections were closed only at ${clock(closed.timeMs)}, and it started anew.`,
+      summary: `${node.name} last logged at ${clock(fromMs)}. From ${clock(waited.timeMs)} on, calls to it timed out; its connections closed only at ${clock(closed.timeMs)}, and it restarted.`,
       firstMove: { lasting: move, over: move },
       undecided: false,
       proofs: [proofOf(waited, 6), proofOf(closed, 6), ...crash.proofs],

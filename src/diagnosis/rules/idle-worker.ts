@@ -69,16 +69,16 @@ function idle({ input }: ClusterModel, pool: WorkerPool, node: Node, { fromMs, t
   const done = doneBetween(pool, fromMs, toMs);
   const why =
     held.length > 0
-      ? `It held ${listTasks(held)}, where a task usually takes ${duration(pool.usualMs)}: it hangs there, unless that work is so much larger.`
-      : 'No line shows one in its hands: it hangs, no longer asks for work, or is given none.';
+      ? `It held ${listTasks(held)}, and a task normally takes ${duration(pool.usualMs)}. It is hung, unless that work is much larger than normal.`
+      : 'No line shows it holding a task. It is hung, stopped polling for work, or is assigned none.';
   return {
     pattern: 'byzantine-silent-failure',
     culprits: [node],
     nodes: whoNames(input, own),
     startMs: fromMs,
     endMs: toMs < input.endMs ? toMs : undefined,
-    title: `${node.name} ran but got no task done for ${duration(toMs - fromMs)}`,
-    summary: `From ${clock(fromMs)} on ${node.name} went on writing, but of no task, while ${listNames(workersOf(input, done))} did ${done.length}. ${why}`,
+    title: `${node.name} was running but completed no tasks for ${duration(toMs - fromMs)}`,
+    summary: `From ${clock(fromMs)} on, ${node.name} kept logging but mentioned no task, while ${listNames(workersOf(input, done))} completed ${done.length}. ${why}`,
     proofs: proofsOfAttempts(input, [...(held.length > 0 ? held : own.slice(-1)), ...done.slice(-1)]),
     support: done.length,
     strength: 0.58,

@@ -1,5 +1,6 @@
 import type { LateTransferFact } from '../../facts/fact.ts';
 import { isRequestName, isWaitName } from '../../facts/field-role.ts';
+import { counted, countedOf } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
@@ -30,7 +31,7 @@ function reordered(model: ClusterModel): Hypothesis[] {
         ...factBase(fact, strength),
         pattern: 'message-reordering',
         title: `messages reach ${fact.node.name} out of order`,
-        summary: `${fact.late} of ${fact.among} messages came to ${fact.node.name} after one with a higher ${fact.field || 'running number'} between ${clock(fact.startMs)} and ${clock(fact.endMs)}, usually by ${fact.places} place${fact.places === 1 ? '' : 's'}${sent ? `; ${fact.sentBy} had logged them in order` : ''}.`,
+        summary: `${countedOf(fact.late, fact.among, 'message')} reached ${fact.node.name} after one with a higher ${fact.field || 'sequence number'} between ${clock(fact.startMs)} and ${clock(fact.endMs)}, typically by ${counted(fact.places, 'position')}${sent ? `; ${fact.sentBy} had logged them in order` : ''}.`,
         support: fact.late,
       },
     ];
@@ -79,7 +80,7 @@ function delayOf(model: ClusterModel, fact: LateFact): Hypothesis {
     culprits: [isOfSender ? sender : fact.node],
     nodes: distinct([fact.node, sender], dead),
     title: `messages from ${fact.from} reach ${fact.node.name} late`,
-    summary: `Between a record of ${fact.from} and that of ${fact.node.name} with the same ${fact.field ? `"${fact.field}"` : 'id'} lie usually ${duration(Math.max(0, fact.usualMs))}, but ${duration(fact.lateMs)} from ${clock(fact.startMs)} to ${clock(fact.endMs)}, for ${fact.count} of them.`,
+    summary: `The delay between lines on ${fact.from} and ${fact.node.name} with the same ${fact.field ? `"${fact.field}"` : 'ID'} is normally ${duration(Math.max(0, fact.usualMs))}, but was ${duration(fact.lateMs)} from ${clock(fact.startMs)} to ${clock(fact.endMs)}, for ${counted(fact.count, 'message')}.`,
     support: fact.count,
     ...(fact.endMs - fact.startMs < BRIEF.lastsMs && fact.lateMs < BRIEF.lateMs && { background: true }),
   };

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import {
@@ -60,7 +61,7 @@ function areInTurn(model: ClusterModel, lost: readonly Node[], changes: number):
 
 const LIKELY = 0.55;
 const OF_LEADERS =
-  'find what stops whichever member leads (garbage collection, CPU limit, disk syncs under the load of a leader): several stood still in turn';
+  'find what stalls whichever member is leader (garbage collection, CPU limit, disk syncs under leader load): several were paused in turn';
 
 /** Where several leaders stood still in turn, the pause of none is the whole fault: it befalls whoever leads. */
 function withPauses(model: ClusterModel, found: Hypothesis): Hypothesis {
@@ -75,7 +76,7 @@ function withPauses(model: ClusterModel, found: Hypothesis): Hypothesis {
   return {
     ...found,
     startMs: Math.min(found.startMs, ...pauses.map(({ startMs }) => startMs)),
-    summary: `${found.summary} ${listNames(paused)} stood still in turn.`,
+    summary: `${found.summary} ${listNames(paused)} were paused in turn.`,
     firstMove: { lasting: OF_LEADERS, over: OF_LEADERS },
     strength: Math.max(found.strength, ...pauses.map(({ strength }) => strength)),
   };
@@ -135,8 +136,8 @@ function churn(run: readonly Reign[]): Hypothesis {
     ),
     startMs,
     endMs,
-    title: `leadership changed ${run.length} times in ${duration(endMs - startMs)}`,
-    summary: `Between ${clock(startMs)} and ${clock(endMs)} ${listNames(leaders)} took the lead in turn, none of them for long.`,
+    title: `leadership changed ${counted(run.length, 'time')} in ${duration(endMs - startMs)}`,
+    summary: `Between ${clock(startMs)} and ${clock(endMs)}, ${listNames(leaders)} became leader in turn, each only briefly.`,
     proofs: run
       .flatMap((reign) => reign.seen.slice(0, 1))
       .slice(0, 8)

@@ -115,8 +115,8 @@ function cutOff(model: ClusterModel, lost: Observation, chosen: readonly Observa
     nodes: distinct([node], others),
     startMs,
     endMs: back?.timeMs,
-    title: `${node.name} was cut off`,
-    summary: `${node.name} had no ${missing} at ${clock(lost.timeMs)} while ${listNames(others)} ${choice ? 'chose a' : 'kept their'} leader: it was alone. No line says who could not reach whom.`,
+    title: `${node.name} was partitioned`,
+    summary: `${node.name} had no ${missing} at ${clock(lost.timeMs)} while ${listNames(others)} ${choice ? 'elected a' : 'kept their'} leader, so it was isolated. No line shows which links failed.`,
     proofs: [
       proofOf(lost, 5),
       ...chosen.slice(0, 3).map((seen) => proofOf(seen, 4)),

@@ -45,10 +45,10 @@ function absent(model: ClusterModel, node: Node, family: string, file: string): 
       startMs: first.timeMs,
       endMs: undefined,
       lastToldMs,
-      title: `${node.name} seems never to have started`,
-      summary: `${file} is empty, while the logs of ${listNames(fellows)} begin with their start. ${listNames(callers)} tried ${node.name} in vain from ${clock(first.timeMs)} on, and nobody says that it came.`,
+      title: `${node.name} appears never to have started`,
+      summary: `${file} is empty, while the logs of ${listNames(fellows)} begin at startup. ${listNames(callers)} failed to reach ${node.name} from ${clock(first.timeMs)} on, and no line shows it joining.`,
       firstMove: {
-        lasting: `ask the supervisor of ${node.name} (systemctl status, kubectl describe) why its process does not run`,
+        lasting: `ask the supervisor of ${node.name} (systemctl status, kubectl describe) why it is not running`,
       },
       proofs: [...firstOfEach(missed).map((seen) => proofOf(seen, 4)), ...starts.slice(0, 1)],
       absorbs: networkPartition(model).filter(

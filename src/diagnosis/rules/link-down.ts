@@ -14,7 +14,7 @@ const OWN_LINK: StatedFault = {
   over: ['link-up'],
   atLeast: 1,
   strength: [0.55, 0.75],
-  title: (who) => `a network interface of ${who} went down`,
+  title: (who) => `a network interface on ${who} went down`,
   place: ({ observer }) => observer,
   unless: ({ timeMs }, { input }) => timeMs - input.startMs < BOOT_MS,
 };

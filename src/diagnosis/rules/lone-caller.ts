@@ -76,8 +76,8 @@ function brokenWay(model: ClusterModel, edges: readonly Edge[], passed: readonly
       ),
       startMs: fromMs,
       endMs: endOfTrouble(input, edges),
-      title: `${caller.name} alone gets no answer from ${server.name}`,
-      summary: `From ${clock(fromMs)} to ${clock(toMs)} ${caller.name} waited for ${server.name} in vain and still answered its own callers, while ${listNames(fellows)} worked on. If they call the same server, the way from ${caller.name} is broken.`,
+      title: `only ${caller.name} gets no response from ${server.name}`,
+      summary: `From ${clock(fromMs)} to ${clock(toMs)}, ${caller.name} timed out on ${server.name} but still served its own callers, while ${listNames(fellows)} kept working. If the same server is used there, the network path from ${caller.name} is broken.`,
       proofs: [
         ...edges.slice(0, 4).map(({ seen }) => proofOf(seen, 4)),
         ...answers.slice(0, 2).map((seen) => proofOf(seen, 3)),

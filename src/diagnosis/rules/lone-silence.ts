@@ -103,7 +103,7 @@ function withHeldUp(pause: Hypothesis, callers: readonly Node[]): Hypothesis {
   return {
     ...pause,
     nodes: distinct(pause.nodes, callers),
-    summary: `${pause.summary} Requests at ${listNames(callers)} took long until just after that.`,
+    summary: `${pause.summary} Requests on ${listNames(callers)} were slow until just after that.`,
   };
 }
 
@@ -137,15 +137,15 @@ function stoodStill(
 ): Hypothesis {
   const callers = distinct(timeouts.map(({ observer }) => observer));
   const others =
-    callers.length > 0 ? `calls of ${listNames(callers)} timed out` : 'the others had no such gap';
+    callers.length > 0 ? `calls from ${listNames(callers)} timed out` : 'the others had no such gap';
   return {
     pattern: 'process-pause',
     culprits: [node],
     nodes: [node, ...callers],
     startMs,
     endMs,
-    title: `${node.name} was silent for ${duration(gapMs)}`,
-    summary: `${node.name} wrote nothing from ${clock(startMs)} to ${clock(endMs)} and then went on as before, while ${others}. It stood still, or nothing reached it.`,
+    title: `${node.name} logged nothing for ${duration(gapMs)}`,
+    summary: `${node.name} logged nothing from ${clock(startMs)} to ${clock(endMs)} and then resumed, while ${others}. It was paused or received no traffic.`,
     proofs: [...proofsOfSilence({ before, after }, node, 4), ...timeouts.map((seen) => proofOf(seen, 3))],
     support: 2,
     strength,

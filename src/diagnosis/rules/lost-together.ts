@@ -30,8 +30,8 @@ export function lostTogether({ input }: ClusterModel): Hypothesis[] {
         nodes: members,
         startMs: first.timeMs,
         endMs: back?.timeMs,
-        title: `all ${members.length} members lost each other at one time`,
-        summary: `From ${clock(first.timeMs)} on ${listNames(members)} each missed nearly all others, and went on running: what connects them failed, a broker or the network. Its log is not among the files.`,
+        title: `all ${members.length} members lost contact with each other at once`,
+        summary: `From ${clock(first.timeMs)} on, ${listNames(members)} kept running but each reported nearly all others unreachable. The broker or network between them failed; its log was not provided.`,
         proofs: members.flatMap((node) =>
           episode
             .filter(({ observer }) => observer === node)

@@ -1,5 +1,6 @@
 import type { DuplicateFact, MissingAnswerFact, SequenceHoleFact } from '../../facts/fact.ts';
 import { isIdName, isRequestName } from '../../facts/field-role.ts';
+import { counted, countedOf, plural } from '../../logs/plural.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { FAILED } from '../complaints.ts';
 import { factBase } from '../fact-base.ts';
@@ -47,7 +48,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
         redelivered.map((seen) => seen.observer),
       ),
       title: `${fact.node.name} processed the same messages more than once`,
-      summary: `${opening(during(fact.startMs, fact.endMs))} it logged the same step again for ${fact.ids} ids${fact.field && ` ("${fact.field}")`}, ${fact.extra} extra times in all; otherwise each comes once.`,
+      summary: `${opening(during(fact.startMs, fact.endMs))}, it repeated the same step for ${counted(fact.ids, 'ID')}${fact.field && ` ("${fact.field}")`}, ${counted(fact.extra, 'extra time')} in total; normally each appears once.`,
       proofs: [
         ...fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
         ...redelivered.slice(0, 3).map((seen) => proofOf(seen, 3)),
@@ -73,7 +74,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: last.timeMs,
       title: `messages reach ${node.name} more than once`,
-      summary: `${countOf(episode)} records ${during(first.timeMs, last.timeMs)} speak of redelivered or repeated messages.`,
+      summary: `${counted(countOf(episode), 'line')} ${during(first.timeMs, last.timeMs)} ${plural(countOf(episode), 'reports', 'report')} redelivered or duplicate messages.`,
       proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
       support: countOf(episode),
       strength: Math.min(0.85, 0.5 + 0.02 * countOf(episode)),
@@ -126,7 +127,7 @@ function losses(model: ClusterModel): Hypothesis[] {
       pattern: 'message-loss',
       nodes: [fact.node],
       title: `messages to ${fact.node.name} were lost`,
-      summary: `${fact.missing} values of ${fact.field || 'a running number'} are missing among ${fact.seen + fact.missing}${fact.sentBy ? ', though their sender logged them' : ''}.`,
+      summary: `${countedOf(fact.missing, fact.seen + fact.missing, 'value')} of ${fact.field || 'a sequence number'} ${plural(fact.missing, 'is', 'are')} missing${fact.sentBy ? ', although logged by the sender' : ''}.`,
     });
   }
   for (const fact of factsOf(model.input, 'missing-answer')) {
@@ -139,12 +140,12 @@ function losses(model: ClusterModel): Hypothesis[] {
     const base = factBase(fact, strength);
     found.push({
       ...base,
-      proofs: base.proofs.map((proof) => ({ ...proof, note: `never came to ${fact.node.name}` })),
+      proofs: base.proofs.map((proof) => ({ ...proof, note: `never reached ${fact.node.name}` })),
       pattern: 'message-loss',
       culprits: sender.length > 0 ? sender : [fact.node],
       nodes: distinct([fact.node], sender),
-      title: `${fact.missing} requests or messages were never handled by ${fact.node.name}`,
-      summary: `${fact.missing} of ${fact.sent.ids} values of ${fact.field || 'an unnamed field'} never came in the records that usually follow${sender.length > 0 ? `; they are of ${fact.sent.speaker}, and those of another sender came` : ''}.`,
+      title: `${fact.node.name} left requests or messages unhandled (${fact.missing} in total)`,
+      summary: `${countedOf(fact.missing, fact.sent.ids, 'value')} of ${fact.field || 'an unnamed field'} never appeared in the lines that normally follow${sender.length > 0 ? `; all came from ${fact.sent.speaker}, while those from another sender arrived` : ''}.`,
     });
   }
   return found;

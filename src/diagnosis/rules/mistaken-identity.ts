@@ -24,13 +24,13 @@ const MISTAKES: readonly Mistake[] = [
     pattern: 'cluster-id-mismatch',
     signal: 'cluster-mismatch',
     has: 'the identity of another cluster',
-    said: 'the id or name of the cluster does not match',
+    said: 'the cluster ID or name does not match',
   },
   {
     pattern: 'duplicate-node-id',
     signal: 'id-in-use',
-    has: 'the id of another node',
-    said: 'two nodes have one id or name',
+    has: 'the ID of another node',
+    said: 'two nodes have the same ID or name',
   },
 ];
 
@@ -73,7 +73,7 @@ function hypothesisOf(
     startMs: first.timeMs,
     endMs: endOfTrouble(model.input, episode),
     title: `${culprit.name} has ${mistake.has}`,
-    summary: `${listNames(speakers)} said ${during(first.timeMs, last.timeMs)} that ${mistake.said}. No restart will help: it is in the data or the settings.`,
+    summary: `${listNames(speakers)} reported ${during(first.timeMs, last.timeMs)} that ${mistake.said}. A restart will not help: the cause is in the data or configuration.`,
     proofs: [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).map((seen) => proofOf(seen, 5)),
     support: countOf(episode),
     strength: lasts ? 0.95 : 0.8,

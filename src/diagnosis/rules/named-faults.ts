@@ -12,14 +12,14 @@ const FAULTS: readonly StatedFault[] = [
     signals: ['conflict'],
     atLeast: 5,
     strength: [0.45, 0.85],
-    title: (who) => `concurrent updates conflict at ${who}`,
+    title: (who) => `concurrent updates conflict on ${who}`,
   },
   {
     pattern: 'data-corruption',
     signals: ['data-corruption'],
     atLeast: 1,
     strength: [0.68, 0.9],
-    title: (who) => `stored data of ${who} is damaged`,
+    title: (who) => `stored data on ${who} is corrupt`,
     // What a node mends by itself it tells as news.
     unless: isNotice,
     always: true,
@@ -38,7 +38,7 @@ const FAULTS: readonly StatedFault[] = [
     hasReasons: true,
     atLeast: 2,
     strength: [0.5, 0.85],
-    title: (who) => `reads at ${who} are stale`,
+    title: (who) => `reads on ${who} are stale`,
   },
   {
     pattern: 'message-reordering',
@@ -59,7 +59,7 @@ const FAULTS: readonly StatedFault[] = [
     signals: ['message-dropped'],
     atLeast: 5,
     strength: [0.4, 0.75],
-    title: (who) => `messages at ${who} are dropped or not confirmed`,
+    title: (who) => `messages on ${who} are dropped or unacknowledged`,
   },
   {
     pattern: 'message-loss',
@@ -68,18 +68,18 @@ const FAULTS: readonly StatedFault[] = [
     always: true,
     standsAlone: true,
     strength: [0.65, 0.9],
-    title: (who) => `${who} finds acknowledged messages gone`,
+    title: (who) => `${who} reports that acknowledged messages are missing`,
     move: () =>
-      'note the offsets that its lines name, and find why they are gone: a retention shorter than the absence of a reader, or a leader that was not in sync',
+      "note the offsets in its log, and find why they are gone: retention shorter than a consumer's downtime, or an out-of-sync leader",
   },
   {
     pattern: 'poison-message',
     signals: ['too-large'],
     atLeast: 3,
     strength: [0.72, 0.92],
-    title: (who) => `messages at ${who} are larger than a limit allows`,
+    title: (who) => `messages on ${who} exceed a size limit`,
     move: () =>
-      'compare the size in the quoted lines with the limit; make the messages smaller, or raise it at the sender, on every server and at the readers alike',
+      'compare the size in the quoted lines with the limit; shrink the messages, or raise the limit on the producer, every server and the consumers',
     unless: ({ attrs }) => (attrs.n ?? 0) >= NO_LENGTH,
   },
   {
@@ -88,9 +88,9 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 2,
     standsAlone: true,
     strength: [0.8, 0.92],
-    title: (who) => `messages at ${who} take longer than is allowed, and are handed out again`,
+    title: (who) => `messages on ${who} exceed the processing timeout and are redelivered`,
     move: () =>
-      'have the consumer take fewer messages at a time or give it more time (max.poll.interval.ms, consumer_timeout), and find what makes it slow',
+      "reduce the consumer's batch size or give it more time (max.poll.interval.ms, consumer_timeout), and find why it is slow",
     calmMs: LONGEST_BACK_OFF_MS,
   },
   {
@@ -99,9 +99,9 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 1,
     toldOnce: true,
     strength: [0.85, 0.92],
-    title: (who) => `one long script kept ${who} from all else`,
+    title: (who) => `a long-running script blocked ${who}`,
     move: (who) =>
-      `find the script that ${who} ran, and who sent it; end it if it has not written yet, and do its work in parts`,
+      `find the script that ${who} ran and who sent it; kill it if it has not written yet, and split its work into batches`,
   },
   {
     pattern: 'causal-order-violation',
@@ -116,7 +116,7 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 1,
     standsAlone: true,
     strength: [0.7, 0.9],
-    title: (who) => `${who} finds two active where only one may be`,
+    title: (who) => `${who} reports two active instances where only one is allowed`,
     unless: (seen, model) => isNotice(seen) || isAfterReturn(seen, model),
   },
   {
@@ -125,7 +125,7 @@ const FAULTS: readonly StatedFault[] = [
     atLeast: 1,
     toldOnce: true,
     strength: [0.55, 0.8],
-    title: (who) => `the clock of ${who} was set back`,
+    title: (who) => `the clock on ${who} was set back`,
     unless: (seen) => (toldMs(seen) ?? SET_BACK_MS) < SET_BACK_MS,
   },
   {
@@ -134,7 +134,7 @@ const FAULTS: readonly StatedFault[] = [
     hasReasons: true,
     atLeast: 8,
     strength: [0.45, 0.65],
-    title: (who) => `requests at ${who} are refused`,
+    title: (who) => `requests on ${who} are refused`,
   },
   {
     pattern: 'vote-manipulation',
@@ -148,16 +148,16 @@ const FAULTS: readonly StatedFault[] = [
     signals: ['session-replaced'],
     atLeast: 5,
     strength: [0.5, 0.85],
-    title: (who) => `connections under the name ${who} push each other out`,
+    title: (who) => `connections with the client ID ${who} evict each other`,
     move: (who) =>
-      `find the two that connect under the name ${who} (the addresses in these lines), and give each an id of its own`,
+      `find the two clients that connect as ${who} (see the addresses in these lines), and give each its own ID`,
   },
   {
     pattern: 'crash-loop',
     signals: ['crash-loop-noted'],
     atLeast: 3,
     strength: [0.5, 0.85],
-    title: (who, episode) => `${diesUnder(who, episode)} crashes at every start`,
+    title: (who, episode) => `${diesUnder(who, episode)} crashes on every start`,
     calmMs: LONGEST_BACK_OFF_MS,
     unless: isReported,
   },
@@ -167,14 +167,14 @@ const FAULTS: readonly StatedFault[] = [
     hasReasons: true,
     atLeast: 3,
     strength: [0.45, 0.8],
-    title: (who) => `${who} does not understand another version`,
+    title: (who) => `${who} reports an incompatible version`,
   },
   {
     pattern: 'version-skew',
     signals: ['schema-mismatch'],
     atLeast: 8,
     strength: [0.45, 0.65],
-    title: (who) => `queries at ${who} do not fit the schema`,
+    title: (who) => `queries on ${who} do not match the schema`,
     unless: isToldBySender,
   },
   {
@@ -182,7 +182,7 @@ const FAULTS: readonly StatedFault[] = [
     signals: ['slow-operation'],
     atLeast: 8,
     strength: [0.3, 0.6],
-    title: (who) => `operations at ${who} were slow`,
+    title: (who) => `operations on ${who} were slow`,
     unless: (seen) => (seen.attrs.ms ?? SLOW_MS) < SLOW_MS,
   },
   {
@@ -190,7 +190,7 @@ const FAULTS: readonly StatedFault[] = [
     signals: ['lock-wait'],
     atLeast: 1,
     strength: [0.6, 0.7],
-    title: (who) => `work at ${who} stood still before a lock`,
+    title: (who) => `work on ${who} was blocked by a lock`,
     hasReasons: true,
     unless: (seen) => (seen.attrs.ms ?? 0) < LONG_WAIT_MS,
   },
@@ -199,7 +199,7 @@ const FAULTS: readonly StatedFault[] = [
     signals: ['backlog-dropped'],
     atLeast: 1,
     strength: [0.6, 0.7],
-    title: (who) => `${who} throws away messages that a reader did not take in time`,
+    title: (who) => `${who} drops messages that a consumer did not read in time`,
     toldOnce: true,
   },
 ];
@@ -224,8 +224,8 @@ function diesUnder(who: string, episode: readonly Observation[]): string {
   if (episode.some((seen) => seen.observer.name !== who)) return who;
   const names = distinct(episode.flatMap((seen) => seen.attrs.peer ?? []));
   const [first] = names;
-  if (first === undefined) return `a process at ${who}`;
-  return `${names.length === 1 ? first : `each of ${names.length} processes (${names.slice(0, 3).join(', ')})`} at ${who}`;
+  if (first === undefined) return `a process on ${who}`;
+  return `${names.length === 1 ? first : `each of ${names.length} processes (${names.slice(0, 3).join(', ')})`} on ${who}`;
 }
 
 /** Hypotheses for faults that the lines name outright. */

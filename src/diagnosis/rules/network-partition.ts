@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { cutOffWords } from '../absences/absences.ts';
 import { goneSilent, isGoneSince } from '../absences/gone-silent.ts';
@@ -199,7 +200,7 @@ function partitionOf(
     startMs,
     endMs: backMs ?? endOfTrouble(model.input, edges, OVER_AFTER_MS),
     ...tellLoss(model.input, { edges, cut, startMs, endMs: backMs, isPair: pair, isRepeated: flapping }),
-    ...(flapping && { title: `${listNames(cut)} left and came back ${returns} times` }),
+    ...(flapping && { title: `${listNames(cut)} dropped out and rejoined ${counted(returns, 'time')}` }),
     proofs: [
       ...named.slice(0, 2).map((seen, i) => proofOf(seen, i === 0 ? 5 : 3)),
       ...proofsOfLoss(edges, cut),

@@ -23,8 +23,8 @@ export function neverJoined({ input, lives, unreached }: ClusterModel): Hypothes
   const isInbound = called.length === 0 && met.length > 0;
   const start = lives.get(node)?.[0]?.startBy;
   const tries = [
-    ...(callers.length > 0 ? [`${listNames(callers)} tried ${node.name} in vain`] : []),
-    ...(called.length > 0 ? [`${node.name} tried ${listNames(called)} in vain`] : []),
+    ...(callers.length > 0 ? [`${listNames(callers)} failed to reach ${node.name}`] : []),
+    ...(called.length > 0 ? [`${node.name} failed to reach ${listNames(called)}`] : []),
   ];
   return [
     {
@@ -35,11 +35,11 @@ export function neverJoined({ input, lives, unreached }: ClusterModel): Hypothes
       endMs: undefined,
       title:
         callers.length > 0
-          ? `${node.name} started, but cannot be reached`
-          : `${node.name} started, but cannot reach ${listNames(called)}`,
-      summary: `From the start at ${clock(sinceMs)} to the end of the logs ${tries.join(', and ')}: no answer, and no refusal.${isInbound ? ` Connections that ${node.name} makes itself come about.` : ''}`,
+          ? `${node.name} started but is unreachable`
+          : `${node.name} started but cannot reach ${listNames(called)}`,
+      summary: `From startup at ${clock(sinceMs)} to the end of the logs, ${tries.join(', and ')}: attempts were neither answered nor refused.${isInbound ? ` Outbound connections from ${node.name} succeed.` : ''}`,
       firstMove: {
-        lasting: `try the address and port in these lines from ${(callers[0] ?? node).name} (nc -vz): it has not worked since this start, so look at how it is set up (firewall, security group, network policy, advertised address)`,
+        lasting: `test the address and port in these lines from ${(callers[0] ?? node).name} (nc -vz): it has not worked since startup, so check the setup (firewall, security group, network policy, advertised address)`,
       },
       proofs: [
         ...firstOfEach(edges.map(({ seen }) => seen)).map((seen) => proofOf(seen, 4)),

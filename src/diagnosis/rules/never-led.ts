@@ -39,7 +39,9 @@ function unformed(model: ClusterModel, said: readonly Observation[]): Hypothesis
     sayers.filter((node) => isLeftOut(input, node)),
   );
   const who =
-    gone.length > 0 ? `${listNames(gone)} never joined the others.` : 'They do not say who is missing.';
+    gone.length > 0
+      ? `${listNames(gone)} never joined the others.`
+      : 'The logs do not show which member is missing.';
   return [
     {
       pattern: 'quorum-loss',
@@ -48,10 +50,10 @@ function unformed(model: ClusterModel, said: readonly Observation[]): Hypothesis
       startMs: life.startMs,
       endMs: undefined,
       title: 'the cluster has had no leader since it started',
-      summary: `From the start at ${clock(life.startMs)} on, for ${duration(last.timeMs - life.startMs)}, ${listNames(sayers)} looked for a leader in vain. ${who}`,
+      summary: `For ${duration(last.timeMs - life.startMs)} after startup at ${clock(life.startMs)}, ${listNames(sayers)} found no leader. ${who}`,
       firstMove: {
         lasting:
-          'count the members that run and see each other against those that the settings ask for (initial cluster, expected servers); start or reach the missing ones, and bootstrap none alone',
+          'compare the members that are running and connected with those configured (initial cluster, expected servers); start or reconnect the missing ones, and do not bootstrap one alone',
       },
       proofs: [
         ...firstOfEach(missed)

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { isOfDeployment } from '../../nodes/family-of.ts';
 import type { Absence } from '../absences/absences.ts';
 import { fatalCall, withWanted } from '../absences/last-call.ts';
@@ -105,8 +106,8 @@ function crashOrLoop(model: ClusterModel, absence: Absence): Hypothesis {
     pattern: 'crash-loop',
     startMs: first.timeMs,
     onset: undefined,
-    title: `${node.name} seems to end at every start`,
-    summary: `From ${clock(first.timeMs)} on nothing listened at ${node.name}, yet at least ${starts} times it wrote a few lines and fell silent again. The last of them may tell why.`,
+    title: `${node.name} appears to exit on every start`,
+    summary: `From ${clock(first.timeMs)} on, ${node.name} refused connections, yet at least ${counted(starts, 'time')} it logged a few lines and stopped again. The last of those lines may show why.`,
     proofs: [...proofOfEnd(life, 6), proofOf(first, 5), ...once.proofs],
   };
 }
@@ -133,7 +134,7 @@ function crash(model: ClusterModel, absence: Absence): Hypothesis {
     ...proofOfStart(next, 3),
     ...proofOfEnd(life, isFatal ? 6 : 3),
     ...recovery.slice(0, 2).map((seen) => proofOf(seen, 4)),
-    ...(death.sign ? [{ ...proofOf(death.sign, 3.5), note: 'first sign of its end' }] : []),
+    ...(death.sign ? [{ ...proofOf(death.sign, 3.5), note: 'first sign of the crash' }] : []),
     ...firstOfEach(missed).map((seen, i) => proofOf(seen, 4 - i * 0.4)),
     ...bereft.slice(0, 3).map((seen) => proofOf(seen, 3)),
   ];

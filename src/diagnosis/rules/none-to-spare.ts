@@ -52,15 +52,15 @@ function outageOf(
   const were = nodes.length > 1 ? 'were' : 'was';
   const stoppedMs = Math.max(...stopped.map(({ endBy, endMs }) => endBy?.timeMs ?? endMs));
   const startMs = episode[0]?.timeMs ?? stoppedMs;
-  const move = `see why the others cannot do without ${who} (copies that must be in sync, synchronous standbys, members that are listed and do not run)`;
+  const move = `check why the others cannot run without ${who} (required in-sync replicas, synchronous standbys, configured members that are not running)`;
   return {
     pattern: 'quorum-loss',
     culprits: nodes,
     nodes: distinct(nodes, sayers),
     startMs,
     endMs: endOfTrouble(input, episode),
-    title: `too few were left while ${who} ${were} stopped`,
-    summary: `${who} ${were} stopped in order at ${clock(stoppedMs)}. ${listNames(sayers)} said ${during(startMs, episode.at(-1)?.timeMs ?? startMs)} that too few members or copies were there, though no other is known to have been away.`,
+    title: `too few members remained while ${who} ${were} stopped`,
+    summary: `${who} ${were} shut down gracefully at ${clock(stoppedMs)}. ${listNames(sayers)} reported too few members or replicas ${during(startMs, episode.at(-1)?.timeMs ?? startMs)}, although no other node is known to have been down.`,
     firstMove: { lasting: `start ${who} again; then ${move}`, over: move },
     proofs: [...firsts, ...stopped.flatMap(({ endBy }) => endBy ?? [])].map((seen) => proofOf(seen, 5)),
     support: countOf(episode),

@@ -94,22 +94,22 @@ function cutOff(
 ): Hypothesis {
   const startMs = episode[0]?.timeMs ?? 0;
   const endMs = episode.at(-1)?.timeMs ?? startMs;
-  const span = `From ${clock(startMs)} to ${clock(endMs)} ${node.name}`;
+  const span = `From ${clock(startMs)} to ${clock(endMs)}, ${node.name}`;
   const onlyWaited = episode.every(({ signal }) => signal === 'request-timeout');
   const others =
     fellows.length === 0
-      ? 'while no log tells of another node that was gone'
-      : `while ${listNames(fellows)}, which do the same work, had no such trouble`;
+      ? 'while no log reports another node down'
+      : `while ${listNames(fellows)}, with the same role, had no such errors`;
   return {
     pattern: atWork ? 'asymmetric-partition' : 'network-partition',
     culprits: [node],
     nodes: [node],
     startMs,
     endMs,
-    title: atWork ? `${node.name} got no answer from one of those it calls` : `${node.name} was cut off`,
+    title: atWork ? `${node.name} got no response from a dependency` : `${node.name} was partitioned`,
     summary: atWork
-      ? `${span} waited in vain for answers, of whom it does not say, and did other work, ${others}.${onlyWaited ? ' No connection failed: a slow server that it alone calls looks the same as a broken link.' : ''}`
-      : `${span} got no answer from anybody, ${others}.`,
+      ? `${span} timed out on an unnamed server but did other work, ${others}.${onlyWaited ? ' No connection failed; a slow server that only it calls looks the same as a broken link.' : ''}`
+      : `${span} got no response from any node, ${others}.`,
     proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
     support: episode.length,
     strength: STRENGTH,

@@ -89,7 +89,7 @@ function stopBesideSurvivor(
     startMs: fromMs,
     endMs: Number.isFinite(toMs) ? toMs : undefined,
     title: `${node.name} was stopped`,
-    summary: `${node.name} was stopped in order, too.`,
+    summary: `${node.name} was also shut down gracefully.`,
     proofs: seen ? [proofOf(seen, 5)] : [],
     support: 1,
     strength: LIKELY,
@@ -141,12 +141,12 @@ function tipped(
     nodes: distinct(loss.nodes, members),
     startMs,
     endMs,
-    title: `quorum lost: ${loss.title} while ${listNames(absent)} ${absent.length > 1 ? 'were' : 'was'} away`,
-    summary: `From ${clock(startMs)} on too few of the ${members.length} members were left to decide. ${away.map(tell).join(' ')} Then ${loss.summary.replace(/^From /, 'from ')}`,
+    title: `quorum lost: ${loss.title} while ${listNames(absent)} ${absent.length > 1 ? 'were' : 'was'} unavailable`,
+    summary: `From ${clock(startMs)} on, too few of the ${members.length} members remained for a quorum. ${away.map(tell).join(' ')} Then ${loss.summary.replace(/^From /, 'from ')}`,
     ...(stopped.length > 0 && {
       firstMove: {
-        lasting: `start ${listNames(stopped)} again, and restart no other member before it has caught up`,
-        over: `let no member be stopped before the others have caught up: ${listNames(stopped)} had been stopped on purpose`,
+        lasting: `start ${listNames(stopped)} again, and restart no other member until catch-up is complete`,
+        over: `do not stop a member until the others have caught up: ${listNames(stopped)} had been stopped deliberately`,
       },
     }),
     proofs: [
@@ -187,5 +187,5 @@ function withoutLeader(
 }
 
 function tell({ node, wasStopped, fromMs }: Absentee): string {
-  return `${node.name} had ${wasStopped ? 'been stopped in order at' : 'been gone since'} ${clock(fromMs)}.`;
+  return `${node.name} had ${wasStopped ? 'been shut down gracefully at' : 'been unavailable since'} ${clock(fromMs)}.`;
 }

@@ -49,7 +49,7 @@ export function orphanedTasks({ input, lives }: ClusterModel): Hypothesis[] {
         startMs: endMs,
         endMs: isOver ? untilMs : undefined,
         title: `${node.name} left ${listTasks(own)} unfinished`,
-        summary: `Its process ended at ${clock(endMs)} amid this work. No log here tells that anybody went on with it for ${duration(untilMs - endMs)}${isOver ? '' : ', up to their end'}, while newer tasks were done in ${duration(pool.usualMs)} each.`,
+        summary: `Its process exited at ${clock(endMs)} in the middle of this work. No log shows it being resumed for ${duration(untilMs - endMs)}${isOver ? '' : ', up to the end of the logs'}, while newer tasks took ${duration(pool.usualMs)} each.`,
         proofs: proofsOfAttempts(input, own),
         support: own.length,
         strength: 0.68,

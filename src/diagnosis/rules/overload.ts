@@ -61,7 +61,7 @@ function retryStorms(model: ClusterModel): Hypothesis[] {
       startMs: first.timeMs,
       endMs: last.timeMs,
       title: `retries multiplied the load on ${listNames(swamped)}`,
-      summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(nodes)} logged ${Math.round(perSecond)} retries and rejections a second.`,
+      summary: `${opening(during(first.timeMs, last.timeMs))}, ${listNames(nodes)} logged ${Math.round(perSecond)} retries and rejections per second.`,
       proofs: [
         ...firstOfEach(episode).map((seen) => proofOf(seen, 4)),
         ...(givenUp ? [proofOf(givenUp, 5)] : []),

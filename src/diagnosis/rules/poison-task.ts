@@ -1,4 +1,5 @@
 import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import { counted } from '../../logs/plural.ts';
 import { type Case, observationsOf, placeOf, placesOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
 import { NAMED_ERRORS } from '../services/endless-tries.ts';
@@ -36,8 +37,8 @@ export function poisonTask({ input }: ClusterModel): Hypothesis[] {
       nodes: whoNames(input, tries),
       startMs,
       endMs,
-      title: `no worker gets through ${listTasks(tries)}`,
-      summary: `${opening(during(startMs, endMs))} ${listNames(workers)} tried ${tries.length} times in vain, while ${others} other tasks went through. The fault lies with the task, and nothing took it out of the queue.`,
+      title: `no worker can complete ${listTasks(tries)}`,
+      summary: `${opening(during(startMs, endMs))}, ${listNames(workers)} failed ${counted(tries.length, 'time')}, while ${counted(others, 'other task')} succeeded. The task itself is at fault, and nothing removed it from the queue.`,
       proofs: proofsOfAttempts(input, tries),
       support: tries.length,
       strength: Math.min(0.9, 0.6 + 0.01 * tries.length),

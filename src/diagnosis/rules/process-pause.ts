@@ -70,7 +70,7 @@ function asOne(model: ClusterModel, series: readonly Absence[]): Hypothesis[] {
       ...one,
       pattern: isUndecided && series.length >= FLAPS ? 'membership-flapping' : one.pattern,
       endMs: later.at(-1)?.toMs,
-      title: `${first.node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}${series.length} times`,
+      title: `${first.node.name} was paused ${isUndecided ? 'or unreachable ' : ''}${series.length} times`,
       undecided: isUndecided,
       firstMove: isUndecided ? one.firstMove : undefined,
       support: one.support + later.length,
@@ -142,11 +142,11 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
   const limits = startMs > absence.fromMs ? 'about ' : boundOf(absence, silentMs, pauseWords);
   const toldFromMs = toldSinceMs(absence);
   const ownWord =
-    toldFromMs === absence.fromMs ? '' : ` By its own lines it lost about ${duration(toMs - toldFromMs)}.`;
+    toldFromMs === absence.fromMs
+      ? ''
+      : ` Its own log reports a stall of about ${duration(toMs - toldFromMs)}.`;
   const isEstimated = noticed !== undefined && ownWord === '' && startMs - silentMs > NOTICED_AFTER_MS;
-  const estimate = isEstimated
-    ? ` It writes seldom: ${clock(startMs)} as the beginning is estimated from that.`
-    : '';
+  const estimate = isEstimated ? ` It logs rarely, so the start at ${clock(startMs)} is an estimate.` : '';
   return {
     pattern: 'process-pause',
     culprits: [node],
@@ -156,7 +156,7 @@ function pause(model: ClusterModel, absence: Absence, isRepeated: boolean): Hypo
     ),
     startMs,
     endMs: absence.toMs,
-    title: `${node.name} stood still ${isUndecided ? 'or was out of reach ' : ''}for ${limits}${duration(toMs - startMs)}`,
+    title: `${node.name} was paused ${isUndecided ? 'or unreachable ' : ''}for ${limits}${duration(toMs - startMs)}`,
     summary: `${tellSilence(model, node, silentMs, toMs)}${ownWord}${tellMissed(missed, waking)}${estimate}`,
     undecided: isUndecided,
     firstMove: isUndecided ? tellApartMove(node.name) : undefined,
@@ -180,17 +180,19 @@ function awaitsWork({ lives }: ClusterModel, { node, fromMs, waking }: Absence):
 /** What lies before the first line of a log is a silence only if nothing was rotated away. */
 function tellSilence({ input, lives }: ClusterModel, node: Node, fromMs: number, toMs: number): string {
   // Only a log that holds a start shows what one would look like.
-  const restart = lives.get(node)?.some(({ startBy }) => startBy) ? 'a restart' : 'known words of a restart';
+  const restart = lives.get(node)?.some(({ startBy }) => startBy)
+    ? 'restarting'
+    : 'a recognized restart message';
   return isKeptOnlyAfter(input, node, toMs - AT_ONCE_MS) && fromMs < toMs - AT_ONCE_MS
-    ? `The log of ${node.name} begins only at ${clock(toMs)}, and not with a start: it wrote nothing before, or that part is missing.`
-    : `${node.name} wrote nothing from ${clock(fromMs)} to ${clock(toMs)} and then went on without ${restart}.`;
+    ? `The log of ${node.name} begins only at ${clock(toMs)}, without a startup: it logged nothing earlier, or that part is missing.`
+    : `${node.name} logged nothing from ${clock(fromMs)} to ${clock(toMs)}, then resumed without ${restart}.`;
 }
 
 function tellMissed(missed: readonly Observation[], waking: readonly Observation[]): string {
   const [first] = missed;
   if (first === undefined)
-    return waking.length > 0 ? '' : ' No line misses it: it may have had nothing to do.';
-  return ` ${listNames(distinct(missed.map(({ observer }) => observer)))} missed it from ${clock(first.timeMs)} on.`;
+    return waking.length > 0 ? '' : ' No node reported it unreachable, so it may have been idle.';
+  return ` ${listNames(distinct(missed.map(({ observer }) => observer)))} could not reach it from ${clock(first.timeMs)} on.`;
 }
 
 /** The pause of a quiet node is dated by when it was missed: its last record may be much older. */

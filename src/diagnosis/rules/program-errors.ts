@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { familyOf } from '../../nodes/family-of.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf, recordOf } from '../case.ts';
@@ -67,8 +68,8 @@ function failsAtInput({ input }: ClusterModel, errors: readonly Observation[], w
     nodes,
     startMs: errors[0]?.timeMs ?? 0,
     endMs: endOfTrouble(input, errors),
-    title: `the code of ${who} throws at what it is given`,
-    summary: `${countOf(errors)} records of ${who} ${when} tell of a value that the code did not expect; it worked before.`,
+    title: `code on ${who} throws exceptions on unexpected input`,
+    summary: `${who} logged ${counted(countOf(errors), 'error')} ${when} about a value that the code did not expect; it worked before.`,
     proofs: distinct(firstOfEach(errors), errors.slice(-1)).map((seen) => proofOf(seen, 4)),
     support: countOf(errors),
     unspecific: true,
@@ -91,15 +92,15 @@ function afterRelease({ lives }: ClusterModel, found: Hypothesis): Hypothesis | 
   )
     return undefined;
   const name = listNames(nodes);
-  const move = `compare what comes from ${name} since the restart with what ${listNames(found.nodes)} read in the first stack trace`;
+  const move = `compare what ${name} sends since the restart with what ${listNames(found.nodes)} tried to read in the first stack trace`;
   return {
     ...found,
     pattern: 'version-skew',
     reason: undefined,
     culprits: nodes,
     nodes: [...nodes, ...found.nodes],
-    title: `the code of ${listNames(found.nodes)} throws since a restart of ${name}`,
-    summary: `${found.summary} It began with a planned restart of ${name} at ${clock(start.startMs)}${versionsTold(starts)}, the only one about then. No line says that the value came from there.`,
+    title: `code on ${listNames(found.nodes)} throws exceptions since a restart of ${name}`,
+    summary: `${found.summary} It began with a planned restart of ${name} at ${clock(start.startMs)}${versionsTold(starts)}, the only one around then. No line shows that the value came from there.`,
     firstMove: { lasting: move, over: move },
     proofs: [...proofOfStart(start, 4.5), ...found.proofs],
     unspecific: false,

@@ -1,3 +1,4 @@
+import { plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Absence } from '../absences/absences.ts';
 import { allAtOnce } from '../absences/all-at-once.ts';
@@ -22,9 +23,9 @@ import { processPause } from './process-pause.ts';
 
 const LIKELY = 0.55;
 const FATES: Record<string, string> = {
-  'node-crash': 'dead',
-  'network-partition': 'cut off',
-  'process-pause': 'standing still',
+  'node-crash': 'down',
+  'network-partition': 'partitioned',
+  'process-pause': 'paused',
 };
 
 /** Half or more of the members of one kind dead, cut off or standing still at one time: too few are left to decide. */
@@ -89,7 +90,7 @@ function leaderless(model: ClusterModel, loss: Hypothesis): Hypothesis[] {
         startMs: Math.min(loss.startMs, fromMs),
         endMs: toMs,
         title: `quorum lost: no leader for ${duration(toMs - fromMs)}`,
-        summary: `From ${clock(fromMs)} to ${clock(toMs)} ${listNames(members)} looked for a leader in vain. Had only ${listNames(loss.culprits)} been lost, the others would have chosen one.`,
+        summary: `From ${clock(fromMs)} to ${clock(toMs)}, ${listNames(members)} could not elect a leader. Had only ${listNames(loss.culprits)} been lost, the others would have elected one.`,
         proofs: [...seen.slice(0, 4).map((one) => proofOf(one, 4)), ...mostTelling(loss.proofs)],
         absorbs: [loss],
         support: seen.length + loss.support,
@@ -134,7 +135,7 @@ function unlessRestarted(
   members: readonly Node[],
 ): Hypothesis {
   if (lost.culprits.length < members.length || !group.every((loss) => loss.mayBeBenign)) return lost;
-  const summary = `${lost.summary} A restart of the whole cluster on purpose looks the same: ask whether it was one.`;
+  const summary = `${lost.summary} A planned restart of the whole cluster looks the same; ask whether this was one.`;
   return { ...lost, summary, undecided: true, mayBeBenign: true };
 }
 
@@ -153,7 +154,7 @@ function decidesAnything(
 }
 
 const UNLESS_NO_VOTES =
-  'too many if they decide by majority. No line tells of votes: where each serves by itself, these are only losses at one time';
+  'too many if a majority is required. No line mentions voting; if the nodes serve independently, these are only simultaneous failures';
 
 function hypothesisOf(
   model: ClusterModel,
@@ -184,9 +185,9 @@ function hypothesisOf(
     startMs,
     endMs: Number.isFinite(endMs) ? endMs : undefined,
     title: sides
-      ? `quorum lost: none of ${sides.length} sides has a majority`
-      : `quorum lost: ${listNames(gone)} gone${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
-    summary: `From ${clock(startMs)} on ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} were ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, ${votes ? 'so that nothing could be decided' : UNLESS_NO_VOTES}.${sides ? ` ${listSides(sides)}` : ''}`,
+      ? `quorum lost: none of ${sides.length} partitioned groups has a majority`
+      : `quorum lost: ${listNames(gone)} unavailable${isWhole ? `, ${members.length - gone.length} of ${members.length} left` : ''}`,
+    summary: `From ${clock(startMs)} on, ${isWhole ? `${gone.length} of ${members.length} members (${listNames(gone)})` : listNames(gone)} ${plural(gone.length, 'was', 'were')} ${distinct(group.map(({ pattern }) => FATES[pattern])).join(' or ')}, ${votes ? 'leaving no quorum' : UNLESS_NO_VOTES}.${sides ? ` ${listSides(sides)}` : ''}`,
     proofs: [
       ...[...named.slice(0, 3), ...words.slice(0, 4)].map((seen, i) => proofOf(seen, i < 2 ? 4 : 2.5)),
       ...group.flatMap((loss) => mostTelling(loss.proofs)),

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { isPublicAddress } from '../../nodes/address.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
@@ -57,16 +58,16 @@ function refusedAt(
   const kinds = groupBy(episode, (seen) => `${seen.observer.name} ${seen.signal} ${seen.templateId}`);
   const samples = [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).slice(0, 8);
   const speakers = distinct(episode.map((seen) => seen.observer));
-  const what = episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshakes' : 'logins';
+  const what = episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshake' : 'login';
+  const refused = episode.every(({ signal }) => signal === first.signal) ? what : 'authentication attempt';
   const [culprit] = culprits;
   const isOne = culprit !== undefined && culprits.length === 1;
   const where = isOne
     ? `between ${culprit.name} and ${othersThan(culprit, episode)}`
-    : `at ${listNames(culprits)}`;
+    : `on ${listNames(culprits)}`;
   const span = { startMs: first.timeMs, endMs: last.timeMs };
   const answers = rejectionsOf(input, speakers, span, ({ status }) => NOT_LET_IN.includes(status));
-  const otherEnd =
-    answers?.told ?? 'None says who is at the other end: look for a key or a secret that they share.';
+  const otherEnd = answers?.told ?? 'No line names the other side; look for a shared key or secret.';
   const unnamed = isOne && answers === undefined ? '' : ` ${otherEnd}`;
   return {
     pattern: 'tls-auth-failure',
@@ -74,8 +75,8 @@ function refusedAt(
     nodes: distinct(culprits, speakers, answers?.servers ?? []),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, episode),
-    title: `${what} ${where} are refused`,
-    summary: `${opening(during(first.timeMs, last.timeMs))} ${listNames(speakers)} logged ${countOf(episode)} refused ${episode.every(({ signal }) => signal === first.signal) ? what : 'logins or handshakes'}.${unnamed}`,
+    title: `${what}s ${where} are rejected`,
+    summary: `${opening(during(first.timeMs, last.timeMs))}, ${listNames(speakers)} logged ${counted(countOf(episode), `rejected ${refused}`)}.${unnamed}`,
     proofs: [
       ...samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
       ...(answers?.proofs ?? []),

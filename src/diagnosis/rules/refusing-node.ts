@@ -71,11 +71,11 @@ function listensElsewhere(model: ClusterModel, life: Life, refusals: readonly Ob
     ...base,
     pattern: 'asymmetric-partition',
     startMs,
-    title: `${node.name} runs, but has refused connections since its start`,
-    summary: `${node.name} was started at ${clock(startMs)} and did not end, yet ${listNames(base.nodes.slice(1))} found nothing listening there.`,
+    title: `${node.name} is running but has refused connections since startup`,
+    summary: `${node.name} started at ${clock(startMs)} and did not exit, yet it refused connections from ${listNames(base.nodes.slice(1))}.`,
     firstMove: {
-      lasting: `compare the address and port that ${node.name} listens on (ss -ltnp) with those that are called`,
-      over: `find what ${node.name} was told to listen on at its start at ${clock(startMs)}, and who changed that`,
+      lasting: `compare the address and port that ${node.name} listens on (ss -ltnp) with those that clients use`,
+      over: `find the listen address that ${node.name} was given when it started at ${clock(startMs)}, and who changed it`,
     },
     proofs: [...local.slice(0, 1).map((seen) => proofOf(seen, 6)), ...base.proofs],
   };
@@ -100,8 +100,8 @@ function refusedByAll(
     ...base,
     culprits: [observer],
     nodes: [observer, ...called],
-    title: `${observer.name} is refused by all whom it calls`,
-    summary: `From ${clock(base.startMs)} on ${observer.name} found nothing listening at ${listNames(called)}. Nobody else says so, and the log of ${life.node.name} goes on without a restart: a firewall rule that rejects looks so.`,
+    title: `all connections from ${observer.name} are refused`,
+    summary: `From ${clock(base.startMs)} on, connections from ${observer.name} to ${listNames(called)} were refused. No other node reports this, and the log of ${life.node.name} continues without a restart, which suggests a firewall reject rule.`,
     proofs: firstOfEach(all).map((seen) => proofOf(seen, 4)),
   };
 }
@@ -115,10 +115,10 @@ function rejected({ input }: ClusterModel, { node }: Life, refusals: readonly Ob
     nodes: [node, ...witnesses],
     startMs,
     endMs: endOfTrouble(input, refusals),
-    title: `${node.name} runs, but refuses connections`,
-    summary: `From ${clock(startMs)} on ${listNames(witnesses)} found nothing listening at ${node.name}, whose log goes on without a restart. A firewall rule that rejects looks so, and a listener that was closed.`,
+    title: `${node.name} is running but refuses connections`,
+    summary: `From ${clock(startMs)} on, connections from ${listNames(witnesses)} were refused by ${node.name}, whose log continues without a restart. That suggests a firewall reject rule or a closed listener.`,
     firstMove: {
-      lasting: 'look for a rule that rejects at both ends (iptables -S, nft list ruleset, network policies)',
+      lasting: 'look for a reject rule on both ends (iptables -S, nft list ruleset, network policies)',
       over: `find what changed at ${clock(startMs)} in the firewall rules or network policies of ${node.name}, or what closed its listener`,
     },
     proofs: [...firstOfEach(refusals), ...refusals.slice(-1)].map((seen) => proofOf(seen, 4)),

@@ -1,4 +1,5 @@
 import type { GrowthFact } from '../../facts/fact.ts';
+import { counted } from '../../logs/plural.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { neededIn } from '../excerpt.ts';
 import { factBase } from '../fact-base.ts';
@@ -27,8 +28,8 @@ const UNARCHIVED: StatedFault = {
   signals: ['archive-failed'],
   atLeast: 6,
   strength: [0.45, 0.7],
-  title: (who) => `${who} cannot archive its log, which piles up on its disk`,
-  move: (who) => `mend the archive command of ${who}; never delete files of its log by hand`,
+  title: (who) => `${who} cannot archive its log, which is accumulating on disk`,
+  move: (who) => `fix the archive command on ${who}; never delete its log segments by hand`,
   calmMs: 120_000,
 };
 
@@ -37,7 +38,7 @@ const SLOW_DISK: StatedFault = {
   signals: ['slow-disk'],
   atLeast: 2,
   strength: [0.5, 0.92],
-  title: (who) => `the disk of ${who} was slow`,
+  title: (who) => `the disk on ${who} was slow`,
   unless: (seen, model) =>
     isStarting(model, seen.observer, seen.timeMs) || isWaking(model, seen.observer, seen.timeMs),
   calmMs: 60_000,
@@ -53,7 +54,7 @@ const MEMORY: StatedFault = {
   atLeast: 1,
   strength: [0.85, 0.95],
   title: (who, episode) =>
-    `${who} ${episode.every(({ signal }) => signal === 'memory-pressure') ? 'reached its limit of memory' : 'ran out of memory'}`,
+    `${who} ${episode.every(({ signal }) => signal === 'memory-pressure') ? 'reached its memory limit' : 'ran out of memory'}`,
   calmMs: RETRY_MS,
 };
 
@@ -78,7 +79,7 @@ const LIMIT: StatedFault = {
   signals: ['limit-reached'],
   atLeast: 3,
   strength: [0.6, 0.92],
-  title: (who) => `a fixed limit is reached at ${who}`,
+  title: (who) => `a fixed limit was reached on ${who}`,
   calmMs: RETRY_MS,
 };
 
@@ -89,7 +90,7 @@ const WAITS: StatedFault = {
   signals: ['pool-exhausted'],
   atLeast: 5,
   strength: [0.35, 0.55],
-  title: (who) => `callers waited for connections from a pool of ${who}`,
+  title: (who) => `callers waited for a connection pool on ${who}`,
   unless: (seen, model) => !isNotice(seen) || dependencyFails(model, seen),
 };
 
@@ -147,7 +148,7 @@ function fullDisks(model: ClusterModel): Hypothesis[] {
       ...full,
       startMs: pile.startMs,
       title: `${full.title}: it could not archive its log`,
-      summary: `${full.summary} Its archiving had failed since ${clock(pile.startMs)}, and what is not archived is not removed.`,
+      summary: `${full.summary} Archiving had been failing since ${clock(pile.startMs)}, and unarchived segments are not removed.`,
       firstMove: pile.firstMove,
       proofs: [...pile.proofs.slice(0, 1), ...full.proofs],
     };
@@ -192,10 +193,10 @@ function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypo
   return {
     ...fault,
     startMs,
-    summary: `${fault.summary} It is dated from ${clock(startMs)}, when a flood of ${count} like records began at ${node.name}.`,
+    summary: `${fault.summary} It is dated from ${clock(startMs)}, when a flood of ${counted(count, 'similar line')} began on ${node.name}.`,
     proofs: [
       ...fault.proofs,
-      ...sightings.slice(0, 1).map((one) => ({ ...one, node, weight: 4.5, note: 'of the flood' })),
+      ...sightings.slice(0, 1).map((one) => ({ ...one, node, weight: 4.5, note: 'from the flood' })),
     ],
   };
 }
@@ -211,8 +212,8 @@ function memoryLeak(model: ClusterModel): Hypothesis[] {
       ...factBase(fact, Math.min(0.94, riseOf(model, fact) + 0.2 * (fact.monotone - 0.75))),
       pattern: 'memory-leak',
       ...endOfGrowth(model, fact),
-      title: `memory of ${fact.node.name} grows without end`,
-      summary: `${fact.field} rose from ${amount(fact, fact.from)} to ${amount(fact, fact.to)} (${amount(fact, Math.round(fact.perMinute))} a minute).`,
+      title: `memory use of ${fact.node.name} keeps growing`,
+      summary: `${fact.field} rose from ${amount(fact, fact.from)} to ${amount(fact, fact.to)} (${amount(fact, Math.round(fact.perMinute))} per minute).`,
     }));
 }
 

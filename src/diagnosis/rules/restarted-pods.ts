@@ -17,8 +17,8 @@ const BACKS_OFF: StatedFault = {
   place: ({ observer }) => observer,
   unless: (seen) => !isReported(seen),
   move: (who) =>
-    `read the last lines of ${who} before it ended (of a pod: kubectl logs --previous): they tell why`,
-  title: (who) => `${who} ends again and again`,
+    `read the last lines of ${who} before it exited (for a pod: kubectl logs --previous) to find the cause`,
+  title: (who) => `${who} exits repeatedly`,
 };
 
 /** What Kubernetes or Docker tells of containers that ended: in a loop, or once. */
@@ -47,8 +47,8 @@ function endsOf({ input }: ClusterModel): Hypothesis[] {
         nodes: [pod],
         startMs: exit.timeMs,
         endMs: back?.timeMs,
-        title: `${pod.name} ${isProbed ? 'was restarted for its liveness probe' : 'crashed'}`,
-        summary: `The platform tells of ${pod.name} at ${clock(exit.timeMs)}: ${exit.text}.`,
+        title: `${pod.name} ${isProbed ? 'was restarted by its liveness probe' : 'crashed'}`,
+        summary: `The platform reported on ${pod.name} at ${clock(exit.timeMs)}: ${exit.text}.`,
         proofs: told.slice(0, 3).map((seen) => proofOf(seen, 6)),
         support: told.length,
         strength: 0.8,
@@ -66,7 +66,7 @@ function loopsOf(model: ClusterModel): Hypothesis[] {
         fromMs: found.startMs - LONGEST_BACK_OFF_MS,
         toMs: (found.endMs ?? model.input.endMs) + LONGEST_BACK_OFF_MS,
       }).filter((seen) => seen.observer === pod && isReported(seen));
-    const summary = `${pod?.name} is restarted after ever longer waits, since ${clock(found.startMs)} or earlier.`;
+    const summary = `${pod?.name} has been restarting with increasing back-off since ${clock(found.startMs)} or earlier.`;
     const loop = { ...found, summary };
     const [outOfMemory] = told('oom-killed');
     const [probed] = told('killed-by-probe');
@@ -76,12 +76,12 @@ function loopsOf(model: ClusterModel): Hypothesis[] {
 
 function forMemory(loop: Hypothesis, killed: Observation): Hypothesis {
   const { name } = killed.observer;
-  const move = `compare the memory limit of ${name} with what it needs; its last lines (of a pod: kubectl logs --previous) show what it was doing`;
+  const move = `compare the memory limit of ${name} with what it needs; its last lines (for a pod: kubectl logs --previous) show what it was doing`;
   return {
     ...loop,
     pattern: 'memory-exhaustion',
-    title: `${name} is killed for its memory, and ends again and again`,
-    summary: `${loop.summary} The last time, which is the only one whose reason is kept, the kernel killed it for its memory.`,
+    title: `${name} is OOM-killed and exits repeatedly`,
+    summary: `${loop.summary} The last exit, the only one with a recorded reason, was an OOM kill.`,
     firstMove: { lasting: move, over: move },
     proofs: [proofOf(killed, 7), ...loop.proofs],
     strength: 0.97,
@@ -90,12 +90,12 @@ function forMemory(loop: Hypothesis, killed: Observation): Hypothesis {
 
 function byProbe(loop: Hypothesis, killed: Observation): Hypothesis {
   const { name } = killed.observer;
-  const move = `see why the liveness probe of ${name} fails (its events tell the answer it got), and whether it leaves the time for a start`;
+  const move = `check why the liveness probe of ${name} fails (its events show the response), and whether it allows enough time for startup`;
   return {
     ...loop,
     startMs: Math.min(loop.startMs, killed.timeMs),
-    title: `${name} is restarted for its liveness probe again and again`,
-    summary: `${loop.summary} It is Kubernetes that stops the container: its liveness probe fails.`,
+    title: `${name} is restarted repeatedly by its liveness probe`,
+    summary: `${loop.summary} Kubernetes stops the container because its liveness probe fails.`,
     firstMove: { lasting: move, over: move },
     proofs: [proofOf(killed, 7), ...loop.proofs],
   };

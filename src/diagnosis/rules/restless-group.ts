@@ -35,7 +35,7 @@ function loopOf(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     startMs: first.timeMs,
     endMs: last.timeMs < model.input.endMs - CALM_MS ? last.timeMs : undefined,
     title: `${group} was rebalanced ${count} times in ${duration(last.timeMs - first.timeMs)}`,
-    summary: `Members of ${group} joined or left it again and again, as ${first.observer.name} tells; meanwhile none of them works.`,
+    summary: `${first.observer.name} reports that members of ${group} repeatedly joined or left; none of them works during a rebalance.`,
     proofs: [...episode.slice(0, 5), last].map((seen) => proofOf(seen, 4)),
     support: count,
     strength: Math.min(0.85, 0.5 + 0.07 * Math.log2(1 + count)),

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
@@ -68,7 +69,7 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
   const [source, ...others] = nodes.slice(replicas.length);
   const lags = lagsOf(model, replicas, span);
   const who = listNames(replicas);
-  const move = `compare what is written during one copy to ${who} with the log, backlog or buffer that the source keeps for it, and raise that (pattern snapshot-loop)`;
+  const move = `compare the volume written during one full sync of ${who} with the log, backlog or buffer that the source keeps for it, and increase that (pattern snapshot-loop)`;
   return [
     {
       pattern: 'replication-lag',
@@ -76,8 +77,8 @@ function loopOf(model: ClusterModel, copies: readonly Observation[]): Hypothesis
       nodes,
       startMs: Math.min(first.timeMs, ...lags.map(({ startMs }) => startMs)),
       endMs: endOfTrouble(model.input, copies),
-      title: `${who} ${replicas.length > 1 ? 'are' : 'is'} copied in full again and again`,
-      summary: `${who} began ${copies.length} full copies ${during(span.fromMs, span.toMs)}, without a restart or a new source: after none could a replica follow for long.`,
+      title: `${who} ${replicas.length > 1 ? 'are' : 'is'} fully resynced repeatedly`,
+      summary: `${who} began ${counted(copies.length, 'full sync')} ${during(span.fromMs, span.toMs)} without a restart or a new source; replication did not last long after any of them.`,
       firstMove: { lasting: move, over: move },
       proofs: [
         ...[first, last].map((seen) => proofOf(seen, 5)),

@@ -140,25 +140,25 @@ function standstill(
   server: Node | undefined,
   errors: readonly Observation[],
 ): Hypothesis {
-  const who = server === undefined ? 'what all depend on' : server.name;
+  const who = server === undefined ? 'a shared dependency' : server.name;
   const lasted = duration(toMs - fromMs);
   const failed = listNames(distinct(errors.map(({ observer }) => observer)));
   const then =
     errors.length > 0
-      ? `and went on together ${lasted} later; ${failed} wrote only errors meanwhile`
-      : `went on together ${lasted} later, and then worked off what had piled up`;
-  const shared = `find what ${listNames(nodes)} have in common (a server, a machine, a network), and add its log or its metrics of <time>`;
+      ? `and resumed together ${lasted} later; ${failed} logged only errors meanwhile`
+      : `resumed together ${lasted} later, and then cleared a backlog`;
+  const shared = `find what ${listNames(nodes)} share (a server, a host, a network), and add its log or metrics for <time>`;
   return {
     pattern: 'process-pause',
     culprits: server === undefined ? [] : [server],
     nodes: distinct(server === undefined ? [] : [server], nodes),
     startMs: fromMs,
     endMs: toMs,
-    title: `${who} stood still or was out of reach for ${lasted}`,
-    summary: `${listNames(nodes)} fell silent together at ${clock(fromMs)}, ${then}. ${
+    title: `${who} was paused or unreachable for ${lasted}`,
+    summary: `${listNames(nodes)} stopped logging together at ${clock(fromMs)}, ${then}. ${
       server === undefined
-        ? 'No log tells what they waited for: a server they share, the network, or the machine they run on.'
-        : `${server.name}, the one server they share, has no word of that time.`
+        ? 'No log shows what they waited for: a shared server, the network or their host.'
+        : `${server.name}, their only shared server, logged nothing in that period.`
     }`,
     firstMove: server === undefined ? { lasting: shared, over: shared } : tellApartMove(server.name),
     proofs: [

@@ -69,14 +69,14 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
       nodes: [deposed, reign.leader],
       startMs: reign.startMs,
       endMs: lost.length === 0 ? yielded?.timeMs : resigned ? untilMs : undefined,
-      title: `${deposed.name} and ${reign.leader.name} both led for ${duration(doubleMs)}`,
-      summary: `${reign.leader.name} took the lead at ${clock(reign.startMs)} while ${deposed.name} was alive, which ${resigned ? `gave up its own only at ${clock(untilMs)}` : 'never gave up its own in these logs'}.`,
+      title: `${deposed.name} and ${reign.leader.name} were both leader for ${duration(doubleMs)}`,
+      summary: `${reign.leader.name} became leader at ${clock(reign.startMs)} while ${deposed.name} was still running; the old leader ${resigned ? `stepped down only at ${clock(untilMs)}` : 'never stepped down in these logs'}.`,
       proofs: [
         ...reign.seen.slice(0, 2).map((seen) => proofOf(seen, 5)),
         ...(resigned ? [proofOf(resigned, 5)] : []),
         ...before.seen
           .slice(0, 1)
-          .map((seen) => ({ ...proofOf(seen, resigned ? 3.5 : 5), note: `${deposed.name} leads` })),
+          .map((seen) => ({ ...proofOf(seen, resigned ? 3.5 : 5), note: `${deposed.name} is leader` })),
         ...lost.slice(0, 2).map((seen) => proofOf(seen, 3)),
         ...harm.slice(0, 3).map((seen) => proofOf(seen, 4)),
       ],

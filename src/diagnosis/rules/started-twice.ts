@@ -12,17 +12,17 @@ export function startedTwice({ input }: ClusterModel): Hypothesis[] {
     secondProcesses(observationsBy(input, node))
       .slice(0, 1)
       .map(({ taken, said, next }) => {
-        const move = `find who started ${node.name} again at ${clock(taken.timeMs)}: if that was meant as a restart, process ${next.pid} still runs with its old release and settings`;
+        const move = `find who started ${node.name} again at ${clock(taken.timeMs)}: if a restart was intended, process ${next.pid} is still running the old release and configuration`;
         return {
           pattern: 'node-crash',
           culprits: [node],
           nodes: [node],
           startMs: taken.timeMs,
           endMs: taken.timeMs,
-          title: `a second process of ${node.name} failed to start: the first still runs`,
-          summary: `At ${clock(taken.timeMs)} process ${taken.pid} found its port taken. Process ${next.pid}, an older one, wrote on after it.`,
+          title: `a second process of ${node.name} failed to start: the first is still running`,
+          summary: `At ${clock(taken.timeMs)}, process ${taken.pid} found its port in use. The older process ${next.pid} kept logging afterward.`,
           firstMove: { lasting: move, over: move },
-          proofs: [proofOf(taken, 5), { ...proofOf(next, 4), note: 'the first runs on' }],
+          proofs: [proofOf(taken, 5), { ...proofOf(next, 4), note: 'first process still running' }],
           support: said.length,
           strength: STRENGTH,
           mayBeBenign: true,

@@ -1,6 +1,7 @@
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, type Observation, observationsOf } from '../case.ts';
 import { CLOCKS_APART_MS } from '../clocks/clocks-apart.ts';
+import { describeLines } from '../describe-lines.ts';
 import { isExcerpt } from '../excerpt.ts';
 import {
   CALL_TIMEOUT_MS,
@@ -17,7 +18,6 @@ import { UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from '../span.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
 import { quotesUnnamedServer } from '../whose-fault.ts';
-import { clock } from '../wording.ts';
 import { networkPartition } from './network-partition.ts';
 import { processPause } from './process-pause.ts';
 
@@ -172,15 +172,15 @@ function lossOf(model: ClusterModel, episode: readonly Observation[]): Hypothesi
       : [...away.map(({ node }) => node), ...stopped],
   ).filter((node) => !sayers.includes(node));
   const count = countOf(episode);
-  const said = count === 1 ? 'One record says so' : `${count} records say so`;
+  const said = describeLines(episode, count);
   const loss: Hypothesis = {
     pattern: 'quorum-loss',
     culprits: gone.length > 0 ? gone : sayers,
     nodes: distinct(gone, sayers),
     startMs: first.timeMs,
     endMs: last.timeMs < model.input.endMs - CALM_MS ? last.timeMs : undefined,
-    title: `${listNames(sayers)} found too few members to decide`,
-    summary: `${said}, from ${clock(first.timeMs)} on${gone.length > 0 ? `; ${listNames(gone)} did not answer` : ''}.${gone.some((node) => model.input.nodes.includes(node)) ? '' : ' The logs of the others are not among the files.'}`,
+    title: `${listNames(sayers)} reported too few members for a quorum`,
+    summary: `${said}${gone.length > 0 ? `; ${listNames(gone)} did not respond` : ''}.${gone.some((node) => model.input.nodes.includes(node)) ? '' : ' Logs of the other members were not provided.'}`,
     proofs: [
       ...(named.length > 0 ? named : episode).slice(0, 4).map((seen) => proofOf(seen, 5)),
       ...lost.slice(0, 4).map((seen) => proofOf(seen, 3)),
@@ -194,12 +194,12 @@ function lossOf(model: ClusterModel, episode: readonly Observation[]): Hypothesi
 
 /** The same, told as that of whichever cluster some `clients` were calling: they are no members. */
 function ofUnnamedCluster(loss: Hypothesis, clients: string, said: string): Hypothesis {
-  const move = `find that cluster in the settings of ${clients}, ask it for its members, and add their logs: the fault is there`;
+  const move = `find that cluster in the configuration of ${clients}, list its members, and add their logs: the fault is there`;
   return {
     ...loss,
     culprits: [],
-    title: `the cluster behind ${clients} has too few members to decide`,
-    summary: `${said}, from ${clock(loss.startMs)} on. They pass on the answers of a server, and do not say who is missing.`,
+    title: `the cluster behind ${clients} has too few members for a quorum`,
+    summary: `${said}. The error comes from a server and does not name the missing members.`,
     firstMove: { lasting: move, over: move },
     undecided: true,
   };

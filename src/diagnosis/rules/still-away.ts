@@ -108,8 +108,8 @@ function endsEarly({ input, isExcused, lives }: ClusterModel, node: Node): Hypot
       ...factBase(silence, UNMISSED),
       pattern: 'process-pause',
       endMs: undefined,
-      title: `${node.name} stopped writing while ${listNames(fellows)} went on`,
-      summary: `Its log ends at ${clock(startMs)} amid its work, and nobody misses it. It hangs or is dead, unless its log was copied before the others.`,
+      title: `${node.name} stopped logging while ${listNames(fellows)} continued`,
+      summary: `Its log ends at ${clock(startMs)} in the middle of its work, and no node reports it unreachable. It is hung or has crashed, unless its log was collected before the others.`,
     },
   ];
 }

@@ -15,7 +15,7 @@ const RESTARTS: StatedFault = {
   calmMs: 60_000,
   place: ({ observer }) => observer,
   unless: ({ program }) => program !== SYSTEMD,
-  title: (who) => `${who} crashes at every start`,
+  title: (who) => `${who} crashes on every start`,
 };
 
 /** A large server may also be slow to stop: that alone is worth a look, and no alarm. */
@@ -27,8 +27,8 @@ const HANGS: StatedFault = {
   always: true,
   place: ({ observer }) => observer,
   move: (who) =>
-    `find what ${who} was waiting for (its last lines, its disk; a stack dump the next time): systemd only answered to that`,
-  title: (who) => `${who} did not answer systemd in time, and was ended`,
+    `find what ${who} was waiting for (its last lines, its disk; a stack dump next time): systemd only reacted to that`,
+  title: (who) => `${who} did not respond to systemd in time and was killed`,
 };
 
 /** Its count proves the loop, and does not tell why. */
@@ -56,16 +56,14 @@ function withDeaths(model: ClusterModel, loop: Hypothesis): Hypothesis[] {
   const startMs = Math.min(loop.startMs, ...deaths.map((death) => death.startMs));
   const lastMs = Math.max(...loop.proofs.map(({ timeMs = startMs }) => timeMs));
   const [ready] = observationsOf(model.input, ['process-ready'], { observer, fromMs: lastMs });
-  const then = ready
-    ? `it was ready again at ${clock(ready.timeMs)}`
-    : 'it does not say that it was ready again';
+  const then = ready ? `it was ready again at ${clock(ready.timeMs)}` : 'it never reported being ready again';
   return [
     {
       ...loop,
       startMs,
       endMs: ready?.timeMs,
       nodes: [...new Set([observer, ...deaths.flatMap(({ nodes }) => nodes)])],
-      summary: `From ${clock(startMs)} to ${clock(lastMs)} systemd started ${observer.name} again and again; ${then}.`,
+      summary: `From ${clock(startMs)} to ${clock(lastMs)}, systemd restarted ${observer.name} repeatedly; ${then}.`,
       proofs: [
         ...loop.proofs.map((proof) => ({ ...proof, weight: AS_WITNESS })),
         ...deaths.flatMap(({ proofs }) => proofs),
@@ -87,8 +85,8 @@ function withSilence(model: ClusterModel, hang: Hypothesis): Hypothesis {
     startMs: Math.min(silence.startMs, hang.startMs),
     endMs: silence.endMs,
     nodes: silence.nodes,
-    title: `${node.name} hung until systemd ended it`,
-    summary: `From ${clock(silence.startMs)} on others waited for ${node.name} in vain, and at ${clock(hang.startMs)} systemd on its own machine gave up waiting too: it was not the network.`,
+    title: `${node.name} hung until systemd killed it`,
+    summary: `From ${clock(silence.startMs)} on, calls to ${node.name} timed out, and at ${clock(hang.startMs)} systemd on its own host timed out too, so the network was not the cause.`,
     proofs: [...hang.proofs, ...silence.proofs],
     absorbs: [silence],
     strength: BOTH,

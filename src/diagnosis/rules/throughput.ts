@@ -57,9 +57,9 @@ function backlog({ input, isExcused }: ClusterModel, pile: Growth): Hypothesis[]
       endMs: pile.fellBack ? pile.endMs : undefined,
       title:
         slowed.length > 0
-          ? `work piled up while ${listNames(culprits)} did less`
-          : `work piles up, as ${pile.node.name} tells`,
-      summary: `${riseOf(pile)} ${slowed.length > 0 ? `Meanwhile ${listNames(slowed)} logged much less work than before.` : 'No log here shows less work done: more may come than can be done, or the log of the consumer is missing.'}`,
+          ? `a backlog built up while throughput of ${listNames(culprits)} dropped`
+          : `${pile.node.name} reports a growing backlog`,
+      summary: `${riseOf(pile)} ${slowed.length > 0 ? `Meanwhile ${listNames(slowed)} logged much less work than before.` : "No log shows lower throughput: load may exceed capacity, or the consumer's log is missing."}`,
       proofs: [
         ...base.proofs,
         ...own.flatMap((fact) =>
@@ -67,7 +67,10 @@ function backlog({ input, isExcused }: ClusterModel, pile: Growth): Hypothesis[]
             .proofs.slice(0, 1)
             .map((proof) => ({
               ...proof,
-              note: fact.kind === 'latency-shift' ? 'slow meanwhile' : 'its usual work, before that stalled',
+              note:
+                fact.kind === 'latency-shift'
+                  ? 'slow during the backlog'
+                  : 'routine activity before the stall',
             })),
         ),
       ],
@@ -84,8 +87,8 @@ function leak(input: Case, pile: Growth): Hypothesis[] {
     {
       ...factBase(pile, 0.55),
       pattern: 'connection-exhaustion',
-      title: `${pile.node.name} counts ever more open connections or files`,
-      summary: `${riseOf(pile)} No log shows more work than before: somebody may not close them.`,
+      title: `${pile.node.name} reports a growing number of open connections or files`,
+      summary: `${riseOf(pile)} No log shows more load than before, so they may be leaking.`,
     },
   ];
 }
@@ -102,13 +105,13 @@ function lull({ input, isExcused }: ClusterModel, drop: ReturnType<typeof dropsO
   const what =
     drop.kind === 'value-shift'
       ? `${drop.field} fell from ${drop.from} to ${drop.to}`
-      : `One kind of its records fell from ${Math.round(drop.usualPerMinute)} to ${Math.round(drop.lowPerMinute)} a minute`;
+      : `The rate of one log message fell from ${Math.round(drop.usualPerMinute)} to ${Math.round(drop.lowPerMinute)} per minute`;
   return [
     {
       ...factBase(drop, 0.35),
       pattern: 'throughput-collapse',
-      title: `${node.name} did much less than usual`,
-      summary: `${what} from ${clock(startMs)} to ${clock(endMs)}. No log tells of errors or of work that waited: less may have been asked.`,
+      title: `throughput of ${node.name} dropped sharply`,
+      summary: `${what} between ${clock(startMs)} and ${clock(endMs)}. No log shows errors or a backlog, so demand may have dropped.`,
       background: true,
     },
   ];

@@ -1,4 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
+import { counted } from '../../logs/plural.ts';
 import { type Observation, observationsOf, recordOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { awaitedIn, dependenciesOf, lowestOf } from '../dependencies.ts';
@@ -67,7 +68,7 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     fromMs: first.timeMs,
     toMs: last.timeMs,
   }).flatMap(({ subjects }) => subjects);
-  const told = `${count} records of ${listNames(callers)} ${during(first.timeMs, last.timeMs)} give up waiting${isNamed ? ` for ${callee.name}` : '; they do not say for whom'}`;
+  const told = `${listNames(callers)} logged ${counted(count, 'timeout')} ${during(first.timeMs, last.timeMs)}${isNamed ? ` waiting for ${callee.name}` : ' without naming the server'}`;
   const strength = 0.4 + 0.08 * Math.log10(count) + (isNamed ? 0.05 : 0) + (callers.length > 1 ? 0.08 : 0);
   const isLasting = last.timeMs - first.timeMs >= LASTING_MS && own.every(({ level }) => isProblem(level));
   const slow: Hypothesis = {
@@ -80,8 +81,8 @@ function slowIn(model: ClusterModel, episode: readonly Observation[]): Hypothesi
     ),
     startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, CALM_MS),
     endMs: endOfTrouble(input, own),
-    title: isNamed ? `${callee.name} answers too late` : `requests of ${callee.name} time out`,
-    summary: `${told}. They tell of no connection that failed: whoever should have answered was slow, stood still, or was cut off behind an open connection.`,
+    title: isNamed ? `${callee.name} responds too slowly` : `requests from ${callee.name} time out`,
+    summary: `${told}. No connection failure is logged: the server was slow, paused, or partitioned with the connection still open.`,
     proofs: own.slice(0, 6).map((seen) => proofOf(seen, 4)),
     support: count,
     strength: Math.max(isLasting ? WORTH_TELLING : 0, Math.min(0.66, strength)),
@@ -112,12 +113,12 @@ function ofSharedServer(
   if (callers.length < SEVERAL || callers.some((one) => callers.some((other) => dependsOn(one, other))))
     return undefined;
   const who = listNames(callers);
-  const move = `find what ${who} all call (their settings tell), and add its log or its metrics of <time>`;
+  const move = `find the dependency that ${who} share (see their configuration), and add its log or metrics for <time>`;
   return {
     ...slow,
     culprits: [],
-    title: `requests of ${who} time out`,
-    summary: `${countOf(alike)} records of ${who} give up waiting in the same words, and do not say for whom. That points to something that they share, not to one of them.`,
+    title: `requests from ${who} time out`,
+    summary: `${who} logged the same timeout ${counted(countOf(alike), 'time')} without naming the server. That points to a shared dependency, not to one of them.`,
     firstMove: { lasting: move, over: move },
     proofs: firstOfEach(alike).map((seen) => proofOf(seen, 4)),
   };

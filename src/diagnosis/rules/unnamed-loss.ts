@@ -13,22 +13,22 @@ const WAYS = [
   {
     signals: ['connection-refused'],
     pattern: 'node-crash',
-    how: 'were refused, as by a machine whose process has ended',
+    how: 'were refused, as when a process has exited',
   },
   {
     signals: ['no-route', 'connect-unanswered'],
     pattern: 'network-partition',
-    how: 'did not come about, as when packets are dropped',
+    how: 'could not be established, as when packets are dropped',
   },
   {
     signals: ['connection-timeout', 'request-timeout'],
     pattern: 'process-pause',
-    how: 'timed out, as when the other end stands still or is cut off',
+    how: 'timed out, as when the other end is paused or partitioned',
   },
   {
     signals: ['connection-reset'],
     pattern: 'node-crash',
-    how: 'were closed, as by a process that has ended',
+    how: 'were closed, as when a process exits',
   },
 ];
 const LOSSES = WAYS.flatMap(({ signals }) => signals);
@@ -112,8 +112,8 @@ function lossOf(
       nodes: [mute, ...witnesses],
       startMs,
       endMs: endOfTrouble(input, episode),
-      title: `${listNames(witnesses)} lost their connections, most likely to ${mute.name}`,
-      summary: `From ${clock(startMs)} on their connections ${way.how}. They do not say to whom: ${mute.name} alone wrote nothing meanwhile, but it may be one whose log is not here.`,
+      title: `${listNames(witnesses)} lost connections, most likely to ${mute.name}`,
+      summary: `From ${clock(startMs)} on, connections ${way.how}. The lines do not name the peer. Only ${mute.name} logged nothing meanwhile, but it may be a node whose log was not provided.`,
       proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
       support: placesOf(episode).size,
       strength: mayServe ? STRENGTH : BYSTANDER,

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { firstOfEach, onePerRecord } from '../complaints.ts';
@@ -29,7 +30,7 @@ export function unreadableOffset({ input }: ClusterModel): Hypothesis[] {
       startMs,
       endMs,
       title: `no consumer can read the message at ${place}`,
-      summary: `${opening(during(startMs, endMs))} ${listNames(consumers)} failed at it in turn, ${tries.length} times in all. It will fail each time until it is set aside; who wrote it, these lines do not tell.`,
+      summary: `${opening(during(startMs, endMs))}, ${listNames(consumers)} failed on it in turn, ${counted(tries.length, 'time')} in total. It will keep failing until it is skipped; these lines do not show who produced it.`,
       proofs: distinct(firstOfEach(tries), tries.slice(-1)).map((seen) => proofOf(seen, 5)),
       support: tries.length,
       strength: STRENGTH,

@@ -35,12 +35,12 @@ export function unstartedPods({ input }: ClusterModel): Hypothesis[] {
 
 const tellUnstarted = (pod: string) => ({
   title: `${pod} cannot be started`,
-  summary: `Kubernetes tries again and again to start a container of ${pod}: it fails before the program runs, so the program's log does not tell why.`,
-  move: `mend what the events of ${pod} name (kubectl describe pod), or undo the last release`,
+  summary: `Kubernetes repeatedly fails to start a container of ${pod}. It fails before the program runs, so the program's log does not show why.`,
+  move: `fix what the events of ${pod} report (kubectl describe pod), or roll back the last release`,
 });
 
 const tellUnplaced = (pod: string) => ({
-  title: `${pod} finds no machine to run on`,
-  summary: `The scheduler has found no machine that has what ${pod} asks for, and tells how many lack what. The pod has not run, and has no log.`,
-  move: `compare the requests, selectors, tolerations and volumes of ${pod} with what the machines have left (kubectl describe nodes); if one is being added, wait for it`,
+  title: `${pod} cannot be scheduled`,
+  summary: `The scheduler found no node that meets the requirements of ${pod}, and lists what the nodes lack. The pod has not run and has no log.`,
+  move: `compare the requests, selectors, tolerations and volumes of ${pod} with what the nodes have available (kubectl describe nodes); if a node is being added, wait for it`,
 });

@@ -30,7 +30,9 @@ function deathsOf(node: Node, reports: readonly Observation[]): Hypothesis {
   const same = kinds.reduce((most, kind) => (kind.length > most.length ? kind : most));
   const isLoop = same.length >= LOOP;
   const timeMs = same[0]?.timeMs ?? 0;
-  const title = isLoop ? `${node.name} died of the same error ${same.length} times` : `${node.name} crashed`;
+  const title = isLoop
+    ? `${node.name} crashed with the same error ${same.length} times`
+    : `${node.name} crashed`;
   return {
     pattern: isLoop ? 'crash-loop' : 'node-crash',
     culprits: [node],

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { sentMeanwhile } from '../absences/silent-nodes.ts';
 import { workedOffMuch } from '../absences/worked-off-much.ts';
@@ -89,10 +90,10 @@ function stoodStill(
     ...loss,
     pattern: 'process-pause',
     endMs: toMs,
-    title: `${node.name} stood still or was out of reach for about ${duration(toMs - loss.startMs)}`,
-    summary: `${listNames(callers)} missed ${node.name} from ${clock(loss.startMs)} on. It wrote nothing from ${clock(fromMs)} to ${clock(toMs)}, and then ${records} records in one second: most likely it stood still and found its work waiting.`,
+    title: `${node.name} was paused or unreachable for about ${duration(toMs - loss.startMs)}`,
+    summary: `${listNames(callers)} could not reach ${node.name} from ${clock(loss.startMs)} on. It logged nothing from ${clock(fromMs)} to ${clock(toMs)}, then ${counted(records, 'line')} in one second. Most likely it was paused and resumed to a backlog.`,
     proofs: [
-      ...woke.slice(0, 1).map((seen) => ({ ...proofOf(seen, 4), note: 'as it goes on' })),
+      ...woke.slice(0, 1).map((seen) => ({ ...proofOf(seen, 4), note: 'on resuming' })),
       ...loss.proofs,
     ],
     absorbs: [loss],

@@ -1,4 +1,5 @@
 import type { BadRequestsFact, BadRouteFact } from '../../facts/fact.ts';
+import { countedOf } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { instancesCalled, serviceCalled } from '../../nodes/service-called.ts';
 import type { Case } from '../case.ts';
@@ -25,40 +26,40 @@ type Meaning = readonly [
 export const MEANINGS: Readonly<Record<BadRequestsFact['trouble'], Meaning>> = {
   refused: [
     'node-crash',
-    (whom, proxy) => `${proxy} gets no answer from ${whom}`,
-    'got no answer',
-    'That is how connections look that are refused or broken.',
+    (whom, proxy) => `${proxy} gets no response from ${whom}`,
+    'got no response',
+    'That is typical of refused or reset connections.',
   ],
   'none-healthy': [
     'node-crash',
     (whom, proxy) => `${proxy} has no healthy server for ${whom}`,
-    'found no server that it takes for healthy',
-    'The servers may be down, or only fail their health checks.',
+    'found no healthy server',
+    'The servers may be down, or only failing their health checks.',
   ],
   unreachable: [
     'network-partition',
     (whom, proxy) => `${proxy} cannot reach ${whom}`,
-    'got no connection in time',
-    'A machine that is off looks the same.',
+    'timed out while connecting',
+    'A host that is down looks the same.',
   ],
   timeout: [
     'latency-spike',
-    (whom, proxy) => `requests of ${proxy} to ${whom} time out`,
+    (whom, proxy) => `requests from ${proxy} to ${whom} time out`,
     'timed out',
-    'A server that stands still or is cut off looks the same.',
+    'A paused or partitioned server looks the same.',
   ],
   overflow: [
     'connection-exhaustion',
-    (whom, proxy) => `${proxy} has no connection left for ${whom}`,
-    'were turned away at its limit of connections or of waiting requests',
+    (whom, proxy) => `${proxy} has no connections left for ${whom}`,
+    'hit the limit on connections or pending requests',
   ],
   error: [
     'cascading-failure',
     (whom, proxy) => `${proxy} gets server errors from ${whom}`,
-    'were answered with a server error',
+    'got a server error',
   ],
-  rejected: ['version-skew', (whom) => `${whom} rejects requests`, 'were answered with a client error'],
-  slow: ['latency-spike', (whom) => `${whom} became slow`, 'were slow'],
+  rejected: ['version-skew', (whom) => `${whom} rejects requests`, 'got a client error'],
+  slow: ['latency-spike', (whom) => `${whom} became slow`, 'ran slowly'],
 };
 
 const NAMED = 3;
@@ -86,10 +87,10 @@ export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
   return [
     numbersOf(root, callees),
     retried > 0 && `Another server answered ${retried === count ? 'all' : retried} of them.`,
-    spared.length > 0 && `Its other servers${of ? ` for ${of}` : ''} show no such trouble (${others}).`,
-    fellows.length > 0 && `The access logs of ${listNames(fellows)} show trouble then too.`,
-    further.length > 0 && `Requests to ${listNames(further)} went badly meanwhile.`,
-    callees.length === 0 && 'The access log does not say where they were sent: read the error log.',
+    spared.length > 0 && `Its other servers${of ? ` for ${of}` : ''} show no such errors (${others}).`,
+    fellows.length > 0 && `The access logs of ${listNames(fellows)} also show problems then.`,
+    further.length > 0 && `Requests to ${listNames(further)} also had problems.`,
+    callees.length === 0 && 'The access log does not name the upstream; check the error log.',
     doubt,
   ]
     .filter(Boolean)
@@ -100,23 +101,22 @@ export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
 export function numbersOf(root: BadAnswers, callees: readonly Node[] = []): string {
   const { node, count, among } = root;
   const to = callees.length === 0 ? '' : ` to ${listNames(callees)}`;
-  const whose = root.kind === 'bad-route' ? `for ${root.route} at` : 'of';
+  const whose = root.kind === 'bad-route' ? `for ${root.route} on` : 'on';
   const well = root.kind === 'bad-route' && root.wellRoutes > 0 ? ` ${wellRoutesTold(root.wellRoutes)}` : '';
-  return `${count === among ? 'All' : `${count} of`} ${among} requests ${whose} ${node.name}${to} ${during(root.startMs, root.endMs)} ${befallen(root)}.${well}`;
+  return `${count === among && count > 1 ? `All ${among} requests` : countedOf(count, among, 'request')} ${whose} ${node.name}${to} ${during(root.startMs, root.endMs)} ${befallen(root)}.${well}`;
 }
 
 /** What befell bad requests, against how the others go. */
 export function befallen({ trouble, status, usualShare, usualMs, tookMs }: BadAnswers): string {
   const [, , befell] = MEANINGS[trouble];
-  if (trouble === 'slow')
-    return `${befell}: about ${duration(tookMs)}, against usually ${duration(usualMs ?? 0)}`;
+  if (trouble === 'slow') return `${befell}: about ${duration(tookMs)}, normally ${duration(usualMs ?? 0)}`;
   const mostly = trouble === 'rejected' ? ` (${status})` : '';
-  return `${befell}${mostly}${usualShare === undefined ? '' : `, against ${percent(usualShare)} otherwise`}`;
+  return `${befell}${mostly}${usualShare === undefined ? '' : `, versus ${percent(usualShare)} normally`}`;
 }
 
 /** A sentence on how many other routes were well. */
 export function wellRoutesTold(count: number): string {
-  return count === 1 ? 'Another route was served as usual.' : `${count} other routes were served as usual.`;
+  return count === 1 ? 'Another route was served normally.' : `${count} other routes were served normally.`;
 }
 
 function percent(share: number): string {

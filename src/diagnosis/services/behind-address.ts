@@ -15,8 +15,8 @@ export function behindAddress({ input }: ClusterModel, loss: Hypothesis): Hypoth
     ...loss,
     culprits: silent.nodes,
     nodes: distinct(silent.nodes, callers),
-    title: `${loss.title}, and with it ${listNames(silent.nodes)}`,
-    summary: `${loss.summary} ${toldOf(silent, callers)} It may be the address of their service, or of one that is called before them.`,
+    title: `${loss.title}, along with ${listNames(silent.nodes)}`,
+    summary: `${loss.summary} ${toldOf(silent, callers)} The address may belong to that service or to one in front of it.`,
     proofs: [...loss.proofs.slice(0, 1), ...silent.proofs, ...loss.proofs.slice(1)],
   };
 }

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsOf } from '../case.ts';
@@ -31,12 +32,12 @@ function instancesAmong(fellows: readonly Node[], node: Node): Node[] {
 export function besideFellows(input: Case, slow: Hypothesis, node: Node): Hypothesis {
   const others = instancesAmong(contentFellows(input, node, slow), node);
   if (others.length === 0) return slow;
-  const move = `compare ${node.name} with ${listNames(others)}: their links to the servers that they call, and what each is given to do`;
+  const move = `compare ${node.name} with ${listNames(others)}: the network paths to their servers, and the work each is given`;
   return {
     ...slow,
     pattern: 'asymmetric-partition',
-    title: `calls of ${node.name} alone get no answer`,
-    summary: `${slow.support} records of ${node.name} give up waiting, and do not say for whom. No timeout is told by ${listNames(others)}, at the same work meanwhile: most likely a link of ${node.name} is broken behind an open connection, unless it is overloaded or has harder work.`,
+    title: `only calls from ${node.name} get no response`,
+    summary: `${node.name} logged ${counted(slow.support, 'timeout')} without naming the server. ${listNames(others)}, doing the same work, logged none. Most likely a link of ${node.name} failed with the connection still open, unless it is overloaded or has heavier work.`,
     firstMove: { lasting: move, over: move },
     undecided: true,
     partial: true,
@@ -51,13 +52,13 @@ export function unlessMissedByOne(input: Case, still: Hypothesis): Hypothesis {
   const others = instancesAmong(contentFellows(input, caller, still, 0), caller);
   if (others.length === 0) return still;
   const who = listNames(others);
-  const move = `call ${server.name} from ${caller.name} and from ${who}: if only ${caller.name} gets no answer, look at the way between the two (firewall, routes); else at ${server.name}`;
+  const move = `call ${server.name} from ${caller.name} and from ${who}: if only ${caller.name} gets no response, check the path between the two (firewall, routes); otherwise check ${server.name}`;
   return {
     ...still,
     pattern: 'asymmetric-partition',
     culprits: [caller, server],
-    title: `${caller.name} alone gets no answer from ${server.name}`,
-    summary: `${still.support} records of ${caller.name} miss it from ${clock(still.startMs)} on, and none of ${who}. If ${server.name} is called from there too, the way from ${caller.name} is broken; else ${server.name}, which has written nothing since, stands still or is gone.`,
+    title: `only ${caller.name} gets no response from ${server.name}`,
+    summary: `${caller.name} reported it unreachable ${counted(still.support, 'time')} from ${clock(still.startMs)} on; ${who} did not. If ${server.name} is called from there too, the path from ${caller.name} is broken; otherwise ${server.name}, which has logged nothing since, is paused or down.`,
     firstMove: { lasting: move, over: move },
     partial: true,
   };

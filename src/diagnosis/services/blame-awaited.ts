@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
@@ -31,7 +32,7 @@ export function blameAwaited({ input }: ClusterModel, slow: Hypothesis, slowReco
     culprits: callees,
     nodes: distinct(callees, slow.nodes),
     title: `${observer.name} became slow waiting for ${listNames(callees)}`,
-    summary: `${slow.summary} Meanwhile it gave up waiting for ${listNames(callees)} ${countOf(waits)} times: whoever should have answered was slow, stood still, or was cut off.`,
+    summary: `${slow.summary} Meanwhile it timed out on ${listNames(callees)} ${counted(countOf(waits), 'time')}: the other end was slow, paused or partitioned.`,
     proofs: [
       ...firstOfEach(waits)
         .slice(0, 2)

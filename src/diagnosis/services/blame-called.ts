@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { instancesCalled } from '../../nodes/service-called.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
@@ -31,8 +32,8 @@ export function blameCalled(input: Case, failing: Hypothesis, errors: number): H
     ...failing,
     culprits: blamed,
     nodes: distinct(blamed, failing.nodes),
-    title: `${callee.name} fails the calls of ${callers}, and so the requests that need them`,
-    summary: `${failing.summary} Meanwhile ${countOf(told)} records of ${callers} tell of errors of ${callee.name}.`,
+    title: `calls from ${callers} to ${callee.name} fail, as do the requests that depend on them`,
+    summary: `${failing.summary} Meanwhile ${callers} logged ${counted(countOf(told), 'error')} from ${callee.name}.`,
     proofs: [
       ...firstOfEach(told)
         .slice(0, 2)

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { withoutEverydayFailures } from '../background/without-everyday-failures.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
@@ -91,8 +92,8 @@ function cascadeIn(
       nodes: distinct(culprits, tiers),
       startMs,
       endMs: endOfTrouble(input, episode),
-      title: `failures climb from ${who} to ${listNames(tiers.filter((node) => !culprits.includes(node)))}`,
-      summary: `${opening(during(startMs, last.timeMs))} ${tiers.length} services logged failed calls. Followed from caller to callee they end at ${who}, which tell${culprits.length > 1 ? '' : 's'} of few or no failed calls.`,
+      title: `failures cascade from ${who} to ${listNames(tiers.filter((node) => !culprits.includes(node)))}`,
+      summary: `${opening(during(startMs, last.timeMs))}, ${counted(tiers.length, 'service')} logged failed calls. The call chain ends at ${who}, which logged few or no failed calls.`,
       proofs: [
         ...firstOfEach(ofRoot)
           .slice(0, 2)

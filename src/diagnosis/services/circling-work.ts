@@ -1,4 +1,5 @@
 import type { HandedBackFact } from '../../facts/fact.ts';
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, observationsOf } from '../case.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, type Proof } from '../hypothesis.ts';
@@ -54,9 +55,9 @@ function tell(fact: HandedBackFact, one: readonly Node[], other: readonly Node[]
     endMs,
     title:
       both.length === 2
-        ? `${listNames(both)} hand the same work to each other`
-        : `the same work goes round between ${listNames(one)} on one side and ${listNames(other)} on the other`,
-    summary: `From ${clock(startMs)} to ${clock(endMs)} both had the same ${ids === 1 ? 'piece' : `${ids} pieces`} of work in hand by turns, ${times} times in all, while others come once.`,
+        ? `${listNames(both)} pass the same work back and forth`
+        : `the same work loops between ${listNames(one)} on one side and ${listNames(other)} on the other`,
+    summary: `From ${clock(startMs)} to ${clock(endMs)}, both handled the same ${ids === 1 ? 'work item' : `${ids} work items`} in turn, ${counted(times, 'time')} in total; other items appear once.`,
     proofs,
     support: times,
     strength: Math.min(0.92, 0.7 + 0.002 * times),

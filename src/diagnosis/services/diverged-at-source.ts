@@ -27,13 +27,13 @@ export function divergedAtSource({ input, lives }: ClusterModel, diverged: Hypot
   );
   const replicas = distinct(together.flatMap(({ culprits }) => culprits));
   if (replicas.length < 2) return diverged;
-  const move = `stop writes to ${source.name}, and do not rebuild ${listNames(replicas)} from it before their positions are compared: they may hold changes that it has lost`;
+  const move = `stop writes to ${source.name}, and do not rebuild ${listNames(replicas)} from it before comparing positions: they may hold changes that it lost`;
   const atSource: Hypothesis = {
     ...first,
     culprits: [source],
     nodes: [source, ...replicas],
-    title: `${source.name} came back with data that its replicas do not fit`,
-    summary: `${listNames(replicas)} all stopped following ${source.name} just after its restart at ${clock(start.startMs)}: ask whether its data or its log was restored, reset or replaced.`,
+    title: `${source.name} came back with data that does not match its replicas`,
+    summary: `${listNames(replicas)} all stopped replicating from ${source.name} just after its restart at ${clock(start.startMs)}; ask whether its data or log was restored, reset or replaced.`,
     firstMove: { lasting: move, over: move },
     proofs: [...proofOfStart(start, 4.5), ...together.flatMap(({ proofs }) => proofs)],
     support: together.reduce((sum, { support }) => sum + support, 0),

@@ -1,4 +1,5 @@
 import type { RepeatedErrorFact } from '../../facts/fact.ts';
+import { counted } from '../../logs/plural.ts';
 import { factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, type Hypothesis, listNames } from '../hypothesis.ts';
@@ -84,8 +85,8 @@ function livelock(facts: readonly RepeatedError[]): Hypothesis {
     culprits: nodes,
     nodes,
     endMs: Math.max(...together.map(({ endMs }) => endMs)),
-    title: `${listNames(nodes)} ${nodes.length === 1 ? 'fails' : 'fail'} at the same work again and again`,
-    summary: `From ${clock(first.startMs)} on the same pieces of work (${first.things} or more) failed ${times} times, each time with the same error: nothing takes them out of the queue.`,
+    title: `${listNames(nodes)} ${nodes.length === 1 ? 'fails' : 'fail'} repeatedly on the same work`,
+    summary: `From ${clock(first.startMs)} on, the same work items (${first.things} or more) failed ${counted(times, 'time')} with the same error; nothing removes them from the queue.`,
     proofs: together.flatMap((fact) =>
       fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
     ),
@@ -100,8 +101,8 @@ function poison(fact: RepeatedError): Hypothesis {
   return {
     ...factBase(fact, Math.min(strong, weak + 0.01 * fact.times)),
     pattern: 'poison-message',
-    title: `${fact.node.name} tries again and again what it cannot read`,
-    summary: `From ${clock(fact.startMs)} to ${clock(fact.endMs)} ${fact.node.name} failed ${fact.times} times with the same error, word for word, about data of a wrong form: it will fail each time until they are set aside.`,
+    title: `${fact.node.name} keeps retrying data that it cannot parse`,
+    summary: `From ${clock(fact.startMs)} to ${clock(fact.endMs)}, ${fact.node.name} failed ${counted(fact.times, 'time')} with an identical error about malformed data. It will keep failing until that data is removed.`,
     support: fact.times,
   };
 }

@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import { toldMs } from '../absences/told-duration.ts';
 import { observationsOf, placeOf, placesOf } from '../case.ts';
 import {
@@ -35,8 +36,8 @@ function circles(model: ClusterModel): Hypothesis[] {
         nodes: [node],
         startMs: first.timeMs,
         endMs: last.timeMs,
-        title: `lock waits form a circle at ${node.name}`,
-        summary: `${episode.length} records of ${node.name} ${during(first.timeMs, last.timeMs)} tell of waits for locks whose holders wait for each other.`,
+        title: `lock waits form a cycle on ${node.name}`,
+        summary: `${counted(episode.length, 'line')} on ${node.name} ${during(first.timeMs, last.timeMs)} ${plural(episode.length, 'reports', 'report')} waits for locks whose holders wait for each other.`,
         proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 5)),
         support: episode.length,
         strength: Math.min(0.94, 0.82 + 0.02 * episode.length),
@@ -81,8 +82,8 @@ function circlesBetween({ input, pauses }: ClusterModel): Hypothesis[] {
         nodes: distinct(culprits, nodes),
         startMs: first.timeMs - Math.min(toldMs(first) ?? 0, CALM_MS),
         endMs: last.timeMs,
-        title: `${listNames(culprits)} ${givesWay ? 'give way to each other again and again' : 'wait for each other'}`,
-        summary: `${episode.length} records ${during(first.timeMs, last.timeMs)} tell of waits for what another of them holds, in a circle.`,
+        title: `${listNames(culprits)} ${givesWay ? 'repeatedly yield to each other' : 'wait for each other'}`,
+        summary: `${counted(episode.length, 'line')} ${during(first.timeMs, last.timeMs)} ${plural(episode.length, 'reports', 'report')} a cycle of waits, each for something that another holds.`,
         proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 5)),
         support: episode.length,
         strength: Math.min(0.94, 0.82 + 0.02 * episode.length),

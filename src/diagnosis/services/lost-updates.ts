@@ -1,5 +1,6 @@
 import type { SameBeforeFact } from '../../facts/fact.ts';
 import { isIdName } from '../../facts/field-role.ts';
+import { counted } from '../../logs/plural.ts';
 import { factsOf, type NodeFact } from '../case.ts';
 import { factBase } from '../fact-base.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap } from '../hypothesis.ts';
@@ -27,8 +28,8 @@ export function lostUpdates(model: ClusterModel): Hypothesis[] {
         nodes,
         culprits: nodes,
         pattern: 'lost-update',
-        title: `updates at ${listNames(nodes)} overwrite each other`,
-        summary: `${fact.clashes} times two updates${fact.keyField ? ` of one ${fact.keyField}` : ''} started from the same value${fact.beforeField && ` ("${fact.beforeField}")`}: one of each two is lost.`,
+        title: `updates on ${listNames(nodes)} overwrite each other`,
+        summary: `In ${counted(fact.clashes, 'case')}, two updates${fact.keyField ? ` of one ${fact.keyField}` : ''} started from the same value${fact.beforeField && ` ("${fact.beforeField}")`}, so one of the two was lost.`,
         support: fact.clashes,
         // Load and delays only bring to light that nothing guards the update.
         standsAlone: true,

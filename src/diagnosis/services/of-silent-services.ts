@@ -42,8 +42,8 @@ export function ofSilentServices(input: Case, timeouts: Hypothesis): Hypothesis 
   const fromMs = Math.max(...told.map((one) => one.startMs));
   const who = listNames(culprits);
   const then = isAwaited
-    ? 'and spoke again first'
-    : `and then worked off what had piled up; ${who} has no word of that time`;
+    ? 'and resumed first'
+    : `and then cleared a backlog; ${who} logged nothing in that period`;
   return {
     ...timeouts,
     pattern: 'process-pause',
@@ -51,8 +51,8 @@ export function ofSilentServices(input: Case, timeouts: Hypothesis): Hypothesis 
     nodes: distinct(culprits, callers, nodesOf(silences)),
     startMs: fromMs,
     endMs: first.endMs,
-    title: `${who} stood still or was out of reach for ${duration(first.endMs - fromMs)}`,
-    summary: `Requests of ${listNames(callers)} timed out, and no line says where they were sent. ${listNames(nodesOf(told))} wrote nothing ${during(fromMs, first.endMs)}, ${then}.`,
+    title: `${who} was paused or unreachable for ${duration(first.endMs - fromMs)}`,
+    summary: `Requests from ${listNames(callers)} timed out, and no line names their target. ${listNames(nodesOf(told))} logged nothing ${during(fromMs, first.endMs)}, ${then}.`,
     proofs: [...told.slice(0, 1).flatMap((one) => proofsOfSilence(one, one.node, 4.5)), ...timeouts.proofs],
     undecided: true,
     unspecific: false,

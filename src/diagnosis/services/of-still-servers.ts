@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { isAddress } from '../../nodes/address.ts';
 import { familyOf } from '../../nodes/family-of.ts';
 import type { Node } from '../../nodes/node-directory.ts';
@@ -41,14 +42,14 @@ export function ofStillServers(
   const when = during(waits[0]?.timeMs ?? slow.startMs, waits.at(-1)?.timeMs ?? slow.startMs);
   const who = listNames(servers);
   const it = servers.length > 1 ? 'Each' : 'It';
-  const silence = model.input.activity.has(server) ? 'wrote nothing meanwhile' : 'has no records here';
+  const silence = model.input.activity.has(server) ? 'logged nothing meanwhile' : 'has no log lines here';
   return {
     ...slow,
     pattern: 'process-pause',
     culprits: servers,
     nodes: distinct(servers, slow.nodes),
-    title: `${who} ${servers.length > 1 ? 'do' : 'does'} not answer`,
-    summary: `${countOf(waits)} records of ${callers} ${when} give up waiting for ${who} and tell of no connection that failed. ${it} ${silence}: it stood still, was too slow for any of them, or was cut off behind an open connection.`,
+    title: `${who} ${servers.length > 1 ? 'do' : 'does'} not respond`,
+    summary: `${callers} logged ${counted(countOf(waits), 'timeout')} ${when} waiting for ${who}, but no connection failure. ${it} ${silence}: it was paused, too slow, or partitioned with the connection still open.`,
     undecided: true,
     firstMove: tellApartMove(servers.length > 1 ? `each of ${who}` : who),
   };

@@ -1,10 +1,10 @@
 import { type Case, factsOf, type Observation, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
+import { describeLines } from '../describe-lines.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
 import { type ClusterModel, distinct, type Hypothesis, listNames, overlap, proofOf } from '../hypothesis.ts';
 import { countOf, troublesOf } from '../stated-fault.ts';
 import { withReason } from '../with-reason.ts';
-import { during } from '../wording.ts';
 import { rejectionsOf } from './rejections-of.ts';
 
 /** RFC 6585, 4. */
@@ -40,8 +40,8 @@ export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[
       nodes: distinct(limiters, callers),
       startMs,
       endMs: endOfTrouble(input, episode),
-      title: `calls of ${listNames(callers)} are turned away`,
-      summary: `${count} errors of ${listNames(callers)} ${during(startMs, lastMs)} say so.${by} Who else calls under that account, these lines do not tell.`,
+      title: `calls from ${listNames(callers)} are rate-limited`,
+      summary: `${describeLines(episode, count)}.${by} These lines do not show who else uses that account.`,
       proofs: [
         ...distinct(firstOfEach(episode), episode.slice(-1)).map((seen) => proofOf(seen, 4)),
         ...(answers?.proofs ?? []),

@@ -33,7 +33,7 @@ export function rejectionsOf(
   const servers = distinct(all.flatMap(serversOf));
   return {
     servers,
-    told: `Logs of requests show that ${listNames(servers)} answered with ${first.status} then.`,
+    told: `Access logs show that ${listNames(servers)} responded with ${first.status} at that time.`,
     proofs: all.flatMap(({ node, sightings }) =>
       sightings.slice(0, 1).map((seen) => ({ ...seen, node, weight: 4 })),
     ),

@@ -85,5 +85,5 @@ function isOfStore(proof: Proof): boolean {
 
 /** The sentence that tells of such a silence. */
 export function toldOf({ nodes, fromMs, toMs }: Silent, callers: readonly Node[]): string {
-  return `${listNames(nodes)} wrote nothing ${during(fromMs, toMs)}, and logs of requests show that calls of ${listNames(callers)} go there.`;
+  return `${listNames(nodes)} logged nothing ${during(fromMs, toMs)}, and access logs show that calls from ${listNames(callers)} go there.`;
 }

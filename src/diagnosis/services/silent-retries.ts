@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, factsOf, type NodeFact, type Observation, observationsOf } from '../case.ts';
@@ -40,8 +41,8 @@ export function silentRetries({ input }: ClusterModel, told: readonly Hypothesis
           nodes: distinct([caller], called),
           startMs: first.timeMs,
           endMs: last.timeMs,
-          title: `${caller.name} tries again and again without a pause`,
-          summary: `${Math.round(perSecond)} failures a second from ${clock(first.timeMs)} to ${clock(last.timeMs)}${called.length > 0 ? ` at ${listNames(called)}` : ''}, where ${caller.name} usually writes at most ${Math.max(1, Math.ceil(usual))} a second: the same requests come many times.`,
+          title: `${caller.name} retries without back-off`,
+          summary: `${counted(Math.round(perSecond), 'failure')} per second from ${clock(first.timeMs)} to ${clock(last.timeMs)}${called.length > 0 ? ` at ${listNames(called)}` : ''}, while ${caller.name} normally logs at most ${Math.max(1, Math.ceil(usual))} per second: the same requests are being retried.`,
           proofs: firstOfEach(episode).map((seen) => proofOf(seen, 4)),
           support: count,
           strength: Math.min(0.85, 0.6 + 0.1 * Math.log10(perSecond)),

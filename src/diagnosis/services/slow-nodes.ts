@@ -1,5 +1,6 @@
 import type { LatencyShiftFact } from '../../facts/fact.ts';
 import { isBareDuration, isWaitName } from '../../facts/field-role.ts';
+import { plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, factsOf, type NodeFact, observationsOf } from '../case.ts';
 import { FAILED } from '../complaints.ts';
@@ -68,14 +69,14 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         startMs: first.startMs - Math.min(first.openingMs, LONGEST_MS),
         endMs,
         nodes,
-        title: `${first.node.name} became slow${others.length > 0 ? `, and with it ${listNames(others)}` : ''}`,
-        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}in records of ${first.node.name} rose from usually ${duration(first.usualMs)} to ${duration(first.shiftedMs)} from ${clock(first.startMs)} to ${clock(endMs)}${others.some(({ family }) => family !== first.node.family) || waiting.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
+        title: `${first.node.name} became slow${others.length > 0 ? `, along with ${listNames(others)}` : ''}`,
+        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}logged by ${first.node.name} rose from a typical ${duration(first.usualMs)} to ${duration(first.shiftedMs)} between ${clock(first.startMs)} and ${clock(endMs)}${others.some(({ family }) => family !== first.node.family) || waiting.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
           fact.sightings.slice(0, fact === first ? 5 : 1).map((sighting, i) => ({
             ...sighting,
             node: fact.node,
             weight: fact === first ? 4 : 2,
-            ...(i === 0 && { note: fact === first ? 'as it began' : 'at the same time' }),
+            ...(i === 0 && { note: fact === first ? 'start of the slowdown' : 'at the same time' }),
           })),
         ),
         support: group.reduce((sum, fact) => sum + fact.count, 0),
@@ -126,8 +127,8 @@ function atDatabase({ input }: ClusterModel, slow: Hypothesis): Hypothesis {
     startMs: Math.min(slow.startMs, first.timeMs),
     culprits: [observer],
     nodes: distinct([observer], slow.nodes),
-    title: `${observer.name} became slow, and with it ${listNames(slow.nodes)}`,
-    summary: `${observer.name} tells of slow statements from ${clock(first.timeMs)} on. ${slow.summary}`,
+    title: `${observer.name} became slow, along with ${listNames(slow.nodes)}`,
+    summary: `${observer.name} logged slow statements from ${clock(first.timeMs)} on. ${slow.summary}`,
     proofs: [...told.slice(0, 3).map((seen) => proofOf(seen, 5)), ...slow.proofs],
     structural: true,
   };
@@ -196,10 +197,8 @@ function calleeOf<F extends Slowed & LatencyShiftFact>(
 const CALLERS_WAIT = 0.1;
 
 function whyFirst(waiting: readonly Node[], first: Slowed, group: readonly Slowed[]): string {
-  if (waiting.length > 0) return `; ${listNames(waiting)} wait${waiting.length === 1 ? 's' : ''} for it`;
-  return group.every(({ startMs }) => startMs >= first.startMs)
-    ? '; it was the first of those that slowed down'
-    : '';
+  if (waiting.length > 0) return `; ${listNames(waiting)} ${plural(waiting.length, 'waits', 'wait')} for it`;
+  return group.every(({ startMs }) => startMs >= first.startMs) ? '; it slowed down first' : '';
 }
 
 /** Of facts about callers and callees, the one of the node that the others wait for; else the innermost. */

@@ -48,7 +48,7 @@ export function slowTogether(
     ...slow,
     culprits,
     title: `${who} became slow together`,
-    summary: `${slow.summary} No instance was spared: that points to something that they share, not to one of them.`,
+    summary: `${slow.summary} All instances were affected, which points to something they share.`,
     firstMove: { lasting: move, over: move },
   };
 }

@@ -38,7 +38,7 @@ export function sourceOfErrors(input: Case, facts: readonly Errors[]): SourceOfE
   const [source] = [calledByAll, quotedByCallers, soonestOver].flatMap((sign) => sign(input, services) ?? []);
   if (!source || services.some((other) => countOf(other) > countOf(source.facts) * AT_MOST)) return undefined;
   const callers = distinct(own.flatMap((fact) => (source.facts.includes(fact) ? [] : fact.node)));
-  return { ...source, why: `Requests at ${listNames(callers)} failed meanwhile too; ${source.why}.` };
+  return { ...source, why: `Requests on ${listNames(callers)} also failed; ${source.why}.` };
 }
 
 const calledByAll: Sign = (input, services) => {
@@ -48,7 +48,7 @@ const calledByAll: Sign = (input, services) => {
   const last = services.filter((one) =>
     services.every((other) => other === one || (calls(other, one) && !calls(one, other))),
   );
-  return only(last, 'these call it, directly or through each other');
+  return only(last, 'the calls lead to it, directly or indirectly');
 };
 
 /** One that tells of no failed call may as well be a gateway before the others: it is not, if they quote its answers. */
@@ -60,7 +60,7 @@ const quotedByCallers: Sign = (input, services) => {
       !tellsOfFailedCalls(input, service) &&
       quotersOf(input, service).length > 0,
   );
-  return only(quoted, `failed calls tell of its status (${quoted[0]?.[0]?.status})`);
+  return only(quoted, `the failed calls report its status (${quoted[0]?.[0]?.status})`);
 };
 
 /** A caller's time holds that of its callee. */
@@ -68,7 +68,7 @@ const soonestOver: Sign = (_, services) => {
   if (services.flat().some(({ usualMs }) => usualMs === undefined)) return undefined;
   const [first, second] = services.toSorted((a, b) => tookMsOf(a) - tookMsOf(b));
   if (!first || !second || tookMsOf(first) > tookMsOf(second) * FASTER) return undefined;
-  const why = `its own failed soonest (after ${duration(tookMsOf(first))}, the next after ${duration(tookMsOf(second))}), as those of the one that is called last do`;
+  const why = `its requests failed fastest (after ${duration(tookMsOf(first))}, the next after ${duration(tookMsOf(second))}), as expected at the end of a call chain`;
   return { facts: first, why };
 };
 

@@ -26,10 +26,10 @@ export function doneBetween({ attempts }: WorkerPool, fromMs: number, toMs: numb
 }
 
 const LAST_WORD: Record<Attempt['outcome'], string> = {
-  done: 'is done with',
-  failed: 'fails at',
-  open: 'its last word of',
-  other: 'its last word of',
+  done: 'completes',
+  failed: 'fails',
+  open: 'last mention of',
+  other: 'last mention of',
 };
 
 /** The first and the last record of each of the first attempts. */

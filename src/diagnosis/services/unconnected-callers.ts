@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { type Case, observationsOf, placesOf } from '../case.ts';
 import { endOfTrouble } from '../end-of-trouble.ts';
@@ -53,8 +54,8 @@ function attemptsInVain(
       pattern: 'network-partition',
       culprits: [observer],
       nodes: [observer],
-      title: `${observer.name} gets no connection to one that it calls`,
-      summary: `From ${clock(span.startMs)} on ${count} attempts of ${observer.name} to connect were neither answered nor refused, as when packets are dropped. Its records do not say to whom.`,
+      title: `${observer.name} cannot connect to a dependency`,
+      summary: `From ${clock(span.startMs)} on, ${counted(count, 'connection attempt')} by ${observer.name} ${plural(count, 'was', 'were')} neither answered nor refused, as when packets are dropped. Its log does not name the target.`,
       proofs: episode.slice(0, 6).map((seen) => proofOf(seen, 4)),
       support: count,
       strength: STRENGTH,
@@ -68,15 +69,15 @@ function ofCallee(input: Case, first: Hypothesis, all: readonly Hypothesis[]): H
   const ends = all.flatMap(({ endMs }) => endMs ?? []);
   const support = all.reduce((sum, one) => sum + one.support, 0);
   const startMs = Math.min(...all.map((one) => one.startMs));
-  const move = `find what ${who} all call (their settings tell), and try to connect to it from there`;
+  const move = `find the dependency that ${who} share (see their configuration), and test the connection from there`;
   const shared: Hypothesis = {
     ...first,
     culprits: [],
     nodes: callers,
     startMs,
     endMs: ends.length === all.length ? Math.max(...ends) : undefined,
-    title: `${who} get no connection to one that they call`,
-    summary: `From ${clock(startMs)} on ${support} attempts of ${who} to connect were neither answered nor refused, as when packets are dropped. Their records do not say to whom.`,
+    title: `${who} cannot connect to a dependency`,
+    summary: `From ${clock(startMs)} on, ${counted(support, 'connection attempt')} by ${who} ${plural(support, 'was', 'were')} neither answered nor refused, as when packets are dropped. Their logs do not name the target.`,
     proofs: all.flatMap(({ proofs }) => proofs.slice(0, 2)),
     support,
     firstMove: { lasting: move, over: move },
@@ -89,12 +90,12 @@ function ofCallee(input: Case, first: Hypothesis, all: readonly Hypothesis[]): H
     culprits: silent.nodes,
     nodes: distinct(silent.nodes, callers),
     startMs: Math.min(startMs, silent.fromMs),
-    title: `${callee} got no request, and ${who} no connection`,
-    summary: `${shared.summary} ${callee} had served requests until ${clock(silent.fromMs)}, and wrote nothing meanwhile.`,
+    title: `${callee} received no requests, and ${who} could not connect`,
+    summary: `${shared.summary} ${callee} served requests until ${clock(silent.fromMs)}, then logged nothing meanwhile.`,
     proofs: [...silent.proofs, ...shared.proofs],
     firstMove: {
-      lasting: `try to connect to ${callee} from ${who}; if that works, they call another: their settings tell which`,
-      over: `see whether ${callee} or its link was down at <time>; if not, ${who} call another: their settings tell which`,
+      lasting: `test the connection to ${callee} from ${who}; if it works, they call another server: see their configuration`,
+      over: `check whether ${callee} or its link was down at <time>; if not, ${who} call another server: see their configuration`,
     },
     strength: WITH_SILENCE,
   };

@@ -28,11 +28,11 @@ export function withLoad(
   );
   if (rush === undefined) return trouble;
   const perMinute = Math.round((rush.count * 60_000) / (rush.endMs - rush.startMs));
-  const move = `find who sent the work that grew from ${clock(rush.startMs)} on (users, a batch, a crawler, retries); shed it or add instances`;
+  const move = `find the source of the extra load from ${clock(rush.startMs)} on (users, a batch job, a crawler, retries); shed it or add instances`;
   return {
     ...trouble,
-    title: `${trouble.title}, under ${Math.round(perMinute / rush.usualPerMinute)} times the usual load`,
-    summary: `${trouble.summary} Such records of ${rush.node.name} rose from about ${Math.round(rush.usualPerMinute)} to ${perMinute} a minute then.`,
+    title: `${trouble.title}, under ${Math.round(perMinute / rush.usualPerMinute)} times the normal load`,
+    summary: `${trouble.summary} Routine lines on ${rush.node.name} rose from about ${Math.round(rush.usualPerMinute)} to ${perMinute} per minute at that time.`,
     firstMove: { lasting: move, over: move },
   };
 }

@@ -20,12 +20,12 @@ export function withRejections(input: Case, errors: Hypothesis, count = errors.s
     culprits.length > 0 ? rejectionsOf(input, culprits, { startMs, endMs }, isTogether) : undefined;
   if (answers === undefined) return errors;
   const [servers, callers] = [listNames(answers.servers), listNames(culprits)];
-  const move = `compare the calls of ${callers} with the routes of ${servers}, and find which side changed at <time>`;
+  const move = `compare the calls from ${callers} with the routes of ${servers}, and find which side changed at <time>`;
   return {
     ...errors,
     culprits: distinct(answers.servers, culprits),
     nodes: distinct(answers.servers, errors.nodes),
-    title: `requests at ${callers} fail, and those at ${servers} are rejected`,
+    title: `requests on ${callers} fail, and those on ${servers} are rejected`,
     summary: `${errors.summary} ${answers.told}`,
     firstMove: { lasting: move, over: move },
     proofs: [...answers.proofs, ...errors.proofs],

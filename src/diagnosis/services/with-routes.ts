@@ -1,4 +1,5 @@
 import type { BadRouteFact } from '../../facts/fact.ts';
+import { countedOf } from '../../logs/plural.ts';
 import { type Case, factsOf, type NodeFact } from '../case.ts';
 import { distinct, type Hypothesis } from '../hypothesis.ts';
 import { befallen, wellRoutesTold } from './bad-calls.ts';
@@ -24,10 +25,10 @@ export function withRoutes(input: Case, fault: Hypothesis): Hypothesis {
   const also =
     others.length === 0
       ? ''
-      : `; ${others.length < NAMED ? others.join(' and ') : `${others.length} more routes`} went badly too`;
+      : `; ${others.length < NAMED ? others.join(' and ') : `${others.length} more routes`} also had problems`;
   return {
     ...fault,
-    summary: `${fault.summary} Meanwhile ${count} of ${among} requests for ${route} at ${node.name} ${befallen(worst)}${also}. ${wellRoutesTold(wellRoutes)}`,
+    summary: `${fault.summary} Meanwhile ${countedOf(count, among, 'request')} for ${route} on ${node.name} ${befallen(worst)}${also}. ${wellRoutesTold(wellRoutes)}`,
     proofs: [...fault.proofs, ...sightings.slice(0, 1).map((seen) => ({ ...seen, node, weight: WEIGHT }))],
   };
 }
