@@ -1,3 +1,4 @@
+import type { LogEvent } from '../logs/event.ts';
 import { counted } from '../logs/plural.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import { cutText, quoteLine } from '../safety/quote-line.ts';
@@ -27,20 +28,25 @@ export function describeLines(lines: readonly Observation[], count: number): str
   return `${opening(time)}, ${who} logged ${counted(count, 'line')} such as ${message}`;
 }
 
-/** The message of a line, or the field that holds the matched phrase, shortened and in double quotes. */
+/** The message of a line in double quotes, shortened around the matched phrase. */
 export function quoteMessage({ text, words = '' }: Pick<Proof, 'text' | 'words'>): string {
   // Mask before cutting: a cut can separate a secret from the key by which it is recognized.
   const line = quoteLine(text, MAX_SIGNAL_TEXT);
   const [event] = eventsOfText(line).events;
-  const message = event?.message || line;
+  const source = event?.message ? withError(event) : line;
   const anchor = words.slice(-ANCHOR_CHARS).trim();
-  const values = Object.values(event?.fields ?? {}).filter((value) => typeof value === 'string');
-  const source = [message, ...values, line].find((part) => part.includes(anchor)) ?? message;
   const anchorAt = Math.max(0, source.indexOf(anchor));
   const excess = Math.min(source.length, anchorAt + anchor.length + TRAILING_CHARS) - QUOTE_CHARS;
   const space = source.indexOf(' ', excess);
   const start = space >= 0 && space < anchorAt ? space + 1 : excess;
   const shown = excess > 0 ? `…${source.slice(start)}` : source;
-  const short = cutText(shown.replace(/\s+/g, ' ').trim(), QUOTE_CHARS).replace(/ [^ ]{0,12}…$/, '…');
-  return `"${short.replaceAll('"', "'")}"`;
+  const short = cutText(shown.replace(/\s+/g, ' ').trim(), QUOTE_CHARS).replace(/ [^ ]{0,20}…$/, '…');
+  return `"${short.replaceAll('"', "'").replace(/\.{1,3}$/, '')}"`;
+}
+
+/** Structured logs keep the cause in a field of its own: `"msg":"transfer failed","err":"deadlock detected"`. */
+function withError({ message, fields }: LogEvent): string {
+  const error: unknown = fields?.err ?? fields?.error;
+  const cause = typeof error === 'object' && error !== null && 'message' in error ? error.message : error;
+  return typeof cause === 'string' && !message.includes(cause) ? `${message}: ${cause}` : message;
 }

@@ -23,7 +23,7 @@ describe('pools that run dry', () => {
   it('are one fault of something shared where no instance is spared', () => {
     const [found, ...others] = toldOf(dry(60), dry(63), dry(66));
     expect(others).toEqual([]);
-    expect(found?.summary).toContain('look for what they share');
+    expect(found?.summary).toContain('check what they share');
   });
   it('are each its own where one is spared', () =>
     expect(culpritsOf(dry(60), dry(63), '').sort()).toEqual(['shop-1', 'shop-2']));
@@ -45,7 +45,8 @@ describe('what the server of an application answers', () => {
 
   it('is told of all instances that get it', () =>
     expect(toldOf(readOnly, readOnly, readOnly)[0]?.title).toContain(ALL));
-  it('is told of none that does not', () => expect(toldOf(readOnly, '', '')[0]?.title).toMatch(/of shop-1$/));
+  it('is told of none that does not', () =>
+    expect(toldOf(readOnly, '', '')[0]?.title).toMatch(/from shop-1$/));
 });
 
 describe('an exceeded quota', () => {

@@ -30,7 +30,7 @@ describe('a client that passes on what its server answers', () => {
     const finding = told(error);
     expect(finding?.pattern).toBe(pattern);
     expect(finding?.culprits ?? []).toEqual([]);
-    expect(finding?.recommendations?.[0]).toContain('settings');
+    expect(finding?.recommendations?.[0]).toContain('configuration');
   });
   it.each([
     ['write /var/cache/shop/41: no space left on device', 'disk-full'],
@@ -49,7 +49,7 @@ describe('a client that passes on what its server answers', () => {
   });
   it('is told to connect anew where it writes to one that is read-only', () => {
     expect(told("READONLY You can't write against a read only replica.")?.recommendations?.[0]).toContain(
-      'connect anew',
+      'reconnect',
     );
   });
 });
@@ -61,7 +61,7 @@ describe('requests that are refused for lack of a right', () => {
     'TopicAuthorizationException: Not authorized to access topics: [orders]',
   ])('are reported where "%s" goes on, with a look at the grants', (error) => {
     const finding = told(error);
-    expect(finding?.title).toBe('requests at shop are refused: a right is lacking');
+    expect(finding?.title).toBe('requests on shop are refused: a right is lacking');
     expect(finding?.recommendations?.[0]).toContain('grants');
   });
   it('are not where they are few', () => {

@@ -38,7 +38,7 @@ it('sends nobody to the process of a server that took no connection', () => {
 
 it('does not say that it took no connection where it took them until its queue was full', () => {
   const [finding] = diagnoseLogs(silent(every(1, 63, 80, UNANSWERED), every(1, 80, 88, UNCONNECTED)));
-  expect(finding?.title).toBe('app2 did not answer');
+  expect(finding?.title).toBe('app2 did not respond');
 });
 
 const nginx = (what: string): Logs => ({

@@ -107,7 +107,7 @@ describe('a gateway whose calls take as long as its backend waits', () => {
   it('is not what became slow, and the backend is compared with its fellow', () => {
     const findings = findingsOf(5_010);
     expect(findings.flatMap(({ culprits }) => culprits)).toEqual(['app1']);
-    expect(findings[0]?.summary).toContain('No timeout is told by app2');
+    expect(findings[0]?.summary).toContain('app2, doing the same work, logged none');
   });
   it('is slow by itself where it takes another time', () => {
     expect(findingsOf(900).flatMap(({ culprits }) => culprits)).toContain('www');

@@ -57,12 +57,10 @@ describe('server errors at several services', () => {
       'pricing.log': (logs['pricing.log'] ?? '').replaceAll('"level":"error"', '"level":"info"'),
       'checkout.log': callTree(ERRORS)['checkout.log'] ?? '',
     }).map(({ summary }) => summary);
-    expect(summaries.join()).toContain('Calls of pricing failed meanwhile');
+    expect(summaries.join()).toContain('Outgoing calls from pricing also failed');
   });
   it('are said to have no known reason where it tells of none', () =>
-    expect(diagnoseLogs(callTree(ERRORS))[0]?.summary).toContain(
-      'Nothing in these logs is known to tell why',
-    ));
+    expect(diagnoseLogs(callTree(ERRORS))[0]?.summary).toContain('No recognized line gives the cause'));
   it('are no rush, though the line of a failed request is a kind of its own', () =>
     expect(diagnoseLogs(callTree(ERRORS))[0]?.title).not.toContain('load'));
   it('are a faulty release where they begin with a restart of the last one', () => {
@@ -109,11 +107,11 @@ describe('requests that end before they come to a later service', () => {
 describe('calls that are not let in', () => {
   it('are told with the service whose log shows these answers', () =>
     expect(diagnoseLogs(callTree({ fault: { status: 401 }, complaint: axios }))[0]?.summary).toContain(
-      'rates1 and rates2 answered with 401',
+      'rates1 and rates2 responded with 401',
     ));
   it('are told without one where no log does', () => {
     const { 'pricing.log': pricing = '' } = callTree({ fault: { status: 401 }, complaint: axios });
-    expect(diagnoseLogs({ 'pricing.log': pricing })[0]?.summary).not.toContain('answered with 401');
+    expect(diagnoseLogs({ 'pricing.log': pricing })[0]?.summary).not.toContain('responded with 401');
   });
 });
 

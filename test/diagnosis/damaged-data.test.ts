@@ -21,7 +21,7 @@ describe('stored data that is damaged', () => {
         ${second + 0.1} PANIC:  could not locate a valid checkpoint record`,
     );
     expect(causesOf(postgres(1)(postgresStart, ...starts))).toMatchObject([
-      { pattern: 'crash-loop', title: 'db1 crashes at every start: its stored data is damaged' },
+      { pattern: 'crash-loop', title: 'db1 crashes on every start: its stored data is corrupt' },
     ]);
   });
 

@@ -52,7 +52,7 @@ describe('a worker that dies of a connection which gets no answer', () => {
     const logs = { 'press1.log': dying(NO_ANSWER), 'press2.log': dying(NO_ANSWER) };
     expect(told(logs)).toEqual(['network-partition queue']);
     const [found] = diagnoseLogs({ ...logs, 'queue.log': redis(7)(up(0)) });
-    expect(found?.recommendations?.[0]).toContain('whether queue stood still');
+    expect(found?.recommendations?.[0]).toContain('metrics of queue for whether it was paused');
   });
 
   it('shows so too where that server had crashed once before, and ends as they run again', () => {

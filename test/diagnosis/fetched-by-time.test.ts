@@ -157,10 +157,10 @@ describe('the lines of a cut that only others tell of', () => {
   const notesWith = (...third: string[]) => cutWith(...third)?.evidence.map(({ note }) => note);
 
   it('show that the node ran meanwhile', () => {
-    expect(notesWith(every(2, 0, 90, 'info "key stored"'))).toContain('it runs meanwhile');
+    expect(notesWith(every(2, 0, 90, 'info "key stored"'))).toContain('still running');
   });
   it('do not where it wrote nothing', () => {
-    expect(notesWith(works(0, 29), works(61, 90))).not.toContain('it runs meanwhile');
+    expect(notesWith(works(0, 29), works(61, 90))).not.toContain('still running');
   });
   it('come with whose id they give', () => {
     expect(cutWith(works(0, 90))?.summary).toContain(`${ID} is kv3`);

@@ -14,7 +14,7 @@ describe('a fault that lasts to the end', () => {
   it('is not where a calm lies between', () => {
     const [first] = diagnoseLogs(twoOfThree(`${tries(3, 2, 7, REFUSED)}\n${tries(3, 50, 90, REFUSED)}`));
     expect(Date.parse(first?.start ?? '')).toBe(atSecond(50));
-    expect(first?.summary).not.toContain('no time when it worked');
+    expect(first?.summary).not.toContain('never show it working');
   });
 });
 
@@ -28,8 +28,8 @@ it('does not take a restart for the first start where others had met the member 
     diagnoseLogs({ ...twoOfThree(`${before}\n${tries(3, 42, 90)}`), 'etcd3.log': third }).map(
       ({ title }) => title,
     );
-  expect(titles('')).toContain('etcd3 started, but cannot be reached');
-  expect(titles(meets(3))).not.toContain('etcd3 started, but cannot be reached');
+  expect(titles('')).toContain('etcd3 started but is unreachable');
+  expect(titles(meets(3))).not.toContain('etcd3 started but is unreachable');
 });
 
 describe('logins that are refused while a cluster forms', () => {

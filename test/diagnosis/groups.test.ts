@@ -38,22 +38,22 @@ describe('a cluster that falls apart', () => {
   it('tells of no sides where one member is cut off', () => {
     const [first] = diagnoseLogs(parted(7, [range(1, 6), [7]]));
     expect(first?.culprits).toEqual(['kv7']);
-    expect(first?.summary).not.toContain('Sides');
+    expect(first?.summary).not.toContain('Groups');
   });
   it('names the member that reaches both sides', () => {
     expect(diagnoseLogs(parted(7, [range(1, 4), [6, 7]]))[0]).toMatchObject({
       pattern: 'asymmetric-partition',
       culprits: ['kv6', 'kv7'],
-      title: expect.stringContaining('nobody lost kv5'),
+      title: expect.stringContaining('kv5 stayed reachable'),
     });
   });
   const THREE = [range(1, 3), [4, 5], [6, 7]];
   it('has lost its quorum where no side has a majority', () => {
     const [first] = diagnoseLogs(parted(7, THREE, '61 info "starting a new election"'));
-    expect(first?.title).toBe('quorum lost: none of 3 sides has a majority');
+    expect(first?.title).toBe('quorum lost: none of 3 partitioned groups has a majority');
   });
   it('has lost none where its members never vote', () => {
-    expect(diagnoseLogs(parted(7, THREE))[0]?.title).toBe('7 members fell apart into 3 sides');
+    expect(diagnoseLogs(parted(7, THREE))[0]?.title).toBe('7 members were partitioned into 3 groups');
   });
 });
 

@@ -213,7 +213,7 @@ describeRule('a member that ends when it finds itself alone', {
 describe('a guess from single words', () => {
   it('says that it is one, and raises no alarm', () => {
     const [first] = diagnoseLogs(cutOff);
-    expect(first?.summary).toContain('wording is not known');
+    expect(first?.summary).toContain('unrecognized messages');
     expect(first?.severity).toBe('medium');
   });
 
@@ -261,7 +261,7 @@ describe('a wait for a lock in unknown words', () => {
     );
 
   it('is told where it is long', () =>
-    expect(foundAfter('12 s')).toEqual(['work at hive1 stood still before a lock']));
+    expect(foundAfter('12 s')).toEqual(['work on hive1 was blocked by a lock']));
   it('is not where it is short', () => expect(foundAfter('40 ms')).toEqual([]));
 });
 

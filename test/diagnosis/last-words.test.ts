@@ -19,12 +19,12 @@ const crashAfter = (level: string) =>
 describe('the last record before a crash', () => {
   it('is its first evidence where it is fatal', () => {
     const crash = crashAfter('fatal');
-    expect(crash?.summary).toMatch(/^etcd1 died/);
+    expect(crash?.summary).toMatch(/^etcd1 crashed/);
     expect(crash?.evidence[0]?.text).toContain('failed to commit tx');
   });
 
   it('is no goodbye where it is a mere error', () => {
-    expect(crashAfter('error')?.summary).toMatch(/^etcd1 stopped without a goodbye/);
+    expect(crashAfter('error')?.summary).toMatch(/^etcd1 stopped without logging a shutdown/);
   });
 });
 
@@ -43,7 +43,7 @@ describe('a server that recovers from the death of one of its processes', () => 
       ),
     });
     expect(crash?.evidence[0]?.text).toContain('signal 9');
-    expect(crash?.evidence.map(({ note }) => note)).not.toContain('last before its end');
+    expect(crash?.evidence.map(({ note }) => note)).not.toContain('last line before exit');
   });
 });
 

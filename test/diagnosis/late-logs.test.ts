@@ -51,12 +51,10 @@ describe('a node that refused its callers', () => {
   };
 
   it('is not said to have written nothing where its log begins later', () =>
-    expect(summaryWith(every(1, 57, 200, 'info "counted" "n":#'))).toContain(
-      'its own log begins only later',
-    ));
+    expect(summaryWith(every(1, 57, 200, 'info "counted" "n":#'))).toContain('its own log starts later'));
 
   it('is said to where its log covers that time', () =>
-    expect(summaryWith('0 info "counted"\n57 info "weighed"')).toContain('wrote nothing meanwhile'));
+    expect(summaryWith('0 info "counted"\n57 info "weighed"')).toContain('logged nothing meanwhile'));
 });
 
 describe('the last record before a start', () => {

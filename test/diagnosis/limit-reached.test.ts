@@ -22,10 +22,10 @@ describe('a fixed limit', () => {
     ],
     [
       'Limit of total fields [1000] has been exceeded',
-      'a fixed limit is reached at store',
+      'a fixed limit was reached on store',
       'restart frees nothing',
     ],
-    ['the maximum of topics is reached', 'a fixed limit is reached at store', 'restart frees nothing'],
+    ['the maximum of topics is reached', 'a fixed limit was reached on store', 'restart frees nothing'],
   ])('is told with what to do where a server repeats "%s"', (text, title, advice) => {
     const finding = first(every(2, 60, 120, said(text)));
     expect(finding).toMatchObject({ pattern: 'limit-reached', culprits: ['store'], title });

@@ -22,12 +22,10 @@ function summaryWith(...words: string[]): string | undefined {
 
 describe('two of three members that die together', () => {
   it('leave nothing to be decided where the third looks for a leader', () => {
-    expect(summaryWith(every(3, 62, 90, 'info "starting a new election"'))).toContain(
-      'nothing could be decided',
-    );
+    expect(summaryWith(every(3, 62, 90, 'info "starting a new election"'))).toContain('leaving no quorum');
   });
 
   it('are not said to where no line tells of votes', () => {
-    expect(summaryWith()).toContain('No line tells of votes');
+    expect(summaryWith()).toContain('No line mentions voting');
   });
 });

@@ -40,7 +40,7 @@ describe('a member whose log is missing', () => {
     const closed = '50 error "lost connection to peer kv3: connection reset by peer"';
     const [first] = diagnoseLogs(both(closed, '50.2 warn "peer kv3 is unreachable"'));
     expect(first).toMatchObject({ pattern: 'node-crash', culprits: ['kv3'] });
-    expect(first?.summary).toContain('closed at one blow');
+    expect(first?.summary).toContain('lost all connections to kv3 at once');
   });
 
   it('has not, where they then wait for it in vain', () => {
@@ -83,7 +83,7 @@ describe('the absence of a member whose log is missing', () => {
 
   it('is its turn where its fellows were restarted for as long', () => {
     expect(roots(afterTwoRestarts(90))).toEqual([]);
-    expect(firstOf(afterTwoRestarts(90))?.summary).toContain('most likely it was its turn');
+    expect(firstOf(afterTwoRestarts(90))?.summary).toContain('most likely part of a rolling restart');
   });
   it('is a fault where it takes far longer than theirs', () => {
     expect(firstOf(afterTwoRestarts(130))).toMatchObject({ role: 'root-cause', severity: 'critical' });

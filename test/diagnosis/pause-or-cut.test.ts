@@ -24,21 +24,19 @@ function findingWith(onWaking = '') {
 const titleOf = (onWaking = '') => findingWith(onWaking)?.title;
 
 it('says of a silence that nothing explains that the node stood still or was out of reach', () => {
-  expect(titleOf()).toMatch(/^store1 stood still or was out of reach for /);
+  expect(titleOf()).toMatch(/^store1 was paused or unreachable for /);
 });
 
 it('says that it stood still where it tells so itself on waking', () => {
-  expect(titleOf('67 warn "event loop was blocked for 16000 ms"')).toMatch(/^store1 stood still for /);
+  expect(titleOf('67 warn "event loop was blocked for 16000 ms"')).toMatch(/^store1 was paused for /);
 });
 
 it('leaves it open where a node that seldom writes only finds its connections reset: it does so after a cut too', () => {
-  expect(titleOf('67 warn "connection reset by peer"')).toMatch(
-    /^store1 stood still or was out of reach for /,
-  );
+  expect(titleOf('67 warn "connection reset by peer"')).toMatch(/^store1 was paused or unreachable for /);
 });
 
 it('advises first to tell the two apart where it is left open, and only there', () => {
-  expect(findingWith()?.recommendations?.[0]).toMatch(/^find whether store1 stood still .* or was cut off/);
+  expect(findingWith()?.recommendations?.[0]).toMatch(/store1 for whether it was paused .* or partitioned/);
   expect(findingWith('67 warn "event loop was blocked for 16000 ms"')?.recommendations?.[0]).toMatch(
     /^find what stopped store1/,
   );
@@ -46,7 +44,7 @@ it('advises first to tell the two apart where it is left open, and only there', 
 
 it('quotes no line that was written on waking as the last before the silence', () => {
   const waking = '67 info "opened segment" "n":2\n67.05 warn "connection reset by peer"';
-  const before = findingWith(waking)?.evidence.filter(({ note }) => note === 'last before its silence');
+  const before = findingWith(waking)?.evidence.filter(({ note }) => note === 'last line before the gap');
   expect(before?.filter(({ time = '' }) => time > '2026-11-20T10:00:50')).toEqual([]);
 });
 

@@ -36,16 +36,18 @@ describe('a service that takes no messages', () => {
   });
   it('is found while it lasts', () => {
     expect(rootsOf({ ...HANGS, ...AMID })).toEqual(['process-pause pricer']);
-    expect(firstOf({ ...HANGS, ...AMID })?.summary).toContain('Further on, ledger and mailer lacked work');
+    expect(firstOf({ ...HANGS, ...AMID })?.summary).toContain(
+      'Downstream, ledger and mailer ran short of work',
+    );
   });
   it('may be a log that was fetched earlier where no other log ends with it', () => {
     const last = firstOf({ ...HANGS, ...AMID, at: 'mailer' });
-    expect([last?.severity, last?.summary]).toEqual(['medium', expect.stringContaining('fetched earlier')]);
-    expect(firstOf({ ...HANGS, ...AMID })?.summary).not.toContain('fetched earlier');
+    expect([last?.severity, last?.summary]).toEqual(['medium', expect.stringContaining('collected earlier')]);
+    expect(firstOf({ ...HANGS, ...AMID })?.summary).not.toContain('collected earlier');
   });
   it('may be the broker where messages flow nowhere', () => {
-    expect(firstOf({ ...HANGS, at: 'checker' })?.summary).toContain('a broker that delivers to nobody');
-    expect(firstOf(HANGS)?.summary).not.toContain('delivers to nobody');
+    expect(firstOf({ ...HANGS, at: 'checker' })?.summary).toContain('a broker that stopped delivering');
+    expect(firstOf(HANGS)?.summary).not.toContain('stopped delivering');
   });
   it('is one instance where that has a queue of its own', () =>
     expect(rootsOf({ ...HANGS, at: 'checker-2', partitioned: true })).toEqual(['process-pause checker-2']));
@@ -57,7 +59,7 @@ describe('a service that takes no messages', () => {
     const told = diagnoseLogs(pipeline({ fault: 'dies', at: 'pricer' }));
     expect(told.map(({ role, title }) => `${role} ${title}`)).toEqual([
       expect.stringMatching(/^root-cause pricer crashed/),
-      'consequence messages piled up before pricer',
+      'consequence a message backlog built up for pricer',
     ]);
   });
 });
@@ -72,11 +74,11 @@ describe('a service that falls behind', () => {
   it('is not told as idle where it is busy with the work of another sender', () => {
     const imported = every(0.1, FROM_S, TO_S, 'INFO confirmation went out eventId=ev_99#b');
     expect(firstOf({ ...HANGS, at: 'mailer', says: { mailer: imported } })?.title).toBe(
-      'more messages came than mailer could do',
+      'messages arrived faster than mailer could process them',
     );
   });
   it('is not blamed for being slow where more came', () =>
-    expect(firstOf({ rate: 24 })?.title).toBe('more messages came than mailer could do'));
+    expect(firstOf({ rate: 24 })?.title).toBe('messages arrived faster than mailer could process them'));
 });
 
 describe('what a service says while its messages pile up', () => {
@@ -117,7 +119,7 @@ describe('what a service says while its messages pile up', () => {
     expect(firstOf(fails(2))?.evidence.map(({ note }) => note)).toContain('first of these errors');
   });
   it('is none where each message has its error', () =>
-    expect(firstOf(fails(0.125))?.title).toBe('pricer failed at each message'));
+    expect(firstOf(fails(0.125))?.title).toBe('pricer failed on every message'));
   it('is none where the errors end long before the wait', () =>
     expect(rootsOf(fails(1, FROM_S + 15))).not.toContain('poison-message pricer'));
   it('names the server whose errors it gets', () =>

@@ -21,19 +21,19 @@ const restart = (s: number): string =>
 describe('one route among busier ones', () => {
   it('is told where all its requests fail', () => {
     const [found] = diagnoseLogs(shop({ status: 500 }));
-    expect(found).toMatchObject({ title: 'GET /invoices/* fails at shop', severity: 'medium' });
-    expect(found?.summary).toContain('3 other routes were served as usual');
+    expect(found).toMatchObject({ title: 'GET /invoices/* fails on shop', severity: 'medium' });
+    expect(found?.summary).toContain('3 other routes were served normally');
   });
   it('is told though other requests fail for a while amid its trouble', () => {
     const others = every(0.5, 400, 430, request('GET /reviews', 500));
-    expect(diagnoseLogs(shop({ status: 500 }, others))[0]?.title).toBe('GET /invoices/* fails at shop');
+    expect(diagnoseLogs(shop({ status: 500 }, others))[0]?.title).toBe('GET /invoices/* fails on shop');
   });
   it('is told where it becomes slow', () =>
-    expect(diagnoseLogs(shop({ ms: 4_000 }))[0]?.title).toBe('GET /invoices/* became slow at shop'));
+    expect(diagnoseLogs(shop({ ms: 4_000 }))[0]?.title).toBe('GET /invoices/* became slow on shop'));
   it('is told with the warnings that came with its slowness', () => {
     const warned = every(5, 300, 500, 'WARN (3.9s) SELECT * FROM invoices');
     const [found] = diagnoseLogs(shop({ ms: 4_000 }, warned));
-    expect(found?.summary).toContain('Warnings of a new kind');
+    expect(found?.summary).toContain('New warnings');
     expect(found?.evidence.some(({ text }) => text.includes('FROM invoices'))).toBe(true);
   });
   it('is laid at the restart since which it is not found', () =>
@@ -45,7 +45,7 @@ describe('one route among busier ones', () => {
     const thrown = every(5, 300, 500, "ERROR KeyError: 'vat'");
     const [found] = diagnoseLogs(shop({ status: 500 }, thrown));
     expect(found?.pattern).toBe('poison-message');
-    expect(found?.summary).toContain('Meanwhile 40 of 40 requests for GET /invoices/* at shop');
+    expect(found?.summary).toContain('Meanwhile 40 of 40 requests for GET /invoices/* on shop');
   });
   it('is told with the exception that came with it, among everyday ones in the same words', () => {
     const trace = (name: string): string =>

@@ -76,7 +76,7 @@ describe('a standby whose source has removed what it lacks', () => {
       .map(({ title }) => title)
       .join();
 
-  it('is stranded, though it says so only once', () => expect(titles()).toContain('can no longer catch up'));
+  it('is stranded, though it says so only once', () => expect(titles()).toContain('cannot catch up'));
 
   it('is a fault though it finds that out as it comes back from a planned stop', () => {
     const restarted = postgres(10)(
@@ -90,12 +90,12 @@ describe('a standby whose source has removed what it lacks', () => {
       every(5, 52, 120, 'LOG:  restartpoint complete: wrote # buffers'),
     );
     const found = diagnoseLogs({ 'db1.log': database(), 'db2.log': restarted });
-    expect(found.find(({ title }) => title.includes('can no longer catch up'))?.role).toBe('root-cause');
+    expect(found.find(({ title }) => title.includes('cannot catch up'))?.role).toBe('root-cause');
   });
 
   it('is not where it streams again at its next try', () =>
     expect(titles('50.5 LOG:  started streaming WAL from primary at 0/5000000 on timeline 1')).not.toContain(
-      'can no longer catch up',
+      'cannot catch up',
     ));
 });
 
@@ -145,7 +145,7 @@ describe('a script that holds a server', () => {
           '55 M # Slow script detected: still in execution after 5018 milliseconds.',
         ),
       }),
-    ).toMatchObject({ pattern: 'process-pause', title: 'one long script kept cache1 from all else' }));
+    ).toMatchObject({ pattern: 'process-pause', title: 'a long-running script blocked cache1' }));
 });
 
 describe('a replica that loses its master and turns to another', () => {

@@ -35,7 +35,7 @@ describe('instances that become slow', () => {
     expect(first(instances(slow, { ms: 300 }, { ms: 300 }))?.title).not.toContain('together'));
   it('are told with the load that came just then', () => {
     const rush = { ...slow, stepS: 0.1 };
-    expect(first(instances(rush, rush))?.title).toMatch(/under 1\d times the usual load$/);
+    expect(first(instances(rush, rush))?.title).toMatch(/under 1\d times the normal load$/);
   });
   it('are no finding where only the load grows', () =>
     expect(diagnoseLogs(instances({ stepS: 0.1 }, { stepS: 0.1 }))).toEqual([]));
@@ -48,7 +48,7 @@ describe('answers with a server error', () => {
     expect(found?.summary).toContain('shop-1 and shop-3 showed no such rise');
   });
   it('are told with the load that came just then', () =>
-    expect(first(instances({ status: 503, stepS: 0.1 }))?.title).toContain('times the usual load'));
+    expect(first(instances({ status: 503, stepS: 0.1 }))?.title).toContain('times the normal load'));
   it('are no finding where they are few', () =>
     expect(diagnoseLogs(instances({ status: 500, stepS: 10 }, {}))).toEqual([]));
   it("are none where the fault is the caller's", () =>
@@ -99,7 +99,7 @@ describe('the pods of a new release', () => {
     expect(titleOf({ ms: 1_500 })).toBe('the new release of shop is slower'));
   it('are not where they take a little longer', () => expect(titleOf({ ms: 70 })).toBeUndefined());
   it('are told with errors that none wrote before', () =>
-    expect(titleOf({}, ERRORS(198, 400))).toBe('the new release of shop writes errors of a new kind'));
+    expect(titleOf({}, ERRORS(198, 400))).toBe('the new release of shop logs new errors'));
   it('are not where those before wrote them too', () =>
     expect(titleOf({}, ERRORS(198, 400), ERRORS(2, 200))).toBeUndefined());
 });

@@ -30,9 +30,7 @@ describe('a replica', () => {
     diagnoseLogs({ 'db2.log': postgres(7)(every(5, 0, 120, 'LOG:  restartpoint starting: time'), text) })[0];
 
   it('is told to have stopped applying where it says so once', () => {
-    expect(first('51 LOG:  recovery has paused')?.title).toBe(
-      'db2 stopped applying the changes of its source',
-    );
+    expect(first('51 LOG:  recovery has paused')?.title).toBe('db2 stopped applying changes from its source');
   });
   it('is not where it only tells how far it is', () => {
     expect(first('51 LOG:  recovery restart point at 0/4000028')).toBeUndefined();

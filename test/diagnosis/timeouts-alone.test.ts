@@ -53,7 +53,7 @@ describeRule('a server for which all wait in vain', {
 
 it('does not say of a server without a log that it wrote nothing', () => {
   const [finding] = diagnoseLogs(shops(timedOut('queue2:9092')));
-  expect(finding?.summary).toContain('has no records here');
+  expect(finding?.summary).toContain('has no log lines here');
 });
 
 const UNNAMED = gaveUp('no price today: request timed out', 90).replaceAll(' warn ', ' error ');

@@ -51,7 +51,7 @@ describe('clients that time out and name nobody', () => {
   const TIMED_OUT = 'RedisCommandTimeoutException: Command timed out after 5 second(s)';
 
   it('are not at fault where all do', () => {
-    expect(first(TIMED_OUT)?.title).toBe('requests of shop-a, shop-b and mailer time out');
+    expect(first(TIMED_OUT)?.title).toBe('requests from shop-a, shop-b and mailer time out');
     expect(first(TIMED_OUT)?.culprits ?? []).toEqual([]);
   });
   it('are where the trouble shows, where one alone does', () => {

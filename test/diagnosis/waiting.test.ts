@@ -26,7 +26,7 @@ describe('a service that becomes slow', () => {
   it('is where failures climb from, where its own caller slows down with it', () => {
     const edge = service('edge')(served(0, 60, 40), served(60.3, 80, 950), served(80, 140, 40));
     expect(slowness({ 'web.log': web(60, 80, givesUp(0.5)), 'edge.log': edge })?.title).toBe(
-      'web became slow, and with it edge',
+      'web became slow, along with edge',
     );
   });
   it('is at fault where it does so only once or twice', () => {
@@ -83,7 +83,7 @@ describe('members that each time out on every other', () => {
   it('raise no alarm where that is over in seconds', () => {
     expect(firstFinding(65)).toMatchObject({
       severity: 'medium',
-      title: expect.stringContaining('for a moment'),
+      title: expect.stringContaining('briefly'),
     });
   });
   it('were cut off where it lasts, and have lost no quorum where nobody votes', () => {

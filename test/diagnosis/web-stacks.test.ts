@@ -71,9 +71,9 @@ describe('a worker that its supervisor starts again and again', () => {
     }).find(({ pattern }) => pattern === 'crash-loop');
 
   it('is told with the server that it wants', () =>
-    expect(loopOf('RedisException: Connection timed out')?.summary).toContain('a call to redis that failed'));
+    expect(loopOf('RedisException: Connection timed out')?.summary).toContain('a failed call to redis'));
   it('is not where it ends with other words', () =>
-    expect(loopOf('the invoice has no lines')?.summary).not.toContain('a call to'));
+    expect(loopOf('the invoice has no lines')?.summary).not.toContain('a failed call to'));
 });
 
 describe('a line that a library prints', () => {
@@ -103,7 +103,6 @@ describe('a service that is slow since its restart', () => {
     return diagnoseLogs(shopsWith([log]))[0]?.recommendations?.[0];
   };
 
-  it('is first asked what was changed', () =>
-    expect(adviceOn(restart(60))).toMatch(/^find what was changed/));
+  it('is first asked what was changed', () => expect(adviceOn(restart(60))).toMatch(/^find what changed/));
   it('is not where there was none', () => expect(adviceOn('')).not.toMatch(/changed/));
 });

@@ -38,10 +38,11 @@ describe('a quiet member that one fellow gives up', () => {
       ({ title }) => title,
     );
 
-  it('may be gone', () => expect(titles(givesUp('kv2'))).toContain('kv2 is silent and does not answer'));
+  it('may be gone', () =>
+    expect(titles(givesUp('kv2'))).toContain('kv2 stopped logging and does not respond'));
 
   it('is not said to be where that fellow gives up a living one too', () =>
-    expect(titles(givesUp('kv2'), givesUp('kv3'))).not.toContain('kv2 is silent and does not answer'));
+    expect(titles(givesUp('kv2'), givesUp('kv3'))).not.toContain('kv2 stopped logging and does not respond'));
 });
 
 describe('one warning of a loss in unknown words', () => {

@@ -22,11 +22,11 @@ describe('refused logins', () => {
     expect(refused(early)?.title).toMatch(/: a certificate is not accepted$/);
   });
   it('give no reason where the records give none', () => {
-    expect(refused('authentication failed')?.title).toMatch(/are refused$/);
+    expect(refused('authentication failed')?.title).toMatch(/are rejected$/);
   });
   it('take no reason from a record of another time', () => {
     const old = '1.5 info "removed an expired certificate from the store"';
-    expect(refused('authentication failed', old)?.title).toMatch(/are refused$/);
+    expect(refused('authentication failed', old)?.title).toMatch(/are rejected$/);
   });
   it('say that one end does not speak TLS, and do not send the reader to the certificates', () => {
     const finding = refused('tls: first record does not look like a TLS handshake');
@@ -36,7 +36,7 @@ describe('refused logins', () => {
   it('do not take the reason of one stray record for that of all', () => {
     const stray =
       '60.2 error "call failed" "err":"shop: tls: first record does not look like a TLS handshake"';
-    expect(refused('authentication failed', stray)?.title).toMatch(/are refused$/);
+    expect(refused('authentication failed', stray)?.title).toMatch(/are rejected$/);
   });
 });
 
@@ -144,15 +144,15 @@ describe('starts in vain', () => {
     ['database files are incompatible with server', 'its data are not of its version', 'image tag'],
   ])('are told with their reason where the last words are "%s"', (last, reason, advice) => {
     const finding = loop(last);
-    expect(finding?.title).toBe(`kv1 crashes at every start: ${reason}`);
+    expect(finding?.title).toBe(`kv1 crashes on every start: ${reason}`);
     expect(finding?.recommendations?.[0]).toContain(advice);
   });
   it('are told without one where the last words are not known', () => {
-    expect(loop('the moon is wrong')?.title).toBe('kv1 crashes at every start');
+    expect(loop('the moon is wrong')?.title).toBe('kv1 crashes on every start');
   });
   it('take no reason from what a start that went well said too', () => {
     expect(loop('the moon is wrong', 'unknown option colour is ignored')?.title).toBe(
-      'kv1 crashes at every start',
+      'kv1 crashes on every start',
     );
   });
 });

@@ -38,7 +38,7 @@ describe('a second node that tells of a full disk', () => {
     expect(found.map(({ culprits }) => culprits)).toEqual([['kv1']]);
   });
   it('is named as one to check', () => {
-    expect(fullWith(says(FULL, 60.002, 2))[0]?.summary).toContain('stand with kv2');
+    expect(fullWith(says(FULL, 60.002, 2))[0]?.summary).toContain('kv2 logged the same error');
   });
   it('has one where it says so at its own pace', () => {
     expect(blamedWith(says(FULL, 61.4, 1.3))).toEqual(['kv1', 'kv2']);

@@ -35,7 +35,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
   const { ends, seers, kept, shown, strength = 0 } = found;
   const { startMs, endMs } = partition;
   const lasted =
-    endMs !== undefined && endMs - startMs > MOMENT_MS ? ` for ${duration(endMs - startMs)}` : '';
+    endMs !== undefined && endMs - startMs > MOMENT_MS ? ` for ${duration(endMs - startMs)}` : ' on';
   const who = listNames(ends);
   const whom = ends.length > 1 ? 'each other' : 'the others';
   return {

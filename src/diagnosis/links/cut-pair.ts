@@ -64,7 +64,7 @@ export function cutPair(
   if (seers.length === 0 || ends.some((end) => isUnheard(model, end, around))) return undefined;
   const isLasting = (endMs ?? model.input.endMs) - startMs >= MUTUAL_FOR_MS;
   const isShown = shown.length > 0 && shown.every(({ timeMs }) => timeMs >= startMs);
-  const kept = isShown ? 'still reached both' : 'reported neither unreachable';
+  const kept = isShown ? 'still reached both' : 'lost contact with neither';
   return { ends, seers, kept, shown, strength: isMutual && isLasting ? MUTUAL : 0 };
 }
 

@@ -36,7 +36,7 @@ export function tellLoss(input: Case, loss: Loss): Told {
   const until =
     endMs !== undefined && clock(endMs) !== clock(startMs) && endMs > startMs
       ? ` to ${clock(endMs)} (${duration(endMs - startMs)})`
-      : '';
+      : ' on';
   const what = `From ${clock(startMs)}${until}, ${who} ${isRepeated ? 'repeatedly ' : ''}${isPair ? 'could not reach each other' : whoLostWhom(edges, cut)}`;
   const ends = edges.flatMap(({ observer, subject }) => [observer, subject]);
   const peers = listNames(ends.filter((node) => !cut.includes(node)));

@@ -216,7 +216,7 @@ function withOthers(first: Hypothesis, all: readonly Hypothesis[]): Hypothesis {
     endMs: Number.isFinite(endMs) ? endMs : undefined,
     endUnconfirmed: Number.isFinite(endMs) && all.some((each) => each.endUnconfirmed),
     title: `${first.title}; also ${others.length > 0 ? listNames(others) : 'later'}`,
-    summary: `${first.summary} ${counted(all.length - 1, 'more occurrence')}, the last at ${clock(all.at(-1)?.startMs ?? 0)}.`,
+    summary: `${first.summary} It recurred ${counted(all.length - 1, 'time')}, most recently at ${clock(all.at(-1)?.startMs ?? 0)}.`,
     proofs: all.flatMap(({ proofs }) => proofs),
   };
 }

@@ -95,8 +95,7 @@ export function leftOpen(model: ClusterModel, cause: Hypothesis, rival: string):
   const silent = conductsOf(model, cause).filter(({ wrote }) => wrote === 0);
   if (rival === 'network-partition')
     return silent.map(
-      ({ name }) =>
-        `${name} logged nothing meanwhile; if partitioned, it would probably have reported unreachable peers`,
+      ({ name }) => `${name} logged nothing meanwhile; if partitioned, it might have reported lost peers`,
     );
   if (rival === 'process-pause')
     return conductsOf(model, cause).flatMap(({ name, wrote, silence }) => {

@@ -101,7 +101,7 @@ export function accountOf(root: BadCalls, rest: readonly BadCalls[]): string {
 export function numbersOf(root: BadAnswers, callees: readonly Node[] = []): string {
   const { node, count, among } = root;
   const to = callees.length === 0 ? '' : ` to ${listNames(callees)}`;
-  const whose = root.kind === 'bad-route' ? `for ${root.route} on` : 'on';
+  const whose = root.kind === 'bad-route' ? `for ${root.route} on` : callees.length > 0 ? 'from' : 'on';
   const well = root.kind === 'bad-route' && root.wellRoutes > 0 ? ` ${wellRoutesTold(root.wellRoutes)}` : '';
   return `${count === among && count > 1 ? `All ${among} requests` : countedOf(count, among, 'request')} ${whose} ${node.name}${to} ${during(root.startMs, root.endMs)} ${befallen(root)}.${well}`;
 }
@@ -111,7 +111,7 @@ export function befallen({ trouble, status, usualShare, usualMs, tookMs }: BadAn
   const [, , befell] = MEANINGS[trouble];
   if (trouble === 'slow') return `${befell}: about ${duration(tookMs)}, normally ${duration(usualMs ?? 0)}`;
   const mostly = trouble === 'rejected' ? ` (${status})` : '';
-  return `${befell}${mostly}${usualShare === undefined ? '' : `, versus ${percent(usualShare)} normally`}`;
+  return `${befell}${mostly}${usualShare === undefined ? '' : `, up from ${percent(usualShare)}`}`;
 }
 
 /** A sentence on how many other routes were well. */

@@ -48,7 +48,7 @@ const calledByAll: Sign = (input, services) => {
   const last = services.filter((one) =>
     services.every((other) => other === one || (calls(other, one) && !calls(one, other))),
   );
-  return only(last, 'the calls lead to it, directly or indirectly');
+  return only(last, 'they call the failing service, directly or indirectly');
 };
 
 /** One that tells of no failed call may as well be a gateway before the others: it is not, if they quote its answers. */

@@ -91,7 +91,7 @@ function ofCallee(input: Case, first: Hypothesis, all: readonly Hypothesis[]): H
     nodes: distinct(silent.nodes, callers),
     startMs: Math.min(startMs, silent.fromMs),
     title: `${callee} received no requests, and ${who} could not connect`,
-    summary: `${shared.summary} ${callee} served requests until ${clock(silent.fromMs)}, then logged nothing meanwhile.`,
+    summary: `${shared.summary} ${callee} served requests until ${clock(silent.fromMs)} and logged nothing during the failures.`,
     proofs: [...silent.proofs, ...shared.proofs],
     firstMove: {
       lasting: `test the connection to ${callee} from ${who}; if it works, they call another server: see their configuration`,

@@ -17,13 +17,13 @@ function titleWith(words: string, third = ''): string | undefined {
 
 describe('a member that its fellows miss when the logs end', () => {
   it('is silent, not cut off, where it says nothing', () =>
-    expect(titleWith('peer kv3 is unreachable')).toBe('kv3 is silent and does not answer'));
+    expect(titleWith('peer kv3 is unreachable')).toBe('kv3 stopped logging and does not respond'));
 
   it('is cut off where it misses them too', () =>
     expect(titleWith('peer kv3 is unreachable', '60.2 warn "peer kv1 is unreachable"')).toBe(
-      'kv3 was cut off',
+      'kv3 was partitioned from kv1 and kv2',
     ));
 
   it('is cut off where no route leads to it', () =>
-    expect(titleWith('dial kv3: no route to host')).toBe('kv3 was cut off'));
+    expect(titleWith('dial kv3: no route to host')).toBe('kv3 was partitioned from kv1 and kv2'));
 });

@@ -25,7 +25,7 @@ describe('the death of a quiet process', () => {
 
   it('lies between its last record and the word of a failure detector', () => {
     const { summary, recommendations = [], next_steps = [] } = deathWith(seldom, givenUp);
-    expect(summary).toContain('between 10:00:40 and 10:01:40 and was back at 10:02:10');
+    expect(summary).toContain('between 10:00:40 and 10:01:40 and restarted at 10:02:10');
     expect(recommendations[0]).toContain('ended between 10:00:40 and 10:01:40');
     expect(next_steps[0]?.arguments.since).toBe('2026-11-20T10:00:40.000Z');
   });
@@ -35,7 +35,7 @@ describe('the death of a quiet process', () => {
     expect(deathWith(seldom, refused).summary).toContain('between'));
   it('is at the moment in which a connection was reset', () => {
     const { summary, recommendations = [] } = deathWith(seldom, '100 WARN loom1: connection reset by peer');
-    expect(summary).toContain('was back 30 s later');
+    expect(summary).toContain('restarted 30 s later');
     expect(recommendations[0]).toContain('ended at 10:01:40');
   });
   it('is at the moment in which several callers were refused', () =>
@@ -52,7 +52,7 @@ describe('the death of a quiet process', () => {
   it('is dated by new trouble that names nobody, before it is named', () => {
     const { second, evidence } = deathWith(seldom, `88 WARN connection reset by peer\n${givenUp}`);
     expect(second).toBe(88);
-    expect(evidence.map(({ note }) => note)).toContain('first sign of its end');
+    expect(evidence.map(({ note }) => note)).toContain('first sign of the crash');
   });
   it('is at resets that name nobody, where those who then are refused together all had one', () => {
     const both = `94 WARN connection reset by peer\n${refused}`;

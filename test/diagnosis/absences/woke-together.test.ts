@@ -37,7 +37,7 @@ describe('members that stood still together', () => {
   });
   it('are told as one fault of what they share, not as a lost quorum', () => {
     const [first] = diagnoseLogs(together);
-    expect(first).toMatchObject({ pattern: 'process-pause', title: 'all 3 members stood still together' });
+    expect(first).toMatchObject({ pattern: 'process-pause', title: 'all 3 members were paused together' });
     expect(first?.recommendations?.[0]).toContain('hypervisor');
   });
   it('are all who call an election in one instant, long after a client began to wait for them', () => {

@@ -14,7 +14,7 @@ describe('trouble from the first record to the last', () => {
     const logs = { 'news.log': app('news', lookups(1, 120)), 'store.log': app('store', slowDisk) };
     expect(told(logs)).toEqual(['root-cause slow-disk store', 'background dns-failure news']);
     expect(diagnoseLogs(logs)[1]).toMatchObject({
-      title: 'all the time: news cannot resolve relay.old.example',
+      title: 'chronic: news cannot resolve relay.old.example',
       end: null,
     });
   });
@@ -22,7 +22,7 @@ describe('trouble from the first record to the last', () => {
   it('is the root cause where nothing else happens', () => {
     const logs = { 'news.log': app('news', lookups(1, 120)), 'store.log': app('store') };
     expect(told(logs)).toEqual(['root-cause dns-failure news']);
-    expect(diagnoseLogs(logs)[0]?.summary).toMatch(/if your trouble began later, this is not its cause/);
+    expect(diagnoseLogs(logs)[0]?.summary).toMatch(/not the cause of a problem that began later/);
   });
 
   it.each([

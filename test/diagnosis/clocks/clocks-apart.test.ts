@@ -50,11 +50,11 @@ describe('connections that break before the last record of a process', () => {
     }).find(({ pattern }) => pattern === 'node-crash')?.summary;
 
   it('tell of its death where that is a second later', () => {
-    expect(summary(49)).toContain('lost it');
+    expect(summary(49)).toContain('lost contact with it');
   });
 
   it('do not where it wrote on for long', () => {
-    expect(summary(40)).not.toContain('lost it');
+    expect(summary(40)).not.toContain('lost contact with it');
   });
 });
 

@@ -17,7 +17,7 @@ function after(pattern: string, restartS: number, mayBeBenign = true): { cause: 
 describe('a restart without a goodbye', () => {
   it.each(['clock-skew', 'dns-failure', 'tls-auth-failure'])('is how %s ended, at its end', (pattern) => {
     const { cause, restart } = after(pattern, 59);
-    expect(cause.hypothesis.summary).toContain('It ended with a restart of n1 at 10:00:59.');
+    expect(cause.hypothesis.summary).toContain('It ended when n1 restarted at 10:00:59.');
     expect(restart).toMatchObject({ causedBy: undefined, hypothesis: { background: true } });
   });
   it.each([

@@ -23,7 +23,7 @@ describe('an alarm that is raised once', () => {
     const found = firstOf('640.5 info Free disk space is sufficient. Free bytes: 90000000. Limit: 60000000');
     expect(found?.end).toBe('2026-11-20T10:10:40.500Z');
     expect(found?.end_unconfirmed).toBeUndefined();
-    expect(found?.evidence.find(({ note }) => note === 'it is over')?.text).toContain('is sufficient');
+    expect(found?.evidence.find(({ note }) => note === 'recovery')?.text).toContain('is sufficient');
   });
   it('is not cleared with an alarm of another kind', () => {
     expect(firstOf('640.5 info vm_memory_high_watermark clear')?.end_unconfirmed).toBe(true);

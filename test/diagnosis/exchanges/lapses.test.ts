@@ -44,7 +44,7 @@ describe('a cut that is told late', () => {
   it('is over where that work is taken up again, though the logs end soon after', () => {
     const finding = cut([50, 133], 133);
     expect(secondOf(finding?.end)).toBe(133);
-    expect(finding?.summary).toContain('took up its usual work with store2 again');
+    expect(finding?.summary).toContain('resumed routine activity with store2');
   });
   it('is not over where the complaints go on after that', () => {
     expect(cut([50, 125], END_S)?.end).toBeNull();
@@ -60,7 +60,7 @@ describe('usual work that stays away without a complaint', () => {
       pattern: 'network-partition',
       culprits: ['store2'],
       severity: 'medium',
-      title: 'no work was done with store2 for 40 s',
+      title: 'traffic with store2 stopped for 40 s',
     });
   });
   const failing = (store: string, stepS = 1): Logs => {

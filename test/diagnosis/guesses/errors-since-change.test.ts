@@ -17,11 +17,11 @@ describe('errors in unknown words', () => {
       start: new Date(atSecond(101)).toISOString(),
       end: null,
     });
-    expect(found?.recommendations?.[0]).toMatch(/^go back to the release/);
+    expect(found?.recommendations?.[0]).toMatch(/^roll .* back to the release/);
   });
   it('are laid at settings that were read anew', () => {
     const logs = inTurn((s) => `${s} info "configuration reloaded"\n${unknown(s + 1)}`);
-    expect(changesOf(logs)[0]?.title).toMatch(/since a reload of settings$/);
+    expect(changesOf(logs)[0]?.title).toMatch(/since a configuration reload$/);
   });
   it('are not where they began before the rollout', () =>
     expect(changesOf(inTurn((s) => `${restart(s + 40)}\n${unknown(100)}`))).toEqual([]));

@@ -12,7 +12,7 @@ const titlesOf = (back: string, ...ofOther: string[]): string[] =>
   }).map(({ title }) => title);
 
 describe('a silence that ends with a word of work that took all that time', () => {
-  const WAITED = 'one piece of work held till-2 up for 30 s';
+  const WAITED = 'one operation blocked till-2 for 30 s';
 
   it('is told as a wait', () => {
     expect(titlesOf('info "sold pass 61 in 29847 ms"')).toEqual([WAITED]);

@@ -20,7 +20,7 @@ describe('server errors beside a convincing fault', () => {
 
   it('are told, and first, where that was at another time', () => {
     const [first, second] = diagnoseLogs(withFullDisk(100));
-    expect(first?.title).toBe('requests at shop are answered with server errors');
+    expect(first?.title).toBe('requests to shop fail with server errors');
     expect(second?.pattern).toBe('disk-full');
   });
   it('are not told by themselves where it was at theirs', () =>
@@ -50,9 +50,9 @@ describe('an application that is away for a moment', () => {
     expect(found.map(({ pattern }) => pattern)).not.toContain('node-crash');
   });
   it('may have come back as something else where they go on', () =>
-    expect(titlesOf(system(300))).toContain('errors go on since catalog came back'));
+    expect(titlesOf(system(300))).toContain('errors persist since catalog came back'));
   it('has only been down where they end soon', () =>
-    expect(titlesOf(system(115))).not.toContain('errors go on since catalog came back'));
+    expect(titlesOf(system(115))).not.toContain('errors persist since catalog came back'));
   it('has only been down where there are none', () =>
     expect(diagnoseLogs(system(0, 180)).map(({ pattern }) => pattern)).not.toContain('faulty-release'));
 });

@@ -17,7 +17,7 @@ function found({ backS = 120, ofOld = '', ofNew = '' } = {}) {
 
 describe('a member that takes the lead while it is out of reach', () => {
   it('leads beside the other, whatever its term, and is the one at fault', () => {
-    expect(found()).toMatchObject({ culprits: ['kv3'], title: 'kv3 made itself leader beside kv1' });
+    expect(found()).toMatchObject({ culprits: ['kv3'], title: 'kv3 made itself leader alongside kv1' });
   });
   it('is not alone where as many miss the other', () => {
     const split = diagnoseLogs({

@@ -37,7 +37,7 @@ describe('leaders that stand still', () => {
   it('are first of all a churn where it befalls each in turn', () => {
     const findings = findingsOf(pause, [1, 2, 3, 1], [2, 3, 1, 2]);
     expect(findings[0]?.pattern).toBe('leader-election-churn');
-    expect(findings[0]?.recommendations?.[0]).toContain('whichever member leads');
+    expect(findings[0]?.recommendations?.[0]).toContain('whichever member is leader');
   });
   it('are the culprits of that churn, and one that only took the lead is none', () =>
     expect(findingsOf(pause, [1, 2, 1], [2, 1, 3])[0]).toMatchObject({
@@ -63,6 +63,6 @@ describe('leaders that are cut off', () => {
   it('are one that flaps where it befalls that one alone', () =>
     expect(findingsOf(cut, [1, 1, 1, 1, 1], [2, 3, 2, 3, 2])[0]).toMatchObject({
       pattern: 'membership-flapping',
-      summary: expect.stringContaining('again and again'),
+      summary: expect.stringContaining('repeatedly'),
     }));
 });

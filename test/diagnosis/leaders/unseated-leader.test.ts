@@ -114,7 +114,7 @@ describeRule('an unseated leader', {
 describe('the answer to a promotion beside the old primary', () => {
   it('asks first whether one that is quiet still takes writes, and quotes its last word of serving', () => {
     const [found] = diagnoseLogs(besideQuiet(''));
-    expect(found?.recommendations?.[0]).toMatch(/^ask db1 for its role/);
+    expect(found?.recommendations?.[0]).toMatch(/^check the role of db1/);
     expect(found?.evidence).toContainEqual(expect.objectContaining({ file: 'db1.log', line: 2 }));
   });
 

@@ -16,13 +16,13 @@ function told(...more: [string, string, string]): string | undefined {
 
 describe('the lead', () => {
   it('is told where the node at fault had it, with the line', () => {
-    expect(told(`5.5 ${LEADS}`, '', '')).toMatch(/ kv1 had the lead \(kv1\.log:7\)\.$/);
+    expect(told(`5.5 ${LEADS}`, '', '')).toMatch(/ kv1 was the leader \(kv1\.log:7\)\.$/);
   });
   it('is told of the one who took it meanwhile', () => {
-    expect(told(`5.5 ${LEADS}`, '', `55.5 ${LEADS}`)).toContain('kv3 took the lead at 10:00:55 (kv3.log:57)');
+    expect(told(`5.5 ${LEADS}`, '', `55.5 ${LEADS}`)).toContain('kv3 became leader at 10:00:55 (kv3.log:57)');
   });
   it('is told of the one who took it where the logs do not say who had it', () => {
-    expect(told('', `55.5 ${LEADS}`, '')).toMatch(/\. kv2 took the lead at 10:00:55/);
+    expect(told('', `55.5 ${LEADS}`, '')).toMatch(/\. kv2 became leader at 10:00:55/);
   });
   it('is not told where another member had it', () => {
     expect(told('', `5.5 ${LEADS}`, `55.5 ${LEADS}`)).not.toContain('lead');

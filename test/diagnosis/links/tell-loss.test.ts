@@ -31,7 +31,7 @@ function told(
 }
 
 it.each([
-  ['both sides say so', 'n1>n2 n1>n3 n2>n1 n3>n1', 'could not reach n2 and n3, nor they it;'],
+  ['both sides say so', 'n1>n2 n1>n3 n2>n1 n3>n1', 'could not reach n2 and n3, and vice versa;'],
   ['only the others say so', 'n2>n1 n3>n1', 'could not be reached by n2 and n3;'],
   ['only the one that is cut off says so', 'n1>n2 n1>n3', 'could not reach n2 and n3;'],
   ['each side misses others', 'n1>n2 n3>n1', 'could not reach n2, and n3 could not reach it;'],
@@ -48,25 +48,25 @@ describe('a cut', () => {
 
   it('is claimed of a node that goes on writing', () => {
     const { title, summary, firstMove } = told('n2>n1');
-    expect([title, firstMove]).toEqual(['n1 was cut off', undefined]);
-    expect(summary).toContain('went on running');
+    expect([title, firstMove]).toEqual(['n1 was partitioned from n2', undefined]);
+    expect(summary).toContain('kept running');
   });
 
   it('is not claimed of one that writes again only when it is nearly back', () => {
     const { title, summary, firstMove } = told('n2>n1', { ofFirst });
-    expect(title).toBe('n1 did not answer');
-    expect(summary).not.toContain('went on running');
-    expect(firstMove?.lasting).toContain('n1 answers a ping');
+    expect(title).toBe('n1 did not respond');
+    expect(summary).not.toContain('kept running');
+    expect(firstMove?.lasting).toContain('ping n1');
   });
 
   it('is not claimed of one whose first words come as it meets the others again, long before they say so', () => {
     const back = `${work(0, 18)}\n30 info "connection established" "peer":"n2"\n${work(30, 90)}`;
-    expect(told('n2>n1', { ofFirst: back }).title).toBe('n1 did not answer');
+    expect(told('n2>n1', { ofFirst: back }).title).toBe('n1 did not respond');
   });
 
   it('is claimed of a silent one to which no route leads', () => {
     const ofSecond = '25 error "dial tcp n1:7000: connect: no route to host"';
-    expect(told('n2>n1', { ofFirst, ofSecond }).title).toBe('n1 was cut off');
+    expect(told('n2>n1', { ofFirst, ofSecond }).title).toBe('n1 was partitioned from n2');
   });
 });
 
@@ -75,12 +75,14 @@ describe('a caller that reaches none of its servers', () => {
 
   it('is not said to be the one at fault where they all wrote nothing', () => {
     expect(told('n1>n2 n1>n3', { ofOthers })).toMatchObject({
-      title: 'n1 was cut off, or n2 and n3 stood still',
+      title: 'n1 was partitioned from n2 and n3, or n2 and n3 stalled',
       undecided: true,
     });
   });
   it('was cut off where one of them went on writing', () => {
-    expect(told('n1>n2 n1>n3', { ofOthers, ofSecond: work(30, 40) }).title).toBe('n1 was cut off');
+    expect(told('n1>n2 n1>n3', { ofOthers, ofSecond: work(30, 40) }).title).toBe(
+      'n1 was partitioned from n2 and n3',
+    );
   });
 });
 
@@ -100,8 +102,9 @@ describe('a caller whose servers write on', () => {
   };
 
   it('only got no answer where its requests timed out', () =>
-    expect(titleOf('request timed out')).toBe('n1 got no answer from n2 and n3'));
-  it('was cut off where it found no route', () => expect(titleOf('no route to host')).toBe('n1 was cut off'));
+    expect(titleOf('request timed out')).toBe('n1 got no response from n2 and n3'));
+  it('was partitioned from n2 where it found no route', () =>
+    expect(titleOf('no route to host')).toBe('n1 was partitioned from n2'));
 });
 
 it('is told as one link where a node misses a single other, and nobody misses it', () => {
@@ -109,5 +112,5 @@ it('is told as one link where a node misses a single other, and nobody misses it
 });
 
 it('is told as a cut where it misses several', () => {
-  expect(told('n1>n2 n1>n3').title).toBe('n1 was cut off');
+  expect(told('n1>n2 n1>n3').title).toBe('n1 was partitioned from n2 and n3');
 });

@@ -34,7 +34,7 @@ it('quotes the last words of a round', () => {
     'loom.log': log4j(opening(0), work(1, 60), ...rounds, opening(85), work(86, 150)),
   });
   expect(loop?.evidence[0]).toMatchObject({
-    note: 'last before its end',
+    note: 'last line before exit',
     text: expect.stringContaining('tangled'),
   });
 });

@@ -51,7 +51,7 @@ describe('a pod that falls silent among others', () => {
     const brief = { ...pod(`${OLD}-g5h6j`, 310, 313), ...pod(`${OLD}-h6j7k`, 325, 328) };
     const found = roots({ ...silent, ...brief, ...pod(`${OLD}-j7k8l`, 340), ...gateway() });
     expect(found).toMatchObject([
-      { pattern: 'crash-loop', title: 'pods of orders end soon after they start' },
+      { pattern: 'crash-loop', title: 'pods of orders exit soon after starting' },
     ]);
     expect(found[0]?.culprits).toHaveLength(3);
   });
@@ -68,7 +68,7 @@ describe('a pod that falls silent among others', () => {
     expect(diagnoseLogs({ ...silent, ...pod(`${NEW}-g5h6j`, 310), ...gateway() })).toEqual([]));
 
   it('is spoken of where none starts', () =>
-    expect(diagnoseLogs({ ...silent, ...gateway() })[0]?.title).toContain('stopped writing'));
+    expect(diagnoseLogs({ ...silent, ...gateway() })[0]?.title).toContain('stopped logging'));
 });
 
 describe('the pods of one workload', () => {

@@ -7,7 +7,7 @@ const titles = (...after: string[]): string[] => diagnoseLogs(withSecond(...afte
 describe('a process that finds its port taken', () => {
   it('ends no life where the one before it writes on', () => {
     expect(titles(synced(65, 120))).toEqual([
-      'a second process of cache1 failed to start: the first still runs',
+      'a second process of cache1 failed to start: the first is still running',
     ]);
   });
 

@@ -20,7 +20,7 @@ function pausesWith(unheardMs: number, ...more: string[]): string[] {
 
 describe('a timeout', () => {
   it('tells of a pause where it comes long after the agreed time', () =>
-    expect(pausesWith(30_000, AGREED)).toEqual(['broker1 stood still for 30 s']));
+    expect(pausesWith(30_000, AGREED)).toEqual(['broker1 was paused for 30 s']));
   it('tells of none where it comes in time', () => expect(pausesWith(4_001, AGREED)).toEqual([]));
   it('tells of none where the process wrote meanwhile', () =>
     expect(pausesWith(30_000, AGREED, '70 INFO rolled segment 1')).toEqual([]));

@@ -16,7 +16,7 @@ function pausesWith(words: string, ...more: string[]): string[] {
 describe('a duration in unknown words', () => {
   it.each(['shuttle loop overran by 28.3 s', 'watchdog last fed PT28.3S ago', 'tick came 28300 ms behind'])(
     'tells of a pause where it is of a timer and as long as the silence: %s',
-    (words) => expect(pausesWith(words)).toEqual([expect.stringContaining('loom1 stood still')]),
+    (words) => expect(pausesWith(words)).toEqual([expect.stringContaining('loom1 was paused')]),
   );
   it('tells of none where it is of work', () => expect(pausesWith('bolt woven in 28.3 s')).toEqual([]));
   it('tells of none where it is a round figure, as timeouts are', () =>

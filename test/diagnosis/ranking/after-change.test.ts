@@ -13,7 +13,7 @@ const firstOf = (...blocks: string[]) =>
 describe('a fault that begins with a planned restart', () => {
   it('says so, and shows the start', () => {
     const finding = firstOf(RESTART, unresolved(63));
-    expect(finding?.summary).toContain('It came with a planned restart of shop at 10:01:01');
+    expect(finding?.summary).toContain('It began with a planned restart of shop at 10:01:01');
     expect(finding?.evidence.some(({ text }) => text.includes('service starting'))).toBe(true);
   });
 
@@ -40,14 +40,14 @@ describe('a fault that begins with a change on another node', () => {
 
   it('names the one that was restarted, shows its start, and sends the reader there first', () => {
     const finding = ofShop({ stock: [RESTART] });
-    expect(finding?.summary).toContain('It came with a planned restart of stock at 10:01:01');
+    expect(finding?.summary).toContain('It began with a planned restart of stock at 10:01:01');
     expect(finding?.nodes).toContain('stock');
     expect(finding?.evidence.some(({ file }) => file === 'stock.log')).toBe(true);
-    expect(finding?.recommendations?.[0]).toContain('what was changed on stock');
+    expect(finding?.recommendations?.[0]).toContain('what changed on stock');
   });
   it('names those that read their settings anew', () => {
     expect(ofShop({ stock: [RELOAD], mail: [RELOAD] })?.summary).toContain(
-      'at 10:01:00, stock and mail read their settings anew',
+      'at 10:01:00, stock and mail reloaded their configuration',
     );
   });
 
@@ -64,7 +64,7 @@ describe('a fault that begins with a change on another node', () => {
   });
   it('takes the settings that go with a new role for no change', () => {
     const promoted = `59.9 info "transition to primary complete"\n${RELOAD}`;
-    expect(ofShop({ stock: [promoted] })?.summary).not.toContain('settings anew');
+    expect(ofShop({ stock: [promoted] })?.summary).not.toContain('reloaded');
   });
 });
 
@@ -85,13 +85,13 @@ describe('a node that is out of reach while it runs', () => {
 
   it('may have another address where that begins with its restart', () => {
     const finding = cutOf(66, RESTART);
-    expect(finding?.summary).toContain('It came with a restart of kv3 at 10:01:01');
+    expect(finding?.summary).toContain('It began with a restart of kv3 at 10:01:01');
     expect(finding?.recommendations?.[0]).toContain('address');
   });
   it.each([
     ['long before its restart', 20, [RESTART]],
     ['without a restart', 66, []],
   ])('is only cut off where that begins %s', (_, fromS, blocks) => {
-    expect(cutOf(fromS, ...blocks)?.summary).not.toContain('another address');
+    expect(cutOf(fromS, ...blocks)?.summary).not.toContain('new address');
   });
 });

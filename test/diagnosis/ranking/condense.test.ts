@@ -37,7 +37,7 @@ describe('a fault that repeats', () => {
     ['a mere guess', { ...found('node-crash', a, 2000), confidence: 0.3 }],
   ])('does not take in what is %s', (_, other) => {
     expect(titles(...crashes, other)).toEqual([
-      'node-crash of ash, the first of 3 times',
+      'node-crash of ash (first of 3 occurrences)',
       other.hypothesis.title,
     ]);
   });
@@ -48,7 +48,7 @@ describe('consequences', () => {
 
   it('are one where one cause did the same to several nodes', () => {
     const lags = [a, b].map((node) => found('replication-lag', node, 101, cut));
-    expect(titles(cut, ...lags).slice(1)).toEqual(['replication-lag of ash; likewise birch']);
+    expect(titles(cut, ...lags).slice(1)).toEqual(['replication-lag of ash; also birch']);
   });
 
   it('stay apart where their causes differ', () => {
@@ -123,7 +123,7 @@ describe('a limit that fellows reach', () => {
   };
 
   it('is one finding where they do so in one moment', () => {
-    expect(titles(reached('kv1', 50), reached('kv2', 50.1))).toEqual(['disk-full of kv1; likewise kv2']);
+    expect(titles(reached('kv1', 50), reached('kv2', 50.1))).toEqual(['disk-full of kv1; also kv2']);
   });
   it('is one for each where they do so one after the other', () => {
     expect(titles(reached('kv1', 50), reached('kv2', 56))).toHaveLength(2);

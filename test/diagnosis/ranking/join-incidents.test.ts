@@ -16,7 +16,7 @@ describe('trouble of a client beside a fault that is told once', () => {
   it('is its consequence where it begins with it, and says how little ties them', () => {
     const [, second] = diagnoseLogs(logs(55));
     expect(second).toMatchObject({ pattern: 'message-loss', role: 'consequence' });
-    expect(second?.summary).toContain('Only its time ties it');
+    expect(second?.summary).toContain('Only timing links it');
   });
 
   it.each([20, 200])('is a cause of its own where it begins at second %d', (fromS) => {

@@ -87,7 +87,7 @@ describe('a partition that is first told by a timeout', () => {
   }
 
   it('is said to have begun earlier', () =>
-    expect(cutWith('connection timed out')?.summary).toContain('one such timeout earlier'));
+    expect(cutWith('connection timed out')?.summary).toContain('one timeout period earlier'));
   it('is not where no route is its first sign', () =>
     expect(cutWith('no route to host')?.summary).not.toContain('earlier'));
   it('is to be sought before the members noticed', () =>

@@ -15,7 +15,7 @@ describe('a restart without a goodbye before lookups fail', () => {
 
   it('is the change that brought the fault, and no crash beside it', () => {
     expect(rootsOf(logs(54, 55))).toEqual(['dns-failure kv2']);
-    expect(diagnoseLogs(logs(54, 55))[0]?.summary).toContain('It came with a restart of kv2');
+    expect(diagnoseLogs(logs(54, 55))[0]?.summary).toContain('It began with a restart of kv2');
   });
 
   it('stays a crash where the node was long away', () => {

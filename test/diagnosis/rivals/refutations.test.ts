@@ -16,13 +16,13 @@ describe('a pause, where a cut was found', () => {
   it('is not ruled out by what the node wrote in its last seconds', () => {
     expect(pauseBesideCut('')).toEqual({
       against: [],
-      open: [expect.stringMatching(/^db wrote nothing from 10:00:22 to/)],
+      open: [expect.stringMatching(/^db logged nothing from 10:00:22 to/)],
     });
   });
   it.each([
     ['wrote all the while', every(3, 20, 50, 'INFO work')],
     ['missed the others first', '24 WARN lost quorum'],
   ])('is ruled out where the node %s', (_, meanwhile) => {
-    expect(pauseBesideCut(meanwhile).against).toEqual([expect.stringMatching(/^db wrote \d+ records/)]);
+    expect(pauseBesideCut(meanwhile).against).toEqual([expect.stringMatching(/^db logged \d+ lines/)]);
   });
 });

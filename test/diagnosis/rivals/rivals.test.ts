@@ -15,19 +15,19 @@ const SLOW_SYNCS = every(4, 60, 81, 'warn "slow fdatasync" "took":"2.5s"');
 describe('what speaks against another explanation', () => {
   it('is that a silent node went on afterwards; what it wrote on waking is not of its silence', () => {
     expect(against('node-crash', loneSilence.fires[1]?.logs)).toBe(
-      'desk-2 went on afterwards and did not start anew',
+      'desk-2 resumed afterward without restarting',
     );
   });
 
   it('is what a node wrote meanwhile', () => {
     expect(against('process-pause', { 'store.log': app('store', SLOW_SYNCS) })).toMatch(
-      /^store wrote \d+ records meanwhile/,
+      /^store logged \d+ lines meanwhile/,
     );
   });
 
   it.each(['process-pause', 'network-partition'])('is the new start of a dead node, for %s', (rival) => {
     expect(against(rival, crashOf('vanishes and boots again'))).toMatch(
-      /^\w+ started anew at 10:0\d:\d\d \(\w+\.log:\d+\)$/,
+      /^\w+ restarted at 10:0\d:\d\d \(\w+\.log:\d+\)$/,
     );
   });
 
@@ -35,27 +35,27 @@ describe('what speaks against another explanation', () => {
 
   it.each(['process-pause', 'network-partition'])('is what a node said as it died, for %s', (rival) => {
     expect(against(rival, { 'shop.log': app('shop') + PANIC })).toMatch(
-      /^shop tells of its own death \(shop\.log:\d+\)$/,
+      /^shop logged its own crash \(shop\.log:\d+\)$/,
     );
   });
 
   it('is not that a node went on, where its log bears no times', () => {
-    expect(against('node-crash', { 'shop.log': PANIC.repeat(3) })).not.toContain('went on');
+    expect(against('node-crash', { 'shop.log': PANIC.repeat(3) })).not.toContain('resumed');
   });
 
   it('is how often a node started, where it may have died but once', () => {
-    expect(against('node-crash', crashOf('dies at every start'))).toMatch(/started anew \d+ times, first at/);
+    expect(against('node-crash', crashOf('dies at every start'))).toMatch(/restarted \d+ times, first at/);
   });
 
   it('is that a machine refuses connections, which that of a paused process does not', () => {
     expect(against('process-pause', crashOf('without a log of its own'))).toMatch(
-      /answered that nothing listens \(\S+:\d+\)$/,
+      /refused the connection \(\S+:\d+\)$/,
     );
   });
 
   it('is what was looked for in vain, where nothing refutes it', () => {
     expect(against('disk-full', { 'store.log': app('store', SLOW_SYNCS) })).toBe(
-      'not ruled out: no line by or about store at that time is a sign of it (looked for: no space)',
+      'not ruled out: no line from or about store at that time indicates it (looked for: no space)',
     );
   });
 
@@ -63,7 +63,7 @@ describe('what speaks against another explanation', () => {
     const unresolved = every(2, 60, 80, 'error "lookup rates.internal: no such host"');
     const logs = { 'shop.log': app('shop', unresolved, '70.5 warn "dial tcp: connect: no route to host"') };
     expect(against('network-partition', logs)).toMatch(
-      /^not ruled out: one line by or about shop at that time \(shop\.log:\d+\) would fit it as well$/,
+      /^not ruled out: one line from or about shop at that time \(shop\.log:\d+\) would also fit it$/,
     );
   });
 
@@ -76,7 +76,7 @@ describe('what speaks against another explanation', () => {
 
   it('leaves a cut open where a node was merely silent', () => {
     expect(against('network-partition', loneSilence.fires[1]?.logs)).toMatch(
-      /^not ruled out: desk-2 wrote nothing meanwhile/,
+      /^not ruled out: desk-2 logged nothing meanwhile/,
     );
   });
 });

@@ -65,7 +65,7 @@ describe('an access log alone', () => {
 
   it('counts the requests, and names the servers that were well', () => {
     expect(ofCart(during(REFUSED, '10.0.0.2'))[0]?.summary).toContain(
-      'All 133 requests of web to 10.0.0.2 from 10:01:00 to 10:01:39 got no answer, against none otherwise. Its other servers for cart show no such trouble (10.0.0.1:80, 10.0.0.3:80).',
+      'All 133 requests from web to 10.0.0.2 from 10:01:00 to 10:01:39 got no response, up from none. Its other servers for cart show no such errors (10.0.0.1:80, 10.0.0.3:80).',
     );
   });
 

@@ -28,7 +28,7 @@ describe('callers that get no connection and do not say to whom', () => {
       'uploads-2.log': caller(FROM_S),
       'rights.log': serves(FROM_S),
     };
-    expect(JSON.stringify(diagnoseLogs(logs)[0])).toContain('try to connect to rights from uploads-1');
+    expect(JSON.stringify(diagnoseLogs(logs)[0])).toContain('test the connection to rights from uploads-1');
   });
 
   it('miss none that is known where two such are silent', () =>
