@@ -35,7 +35,7 @@ describe('refusals that name nobody', () => {
   const refused = says('JsonWebTokenError: invalid signature');
 
   it('are not told as between the instances that all have them', () =>
-    expect(toldOf(refused, refused, refused)[0]?.title).toBe(`logins at ${ALL} are refused`));
+    expect(toldOf(refused, refused, refused)[0]?.title).toBe(`logins on ${ALL} are rejected`));
   it('are laid at the one that was restarted just before', () =>
     expect(culpritsOf(refused, `${restart(55)}\n${refused}`, refused)[0]).toBe('shop-2'));
 });

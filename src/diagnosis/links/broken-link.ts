@@ -45,7 +45,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     nodes: distinct(ends, seers, partition.nodes),
     partial: true,
     strength: Math.max(partition.strength, strength),
-    title: `${who} could not reach ${whom} while ${listNames(seers)} ${kept}`,
+    title: `${who} lost contact with ${whom} while ${listNames(seers)} ${kept}`,
     summary: `From ${clock(startMs)}${lasted}, ${who} had no connection to ${whom}. ${listNames(seers)} ${kept}, so only some links failed and no node was isolated.`,
     firstMove: undefined,
     undecided: false,

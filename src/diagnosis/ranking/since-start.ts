@@ -24,7 +24,7 @@ export function sinceStart({ input, lives }: ClusterModel, fault: Hypothesis): H
     ...fault,
     startMs: Math.min(fault.startMs, first.timeMs),
     onset: undefined,
-    summary: `${fault.summary} It dates from the start of ${first.observer.name} at ${clock(life.startMs)}; these logs never show it working.`,
+    summary: `${fault.summary} It has been present since ${first.observer.name} started at ${clock(life.startMs)}; these logs never show it working.`,
   };
 }
 

@@ -36,7 +36,7 @@ describe('a pod that falls silent among others', () => {
     expect(found).toMatchObject([
       { pattern: 'node-crash', culprits: [`${OLD}-x2k4q`], severity: 'critical' },
     ]);
-    expect(found[0]?.summary).toContain(`${OLD}-g5h6j took its place`);
+    expect(found[0]?.summary).toContain(`replaced by ${OLD}-g5h6j`);
   });
 
   it('has crashed though nobody misses it, where the other starts long afterwards', () =>

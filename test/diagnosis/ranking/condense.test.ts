@@ -51,6 +51,22 @@ describe('consequences', () => {
     expect(titles(cut, ...lags).slice(1)).toEqual(['replication-lag of ash; also birch']);
   });
 
+  it.each(['ash', 'ash and elm', 'ash, elm, fir and 2 others'])(
+    'ignore the peers in a title: %s',
+    (peers) => {
+      const lost = (node: Node, from: string): Ranked => {
+        const one = found('network-partition', node, 101, cut);
+        return {
+          ...one,
+          hypothesis: { ...one.hypothesis, title: `${node.name} was partitioned from ${from}` },
+        };
+      };
+      expect(titles(cut, lost(a, 'oak'), lost(b, peers)).slice(1)).toEqual([
+        'ash was partitioned from oak; also birch',
+      ]);
+    },
+  );
+
   it('stay apart where their causes differ', () => {
     const full = found('disk-full', b, 500);
     expect(
