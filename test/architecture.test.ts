@@ -30,7 +30,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'logs',
   ],
   matching: ['signals', 'patterns', 'safety', 'logs'],
-  diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
+  diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'statistics', 'safety', 'logs'],
   changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
   scan: ['facts', 'nodes', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],

@@ -1,3 +1,4 @@
+import { quoteMessage } from '../diagnosis/describe-lines.ts';
 import { type Hypothesis, listNames } from '../diagnosis/hypothesis.ts';
 import type { Ranked } from '../diagnosis/ranking/rank.ts';
 import { counted } from '../logs/plural.ts';
@@ -209,6 +210,7 @@ function severityOf(
 /** The summaries of the rules tell times; where no record bears one there is none to tell. */
 function untimedSummary({ support, proofs, nodes }: Hypothesis): string {
   const count = Math.max(support, proofs.length);
-  const records = counted(count, 'record');
-  return `Based on ${records} (${listNames(nodes)}). Without timestamps, the start time and the order of events are unknown.`;
+  const [first] = proofs;
+  const example = first === undefined ? '' : `, such as ${quoteMessage(first)}`;
+  return `The evidence is ${counted(count, 'line')} about ${listNames(nodes)}${example}. Without timestamps, the start time and the order of events are unknown.`;
 }

@@ -33,6 +33,12 @@ describe('resources', () => {
     }
   });
 
+  it('include the released URIs of the accuracy page', async () => {
+    const { client } = await startServer(GOLDEN);
+    for (const name of ['calibration', 'unseen-systems', 'imperfect-logs'])
+      expect(await read(client, `dsdebug://reference/${name}`)).toMatch(/^# Accuracy/);
+  });
+
   it('are found by completion where there are many', async () => {
     const { client } = await startServer(GOLDEN);
     const { resourceTemplates } = await client.listResourceTemplates();
