@@ -43,7 +43,7 @@ async function main(argv: readonly string[]): Promise<number> {
     return 0;
   }
   if (name === 'help') return main([rest[0] ?? '', '--help']);
-  const load = COMMANDS[name];
+  const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (load === undefined) throw new UserError(await unknownCommand(name));
   const { command } = await load();
   if (options.includes('--help') || options.includes('-h')) {

@@ -1,3 +1,4 @@
+import { counted, plural } from '../logs/plural.ts';
 import { settleDateOrders } from '../logs/settle-date-orders.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
@@ -143,7 +144,7 @@ async function queryAround(
     showRows(answer, shown, layout);
     answer.omissions = [
       {
-        what: 'lines farther away: ask for less before and after, or raise max_bytes',
+        what: 'outer context lines (lower "around.before" and "around.after", or raise "max_bytes")',
         count: rows.length - shown.length,
       },
     ];
@@ -179,7 +180,7 @@ async function queryRecords(
   });
 
   const answer: QueryAnswer = { root: source.root, records: [], total };
-  const asked = request.isRelative === true ? ` The time asked for was ${describeRange(request)}.` : '';
+  const asked = request.isRelative === true ? ` The requested time range was ${describeRange(request)}.` : '';
   if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
   const warnings = [...unknownNodes(nodesOf(request).nodes, profile, total), ...assumedUnits(tests)];
   const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
@@ -188,7 +189,7 @@ async function queryRecords(
   if (warnings.length > 0) answer.warnings = warnings.slice(0, MAX_WARNINGS);
   if (warnings.length > MAX_WARNINGS)
     omissions.push({
-      what: 'further warnings: give fewer paths to see theirs',
+      what: 'more warnings (pass fewer paths to see them)',
       count: warnings.length - MAX_WARNINGS,
     });
   if (omissions.length > 0) answer.omissions = omissions;
@@ -232,7 +233,7 @@ function recordCollector(
 function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector {
   const { groupBy, stats, cursor } = request;
   if (groupBy === undefined && cursor !== undefined)
-    throw new UserError('"stats" without "group_by" has a single result; leave out "cursor"');
+    throw new UserError('"stats" without "group_by" has a single result; omit "cursor"');
   const offset = cursor === undefined ? 0 : parseGroupCursor(cursor);
   const summary = stats === undefined ? undefined : new FieldSummary(stats, catalog);
   const groups = groupBy && new RecordGroups(groupBy, catalog, summary);
@@ -245,7 +246,7 @@ function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector
       if (answer.total === 0) return;
       if (groupBy?.by === 'field' && !catalog.has(groupBy.name)) answer.hint = catalog.describe(groupBy.name);
       if (groups !== undefined && groups.overflow > 0) {
-        const what = `records of groups after the first ${MAX_GROUPS}: narrow the query or use a larger bucket`;
+        const what = `records in groups beyond the first ${MAX_GROUPS} (narrow the query or use a larger "bucket")`;
         omissions.push({ what, count: groups.overflow });
       }
       if (summary === undefined) return;
@@ -255,7 +256,7 @@ function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector
       else answer.hint ??= `${skipped > 0 ? '"stats" needs numbers. ' : ''}${catalog.describe(field)}`;
       if (row !== undefined && skipped > 0)
         warnings.push(
-          `"stats" skipped ${skipped} values of "${field}" that are not numbers or have another unit.`,
+          `"stats" skipped ${counted(skipped, 'value')} of '${field}' (not numeric, or in a different unit).`,
         );
     },
     fit(answer) {
@@ -289,7 +290,7 @@ function budgetOmission(
   const { analysis_id, cursor, ...filters } = call;
   const paths = unread.slice(0, 20).map((other) => other.path);
   return {
-    what: `everything after ${file.name} line ${line}: the time budget ended. Files not read to their end`,
+    what: `everything after ${file.name} line ${line}: the time budget ran out. Files not read completely`,
     count: unread.length,
     see: { tool: 'query_logs', arguments: { ...filters, paths } },
   };
@@ -305,7 +306,7 @@ function assumedUnits(tests: readonly NamedTest[]): string[] {
   return tests.flatMap(({ name, condition }) =>
     condition?.assumedUnit === undefined
       ? []
-      : `"${name}": values without a unit were read as ${condition.assumedUnit}; give a bare number to compare them as written.`,
+      : `${name}: values without a unit were read as ${condition.assumedUnit}; use a number without a unit to compare them as written.`,
   );
 }
 
@@ -314,5 +315,7 @@ function unknownNodes(nodes: readonly string[] | undefined, profile: DataProfile
   const known = new Set(profile.nodes().map((node) => node.toLowerCase()));
   const unknown = nodes.filter((node) => !known.has(node.toLowerCase()));
   if (unknown.length === 0) return [];
-  return [`no node is named ${unknown.join(', ')}; nodes: ${profile.nodes().slice(0, 12).join(', ')}`];
+  return [
+    `unknown ${plural(unknown.length, 'node')}: ${unknown.join(', ')}; known nodes: ${profile.nodes().slice(0, 12).join(', ')}`,
+  ];
 }

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { SEVERITIES } from '../analysis/finding.ts';
+import { unknownValue } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { type CommandInput, defineCommand } from './define-command.ts';
@@ -8,7 +9,7 @@ import { runTool } from './run-tool.ts';
 
 export const command = defineCommand({
   name: 'analyze',
-  summary: 'Say what broke first, on which node, when, and which lines prove it',
+  summary: 'Find what failed first, on which node and when, with evidence from the logs',
   usage: '--logs GLOB... [options]',
   options: {
     logs: {
@@ -21,19 +22,19 @@ export const command = defineCommand({
       type: 'string',
       multiple: true,
       value: 'AREA,...',
-      help: 'consensus, message-ordering, state-sync, network-partition, performance, liveness, node or all (all)',
+      help: 'consensus, message-ordering, state-sync, network-partition, performance, liveness, node or all (default)',
     },
     since: {
       type: 'string',
       value: 'TIME',
-      help: 'From this time on: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 on the day of the logs',
+      help: 'Start time: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 (on the date of the logs)',
     },
-    until: { type: 'string', value: 'TIME', help: 'Up to this time' },
+    until: { type: 'string', value: 'TIME', help: 'End time, inclusive; same formats as --since' },
     nodes: {
       type: 'string',
       multiple: true,
       value: 'NAME,...',
-      help: 'Only findings that concern these nodes',
+      help: 'Only findings that involve these nodes',
     },
     baseline: {
       type: 'string',
@@ -41,26 +42,34 @@ export const command = defineCommand({
       value: 'GLOB',
       help: 'Logs of a healthy run to compare with',
     },
-    timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
+    timezone: {
+      type: 'string',
+      value: 'ZONE',
+      help: 'Time zone of timestamps that have none (default: UTC)',
+    },
     'date-order': {
       type: 'string',
       value: 'ORDER',
-      help: 'Of dates like 03/11/26: day-first, month-first or year-first (inferred)',
+      help: 'How to read dates like 03/11/26: day-first, month-first or year-first (default: inferred)',
     },
-    'max-findings': { type: 'string', value: 'N', help: 'Most findings (10)' },
-    detail: { type: 'string', value: 'HOW', help: 'concise or full (concise)' },
-    'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
-    report: { type: 'string', value: 'FILE', help: 'Write a report, .md or .html' },
-    json: { type: 'boolean', help: 'Print the structured answer' },
+    'max-findings': { type: 'string', value: 'N', help: 'Maximum number of findings (default: 10)' },
+    detail: { type: 'string', value: 'LEVEL', help: 'concise (default) or full' },
+    'max-bytes': {
+      type: 'string',
+      value: 'N',
+      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
+    },
+    report: { type: 'string', value: 'FILE', help: 'Also write a report to a .md or .html file' },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
     'fail-on': {
       type: 'string',
       value: 'SEVERITY',
-      help: 'Exit with 1 if a finding is at least critical, high, medium, low or info',
+      help: 'Exit with status 1 if a finding is at least this severe: critical, high, medium, low or info',
     },
   },
   async run(input, terminal) {
     const failOn = severityRank(input.text('fail-on'));
-    const answer = await runTool(analyzeLogsTool, toolArguments(input), terminal, input.flag('json'));
+    const answer = await runTool(analyzeLogsTool, toolArguments(input), input, terminal);
     if (answer === undefined) return 2;
     const { findings } = FINDINGS.parse(answer.data);
     return findings.some(({ severity }) => SEVERITIES.indexOf(severity) <= failOn) ? 1 : 0;
@@ -71,7 +80,7 @@ const FINDINGS = z.object({ findings: z.array(z.object({ severity: z.enum(SEVERI
 
 function toolArguments(input: CommandInput): Record<string, unknown> {
   return {
-    paths: logPaths(input, 'analyze'),
+    paths: logPaths(input),
     check: input.list('check') ?? null,
     since: input.text('since') ?? null,
     until: input.text('until') ?? null,
@@ -86,10 +95,10 @@ function toolArguments(input: CommandInput): Record<string, unknown> {
   };
 }
 
-/** -1 where no severity was given: no finding is as grave. */
+/** -1 where no severity was given: no finding is that severe. */
 function severityRank(name: string | undefined): number {
   if (name === undefined) return -1;
   const rank = SEVERITIES.map(String).indexOf(name.toLowerCase());
-  if (rank < 0) throw new UserError(`--fail-on "${name}" is no severity; expected ${SEVERITIES.join(', ')}`);
+  if (rank < 0) throw new UserError(unknownValue('--fail-on', name, SEVERITIES));
   return rank;
 }

@@ -1,23 +1,8 @@
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../safety/markdown-style.ts';
-
-const COMMANDS: ReadonlyMap<string, string> = new Map([
-  ['analyze_logs', 'analyze'],
-  ['query_logs', 'query'],
-  ['reconstruct_trace', 'trace'],
-  ['check_history', 'check-history'],
-  ['memory_get', 'memory get'],
-  ['memory_search', 'memory search'],
-]);
-
-/** Options whose names are not those of the parameters. */
-const OPTIONS: ReadonlyMap<string, string> = new Map([
-  ['baseline_paths', 'baseline'],
-  ['output_path', 'output'],
-  ['report_path', 'report'],
-]);
+import { COMMAND_OF_TOOL, optionName } from './command-line-names.ts';
 
 /** Parameters whose option is given once for each value, because a value may contain commas. */
-const REPEATED: ReadonlySet<string> = new Set(['exclude', 'where', 'baseline_paths']);
+const REPEATED: ReadonlySet<string> = new Set(['exclude', 'where', 'baseline_paths', 'alternatives']);
 
 /**
  * The style that shows suggested calls as POSIX shell commands. An analysis lives only in the server, so its id is
@@ -28,7 +13,7 @@ export function commandStyle(paths: readonly string[]): MarkdownStyle {
 }
 
 function commandLine(call: SuggestedCall, readPaths: readonly string[]): string {
-  const command = COMMANDS.get(call.tool);
+  const command = COMMAND_OF_TOOL.get(call.tool);
   if (command === undefined) return PLAIN_STYLE.call(call);
   const { analysis_id, paths, path, id, ids, ...options } = call.arguments;
   const optionWords = Object.entries(options).flatMap(([name, value]) => optionOf(name, value));
@@ -58,7 +43,7 @@ function optionOf(parameter: string, value: unknown): string[] {
       ...optionOf('after', after),
     ];
   }
-  const option = shellQuote(`--${OPTIONS.get(parameter) ?? parameter.replaceAll('_', '-')}`);
+  const option = shellQuote(`--${optionName(parameter)}`);
   if (REPEATED.has(parameter)) return values.map((each) => `${option}=${shellQuote(each)}`);
   const text = values.join(',');
   if (value === true && parameter !== 'initial_value') return [option];

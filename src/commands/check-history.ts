@@ -10,45 +10,59 @@ const SWITCHES = ['linearizable-keys', 'sequential-keys', 'wfr-keys', 'allow-neg
 
 export const command = defineCommand({
   name: 'check-history',
-  summary: 'Whether a recorded history of operations is linearizable, or its transactions are isolated',
+  summary: 'Check a recorded history of operations for linearizability or transaction isolation',
   usage: 'FILE [options]',
+  operands: { path: 'FILE' },
   options: {
     model: {
       type: 'string',
       value: 'NAME',
-      help: 'What the operations are on (found out): register, kv, list-append, ...',
+      help: 'Data model: register, kv, list-append, ... (default: detected)',
     },
     'initial-value': {
       type: 'string',
       value: 'VALUE',
-      help: 'What an object holds at first, as JSON (nothing)',
+      help: 'Initial value of each object, as JSON (default: none)',
     },
     'nil-read': {
       type: 'string',
       value: 'MEANING',
       help: 'What a read of nil means: absent (default) or unknown',
     },
-    partition: { type: 'string', value: 'false', help: 'All keys are one object' },
+    partition: {
+      type: 'string',
+      value: 'BOOLEAN',
+      help: 'Check each key separately (default: true); false treats all keys as one object',
+    },
     'consistency-models': {
       type: 'string',
       multiple: true,
       value: 'NAME',
-      help: 'Isolation of transactions (strict-serializable)',
+      help: 'Isolation levels to check transactions against (default: strict-serializable)',
     },
-    anomalies: { type: 'string', multiple: true, value: 'TYPE', help: 'Look for these alone, such as G1c' },
-    'linearizable-keys': { type: 'boolean', help: 'rw-register: each key is linearizable' },
-    'sequential-keys': { type: 'boolean', help: 'rw-register: each key is sequentially consistent' },
-    'wfr-keys': { type: 'boolean', help: 'rw-register: in a transaction, writes follow reads' },
-    'allow-negative': { type: 'boolean', help: 'bank: balances may be negative' },
-    'group-size': { type: 'string', value: 'N', help: 'long-fork: keys of a group' },
-    'timeout-ms': { type: 'string', value: 'MS', help: 'Give up after this time (30000)' },
-    'max-memory-mb': { type: 'string', value: 'MB', help: 'Give up at this size (1024)' },
-    'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
-    'fail-on-invalid': { type: 'boolean', help: 'Exit with status 1 where the history is invalid' },
-    json: { type: 'boolean', help: 'Print the structured answer' },
+    anomalies: {
+      type: 'string',
+      multiple: true,
+      value: 'TYPE',
+      help: 'Check only for these anomalies, such as G1c',
+    },
+    'linearizable-keys': { type: 'boolean', help: 'rw-register: assume each key is linearizable' },
+    'sequential-keys': { type: 'boolean', help: 'rw-register: assume each key is sequentially consistent' },
+    'wfr-keys': { type: 'boolean', help: 'rw-register: assume writes follow reads within a transaction' },
+    'allow-negative': { type: 'boolean', help: 'bank: allow negative balances' },
+    'group-size': { type: 'string', value: 'N', help: 'long-fork: number of keys in a group' },
+    'timeout-ms': { type: 'string', value: 'MS', help: 'Time limit of the check (default: 30000)' },
+    'max-memory-mb': { type: 'string', value: 'MB', help: 'Memory limit of the check (default: 1024)' },
+    'max-bytes': {
+      type: 'string',
+      value: 'N',
+      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
+    },
+    'fail-on-invalid': { type: 'boolean', help: 'Exit with status 1 if the history is invalid' },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
   },
   async run(input, terminal) {
-    const answer = await runTool(checkHistoryTool, argumentsOf(input), terminal, input.flag('json'));
+    const answer = await runTool(checkHistoryTool, argumentsOf(input), input, terminal);
     if (answer === undefined) return 2;
     const invalid = 'verdict' in answer.data && answer.data.verdict === 'invalid';
     return invalid && input.flag('fail-on-invalid') ? 1 : 0;
@@ -58,7 +72,7 @@ export const command = defineCommand({
 function argumentsOf(input: CommandInput): Record<string, unknown> {
   const [path, ...more] = input.positionals;
   if (path === undefined || more.length > 0) {
-    throw new UserError('which history? dsdebug check-history FILE');
+    throw new UserError('expected exactly one history file. Usage: dsdebug check-history FILE');
   }
   const args: Record<string, unknown> = { path };
   const nameOf = (option: string): string => option.replaceAll('-', '_');

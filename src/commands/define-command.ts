@@ -19,6 +19,9 @@ export interface CommandInput {
   list(name: string): string[] | undefined;
   flag(name: string): boolean;
   positionals: readonly string[];
+  /** Every value that the user typed, and each item of those that are comma-separated. */
+  given: readonly string[];
+  command: CommandSpec;
 }
 
 /** Where a command writes, and whether a person watches. */
@@ -37,6 +40,8 @@ export interface CommandSpec {
   /** What follows the name on the usage line. */
   usage: string;
   options: Readonly<Record<string, OptionSpec>>;
+  /** The placeholders of the tool parameters that are given without an option: `{ path: 'FILE' }`. */
+  operands?: Readonly<Record<string, string>>;
   /** Returns the exit status: 0 done, 1 findings at or above `--fail-on`, 2 unusable arguments or input. */
   run(input: CommandInput, terminal: Terminal): Promise<number>;
 }

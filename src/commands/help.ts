@@ -6,22 +6,22 @@ export function commandHelp(spec: CommandSpec): string {
     `--${name}${option.type === 'string' ? ` ${option.value ?? 'VALUE'}` : ''}`,
     option.help,
   ]);
-  rows.push(['--help', 'Show this page']);
+  rows.push(['--help', 'Show this help']);
   return `${spec.summary}\n\nUsage: dsdebug ${spec.name} ${spec.usage}\n\nOptions:\n${columns(rows)}\n`;
 }
 
 /** The help page of the program. */
 export function programHelp(commands: readonly CommandSpec[]): string {
   return [
-    'Reads the logs of a broken distributed system and says what broke first, on which node, when, and which lines prove it.',
+    'Diagnoses a distributed system from its logs: what failed first, on which node and when, with the log lines as evidence.',
     '',
     'Usage: dsdebug COMMAND [options]',
     '',
     'Commands:',
     columns(commands.map((command) => [command.name, command.summary])),
     '',
-    'dsdebug COMMAND --help tells more; dsdebug --version shows the version.',
-    'Exit status: 0 done, 1 findings at or above --fail-on, 2 unusable arguments or input.',
+    'Run dsdebug COMMAND --help for its options, or dsdebug --version for the version.',
+    'Exit status: 0 success, 1 --fail-on or --fail-on-invalid was triggered, 2 invalid arguments or input.',
     '',
   ].join('\n');
 }

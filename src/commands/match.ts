@@ -10,27 +10,34 @@ const MAX_EXCERPT_CHARS = 256 * 2 ** 20;
 
 export const command = defineCommand({
   name: 'match',
-  summary: 'Say which known failure fits symptoms told in words, or lines of a log',
+  summary: 'Match a description of symptoms or a log excerpt against known failure patterns',
   usage: '[SYMPTOMS...] [--logs FILE|-] [options]',
   options: {
-    symptoms: { type: 'string', value: 'TEXT', help: 'What is seen, in your own words' },
-    logs: { type: 'string', value: 'FILE', help: 'An excerpt of a log; - reads it from standard input' },
-    category: { type: 'string', value: 'AREA', help: 'Only patterns of this area, such as consensus' },
-    limit: { type: 'string', value: 'N', help: 'Most patterns (5)' },
-    'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
-    json: { type: 'boolean', help: 'Print the structured answer' },
+    symptoms: { type: 'string', value: 'TEXT', help: 'The symptoms, in your own words' },
+    logs: { type: 'string', value: 'FILE', help: 'A log excerpt, or - for standard input' },
+    category: { type: 'string', value: 'AREA', help: 'Only patterns in this category, such as consensus' },
+    limit: { type: 'string', value: 'N', help: 'Maximum number of patterns (default: 5)' },
+    'max-bytes': {
+      type: 'string',
+      value: 'N',
+      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
+    },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
   },
   async run(input, terminal) {
     const symptoms = [input.text('symptoms') ?? '', ...input.positionals].join(' ').trim();
-    const logs = input.text('logs');
+    const path = input.text('logs');
+    const logs = path === undefined ? '' : await readExcerpt(path, terminal);
+    if (symptoms === '' && logs.trim() === '')
+      throw new UserError('nothing to match. Describe the symptoms, or pass a log excerpt with --logs FILE.');
     const args = {
       symptoms: symptoms === '' ? null : symptoms,
-      logs: logs === undefined ? null : await readExcerpt(logs, terminal),
+      logs: logs === '' ? null : logs,
       category: input.text('category') ?? null,
       limit: input.text('limit') ?? null,
       max_bytes: input.text('max-bytes') ?? null,
     };
-    const answer = await runTool(matchFailurePatternTool, args, terminal, input.flag('json'));
+    const answer = await runTool(matchFailurePatternTool, args, input, terminal);
     return answer === undefined ? 2 : 0;
   },
 });
@@ -43,7 +50,7 @@ async function readExcerpt(path: string, terminal: Terminal): Promise<string> {
     const report = await readLines(file, (line) => {
       chars += line.length + 1;
       if (chars > MAX_EXCERPT_CHARS)
-        throw new UserError(`${path} is too long for an excerpt. Use dsdebug analyze for whole logs.`);
+        throw new UserError(`${path} is too long for an excerpt. Use dsdebug analyze for complete logs.`);
       lines.push(line);
     });
     warnings.push(...report.warnings);

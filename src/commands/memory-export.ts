@@ -11,6 +11,7 @@ import {
   statSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { counted } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { type ExportResult, exportMemories } from '../memory/export-memories.ts';
 import { replaceFile, writeAll } from '../safety/write-whole.ts';
@@ -34,12 +35,12 @@ export async function exportToFile(path: string, terminal: Terminal): Promise<nu
     const result = await writeExport(path, name, database);
     if (result.damage !== undefined) {
       terminal.err(
-        `dsdebug: The export is partial: ${result.count} memories were saved from the damaged file ${database} (${result.damage}). Do not replace a backup with it; dsdebug memory import merges both.\n`,
+        `dsdebug: The export is partial: ${counted(result.count, 'memory was', 'memories were')} saved from the damaged file ${database} (${result.damage}). Do not overwrite a backup with it; use dsdebug memory import to merge the two.\n`,
       );
       // Salvage is the only use of a file that was set aside. Any other export must fail the script that backs up.
       return isSetAside(database) ? 0 : 2;
     }
-    if (path !== '-') terminal.err(`${result.count} memories written to ${path}\n`);
+    if (path !== '-') terminal.err(`${counted(result.count, 'memory')} written to ${path}\n`);
     return 0;
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;
@@ -57,7 +58,7 @@ async function writeExport(path: string, name: string, database: string): Promis
   const isDatabase = databaseFiles(database).some((own) => own === file || isSameFile(target, statOf(own)));
   if (isDatabase || (file !== undefined && target !== undefined && isSqliteFile(file))) {
     throw new UserError(
-      `${name} is ${isDatabase ? 'a file of the memory database itself' : 'a SQLite database'}; nothing was written. Export to another file, such as memory.jsonl.`,
+      `${name} is ${isDatabase ? 'part of the memory database' : 'a SQLite database'}; nothing was written. Export to another file, such as memory.jsonl.`,
     );
   }
   if (file !== undefined) {
@@ -83,7 +84,7 @@ async function refuseLoss({ count, damage }: ExportResult, file: string, databas
   const exists = existsSync(file);
   if (damage !== undefined && (exists || !isSetAside(database))) {
     throw new UserError(
-      `The memory at ${database} is damaged (${damage}); ${file} was ${exists ? 'left as it is' : 'not written'}. ${salvageAdvice(database)}`,
+      `The memory at ${database} is damaged (${damage}); ${file} was ${exists ? 'left unchanged' : 'not written'}. ${salvageAdvice(database)}`,
     );
   }
   if (!exists) return;
@@ -92,9 +93,9 @@ async function refuseLoss({ count, damage }: ExportResult, file: string, databas
   let lines = 0;
   for await (const line of textLines(file)) if (line.trim() !== '') lines += 1;
   if (count >= lines) return;
-  const cause = setAside === undefined ? '' : `, after a damaged file was set aside as ${setAside}`;
+  const cause = setAside === undefined ? '' : `, after a damaged file was moved to ${setAside}`;
   throw new UserError(
-    `${file} has ${lines} lines but the memory at ${database} holds only ${count} memories${cause}; the file was left as it is. Restore it with dsdebug memory import, or export to another file.`,
+    `${file} has ${counted(lines, 'line')} but the memory at ${database} contains only ${counted(count, 'memory')}${cause}; the file was left unchanged. Restore it with dsdebug memory import, or export to another file.`,
   );
 }
 

@@ -10,13 +10,13 @@ export async function importFromFile(
   terminal: Terminal,
   json: boolean,
 ): Promise<number> {
-  if (path === undefined) throw new UserError('which file? dsdebug memory import FILE (- reads stdin)');
+  if (path === undefined)
+    throw new UserError('no file given. Usage: dsdebug memory import FILE (- for standard input)');
   const { added, updated, unchanged, faults, faultCount, warnings } = await importMemories(textLines(path));
   if (json) {
     const answer = { added, updated, unchanged, left_out: faultCount, faults, warnings };
     terminal.out(`${JSON.stringify(sanitize(answer))}\n`);
-  } else
-    terminal.out(`${added} added, ${updated} updated, ${unchanged} known already, ${faultCount} left out\n`);
+  } else terminal.out(`${added} added, ${updated} updated, ${unchanged} unchanged, ${faultCount} skipped\n`);
   for (const warning of [...faults, ...warnings]) terminal.err(`dsdebug: ${warning}\n`);
   return faultCount > 0 ? 2 : 0;
 }

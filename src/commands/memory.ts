@@ -8,6 +8,7 @@ import { memoryGetTool } from '../tools/memory-get.ts';
 import { memorySearchTool } from '../tools/memory-search.ts';
 import { memoryStatsTool } from '../tools/memory-stats.ts';
 import { memoryUpdateTool } from '../tools/memory-update.ts';
+import { flagOf } from './command-line-names.ts';
 import { type CommandInput, defineCommand } from './define-command.ts';
 import { exportToFile } from './memory-export.ts';
 import { importFromFile } from './memory-import.ts';
@@ -33,10 +34,11 @@ const REPEATED: Readonly<Record<string, string>> = {
 
 export const command = defineCommand({
   name: 'memory',
-  summary: 'What was learned: search it before, keep it after an investigation',
+  summary: 'Search, store, export and import the results of past investigations',
   usage: `${VERBS.join('|')} [ID...|WORDS...|FILE] [options]`,
+  operands: { id: 'ID', ids: 'ID...' },
   options: {
-    query: { type: 'string', value: 'TEXT', help: 'search: symptoms or error text (or bare words)' },
+    query: { type: 'string', value: 'TEXT', help: 'search: symptoms or error text (same as WORDS)' },
     alternative: {
       type: 'string',
       multiple: true,
@@ -46,35 +48,56 @@ export const command = defineCommand({
     type: {
       type: 'string',
       value: 'TYPE',
-      help: 'procedural, episodic, semantic or working; search takes several',
+      help: 'procedural, episodic, semantic or working; search accepts a list',
     },
-    'min-importance': { type: 'string', value: '0..1', help: 'search: at least as important' },
-    tags: { type: 'string', multiple: true, value: 'TAG,...', help: 'Tags; search wants all of them' },
+    'min-importance': { type: 'string', value: '0..1', help: 'search: minimum importance' },
+    tags: {
+      type: 'string',
+      multiple: true,
+      value: 'TAG,...',
+      help: 'create, update: tags; search: required tags',
+    },
     module: {
       type: 'string',
       value: 'PATH',
-      help: 'get: all about a module; search: linked to it; create: link to it',
+      help: 'get, search: memories linked to this module; create, update: link to it',
     },
-    pattern: { type: 'string', value: 'SLUG', help: 'search: of this failure pattern; create: link to it' },
-    since: { type: 'string', value: 'TIME', help: 'search, stats: created from this time on' },
-    until: { type: 'string', value: 'TIME', help: 'search, stats: created up to this time' },
-    limit: { type: 'string', value: 'N', help: 'search: most results (10)' },
-    'include-expired': { type: 'boolean', help: 'search: expired ones too' },
-    'include-superseded': { type: 'boolean', help: 'search: superseded ones too' },
-    history: { type: 'boolean', help: 'get: with former values' },
-    offset: { type: 'string', value: 'N', help: 'get: go on in long content' },
-    'max-bytes': { type: 'string', value: 'N', help: 'get: size of the answer (16000, at most 40000)' },
-    content: { type: 'string', value: 'TEXT', help: 'create, update: text or a JSON object; - reads stdin' },
-    importance: { type: 'string', value: '0..1', help: 'create, update: how much it matters (0.5)' },
-    title: { type: 'string', value: 'TEXT', help: 'create, update: one line; else taken from the content' },
+    pattern: {
+      type: 'string',
+      value: 'SLUG',
+      help: 'search: memories linked to this failure pattern; create, update: link to it',
+    },
+    since: { type: 'string', value: 'TIME', help: 'search, stats: created at or after this time' },
+    until: { type: 'string', value: 'TIME', help: 'search, stats: created at or before this time' },
+    limit: { type: 'string', value: 'N', help: 'search: maximum number of results (default: 10)' },
+    'include-expired': { type: 'boolean', help: 'search: include expired memories' },
+    'include-superseded': { type: 'boolean', help: 'search: include superseded memories' },
+    history: { type: 'boolean', help: 'get: include previous values' },
+    offset: { type: 'string', value: 'N', help: 'get: continue long content from this offset' },
+    'max-bytes': {
+      type: 'string',
+      value: 'N',
+      help: 'get: size limit of the answer (default: 16000, maximum: 40000)',
+    },
+    content: {
+      type: 'string',
+      value: 'TEXT',
+      help: 'create, update: text or a JSON object, or - for standard input',
+    },
+    importance: { type: 'string', value: '0..1', help: 'create, update: importance (default: 0.5)' },
+    title: {
+      type: 'string',
+      value: 'TEXT',
+      help: 'create, update: one-line title (default: taken from the content)',
+    },
     symptom: {
       type: 'string',
       multiple: true,
       value: 'TEXT',
-      help: 'create, update: a phrasing to find it by; may be repeated',
+      help: 'create, update: a symptom to find it by; may be repeated',
     },
-    project: { type: 'string', value: 'NAME', help: 'create, update' },
-    system: { type: 'string', value: 'NAME', help: 'create, update: etcd, Kafka, ...' },
+    project: { type: 'string', value: 'NAME', help: 'create, update: project name' },
+    system: { type: 'string', value: 'NAME', help: 'create, update: affected system, such as etcd or Kafka' },
     status: { type: 'string', value: 'STATUS', help: 'create, update: hypothesis, confirmed or refuted' },
     outcome: {
       type: 'string',
@@ -85,7 +108,7 @@ export const command = defineCommand({
       type: 'string',
       multiple: true,
       value: 'FILE:LINE:TEXT',
-      help: 'create, update: a line that proves it; may be repeated',
+      help: 'create, update: a supporting log line; may be repeated',
     },
     link: {
       type: 'string',
@@ -99,33 +122,35 @@ export const command = defineCommand({
       value: 'TEXT',
       help: 'create, update: an explanation that was ruled out; may be repeated',
     },
-    'started-at': { type: 'string', value: 'TIME', help: 'create, update: when the trouble began' },
+    'started-at': { type: 'string', value: 'TIME', help: 'create, update: when the incident started' },
     'ended-at': { type: 'string', value: 'TIME', help: 'create, update: when it was resolved' },
-    'expires-at': { type: 'string', value: 'TIME', help: 'create, update' },
+    'expires-at': { type: 'string', value: 'TIME', help: 'create, update: when the memory expires' },
     'ttl-hours': {
       type: 'string',
       value: 'N',
-      help: 'create, update: expires in this many hours (working: 24)',
+      help: 'create, update: hours until it expires (default for working memories: 24)',
     },
     supersedes: { type: 'string', value: 'ID', help: 'create: the memory it replaces' },
     promotes: {
       type: 'string',
       multiple: true,
       value: 'ID,...',
-      help: 'create: the working memories it settles',
+      help: 'create: the working memories it resolves',
     },
     'superseded-by': { type: 'string', value: 'ID', help: 'update: the memory that replaces it' },
-    feedback: { type: 'string', value: 'HOW', help: 'update: helped or misled' },
-    note: { type: 'string', value: 'TEXT', help: 'update: why' },
-    json: { type: 'boolean', help: 'Print the structured answer' },
+    feedback: { type: 'string', value: 'RESULT', help: 'update: helped or misled' },
+    note: { type: 'string', value: 'TEXT', help: 'update: reason for the change or feedback' },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
   },
   async run(input, terminal) {
     const [verb = '', ...rest] = input.positionals;
     if (verb === 'export') return exportToFile(rest[0] ?? '-', terminal);
     if (verb === 'import') return importFromFile(rest[0], terminal, input.flag('json'));
-    const tool = TOOLS[verb];
+    const tool = Object.hasOwn(TOOLS, verb) ? TOOLS[verb] : undefined;
     if (tool === undefined) throw new UserError(unknownVerb(verb));
-    const answer = await runTool(tool, toolArguments(verb, rest, input), terminal, input.flag('json'));
+    const args = toolArguments(verb, rest, input);
+    checkApplicable(args, verb, tool);
+    const answer = await runTool(tool, args, input, terminal);
     return answer === undefined ? 2 : 0;
   },
 });
@@ -133,8 +158,21 @@ export const command = defineCommand({
 function unknownVerb(verb: string): string {
   const near = nearestName(verb, VERBS);
   const asked =
-    verb === '' ? 'memory: what to do?' : `memory: unknown "${verb}"${near ? `; did you mean ${near}?` : ''}`;
+    verb === ''
+      ? 'memory needs a subcommand'
+      : `unknown subcommand "${verb}"${near ? `; did you mean ${near}?` : ''}`;
   return `${asked} (dsdebug memory ${VERBS.join('|')})`;
+}
+
+/** The subcommands share one list of options. Throws a `UserError` for an option that belongs to another. */
+function checkApplicable(args: Record<string, unknown>, verb: string, tool: ToolSpec): void {
+  const parameters = Object.keys(tool.input.shape);
+  const stray = Object.keys(args).find((name) => !parameters.includes(name));
+  if (stray === undefined) return;
+  const accepted = parameters.flatMap((name) => flagOf(name, command) ?? []);
+  throw new UserError(
+    `${flagOf(stray, command)} does not apply to memory ${verb}, which accepts ${accepted.join(', ')}.`,
+  );
 }
 
 function toolArguments(verb: string, words: readonly string[], input: CommandInput): Record<string, unknown> {
@@ -148,7 +186,7 @@ function toolArguments(verb: string, words: readonly string[], input: CommandInp
     if (input.all(name).length > 0) args[parameter] = input.all(name);
   if (input.all('evidence').length > 0) args.evidence = input.all('evidence').map(evidenceOf);
   const links = input.all('link').map(linkOf);
-  if (verb !== 'search' && verb !== 'get') {
+  if (verb === 'create' || verb === 'update') {
     for (const name of ['module', 'pattern']) {
       if (args[name] !== undefined) links.push({ rel: name, to: String(args[name]) });
       delete args[name];
@@ -164,7 +202,9 @@ function bareWords(verb: string, words: readonly string[]): Record<string, unkno
   if (verb === 'search') return { query: words.join(' ') };
   if (verb === 'get') return words.length === 1 ? { id: words[0] } : { ids: [...words] };
   if ((verb === 'update' || verb === 'delete') && words.length === 1) return { id: words[0] };
-  throw new UserError(`memory ${verb}: "${words[0]}" stands without an option; see dsdebug memory --help`);
+  throw new UserError(
+    `unexpected argument "${words.at(verb === 'update' || verb === 'delete' ? 1 : 0)}" for memory ${verb}; see dsdebug memory --help`,
+  );
 }
 
 function optionValue(verb: string, name: string, input: CommandInput): unknown {

@@ -1,6 +1,8 @@
+import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { nearestName } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
+import { flagOf } from './command-line-names.ts';
 import type { CommandInput, CommandSpec } from './define-command.ts';
 
 /**
@@ -20,7 +22,7 @@ export function parseArguments(argv: readonly string[], spec: CommandSpec): Comm
   const values = new Map<string, string[]>();
   for (const token of tokens) {
     if (token.kind !== 'option') continue;
-    const known = spec.options[token.name];
+    const known = Object.hasOwn(spec.options, token.name) ? spec.options[token.name] : undefined;
     if (known === undefined) throw new UserError(unknownOption(token.rawName, spec));
     if (known.type === 'boolean' && token.value !== undefined) {
       throw new UserError(`${token.rawName} takes no value, but got "${token.value}"`);
@@ -37,20 +39,29 @@ export function parseArguments(argv: readonly string[], spec: CommandSpec): Comm
     list: (name) => values.get(name)?.flatMap((value) => value.split(',').filter((part) => part !== '')),
     flag: (name) => values.has(name),
     positionals,
+    given: [...positionals, ...[...values.values()].flat()].flatMap((value) => [value, ...value.split(',')]),
+    command: spec,
   };
 }
 
-/** Options that may stand without a value get the first of their choices, where none of them follows. */
+/**
+ * An option whose value is optional gets its first choice unless a value follows. A plain word that is not a file counts
+ * as the value, so that a misspelled choice is reported as such.
+ */
 function withChoices(argv: readonly string[], spec: CommandSpec): string[] {
   return argv.map((word, i) => {
     const choices = word.startsWith('--') ? spec.options[word.slice(2)]?.choices : undefined;
-    return choices === undefined || choices.includes(argv[i + 1] ?? '') ? word : `${word}=${choices[0]}`;
+    if (choices === undefined) return word;
+    const next = argv[i + 1] ?? '';
+    const isValue = choices.includes(next) || (/^\w[\w-]*$/.test(next) && !existsSync(next));
+    return isValue ? word : `${word}=${choices[0]}`;
   });
 }
 
 function unknownOption(name: string, spec: CommandSpec): string {
-  const names = Object.keys(spec.options);
-  const near = nearestName(name.replace(/^-+/, ''), names);
-  const hint = near === undefined ? '' : `; did you mean --${near}?`;
-  return `unknown option ${name}${hint} (dsdebug ${spec.name} --help lists them all)`;
+  const bare = name.replace(/^-+/, '');
+  const near = nearestName(bare, [...Object.keys(spec.options), 'help', 'version']);
+  const meant = flagOf(bare.replaceAll('-', '_'), spec) ?? (near && `--${near}`);
+  const hint = meant === undefined ? '' : `; did you mean ${meant}?`;
+  return `unknown option ${name}${hint} (dsdebug ${spec.name} --help lists the options)`;
 }

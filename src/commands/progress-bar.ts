@@ -14,7 +14,7 @@ export async function startProgress(terminal: Terminal): Promise<Progress> {
   const { default: cliProgress } = await import('cli-progress');
   const bar = new cliProgress.SingleBar({
     stream: process.stderr,
-    format: 'reading {bar} {percentage} % {value}/{total} MB',
+    format: 'reading {bar} {percentage}% {value}/{total} MB',
     hideCursor: true,
     clearOnComplete: true,
   });

@@ -1,4 +1,7 @@
+import { unknownValue } from '../logs/nearest-name.ts';
+import { UserError } from '../logs/user-error.ts';
 import { queryLogsTool } from '../tools/query-logs.ts';
+import { parseLevels } from '../tools/schema.ts';
 import { defineCommand } from './define-command.ts';
 import { logPaths } from './log-paths.ts';
 import { runTool } from './run-tool.ts';
@@ -23,7 +26,7 @@ const SAME_NAME = [
 
 export const command = defineCommand({
   name: 'query',
-  summary: 'Find, count or page through log records; see the lines around one line',
+  summary: 'Filter, count or page through log records, or show the context of a line',
   usage: '--logs GLOB... [filters]',
   options: {
     logs: {
@@ -32,46 +35,50 @@ export const command = defineCommand({
       value: 'GLOB',
       help: 'Files, folders, archives, globs or - (standard input); may be repeated',
     },
-    nodes: { type: 'string', multiple: true, value: 'NAME,...', help: 'Only records of these nodes' },
+    nodes: { type: 'string', multiple: true, value: 'NAME,...', help: 'Only records from these nodes' },
     levels: {
       type: 'string',
       multiple: true,
       value: 'LEVEL,...',
-      help: 'Only trace, debug, info, warn, error or fatal',
+      help: 'Only these levels: trace, debug, info, warn, error or fatal',
     },
     since: {
       type: 'string',
       value: 'TIME',
-      help: 'From this time on: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 on the day of the logs',
+      help: 'Start time: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 (on the date of the logs)',
     },
-    until: { type: 'string', value: 'TIME', help: 'Up to this time' },
-    text: { type: 'string', value: 'TEXT', help: 'Holds this text, or matches /regex/i' },
-    template: { type: 'string', value: 'TEMPLATE', help: 'Is of this template, with <*> for what varies' },
-    'trace-id': { type: 'string', value: 'ID', help: 'Belongs to this trace' },
+    until: { type: 'string', value: 'TIME', help: 'End time, inclusive; same formats as --since' },
+    text: { type: 'string', value: 'TEXT', help: 'Only records that contain this text or match /regex/i' },
+    template: {
+      type: 'string',
+      value: 'TEMPLATE',
+      help: 'Only records that match this template; <*> is a wildcard',
+    },
+    'trace-id': { type: 'string', value: 'ID', help: 'Only records with this trace id' },
     exclude: {
       type: 'string',
       multiple: true,
       value: 'TEXT',
-      help: 'Leave out this text, /regex/i or template; may be repeated',
+      help: 'Exclude records that match this text, /regex/i or template; may be repeated',
     },
     where: {
       type: 'string',
       multiple: true,
       value: 'CONDITION',
-      help: "Such as 'status>=500', host=pg3 or 'took>1.5s'; may be repeated",
+      help: "Field condition, such as 'status>=500', host=pg3 or 'took>1.5s'; may be repeated",
     },
-    around: { type: 'string', value: 'FILE:LINE', help: 'The lines around one line' },
-    before: { type: 'string', value: 'N', help: 'With --around: lines before (10)' },
-    after: { type: 'string', value: 'N', help: 'With --around: lines after (10)' },
+    around: { type: 'string', value: 'FILE:LINE', help: 'Show the context of this line' },
+    before: { type: 'string', value: 'N', help: 'With --around: lines before (default: 10)' },
+    after: { type: 'string', value: 'N', help: 'With --around: lines after (default: 10)' },
     'group-by': {
       type: 'string',
-      value: 'WHAT',
-      help: 'Counts by template, node, level, minute, time or field:NAME',
+      value: 'KEY',
+      help: 'Count records by template, node, level, minute, time or field:NAME',
     },
     bucket: {
       type: 'string',
       value: 'DURATION',
-      help: 'With --group-by time: width of a group, such as 5s (1m)',
+      help: 'With --group-by time: bucket width, such as 5s (default: 1m)',
     },
     stats: { type: 'string', value: 'FIELD', help: 'Count, p50, p95, p99 and max of a numeric field' },
     fields: {
@@ -83,21 +90,29 @@ export const command = defineCommand({
     format: {
       type: 'string',
       value: 'FORMAT',
-      help: 'records (default), or lines: short, with repeats folded',
+      help: 'records (default), or lines (compact, with repeats collapsed)',
     },
-    limit: { type: 'string', value: 'N', help: 'Most records, lines or groups (50)' },
-    cursor: { type: 'string', value: 'CURSOR', help: 'Go on where an answer ended' },
-    timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
+    limit: { type: 'string', value: 'N', help: 'Maximum number of records, lines or groups (default: 50)' },
+    cursor: { type: 'string', value: 'CURSOR', help: 'Continue from a previous page' },
+    timezone: {
+      type: 'string',
+      value: 'ZONE',
+      help: 'Time zone of timestamps that have none (default: UTC)',
+    },
     'date-order': {
       type: 'string',
       value: 'ORDER',
-      help: 'Of dates like 03/11/26: day-first, month-first or year-first (inferred)',
+      help: 'How to read dates like 03/11/26: day-first, month-first or year-first (default: inferred)',
     },
-    'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
-    json: { type: 'boolean', help: 'Print the structured answer' },
+    'max-bytes': {
+      type: 'string',
+      value: 'N',
+      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
+    },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
   },
   async run(input, terminal) {
-    const args: Record<string, unknown> = { paths: logPaths(input, 'query') };
+    const args: Record<string, unknown> = { paths: logPaths(input) };
     for (const name of SAME_NAME) {
       const value = input.text(name);
       if (value !== undefined) args[name.replaceAll('-', '_')] = value;
@@ -106,6 +121,7 @@ export const command = defineCommand({
       const values = input.list(name);
       if (values !== undefined) args[name] = values;
     }
+    for (const level of input.list('levels') ?? []) checkLevel(level);
     // These values may contain commas.
     for (const name of ['exclude', 'where']) {
       const values = input.all(name);
@@ -113,10 +129,20 @@ export const command = defineCommand({
     }
     const around = input.text('around');
     if (around !== undefined) args.around = aroundOf(around, input.text('before'), input.text('after'));
-    const answer = await runTool(queryLogsTool, args, terminal, input.flag('json'));
+    else if (input.flag('before') || input.flag('after'))
+      terminal.err('dsdebug: --before and --after are ignored without --around FILE:LINE.\n');
+    const answer = await runTool(queryLogsTool, args, input, terminal);
     return answer === undefined ? 2 : 0;
   },
 });
+
+function checkLevel(name: string): void {
+  try {
+    parseLevels([name]);
+  } catch {
+    throw new UserError(unknownValue('--levels', name, ['trace', 'debug', 'info', 'warn', 'error', 'fatal']));
+  }
+}
 
 function aroundOf(
   place: string,
@@ -124,6 +150,8 @@ function aroundOf(
   after: string | undefined,
 ): Record<string, unknown> {
   const colon = place.lastIndexOf(':');
+  if (colon < 1 || !/^\s*\+?0*[1-9]\d*\s*$/.test(place.slice(colon + 1)))
+    throw new UserError(`--around must be FILE:LINE, such as node1.log:120, but got "${place}".`);
   const around: Record<string, unknown> = { file: place.slice(0, colon), line: place.slice(colon + 1) };
   if (before !== undefined) around.before = before;
   if (after !== undefined) around.after = after;

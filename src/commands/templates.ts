@@ -4,21 +4,27 @@ import { readEvents } from '../logs/read-events.ts';
 import { UserError } from '../logs/user-error.ts';
 import { sanitizeLine } from '../safety/safe-output.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
-import { defineCommand, type Terminal } from './define-command.ts';
+import { inCommandLineTerms } from './command-line-names.ts';
+import { type CommandInput, defineCommand, type Terminal } from './define-command.ts';
 
 /** Rows are written in pieces of this many. */
 const ROWS_A_PIECE = 5000;
 
 export const command = defineCommand({
   name: 'templates',
-  summary: 'Mine the templates of a log',
+  summary: 'List the message templates of a log with their counts',
   usage: 'FILE [--jsonl]',
   options: {
-    jsonl: { type: 'boolean', help: 'One row a line: {line, template_id, template}' },
-    timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
+    jsonl: { type: 'boolean', help: 'Print one JSON object per log line: {line, template_id, template}' },
+    timezone: {
+      type: 'string',
+      value: 'ZONE',
+      help: 'Time zone of timestamps that have none (default: UTC)',
+    },
   },
   async run(input, terminal) {
-    if (input.positionals.length === 0) throw new UserError('which file? dsdebug templates FILE');
+    if (input.positionals.length === 0) throw new UserError('no file given. Usage: dsdebug templates FILE');
+    await checkTimezoneOption(input);
     const { files, warnings } = await findFiles(input.positionals, { baseFolder: process.cwd() });
     for (const warning of warnings) terminal.err(`dsdebug: ${warning}\n`);
     const miner = new TemplateMiner();
@@ -34,6 +40,18 @@ export const command = defineCommand({
     return 0;
   },
 });
+
+/** Templates do not depend on the time zone, but an invalid one is an error as in the other commands. */
+async function checkTimezoneOption(input: CommandInput): Promise<void> {
+  const timezone = input.text('timezone');
+  if (timezone === undefined) return;
+  const { checkTimezone } = await import('../tools/schema.ts');
+  try {
+    checkTimezone(timezone);
+  } catch (error) {
+    throw error instanceof UserError ? new UserError(inCommandLineTerms(error.message, input)) : error;
+  }
+}
 
 /** The template of every physical line: the further lines of a record are messages of their own here. */
 class LineTemplates {

@@ -18,7 +18,7 @@ const SAME_NAME = [
 
 export const command = defineCommand({
   name: 'trace',
-  summary: 'Follow requests across services: span tree, critical path, who is to blame, flows, causal order',
+  summary: 'Follow requests across services: span tree, critical path, suspects, message flows, causal order',
   usage: '--logs GLOB... [--trace-id ID] [options]',
   options: {
     logs: {
@@ -27,41 +27,52 @@ export const command = defineCommand({
       value: 'GLOB',
       help: 'Trace exports, logs or - (standard input); may be repeated',
     },
-    'trace-id': { type: 'string', value: 'ID', help: 'This trace; without it an overview' },
+    'trace-id': { type: 'string', value: 'ID', help: 'Show this trace (default: an overview of all traces)' },
     visualize: {
       type: 'string',
       value: '[KIND]',
       choices: ['tree', 'timeline', 'sequence', 'space-time', 'html', 'none'],
-      help: 'tree, timeline, sequence, space-time or html (tree)',
+      help: 'Draw a diagram: tree (if no KIND is given), timeline, sequence, space-time or html',
     },
-    'analyze-flow': { type: 'boolean', help: 'Messages between services' },
+    'analyze-flow': { type: 'boolean', help: 'Analyze the message flow between services' },
     baseline: {
       type: 'string',
       multiple: true,
       value: 'GLOB',
-      help: 'Traces of a healthy time to compare with',
+      help: 'Traces from a healthy period to compare with',
     },
-    'adjust-clock-skew': { type: 'boolean', help: 'Show times adjusted for clock skew beside the raw ones' },
+    'adjust-clock-skew': {
+      type: 'boolean',
+      help: 'Show times adjusted for clock skew next to the raw times',
+    },
     parser: {
       type: 'string',
       value: 'REGEX',
-      help: 'Groups host, clock, event: vector-clock logs of unknown shape',
+      help: 'Parse custom vector-clock logs; needs the named groups host, clock and event',
     },
     'execution-delimiter': {
       type: 'string',
       value: 'REGEX',
-      help: 'What stands between executions in one file',
+      help: 'Separator between executions in one file',
     },
-    since: { type: 'string', value: 'TIME', help: 'Traces that end at this time or later (ISO 8601)' },
-    until: { type: 'string', value: 'TIME', help: 'Traces that begin by this time' },
-    timezone: { type: 'string', value: 'ZONE', help: 'Zone of logs that name none (UTC)' },
-    output: { type: 'string', value: 'FILE', help: 'Write the picture, .html or .svg' },
-    limit: { type: 'string', value: 'N', help: 'Most traces of the overview (10)' },
-    'max-bytes': { type: 'string', value: 'N', help: 'Size of the answer (16000, at most 40000)' },
-    json: { type: 'boolean', help: 'Print the structured answer' },
+    since: { type: 'string', value: 'TIME', help: 'Only traces that end at or after this time (ISO 8601)' },
+    until: { type: 'string', value: 'TIME', help: 'Only traces that start at or before this time' },
+    timezone: {
+      type: 'string',
+      value: 'ZONE',
+      help: 'Time zone of timestamps that have none (default: UTC)',
+    },
+    output: { type: 'string', value: 'FILE', help: 'Write the diagram to an .html or .svg file' },
+    limit: { type: 'string', value: 'N', help: 'Maximum number of traces in the overview (default: 10)' },
+    'max-bytes': {
+      type: 'string',
+      value: 'N',
+      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
+    },
+    json: { type: 'boolean', help: 'Print the answer as JSON' },
   },
   async run(input, terminal) {
-    const args: Record<string, unknown> = { paths: logPaths(input, 'trace') };
+    const args: Record<string, unknown> = { paths: logPaths(input) };
     for (const name of SAME_NAME) {
       const value = input.text(name);
       if (value !== undefined) args[name.replaceAll('-', '_')] = value;
@@ -71,7 +82,7 @@ export const command = defineCommand({
     if (input.all('baseline').length > 0) args.baseline_paths = input.all('baseline');
     const output = input.text('output');
     if (output !== undefined) args.output_path = output;
-    const answer = await runTool(reconstructTraceTool, args, terminal, input.flag('json'));
+    const answer = await runTool(reconstructTraceTool, args, input, terminal);
     return answer === undefined ? 2 : 0;
   },
 });

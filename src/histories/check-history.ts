@@ -1,3 +1,4 @@
+import { counted } from '../logs/plural.ts';
 import type { AnomalyRow, HistoryAnswer, OperationRow } from './answer.ts';
 import { Budget } from './budget.ts';
 import type { Anomaly, Check } from './check.ts';
@@ -52,8 +53,8 @@ function summaryOf({ verdict, anomalies, progress }: Check, model: string, opera
     return `${first.summary}${others.size === 0 ? '' : `; also ${[...others].join(', ')}`}`;
   }
   if (verdict === 'unknown')
-    return first?.summary ?? progress ?? 'the history leaves open which operation saw which';
-  return `the ${operations} operations are what a correct ${model} would have answered`;
+    return first?.summary ?? progress ?? 'the history does not determine which operation observed which';
+  return `${counted(operations, 'operation is', 'operations are')} consistent with the ${model} model`;
 }
 
 function rowOfAnomaly({ type, summary, operations, count }: Anomaly): AnomalyRow {

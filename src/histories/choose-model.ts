@@ -27,16 +27,16 @@ export function chooseModel(operations: readonly Operation[]): Choice {
   const answerIs = (test: (value: Value) => boolean): boolean =>
     answers.length > 0 && answers.every(({ output }) => output === null || test(output));
   if (has('transfer') || (!has('write') && !has('add') && answerIs(isMap)))
-    return chosen('bank', 'reads give the balances of accounts');
+    return chosen('bank', 'reads return account balances');
   if (has('add')) {
     const added = operations.filter(({ f }) => isCalled(f, 'add')).map(({ input }) => textOf(input));
     const isRepeated = answers.length === 0 && new Set(added).size < added.length;
     return isRepeated || answerIs((value) => typeof value === 'number')
-      ? chosen('counter', 'operations add numbers up')
-      : chosen('set', 'operations add, and reads give a collection');
+      ? chosen('counter', 'operations increment a number')
+      : chosen('set', 'operations add elements, and reads return a collection');
   }
   if (has('append')) return chosen('kv', 'operations get, put and append');
-  if (has('cas')) return chosen('cas-register', 'operations read, write, and compare and set');
+  if (has('cas')) return chosen('cas-register', 'operations read, write, and compare-and-set');
   if (has('read') || has('write')) {
     return operations.some(({ key }) => key !== undefined)
       ? chosen('kv', 'operations read and write keys')
@@ -44,6 +44,6 @@ export function chooseModel(operations: readonly Operation[]): Choice {
   }
   const names = [...new Set(operations.map(({ f }) => f))].slice(0, 6).join(', ');
   throw new UserError(
-    `No model fits the functions of this history (${names.slice(0, 200)}). Name one as "model": ${MODELS.join(', ')}.`,
+    `No model fits the functions of this history (${names.slice(0, 200)}). Set "model" to one of: ${MODELS.join(', ')}.`,
   );
 }

@@ -1,5 +1,6 @@
 import { findFiles } from '../logs/files/find-files.ts';
 import { readLines } from '../logs/files/read-lines.ts';
+import { counted } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { HistoryEvent } from './operation.ts';
 import { parseHistory } from './read/parse-history.ts';
@@ -30,7 +31,7 @@ export async function loadHistory(
   context: HistoryContext,
 ): Promise<LoadedHistory> {
   if ((path === undefined) === (history === undefined)) {
-    throw new UserError('Give either "path", the file of a history, or "history", its text.');
+    throw new UserError('Pass either "path" (a history file) or "history" (its text).');
   }
   if (path === undefined) {
     const text = typeof history === 'string' ? history : JSON.stringify(history, null, 0);
@@ -42,7 +43,7 @@ export async function loadHistory(
   if (file === undefined || other !== undefined) {
     const names = found.files.map(({ name }) => name);
     throw new UserError(
-      `${path} holds ${names.length} files (${names.slice(0, 8).join(', ')}); a history is one of them. Give its path.`,
+      `${path} contains ${counted(names.length, 'file')}: ${names.slice(0, 8).join(', ')}. Pass the path of one history file.`,
     );
   }
   const lines: string[] = [];
@@ -53,7 +54,9 @@ export async function loadHistory(
     (line) => {
       chars += line.length + 1;
       if (chars > MOST_CHARS)
-        throw new UserError(`${file.name} is larger than ${MOST_CHARS / 2 ** 20} MB. Check a part of it.`);
+        throw new UserError(
+          `${file.name} is larger than ${MOST_CHARS / 2 ** 20} MB. Check a smaller part of it.`,
+        );
       lines.push(line);
     },
     {

@@ -1,3 +1,4 @@
+import { counted } from '../logs/plural.ts';
 import { codeBlock } from '../safety/escape-markup.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
@@ -17,21 +18,21 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
   const where = file === undefined ? '' : ` in ${root}/${file}`;
   const parts = [
     `**${verdict}: ${summary}**`,
-    `${operations} operations${where}, model ${model}${reason === undefined ? '' : ` (${reason})`}, ${elapsed} ms`,
+    `${counted(operations, 'operation')}${where}, model ${model}${reason === undefined ? '' : ` (${reason})`}, ${elapsed} ms`,
   ];
   const levels = [
-    answer.consistency_models && `Held to: ${answer.consistency_models.join(', ')}`,
+    answer.consistency_models && `Checked against: ${answer.consistency_models.join(', ')}`,
     answer.ruled_out && `Ruled out: ${answer.ruled_out.join(', ')}`,
   ].filter((line) => line !== undefined);
   if (levels.length > 0) parts.push(levels.join('\n'));
-  if (answer.progress !== undefined) parts.push(`How far it came: ${answer.progress}`);
+  if (answer.progress !== undefined) parts.push(`Progress: ${answer.progress}`);
   const smallest = answer.smallest_counterexample ?? [];
   if (smallest.length > 0) parts.push(section('Smallest counterexample', smallest.map(operationLine)));
   if (answer.visualization !== undefined) parts.push(codeBlock(answer.visualization, 'text'));
   const anomalies = answer.anomalies ?? [];
   if (anomalies.length > 0) {
     const lines = anomalies.flatMap(({ type, summary: words, pattern, count, operations: rows }) => [
-      `- **${type}**${count === undefined ? '' : ` (${count} of them)`}: ${words}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
+      `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${words}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
       ...(isTold(rows, smallest) ? [] : rows.map((row) => `  ${operationLine(row)}`)),
     ]);
     parts.push(section('Anomalies', lines));
@@ -46,7 +47,7 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
   if (answer.omissions) {
     const lines = answer.omissions.map(({ what, count, see }) => {
       const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
-      return `- ${count === undefined ? '' : `${count} `}${what}${call}`;
+      return `- ${what}${count === undefined ? '' : `: ${count}`}${call}`;
     });
     parts.push(section('Left out', lines));
   }
@@ -64,6 +65,6 @@ function section(title: string, lines: readonly string[]): string {
 
 function operationLine({ line, end_line: end, process, operation, outcome }: OperationRow): string {
   const lines = end === undefined || end === line ? `line ${line}` : `lines ${line} to ${end}`;
-  const how = outcome === undefined ? '' : outcome === 'fail' ? ', failed' : ', end unknown';
+  const how = outcome === undefined ? '' : outcome === 'fail' ? ', failed' : ', outcome unknown';
   return `- ${lines}: ${process === undefined ? '' : `process ${process} `}${operation}${how}`;
 }

@@ -24,7 +24,7 @@ export async function runCheck(
   const { consistencyModels = [], anomalies } = request;
   if (anomalies !== undefined || consistencyModels.some((name) => name !== 'linearizable')) {
     throw new UserError(
-      `"consistency_models" and "anomalies" are for transactions (list-append, rw-register); a ${model} has rules of its own. Leave them out.`,
+      `"consistency_models" and "anomalies" apply only to transactional models (list-append, rw-register). Omit them for the ${model} model.`,
     );
   }
   if (model === 'bank') return checkBank(operations, request);

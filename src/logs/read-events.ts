@@ -78,7 +78,7 @@ export async function readEvents(
       ...(status ?? texts).warnings,
       ...oversizedWarnings(file.name, joiner.oversized),
       ...(context.isDocument
-        ? [`${file.name}: is one line of JSON; what stands for lines counts the records in it.`]
+        ? [`${file.name}: is a single line of JSON; line numbers refer to the records in it.`]
         : []),
       ...dateWarnings(file, dates, context),
       ...timeWarnings(file.name, context, options, file.timezone),
@@ -162,12 +162,12 @@ function reportOf(
 function dateWarnings(file: LogFile, dates: LogFile['dates'], { time }: FormatContext): string[] {
   const { guessed } = time.numericDates;
   // Only callers that settle the order beforehand offer the option.
-  const advice = file.dates === undefined ? '' : '; set date_order if that is wrong';
+  const advice = file.dates === undefined ? '' : '; set "date_order" if that is wrong';
   const problems = [
     dates?.ambiguity && `${dates.ambiguity}${advice}`,
-    dates?.overruledBy && `its dates are not valid as ${dates.given} and were read ${dates.overruledBy}`,
+    dates?.overruledBy && `its dates are not valid as ${dates.given} and were read as ${dates.overruledBy}`,
     guessed &&
-      `dates such as ${guessed} differ in layout or order from the other times in the file, so day and month may be swapped${advice}`,
+      `dates such as ${guessed} differ in layout or order from the other timestamps in the file, so day and month may be swapped${advice}`,
   ];
   return problems.flatMap((problem) => (problem ? `${file.name}: ${problem}.` : []));
 }
@@ -183,20 +183,18 @@ function timeWarnings(
   if (sawZoneless && options.timezone === undefined)
     warnings.push(
       inferredZone === undefined
-        ? `${name}: times carry no zone and were read as ${DEFAULT_ZONE}; set timezone if they are local.`
-        : `${name}: times carry no zone and were read as ${inferredZone}, with which they agree with the other times in these logs; set timezone if that is wrong.`,
+        ? `${name}: timestamps have no time zone and were read as ${DEFAULT_ZONE}; set "timezone" if they are local time.`
+        : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs; set "timezone" if that is wrong.`,
     );
   if (sawYearless)
-    warnings.push(
-      `${name}: times carry no year; the latest year was taken that keeps them before the file's last change.`,
-    );
+    warnings.push(`${name}: timestamps have no year; it was inferred from the file's modification time.`);
   if (sawDateless)
     warnings.push(
-      `${name}: times carry no date; the day was inferred from the file's last change, or from dated lines at its end, and may be wrong.`,
+      `${name}: timestamps have no date; it was inferred from the file's modification time or from dated lines at its end, and may be wrong.`,
     );
   if (context.sawAges === true)
     warnings.push(
-      `${name}: tells ages in place of times; they were counted from the file's last change, and are wrong if it was copied since. kubectl tells times with -o yaml.`,
+      `${name}: has ages instead of timestamps; they were counted back from the file's modification time and are wrong if it was copied later. Use kubectl with -o yaml to get timestamps.`,
     );
   return warnings;
 }

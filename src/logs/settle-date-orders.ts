@@ -90,7 +90,7 @@ function isOverruled(choice: Choice, given: DateOrder | undefined): boolean {
 function describeAmbiguity(choice: Choice): string {
   const others = choice.candidates.slice(1).map(({ order }) => order);
   const parts = [orderOf(choice), ...others].includes('year-first') ? 'day, month and year' : 'day and month';
-  return `${parts} may be swapped: dates such as ${choice.evidence.example} were read ${orderOf(choice)}, but also fit ${others.join(' and ')}`;
+  return `${parts} may be swapped: dates such as ${choice.evidence.example} were read as ${orderOf(choice)}, but also fit ${others.join(' and ')}`;
 }
 
 /** The evidence for each layout of numeric dates that the timestamps of a file use. */

@@ -1,6 +1,8 @@
 /**
- * A problem that the caller can mend: no such file, a path outside the allowed folders, a malformed time.
- * The message says what was wrong, what was expected and what to try; it is shown to the caller as it is.
+ * A problem that the caller can fix: no such file, a path outside the allowed folders, a malformed time.
+ * The message says what was wrong, what was expected and what to try. It puts parameter names in double quotes
+ * (`"max_bytes"`), which the command line shows as flags, and names from the data in single quotes or in a list after a
+ * colon. Warnings, hints and omissions follow the same convention.
  */
 export class UserError extends Error {
   override readonly name = 'UserError';

@@ -11,6 +11,8 @@ export interface SuggestedCall {
 export interface MarkdownStyle {
   /** Formats a suggested call. */
   call(call: SuggestedCall): string;
+  /** Formats an error or advice that may name parameters and tools. */
+  advice(text: string): string;
   /** Formats text that is always shown as code, such as `file:line`. */
   code(text: string): string;
   /** Formats text that a reader may copy: a log line or a call. */
@@ -20,6 +22,7 @@ export interface MarkdownStyle {
 /** For a model or a terminal, which read the Markdown source: quoted text stays as it is. */
 export const PLAIN_STYLE: MarkdownStyle = {
   call: (call) => `${call.tool} ${JSON.stringify(call.arguments)}`,
+  advice: (text) => text,
   code: codeSpan,
   quote: (text) => text,
 };
@@ -29,6 +32,7 @@ const escapedToCode = (text: string): string => codeSpan(unescapeMarkdown(text))
 
 const ESCAPED_STYLE: MarkdownStyle = {
   call: (call) => escapeMarkdown(PLAIN_STYLE.call(call)),
+  advice: PLAIN_STYLE.advice,
   code: escapedToCode,
   quote: escapedToCode,
 };

@@ -32,13 +32,13 @@ export async function checkOutputPath(path: string, rules: OutputRules): Promise
   const folder = await realpath(dirname(target)).catch(() => undefined);
   if (folder === undefined) {
     throw new UserError(
-      `the folder of "${parameter}" does not exist: ${dirname(target)}; make it first or name another`,
+      `the folder of "${parameter}" does not exist: ${dirname(target)}; create it or choose another path`,
     );
   }
   const real = await realpath(target).catch(() => join(folder, basename(target)));
   if (mayRead && !mayRead(real)) {
     throw new UserError(
-      `"${parameter}" lies outside the allowed folders: ${target}; start the server with this folder, or write below ${baseFolder}`,
+      `"${parameter}" is outside the allowed folders: ${target}; start the server with this folder, or write under ${baseFolder}`,
     );
   }
   await checkReplaceable(real, parameter);
@@ -72,7 +72,7 @@ async function checkReplaceable(path: string, parameter: string): Promise<void> 
   );
   if (reason === undefined) return;
   throw new UserError(
-    `"${parameter}" names ${reason}, so it is left as it is: ${path}; move or delete it, or choose another path`,
+    `"${parameter}" points to ${reason}, so it was not overwritten: ${path}; move or delete it, or choose another path`,
   );
 }
 

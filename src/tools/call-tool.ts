@@ -2,12 +2,15 @@ import { UserError } from '../logs/user-error.ts';
 import { cleanText } from '../safety/clean-text.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
 import { cutText } from '../safety/quote-line.ts';
-import { dropEmpty, sanitize, sanitizeLine } from '../safety/safe-output.ts';
+import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '../safety/safe-output.ts';
 import type { ToolContext, ToolSpec } from './define-tool.ts';
 import { parseInput } from './parse-input.ts';
 
 /** Longest error message as JSON, bytes: with its wrapping it stays under 2 KB. */
 const MAX_ERROR_BYTES = 1900;
+
+/** The fields of an answer that may tell the caller to change a parameter or to call another tool. */
+const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
 
 /** A sanitized answer: `data` becomes structuredContent; `text` says the same as Markdown. */
 export interface ToolAnswer {
@@ -31,15 +34,18 @@ export async function callTool(
     const result = await tool.handler(parseInput(tool, args), context);
     const safe = sanitize(result.data);
     const data = dropEmpty(safe);
-    if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} gave an empty answer`);
+    if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
+    const styled = mapStrings(safe, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
     // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
-    return { ok: true, answer: { data, text: cleanText(result.render(safe, style)) } };
+    return { ok: true, answer: { data, text: cleanText(result.render(styled, style)) } };
   } catch (error) {
-    if (error instanceof UserError) return { ok: false, message: safeMessage(error.message) };
+    if (error instanceof UserError) return { ok: false, message: safeMessage(style.advice(error.message)) };
     const words = error instanceof Error ? error.message : String(error);
     return {
       ok: false,
-      message: safeMessage(`${tool.name} failed by a fault of its own, not of the call: ${words}`),
+      message: safeMessage(
+        `${style.advice(`${tool.name}: internal error`)} (a bug in dsdebug, not in the arguments): ${words}`,
+      ),
       unexpected: error,
     };
   }

@@ -1,3 +1,4 @@
+import { counted } from '../logs/plural.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import { isHandOver, type PathSection } from './critical-path.ts';
 import { callOf, type Profile } from './profile.ts';
@@ -75,8 +76,8 @@ function errorOrigins(tree: TraceTree): Anomaly[] {
     }
     const call = callOf(tree, at);
     const where = call.unanswered && call.callee !== undefined ? `, calling ${call.callee}` : '';
-    const summary = `${span.service} ${span.operation} failed${where}; nothing beneath it did`;
-    const evidence = span.message ?? 'the span is marked as failed and says no more';
+    const summary = `${span.service} ${span.operation} failed${where}; none of its child spans failed`;
+    const evidence = span.message ?? 'the span has error status but no message';
     const key = `${summary}\n${evidence}`;
     const known = found.get(key);
     if (known !== undefined) known.ids.push(span.spanId);
@@ -100,7 +101,7 @@ function errorOrigins(tree: TraceTree): Anomaly[] {
   }));
   const first = anomalies[0];
   if (first !== undefined && echoes > 0)
-    first.evidence += ` (${echoes} ${echoes === 1 ? 'span' : 'spans'} above only pass it on)`;
+    first.evidence += ` (propagated by ${counted(echoes, 'ancestor span')})`;
   return anomalies;
 }
 
@@ -124,14 +125,14 @@ function slowSpans(tree: TraceTree, profile: Profile, path: readonly PathSection
       callee === undefined
         ? ''
         : unanswered
-          ? ` calling ${callee}, which left no span`
-          : ` before and after ${callee} worked on it`;
+          ? ` calling ${callee}, which recorded no span`
+          : ` before and after ${callee} handled the call`;
     found.push({
       type: 'slow',
       severity: us > total * 0.25 ? 'high' : 'medium',
       span_ids: [span.spanId],
       service: span.service,
-      summary: `${span.service} ${span.operation} spent ${milliseconds(ownMs)} of its own${between}, ${Math.round((us / total) * 100)} % of the trace`,
+      summary: `${span.service} ${span.operation} spent ${milliseconds(ownMs)} of self time${between}, ${Math.round((us / total) * 100)}% of the trace`,
       evidence: `usually ${milliseconds(known.middle)} (median of ${known.count}), at most ${milliseconds(known.limit)}`,
       us,
     });
@@ -165,8 +166,8 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
       severity: 'medium',
       span_ids: tree.orphans.slice(0, MOST_IDS).map((at) => spans[at]?.spanId ?? ''),
       service: first?.service ?? '',
-      summary: `${tree.orphans.length} ${tree.orphans.length === 1 ? 'span has' : 'spans have'} a parent that is not in the trace`,
-      evidence: `parent ${first?.parentId} of ${first?.service} ${first?.operation} was not exported, not sampled, or lies in a file not given`,
+      summary: `${counted(tree.orphans.length, 'span has', 'spans have')} a parent that is not in the trace`,
+      evidence: `parent ${first?.parentId} of ${first?.service} ${first?.operation} was not exported, not sampled, or is in a file that was not provided`,
     });
   }
   for (let at = 0; at < spans.length; at++) {
@@ -182,7 +183,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
           severity: 'low',
           span_ids: [span.spanId],
           service: call.callee ?? '',
-          summary: `${span.service} called ${call.callee} (${span.operation}), which left no span`,
+          summary: `${span.service} called ${call.callee} (${span.operation}), which recorded no span`,
           evidence: `${call.callee} has spans in other traces`,
         });
       }
@@ -198,7 +199,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
         span_ids: [span.spanId],
         service: span.service,
         summary: `${names} starts ${milliseconds((from - start) / 1000)} before its caller ${above.service}`,
-        evidence: 'an effect cannot come before its cause: the clocks differ',
+        evidence: 'a span cannot start before its caller, so the clocks differ',
       });
     } else if (above.error && !span.error && end > to + 1000 && !isHandOver(tree, at)) {
       found.push({
@@ -206,7 +207,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
         severity: 'high',
         span_ids: [above.spanId, span.spanId],
         service: span.service,
-        summary: `${above.service} gave up on ${names} after ${milliseconds((to - from) / 1000)}; it went on for ${milliseconds((end - to) / 1000)} more and came to an end`,
+        summary: `${above.service} gave up on ${names} after ${milliseconds((to - from) / 1000)}; the callee finished ${milliseconds((end - to) / 1000)} later`,
         evidence: above.message ?? 'the caller failed, the callee did not',
       });
     } else if (end > to + 1000) {
@@ -217,10 +218,10 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
         severity: 'low',
         span_ids: [span.spanId],
         service: span.service,
-        summary: `${names} ${when} its parent ${above.operation} by ${ms}: nobody waited for it, and it is not on the critical path beyond its parent's end`,
+        summary: `${names} ${when} its parent ${above.operation} by ${ms}: the parent did not wait for it, so the time after the parent ends is not on the critical path`,
         evidence: isHandOver(tree, at)
-          ? 'a hand-over (consumer or follows-from)'
-          : 'its time lies outside its parent',
+          ? 'asynchronous handoff (consumer or follows-from)'
+          : "it runs outside its parent's time range",
       });
     }
   }
@@ -269,8 +270,8 @@ function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): 
       ...base,
       type: 'retry',
       severity: 'medium',
-      summary: `${above.operation} tried ${name} ${group.length} times, the last ${last?.error === true ? 'in vain' : 'with success'}`,
-      evidence: `${retried} attempts follow a failed one; together they took ${milliseconds(took)}`,
+      summary: `${above.operation} tried ${name} ${group.length} times; the last attempt ${last?.error === true ? 'failed' : 'succeeded'}`,
+      evidence: `${counted(retried, 'retry')} after a failure; all attempts together took ${milliseconds(took)}`,
     };
   }
   if (group.length >= MIN_REPEATS && serial >= (group.length - 1) * 0.8)
@@ -278,16 +279,16 @@ function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): 
       ...base,
       type: 'n-plus-1',
       severity: group.length >= 4 * MIN_REPEATS ? 'medium' : 'low',
-      summary: `${above.operation} calls ${name} ${group.length} times one after the other`,
-      evidence: `together ${milliseconds(took)}; one call for all, or calls side by side, would spare most of it`,
+      summary: `${above.operation} calls ${name} ${group.length} times sequentially`,
+      evidence: `${milliseconds(took)} in total; batching or parallelizing the calls would save most of it`,
     };
   if (group.length < MIN_FAN_OUT) return undefined;
   return {
     ...base,
     type: 'fan-out',
     severity: 'low',
-    summary: `${above.operation} calls ${name} ${group.length} times side by side`,
-    evidence: `together ${milliseconds(took)}; it waits for the slowest`,
+    summary: `${above.operation} calls ${name} ${group.length} times in parallel`,
+    evidence: `${milliseconds(took)} in total; the caller waits for the slowest`,
   };
 }
 

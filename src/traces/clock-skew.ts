@@ -133,7 +133,7 @@ export function skewedServices(rows: readonly SkewRow[]): { service: string; wor
     if (!found.has(culprit))
       found.set(
         culprit,
-        `its clock is ${Math.abs(skewMs)} ms ${way} that of ${other}${row.varies === true ? ' at times' : ''}`,
+        `its clock is ${Math.abs(skewMs)} ms ${way} ${other}${row.varies === true ? ' (not constant)' : ''}`,
       );
   }
   return [...found].map(([service, words]) => ({ service, words }));

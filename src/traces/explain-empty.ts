@@ -1,3 +1,4 @@
+import { counted, countedOf } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { isoOfUs } from './describe-trace.ts';
 import type { LoadedTraces } from './load-traces.ts';
@@ -11,13 +12,13 @@ const MOST_REASONS = 4;
 export function nothingFound(loaded: LoadedTraces): UserError {
   if (loaded.unread.length > 0)
     return new UserError(
-      `The time budget ended before any span was read: ${loaded.unread.length} of ${loaded.files.length} files were not read to their end. Give fewer paths, or raise DSDEBUG_BUDGET_MS.`,
+      `The time budget ran out before any span was read: ${countedOf(loaded.unread.length, loaded.files.length, 'file')} not read completely. Pass fewer paths, or raise DSDEBUG_BUDGET_MS.`,
     );
   const reasons = loaded.warnings.slice(0, MOST_REASONS).map((reason) => reason.slice(0, 200));
   return new UserError(
-    `No spans and no records with trace ids in ${loaded.files.length} ${loaded.files.length === 1 ? 'file' : 'files'}. ` +
-      'Read are OTLP, Jaeger, Zipkin v2 and Tempo JSON, log lines with trace ids (trace_id, traceId, traceparent, ...), and logs with vector clocks (give a "parser" if theirs is of another shape). ' +
-      `For logs without any of these use analyze_logs. ${reasons.join(' ')}`,
+    `No spans and no records with trace ids in ${counted(loaded.files.length, 'file')}. ` +
+      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
+      `For other logs use analyze_logs. ${reasons.join(' ')}`,
   );
 }
 
@@ -30,7 +31,7 @@ export function outsideTime({ outside }: Survey): UserError {
     to = Math.max(to, startUs + durationUs);
   }
   return new UserError(
-    `None of ${outside.length} traces lies between "since" and "until": they are from ${isoOfUs(from) ?? 'no time'} to ${isoOfUs(to) ?? 'no time'}. Widen the time, or leave it out.`,
+    `No trace is between "since" and "until". The input has ${counted(outside.length, 'trace')}, from ${isoOfUs(from) ?? 'an unknown time'} to ${isoOfUs(to) ?? 'an unknown time'}. Widen the time range or omit it.`,
   );
 }
 
@@ -41,10 +42,10 @@ export function unknownTrace(given: string, loaded: LoadedTraces): UserError {
   const near = nearestIds(wanted, ids);
   const known =
     near.length > 0
-      ? `Nearest: ${near.join(', ')}.`
-      : `Some that are there: ${ids.slice(0, MOST_NAMED).join(', ')}.`;
+      ? `Similar ids: ${near.join(', ')}.`
+      : `Example ids: ${ids.slice(0, MOST_NAMED).join(', ')}.`;
   return new UserError(
-    `No trace "${given.slice(0, 80)}" among ${loaded.store.sampling > 1 ? `all spans read (ids of ${ids.length} traces are at hand)` : `${ids.length} traces`}. ${known} Without "trace_id" the overview lists the most anomalous ones.`,
+    `No trace "${given.slice(0, 80)}" in ${loaded.store.sampling > 1 ? `the input (suggestions come from a sample of ${counted(ids.length, 'trace')})` : counted(ids.length, 'trace')}. ${known} Omit "trace_id" to list the most anomalous traces.`,
   );
 }
 

@@ -1,5 +1,6 @@
 import type { LogFile } from '../logs/event.ts';
 import type { FoundFiles } from '../logs/files/find-files.ts';
+import { counted } from '../logs/plural.ts';
 import { readEvents } from '../logs/read-events.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
@@ -123,7 +124,7 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
     const { spans, hasLogs, hasSpanLists, warnings } = await readSpans(file, layout, loaded, reading);
     if (spans > 0 || (hasSpanLists && !hasLogs)) {
       loaded.warnings.push(...warnings);
-      if (spans === 0) loaded.warnings.push(`${file.name}: holds no spans`);
+      if (spans === 0) loaded.warnings.push(`${file.name}: contains no spans`);
       else if (hasLogs) await readLog(file, loaded, rereading, true);
       return;
     }
@@ -176,13 +177,13 @@ async function readLog(
   loaded.warnings.push(...report.warnings);
   if (invalid > 0 && !amongSpans)
     loaded.warnings.push(
-      `${file.name}: ${invalid} ${invalid === 1 ? 'line is' : 'lines are'} not valid JSON and not read`,
+      `${file.name}: ${counted(invalid, 'line is', 'lines are')} not valid JSON (skipped)`,
     );
   used += loaded.clocks?.endFile(file) ?? 0;
   const isEmpty = used === 0 && events > 0;
   return {
     hasSpans,
-    whyEmpty: isEmpty ? [`${file.name}: none of its ${events} records carries a trace id`] : [],
+    whyEmpty: isEmpty ? [`${file.name}: no trace id in ${counted(events, 'record')}`] : [],
   };
 }
 

@@ -1,4 +1,5 @@
 import { findFiles } from '../logs/files/find-files.ts';
+import { counted } from '../logs/plural.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
@@ -125,7 +126,7 @@ export async function reconstructTraces(
     treeWarnings.push(...groupTreeWarnings(rows));
     if (ranked.length > request.limit)
       omissions.push({
-        what: 'traces that stand out less: raise limit',
+        what: 'less anomalous traces (raise "limit")',
         count: ranked.length - request.limit,
       });
     const first = ranked[0];
@@ -164,7 +165,7 @@ function groupTreeWarnings(rows: readonly { row: TraceRow; warnings: readonly st
     }
   }
   return [...groups.values()].map(({ first, traces }) =>
-    traces === 1 ? first : `${first} (the like in ${traces - 1} more of the traces listed)`,
+    traces === 1 ? first : `${first} (also in ${counted(traces - 1, 'other listed trace')})`,
   );
 }
 
@@ -174,11 +175,11 @@ function warningsOf(loaded: LoadedTraces): string[] {
   const warnings: string[] = [];
   if (guessedTraces > 0)
     warnings.push(
-      `${guessedTraces} traces were put together from log lines that do not say who called whom, or not always: that was inferred from the order of the lines and from which span lasts around which`,
+      `${counted(guessedTraces, 'trace was', 'traces were')} built from log lines with missing parent ids; the call structure was inferred from line order and span timing`,
     );
   if (logs.byRequest > 0)
     warnings.push(
-      `${logs.byRequest} log records have no trace id; those with the same request or correlation id were taken for one trace`,
+      `${counted(logs.byRequest, 'log record has', 'log records have')} no trace id; records with the same request or correlation id were grouped into one trace`,
     );
   return warnings;
 }
@@ -192,7 +193,7 @@ function omissionsOf(
   const omissions: Omission[] = [];
   if (store.sampling > 1)
     omissions.push({
-      what: `traces beyond one in ${store.sampling}: overview, suspects and flows rest on a fair sample by trace id${request.traceId === undefined ? '; a trace_id is found all the same' : ''}`,
+      what: `unsampled traces: the overview, suspects and flows use a uniform sample of 1 in ${store.sampling} trace ids${request.traceId === undefined ? '; "trace_id" still finds any trace' : ''}`,
     });
   if (store.keptOut > 0)
     omissions.push({ what: 'spans of the trace beyond the first million', count: store.keptOut });
@@ -200,12 +201,12 @@ function omissionsOf(
     omissions.push({ what: 'log records with trace ids beyond the first 500,000', count: logs.leftOut });
   if (messages !== undefined && messages.leftOut > 0)
     omissions.push({
-      what: 'records of messages beyond the first 200,000 messages: not counted in flows',
+      what: 'records of messages beyond the first 200,000 (not counted in flows)',
       count: messages.leftOut,
     });
   if (unread.length > 0)
     omissions.push({
-      what: 'files not read, or not to their end: the time budget ended. Give fewer paths',
+      what: 'files not read completely (the time budget ran out; pass fewer paths)',
       count: unread.length,
       see: {
         tool: 'reconstruct_trace',
@@ -214,7 +215,7 @@ function omissionsOf(
     });
   if (baseline !== undefined && baseline.unread.length > 0)
     omissions.push({
-      what: 'files of baseline_paths not read, or not to their end: the time budget ended',
+      what: 'files of "baseline_paths" not read completely (the time budget ran out)',
       count: baseline.unread.length,
     });
   return omissions;

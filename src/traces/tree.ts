@@ -1,3 +1,4 @@
+import { counted, plural } from '../logs/plural.ts';
 import { mergeParts } from './merge-parts.ts';
 import { normalId, type Span } from './span.ts';
 
@@ -51,12 +52,12 @@ export function buildTree(given: readonly Span[]): TraceTree {
     const found = byId.get(normalId(span.parentId));
     if (found === undefined) orphans.push(i);
     else if (found !== i) parent[i] = found;
-    else warnings.push(`span ${span.spanId} names itself as its parent; it stands as a root`);
+    else warnings.push(`span ${span.spanId} is its own parent; it is treated as a root`);
   }
   breakCycles(spans, parent, warnings);
   if (orphans.length > 0)
     warnings.push(
-      `${orphans.length} ${orphans.length === 1 ? 'span names a parent that is' : 'spans name parents that are'} not in the trace; ${orphans.length === 1 ? 'it stands as a root' : 'they stand as roots'}`,
+      `${counted(orphans.length, 'span has a parent that is', 'spans have parents that are')} not in the trace; ${plural(orphans.length, 'it is treated as a root', 'they are treated as roots')}`,
     );
   const times = fillTimes(spans, parent, warnings);
   const { childFrom, childList } = listChildren(parent, times.startUs);
@@ -117,11 +118,10 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
     } else if (isServerOf(other, span)) sharedParent.set(known, at);
     else clashes += 1;
   }
-  if (copies > 0)
-    warnings.push(`${copies} ${copies === 1 ? 'span is' : 'spans are'} there twice and counted once`);
+  if (copies > 0) warnings.push(`${counted(copies, 'duplicate span was', 'duplicate spans were')} ignored`);
   if (clashes > 0)
     warnings.push(
-      `${clashes} span ids are used by different spans; children were put under the first of each`,
+      `${counted(clashes, 'span id is', 'span ids are')} used by different spans; children were attached to the first span with that id`,
     );
   return { spans, byId, sharedParent };
 }
@@ -164,7 +164,7 @@ function breakCycles(spans: readonly Span[], parent: Int32Array, warnings: strin
     } while (member !== at && member !== -1);
     parent[first] = -1;
     warnings.push(
-      `${length} spans are each other's parents (a reference cycle through ${spans[first]?.spanId}); the earliest stands as a root`,
+      `${length} spans are each other's parents (a reference cycle through ${spans[first]?.spanId}); the earliest is treated as a root`,
     );
   }
 }
@@ -195,11 +195,10 @@ function fillTimes(
     endUs[i] = start + Math.max(0, Number.isNaN(span.durationUs) ? 0 : span.durationUs);
   }
   if (untimed > 0)
-    warnings.push(`spans without a start time: ${untimed}; they were put at their parent's start`);
-  if (negative > 0)
-    warnings.push(`spans that end before they start: ${negative}; they count as taking no time`);
+    warnings.push(`spans without a start time: ${untimed}; each was placed at its parent's start`);
+  if (negative > 0) warnings.push(`spans that end before they start: ${negative}; treated as zero duration`);
   if (open > 0)
-    warnings.push(`spans that never ended or carry no duration: ${open}; they count as taking no time`);
+    warnings.push(`spans that never ended or have no duration: ${open}; treated as zero duration`);
   return { startUs, endUs };
 }
 

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
 import { isObject, type JsonObject } from '../../logs/formats/json.ts';
 import { membersOf } from '../../logs/formats/json-members.ts';
+import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { TextSearch } from './match-text.ts';
@@ -129,7 +130,7 @@ export function formatLines(
       const { count, last } = row.repeats;
       notes.push(last === undefined || last === row.time ? `x${count}` : `x${count}, last ${clock(last)}`);
     }
-    if (row.more_lines !== undefined) notes.push(`+${row.more_lines} lines`);
+    if (row.more_lines !== undefined) notes.push(`+${counted(row.more_lines, 'line')}`);
     const parts = [
       withFile ? `${row.file}:${row.line}` : `${row.line}:`,
       clock(row.time),
@@ -138,7 +139,7 @@ export function formatLines(
       row.text,
       notes.length > 0 ? `(${notes.join('; ')})` : undefined,
       ...(row.matches ?? []).map((match) => `| line ${match.line}: ${match.text}`),
-      row.more_matches === undefined ? undefined : `| +${row.more_matches} matching lines`,
+      row.more_matches === undefined ? undefined : `| +${counted(row.more_matches, 'matching line')}`,
     ];
     return parts.filter((part) => part !== undefined && part !== '').join(' ');
   });

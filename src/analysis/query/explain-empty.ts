@@ -1,4 +1,5 @@
 import type { LogEvent } from '../../logs/event.ts';
+import { counted } from '../../logs/plural.ts';
 import { formatTime } from './parse-time.ts';
 
 /** What the data holds, seen as it streams by, so that an empty answer can say why it is empty. */
@@ -45,21 +46,19 @@ export class DataProfile {
 
   /** Why nothing matched, and what to try. */
   explain(): string {
-    if (this.records === 0) return 'The files hold no records at all: they are empty.';
+    if (this.records === 0) return 'The input contains no records.';
     const blocking = this.blockingFilter();
-    const steps = [...this.#passed].map(([filter, count]) => `${count} pass "${filter}"`);
+    const steps = [...this.#passed].map(([filter, count]) => `${counted(count, 'passes', 'pass')} ${filter}`);
     const range =
       this.#startMs <= this.#endMs
-        ? `from ${formatTime(this.#startMs)} to ${formatTime(this.#endMs)}`
-        : 'without times';
+        ? `spans ${formatTime(this.#startMs)} to ${formatTime(this.#endMs)}`
+        : 'has no timestamps';
     const levels = [...this.#levels].sort((a, b) => b[1] - a[1]).map(([level, count]) => `${level} ${count}`);
     const nodes = this.nodes();
     return [
-      `None of ${this.records} records matches${steps.length > 0 ? ` (filters in order: ${steps.join(', then ')})` : ''}.`,
-      `The data runs ${range}; nodes: ${nodes.slice(0, 12).join(', ') || 'none named'}${nodes.length > 12 ? `, ${nodes.length - 12} more` : ''}; levels: ${levels.join(', ')}.`,
-      blocking === undefined
-        ? 'Every filter matches something alone: widen one of them.'
-        : `Try again with another "${blocking}", or without it.`,
+      `No match in ${counted(this.records, 'record')}${steps.length > 0 ? ` (filters in order: ${steps.join(', then ')})` : ''}.`,
+      `The data ${range}; nodes: ${nodes.slice(0, 12).join(', ') || 'none identified'}${nodes.length > 12 ? `, ${nodes.length - 12} more` : ''}; levels: ${levels.join(', ')}.`,
+      blocking === undefined ? 'Relax one of the filters.' : `Change or remove ${blocking}.`,
     ].join(' ');
   }
 }

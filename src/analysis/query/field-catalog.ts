@@ -46,7 +46,7 @@ export class FieldCatalog {
     const found = this.#found.get(name);
     if (found === undefined) return this.describeMissing([name]);
     const examples = [...found.examples].join(', ');
-    return `Field "${quoteLine(name, MAX_NAME_CHARS)}" has values such as ${examples}.`;
+    return `Field '${quoteLine(name, MAX_NAME_CHARS)}' has values such as ${examples}.`;
   }
 
   /** Says that no record had these fields, and lists those that exist, most frequent first. */
@@ -55,8 +55,8 @@ export class FieldCatalog {
     const described = missing.map((name) => {
       const nested = names.find((other) => other.toLowerCase().endsWith(`.${name.toLowerCase()}`));
       const near = nested ?? nearestName(name, names);
-      const suggestion = near === undefined ? '' : ` (did you mean "${quoteLine(near, 100)}"?)`;
-      return `"${quoteLine(name, MAX_NAME_CHARS)}"${suggestion}`;
+      const suggestion = near === undefined ? '' : ` (did you mean '${quoteLine(near, 100)}'?)`;
+      return `'${quoteLine(name, MAX_NAME_CHARS)}'${suggestion}`;
     });
     const shown = names.slice(0, NAMES_SHOWN).map((name) => quoteLine(name, MAX_NAME_CHARS));
     const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';

@@ -39,12 +39,12 @@ export class FieldCondition {
     if (!isOperator(operator)) throw malformed(condition, `"${operator}" is not an operator`);
     this.#operator = operator;
     this.field = condition.slice(0, found.index).trim();
-    if (this.field === '') throw malformed(condition, 'it names no field');
+    if (this.field === '') throw malformed(condition, 'it has no field name');
     const operand = condition.slice(found.index + found[0].length).trim();
     if (operand === '') throw malformed(condition, 'it has no value');
     const isQuoted = operand.length > 1 && /^["']/.test(operand) && operand.endsWith(operand.charAt(0));
     if (!isQuoted && SECOND_CONDITION.test(operand))
-      throw malformed(condition, 'give each condition separately, or quote the value');
+      throw malformed(condition, 'pass each condition separately, or quote the value');
     this.#text = (isQuoted ? operand.slice(1, -1) : operand).toLowerCase();
     this.#number = isQuoted && this.#isEquality() ? undefined : toQuantity(this.#text);
     if (this.#number === undefined && !this.#isEquality())
@@ -109,7 +109,7 @@ function isOperator(text: string): text is Operator {
 
 function malformed(condition: string, reason: string): UserError {
   return new UserError(
-    `"where": cannot read "${condition.slice(0, 100)}": ${reason}. ` +
+    `"where": cannot parse "${condition.slice(0, 100)}": ${reason}. ` +
       'Expected FIELD, one of = != < <= > >=, and a value, such as status>=500, host=pg3 or took>1.5s',
   );
 }

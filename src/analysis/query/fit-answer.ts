@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { jsonBytes } from '../../safety/json-bytes.ts';
 import type { Omission } from '../finding.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
@@ -58,7 +59,7 @@ export function fitRecords(
   layout: Layout,
 ): void {
   const rows = page.rows();
-  const what = layout.asLines ? 'further lines' : 'further matching records';
+  const what = layout.asLines ? 'more lines' : 'more matching records';
   fit(answer, rows.length, limits, (count) => {
     showRows(answer, rows.slice(0, count), layout);
     const cursor = page.cursorAfter(count);
@@ -75,13 +76,11 @@ export function fitGroups(
 ): void {
   const { rows, total } = groups.page(offset, limits.limit);
   if (rows.length === 0)
-    answer.hint = `The cursor is past the last of ${total} groups; leave it out to start again.`;
+    answer.hint = `The result has only ${counted(total, 'group')}; omit "cursor" to start over.`;
   fit(answer, rows.length, limits, (count) => {
     answer.groups = rows.slice(0, count);
     const next = offset + count;
-    return next < total
-      ? { what: 'further groups', count: total - next, cursor: groupCursor(next) }
-      : undefined;
+    return next < total ? { what: 'more groups', count: total - next, cursor: groupCursor(next) } : undefined;
   });
 }
 

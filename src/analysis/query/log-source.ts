@@ -65,8 +65,8 @@ export function fileNamed(source: LogSource, wanted: string): LogFile {
   if (only !== undefined && alike.length === 1) return only;
   const listed = (alike.length > 1 ? alike : source.files).slice(0, 8).map((file) => file.name);
   throw new UserError(
-    `"around.file" ${alike.length > 1 ? 'is not unique' : 'names none of the files'}: "${wanted.slice(0, 120)}"; ` +
-      `expected one of ${listed.join(', ')}${source.files.length > listed.length ? ', ...' : ''} (relative to ${source.root})`,
+    `"around.file" ${alike.length > 1 ? 'matches several files' : 'matches no file'}: "${wanted.slice(0, 120)}"; ` +
+      `expected one of: ${listed.join(', ')}${source.files.length > listed.length ? ', ...' : ''} (relative to ${source.root})`,
   );
 }
 

@@ -80,7 +80,7 @@ async function regexSearch(source: string, flagText: string, parameter: string):
   for (const flag of flagText) {
     const bit = known[flag];
     if (bit === undefined)
-      throw new UserError(`"${parameter}": unknown flag "${flag}" of a regular expression; use i, m or s`);
+      throw new UserError(`"${parameter}": unknown regular expression flag "${flag}"; use i, m or s`);
     flags |= bit;
   }
   try {
@@ -94,8 +94,8 @@ async function regexSearch(source: string, flagText: string, parameter: string):
     };
   } catch (error) {
     throw new UserError(
-      `"${parameter}" is not a regular expression of RE2: ${error instanceof Error ? error.message : String(error)}. ` +
-        'RE2 has no lookaround and no backreferences; without the slashes the text is searched as it is.',
+      `"${parameter}" is not a valid RE2 regular expression: ${error instanceof Error ? error.message : String(error)}. ` +
+        'RE2 does not support lookaround or backreferences. Remove the slashes to search for the literal text.',
     );
   }
 }

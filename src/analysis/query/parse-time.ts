@@ -30,7 +30,7 @@ export function parseTime(text: string, name: string, edge: Edge, otherForms: st
     : Number.NaN;
   if (Number.isNaN(ms)) {
     throw new UserError(
-      `"${name}" is not a time: "${given.slice(0, 60)}"; expected ISO 8601 such as 2026-11-02T10:00:00Z${otherForms}`,
+      `"${name}" is not a valid time: "${given.slice(0, 60)}"; expected ISO 8601 such as 2026-11-02T10:00:00Z${otherForms}`,
     );
   }
   if (edge === 'start') return ms;
@@ -84,7 +84,7 @@ export function checkOrder(
   since?: string,
   until?: string,
 ): void {
-  if (sinceMs > untilMs) throw new UserError(`"since" (${since}) lies after "until" (${until}); swap them`);
+  if (sinceMs > untilMs) throw new UserError(`"since" (${since}) is after "until" (${until}); swap them`);
 }
 
 /**
@@ -96,7 +96,7 @@ export function parseTimeRange(since?: string, until?: string): TimeRange {
   const timeOfDay = sinceTimeOfDay ?? untilTimeOfDay;
   if (timeOfDay === undefined) return range;
   throw new UserError(
-    `"${sinceTimeOfDay ? 'since' : 'until'}" needs a day, not only "${timeOfDay.text}"; expected a time such as "today ${timeOfDay.text}" or 2026-11-02T10:00:00Z`,
+    `"${sinceTimeOfDay ? 'since' : 'until'}" needs a date, not only "${timeOfDay.text}"; expected a time such as "today ${timeOfDay.text}" or 2026-11-02T10:00:00Z`,
   );
 }
 

@@ -27,7 +27,7 @@ export interface RecordFilters {
   where?: readonly string[];
 }
 
-/** One filter, named as the caller wrote it. */
+/** One filter, named as messages refer to it: `"levels"`, `"where" status>=500`. */
 export interface NamedTest {
   name: string;
   test: (record: QueryRecord) => boolean;
@@ -44,7 +44,7 @@ export async function recordTests(
   catalog: FieldCatalog,
 ): Promise<{ tests: NamedTest[]; search: TextSearch | undefined }> {
   const tests: NamedTest[] = [];
-  const add = (name: string, test: NamedTest['test']): number => tests.push({ name, test });
+  const add = (name: string, test: NamedTest['test']): number => tests.push({ name: `"${name}"`, test });
   const { nodes, levels, sinceMs, untilMs, text, template, traceId, exclude = [], where = [] } = filters;
   if (levels !== undefined) {
     const wanted = new Set<Level | undefined>(levels);
@@ -79,7 +79,7 @@ export async function recordTests(
       const value = catalog.read(record, condition.field);
       return value !== undefined && condition.test(value);
     };
-    tests.push({ name: `where ${entry}`, test, condition });
+    tests.push({ name: `"where" ${entry}`, test, condition });
   }
   return { tests, search };
 }

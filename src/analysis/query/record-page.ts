@@ -96,6 +96,6 @@ export function parseGroupCursor(cursor: string): number {
 
 function badCursor(cursor: string): UserError {
   return new UserError(
-    `"cursor" must be the next_cursor of an earlier answer to the same query, not "${cursor.slice(0, 60)}"`,
+    `"cursor" must come from an earlier answer to the same query, but got "${cursor.slice(0, 60)}"`,
   );
 }

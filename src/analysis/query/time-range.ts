@@ -27,7 +27,7 @@ export async function resolveRange(
   const spans = await timeSpansOf(files, timezone, context);
   if (spans.length === 0) {
     throw new UserError(
-      `"${first.text}" is a time of day, but no record in these logs has a time to take the date from; leave out since and until`,
+      `"${first.text}" is a time of day, but these logs have no timestamp to take the date from; omit "since" and "until"`,
     );
   }
   const zoneOf = ({ isUtc }: TimeOfDay): string => (isUtc ? 'UTC' : (timezone ?? 'UTC'));
@@ -52,10 +52,10 @@ export async function resolveRange(
   const absolute = absoluteArguments(range);
   checkOrder(range, absolute.since, absolute.until);
   const taken = [
-    ...(since ? [`since ${since.text} was taken as ${absolute.since}`] : []),
-    ...(until ? [`until ${until.text} was taken as ${absolute.until}`] : []),
+    ...(since ? [`"since" ${since.text} was read as ${absolute.since}`] : []),
+    ...(until ? [`"until" ${until.text} was read as ${absolute.until}`] : []),
   ];
-  const warning = `The logs span several days (${describeSpans(spans)}): ${taken.join(', ')}. Give a date for another day.`;
+  const warning = `The logs span several days (${describeSpans(spans)}): ${taken.join(', ')}. Add a date to select another day.`;
   return { range, warnings: isOneDay ? [] : [warning] };
 }
 

@@ -28,7 +28,7 @@ export function checkBank(operations: readonly Operation[], request: HistoryRequ
         'wrong-total',
         [operation],
         () =>
-          `${who} read accounts that hold ${total} together, where ${expected} was there: it saw a transfer in part, or money was lost or made`,
+          `${who} read a total balance of ${total} instead of ${expected}: it saw a partial transfer, or money was lost or created`,
       );
     const debt = [...balances].find(([, balance]) => Number(balance) < 0);
     if (debt !== undefined && !request.allowNegative)
@@ -39,7 +39,9 @@ export function checkBank(operations: readonly Operation[], request: HistoryRequ
       );
   }
   const notes =
-    given === undefined && reads.length > 0 ? [`${expected} is taken for the total: most reads give it`] : [];
+    given === undefined && reads.length > 0
+      ? [`${expected} is assumed to be the total: most reads return it`]
+      : [];
   return conclude(anomalies, reads.length, notes);
 }
 

@@ -57,7 +57,7 @@ function inspect(read: Operation, low: number, high: number, anomalies: AnomalyL
     anomalies.add(
       'lost-update',
       [read],
-      () => `${who}, though at least ${low} had been counted: additions were lost or not yet seen`,
+      () => `${who}, but the counter was at least ${low}: increments were lost or not yet visible`,
     );
-  else anomalies.add('counted-twice', [read], () => `${who}, though at most ${high} can have been counted`);
+  else anomalies.add('counted-twice', [read], () => `${who}, but the counter was at most ${high}`);
 }

@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { AnomalyList } from '../anomaly-list.ts';
 import type { Check } from '../check.ts';
@@ -58,19 +59,23 @@ export function checkLongFork(operations: readonly Operation[], request: History
         'long-fork',
         involved.sort((a, b) => a.calledAt - b.calledAt),
         () =>
-          `the transaction of line ${earlier.operation.line} saw the write of ${missed} and not that of ${gained}, the one of line ${later.operation.line} the reverse`,
+          `the transaction on line ${earlier.operation.line} saw the write to ${missed} but not the write to ${gained}; the transaction on line ${later.operation.line} saw the reverse`,
       );
     }
   }
   const check = conclude(
     anomalies,
     reads.length,
-    others === 0 ? [] : [`${others} reads are not of ${request.groupSize} keys and were not compared`],
+    others === 0
+      ? []
+      : [
+          `${counted(others, 'read does', 'reads do')} not cover exactly ${request.groupSize} ${plural(request.groupSize ?? 0, 'key')} and ${plural(others, 'was', 'were')} not compared`,
+        ],
   );
   if (twice.length === 0) return check;
   return {
     ...check,
     verdict: 'unknown',
-    progress: `key ${twice[0]} was written more than once, where each read must tell its order: check such a history as rw-register`,
+    progress: `key ${twice[0]} was written more than once, but this model requires one write per key; set "model" to rw-register`,
   };
 }

@@ -48,14 +48,14 @@ export async function checkSet(
     if (budget.isDue) await budget.pause();
     const who = `process ${operation.process} (line ${operation.endLine ?? operation.line})`;
     if (names.size < list.length && lateIsFine)
-      anomalies.add('duplicate-elements', [operation], () => `${who} read a set that holds an element twice`);
+      anomalies.add('duplicate-elements', [operation], () => `${who} read a set with a duplicate element`);
     for (const value of list) {
       const element = elements.get(sameAs(value));
       if (element === undefined)
         anomalies.add(
           'unwritten-read',
           [operation],
-          () => `${who} read ${textOf(value)}, which nobody had added`,
+          () => `${who} read ${textOf(value)}, which was never added`,
         );
       else if (element.add.calledAt > operation.endedAt)
         anomalies.add(
@@ -98,10 +98,10 @@ function tellMissing(
 ): void {
   if (absent === undefined) return;
   const who = `process ${absent.process} (line ${absent.endLine ?? absent.line})`;
-  const what = `${who} did not find ${textOf(value)}, though it had been there: added in line ${add.line}`;
+  const what = `${who} did not find ${textOf(value)}, although it was added on line ${add.line}`;
   if (present === undefined || present.calledAt < absent.calledAt)
-    anomalies.add('lost-update', [add, absent], () => `${what}, and no later read has it`);
-  else if (!lateIsFine) anomalies.add('stale-read', [add, absent], () => `${what}; a later read has it`);
+    anomalies.add('lost-update', [add, absent], () => `${what}, and no later read contains it`);
+  else if (!lateIsFine) anomalies.add('stale-read', [add, absent], () => `${what}; a later read contains it`);
 }
 
 /** A read that holds an element, and not one whose addition had ended before the other's began. */
@@ -111,7 +111,7 @@ function tellReversed(read: Operation, missing: Element, present: Element, anoma
     'causal-order-violation',
     [missing.add, present.add, read],
     () =>
-      `process ${read.process} (line ${read.endLine ?? read.line}) found ${textOf(present.value)} and not ${textOf(missing.value)}, which had been added before`,
+      `process ${read.process} (line ${read.endLine ?? read.line}) found ${textOf(present.value)} but not ${textOf(missing.value)}, which was added earlier`,
   );
 }
 
@@ -131,7 +131,7 @@ function findDisagreement(
       anomalies.add(
         'long-fork',
         both,
-        () => `the reads of lines ${lines.join(' and ')} each hold an element that the other does not have`,
+        () => `the reads on lines ${lines.join(' and ')} each contain an element that the other lacks`,
       );
       break;
     }

@@ -9,6 +9,6 @@ export function conclude(anomalies: AnomalyList, reads: number, notes: readonly 
     verdict: found.length > 0 ? 'invalid' : 'valid',
     anomalies: found,
     ...(smallest && { counterexample: smallest.operations }),
-    notes: reads === 0 ? [...notes, 'no read ended well, so that nothing was put to the test'] : [...notes],
+    notes: reads === 0 ? [...notes, 'no read succeeded, so nothing could be checked'] : [...notes],
   };
 }

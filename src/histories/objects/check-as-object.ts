@@ -38,7 +38,7 @@ export async function checkAsObject(
   const modelOf: ObjectsRequest['modelOf'] = (ofObject) => {
     const initial = request.initialValue === undefined ? guessInitial(ofObject) : request.initialValue;
     if (request.initialValue === undefined && initial !== null)
-      notes.add(`${textOf(initial)} is taken for the initial value: it is read, and nobody writes it`);
+      notes.add(`${textOf(initial)} is assumed to be the initial value: it is read but never written`);
     return registerModel({
       initial,
       nilIsUnknown: nilRead === 'unknown',

@@ -1,3 +1,4 @@
+import { countedOf } from '../../logs/plural.ts';
 import type { Budget } from '../budget.ts';
 import type { Anomaly, Check } from '../check.ts';
 import type { Operation } from '../operation.ts';
@@ -36,7 +37,7 @@ export async function checkObjects(
     const { end, ordered, total } = await history.check(budget);
     const object = nameOf(name, part, parts.length);
     if (end === 'late' || end === 'full')
-      unfinished.push(`${object}: an order was found for ${ordered} of ${total} operations`);
+      unfinished.push(`${object}: a valid order was found for ${countedOf(ordered, total, 'operation')}`);
     if (end !== 'impossible') continue;
     broken += 1;
     if (broken > EXPLAINED) continue;
@@ -61,6 +62,7 @@ function nameOf(name: string, { key }: Part, count: number): string {
 }
 
 function progressOf(unfinished: readonly string[], count: number): string {
-  const done = count === 1 ? '' : `${count - unfinished.length} of ${count} keys were checked to the end. `;
+  const done =
+    count === 1 ? '' : `${countedOf(count - unfinished.length, count, 'key')} checked completely. `;
   return `${done}${unfinished.slice(0, 3).join('; ')}`;
 }

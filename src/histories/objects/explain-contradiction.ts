@@ -21,15 +21,15 @@ export function explainContradiction(
   const { stuck, operations } = contradiction;
   const who = `process ${stuck.process} (line ${stuck.endLine ?? stuck.line})`;
   const states = contradiction.states.map(textOf).join(' or ');
-  const then = states === '' ? '' : `; ${object} was ${states} then`;
+  const then = states === '' ? '' : `; ${object} was ${states} at that point`;
   let finding: Finding = [
     'not-linearizable',
-    `${who} did ${describeOperation(stuck)}, which fits no order${then}`,
+    `${who} did ${describeOperation(stuck)}, which fits no valid order${then}`,
   ];
   if (isCalled(stuck.f, 'acquire'))
     finding = ['double-acquire', `${who} acquired ${object} while it was still held`];
   else if (isCalled(stuck.f, 'dequeue'))
-    finding = explainDequeue(stuck, all, `${who} took ${textOf(stuck.output)} from ${object}`);
+    finding = explainDequeue(stuck, all, `${who} dequeued ${textOf(stuck.output)} from ${object}`);
   else if (isCalled(stuck.f, 'read'))
     finding = explainRead(stuck, operations, all, `${who} read ${textOf(stuck.output)}`, then);
   const [type, summary] = finding;
@@ -45,11 +45,11 @@ function explainDequeue(stuck: Operation, all: readonly Operation[], taken: stri
         identityOf(value(operation)) === identityOf(stuck.output),
     );
   if (has('enqueue', ({ input }) => input) === undefined)
-    return ['unwritten-read', `${taken}, where nobody had put it`];
+    return ['unwritten-read', `${taken}, but it was never enqueued`];
   const other = has('dequeue', ({ output }) => output);
   return other === undefined
-    ? ['out-of-order', `${taken} before others that had been put there earlier`]
-    : ['delivered-twice', `${taken}, as process ${other.process} (line ${other.line}) did too`];
+    ? ['out-of-order', `${taken} before elements that were enqueued earlier`]
+    : ['delivered-twice', `${taken}, and so did process ${other.process} (line ${other.line})`];
 }
 
 function explainRead(
@@ -64,15 +64,15 @@ function explainRead(
   const isWhole = !all.some(({ f }) => isCalled(f, 'append') || isCalled(f, 'add'));
   const writers = isWhole ? all.filter((operation) => leaves(operation, value)) : [];
   if (value !== null && isWhole && writers.length === 0)
-    return ['unwritten-read', `${read}, which nobody had written${then}`];
+    return ['unwritten-read', `${read}, which was never written${then}`];
   if (writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
     return ['aborted-read', `${read}, which only failed operations had written${then}`];
   if (writers.length > 0 && writers.every(({ calledAt }) => calledAt > stuck.endedAt))
-    return ['future-read', `${read} before anybody wrote it${then}`];
+    return ['future-read', `${read} before it was written${then}`];
   const before = operations.filter(({ endedAt }) => endedAt < stuck.calledAt);
   const missed = before.findLast(({ f }) => !isCalled(f, 'read'));
   if (missed !== undefined) {
-    const newer = `though ${describeOperation(missed)} of process ${missed.process} (line ${missed.line}) had ended before`;
+    const newer = `although ${describeOperation(missed)} by process ${missed.process} (line ${missed.line}) had already completed`;
     const later = all.filter(
       ({ f, calledAt, outcome }) => outcome === 'ok' && isCalled(f, 'read') && calledAt > missed.endedAt,
     );
@@ -81,16 +81,13 @@ function explainRead(
       later.length > 1 &&
       !later.some(({ output }) => leaves(missed, output));
     return isGone
-      ? [
-          'lost-update',
-          `${read}, ${newer}; none of the ${later.length} reads after it returned what it wrote`,
-        ]
+      ? ['lost-update', `${read}, ${newer}; none of the ${later.length} later reads returned that write`]
       : ['stale-read', `${read}, ${newer}`];
   }
   const earlier = before.at(-1);
-  if (earlier === undefined) return ['not-linearizable', `${read}, which fits no order${then}`];
-  const other = `process ${earlier.process} (line ${earlier.endLine}) had read ${textOf(earlier.output)} before`;
-  return ['stale-read', `${read}, though ${other}`];
+  if (earlier === undefined) return ['not-linearizable', `${read}, which fits no valid order${then}`];
+  const other = `process ${earlier.process} (line ${earlier.endLine}) had already read ${textOf(earlier.output)}`;
+  return ['stale-read', `${read}, although ${other}`];
 }
 
 /** Whether an operation leaves a value behind, or a part of it. */

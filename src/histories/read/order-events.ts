@@ -25,5 +25,5 @@ export function orderEvents(events: HistoryEvent[]): string | undefined {
   }
   if (jump <= (latest - earliest) * LARGE_JUMP) return undefined;
   events.sort((a, b) => (a.time ?? 0) - (b.time ?? 0));
-  return 'the lines are not in the order of time, and were put into it: clocks that differ make this order wrong';
+  return 'the lines were not in time order and were sorted by time; clock skew can make this order wrong';
 }

@@ -1,3 +1,4 @@
+import { countedOf, plural } from '../../logs/plural.ts';
 import { UserError } from '../../logs/user-error.ts';
 import type { HistoryEvent } from '../operation.ts';
 import { isMap } from '../value.ts';
@@ -24,7 +25,7 @@ export function parseHistory(given: string): { events: HistoryEvent[]; warnings:
     .replace(/\r\n?/g, '\n')
     .replace(COMMENT_LINE, '');
   const events = RECORDS_START.test(text) ? readRecords(text) : readLogLines(text);
-  if (events.length === 0) throw new UserError(`The history holds no operations. ${EXPECTED}.`);
+  if (events.length === 0) throw new UserError(`The history contains no operations. ${EXPECTED}.`);
   const warnings = [warnOfMissingProcess(events), orderEvents(events)];
   return { events, warnings: warnings.filter((warning) => warning !== undefined) };
 }
@@ -33,7 +34,7 @@ export function parseHistory(given: string): { events: HistoryEvent[]; warnings:
 function warnOfMissingProcess(events: readonly HistoryEvent[]): string | undefined {
   const missing = events.filter(({ process }) => process === 'nil');
   if (missing.length === 0 || missing.length === events.length) return undefined;
-  return `${missing.length} of ${events.length} events have no process (the first is in line ${missing[0]?.line}) and were taken for one more client, which can change the verdict; give each event its process`;
+  return `${countedOf(missing.length, events.length, 'event')} ${plural(missing.length, 'has', 'have')} no process (first: line ${missing[0]?.line}) and ${plural(missing.length, 'was', 'were')} assigned to one extra client, which can change the verdict; add a process to every event`;
 }
 
 function readRecords(text: string): HistoryEvent[] {
@@ -48,7 +49,7 @@ function readRecords(text: string): HistoryEvent[] {
     const record = reader.read();
     const event = isMap(record) ? readRecord(record, line) : 'type';
     if (typeof event === 'string')
-      throw new UserError(`Line ${line} has no "${event}" of an operation. ${EXPECTED}.`);
+      throw new UserError(`Line ${line} has no valid '${event}' field. ${EXPECTED}.`);
     events.push(event);
   }
   return events;

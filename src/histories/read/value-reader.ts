@@ -48,17 +48,17 @@ export class ValueReader {
     for (;;) {
       this.#skipBlank();
       const code = this.#text.charCodeAt(this.#at);
-      if (Number.isNaN(code)) throw this.#fault('the text ends within a value');
+      if (Number.isNaN(code)) throw this.#fault('the text ends in the middle of a value');
       let value: Value;
       const inner = open.at(-1);
       if (code === 0x5b || code === 0x28 || code === 0x7b) {
         this.#at += 1;
-        if (open.length >= MOST_DEPTH) throw this.#fault(`brackets are nested over ${MOST_DEPTH} deep`);
+        if (open.length >= MOST_DEPTH) throw this.#fault(`brackets are nested more than ${MOST_DEPTH} deep`);
         open.push({ close: code === 0x28 ? 0x29 : code + 2, items: [] });
         continue;
       }
       if (code === 0x5d || code === 0x29 || code === 0x7d) {
-        if (inner?.close !== code) throw this.#fault(`"${this.#text[this.#at]}" closes nothing`);
+        if (inner?.close !== code) throw this.#fault(`unmatched "${this.#text[this.#at]}"`);
         this.#at += 1;
         open.pop();
         value = code === 0x7d && inner.set === undefined ? this.#mapOf(inner.items) : inner.items;
@@ -112,7 +112,7 @@ export class ValueReader {
     let plain = true;
     for (; ; at++) {
       const code = text.charCodeAt(at);
-      if (Number.isNaN(code)) throw this.#fault('a string has no end');
+      if (Number.isNaN(code)) throw this.#fault('a string is not terminated');
       if (code === 0x22) break;
       if (code === 0x0a) this.line += 1;
       if (code !== 0x5c) continue;
@@ -152,7 +152,7 @@ export class ValueReader {
 
   #fault(what: string): UserError {
     return new UserError(
-      `Line ${this.line} is neither EDN nor JSON: ${what}. Expected operations such as {:process 0, :type :invoke, :f :read, :value nil} or {"process": 0, "type": "invoke", "f": "read", "value": null}, one a line or all in one list.`,
+      `Line ${this.line} is neither EDN nor JSON: ${what}. Expected operations such as {:process 0, :type :invoke, :f :read, :value nil} or {"process": 0, "type": "invoke", "f": "read", "value": null}, one per line or all in one list.`,
     );
   }
 }

@@ -60,7 +60,7 @@ function orderOf(key: string, reads: readonly ListRead[], anomalies: AnomalyList
       'incompatible-order',
       both,
       () =>
-        `${key} was read as ${shown(list)} (line ${both[0]?.endLine ?? both[0]?.line}) and as ${shown(longest.list)} (line ${both[1]?.endLine ?? both[1]?.line}): neither list can have grown into the other`,
+        `${key} was read as ${shown(list)} (line ${both[0]?.endLine ?? both[0]?.line}) and as ${shown(longest.list)} (line ${both[1]?.endLine ?? both[1]?.line}): neither list is a prefix of the other`,
     );
   }
   const seen = new Set<string | number>();
@@ -95,14 +95,14 @@ function inspectRead(
         'G1a',
         [by, operation],
         () =>
-          `aborted read: ${who} read ${textOf(element)} in ${key}, which ${nameOf(by)}, which failed, had appended`,
+          `aborted read: ${who} read ${textOf(element)} in ${key}, appended by ${nameOf(by)}, which failed`,
       );
     else if (i === list.length - 1 && writer.isOverwritten)
       anomalies.add(
         'G1b',
         [by, operation],
         () =>
-          `intermediate read: ${who} saw ${key} end in ${textOf(element)}, though ${nameOf(by)}, which appended it, appended more`,
+          `intermediate read: ${who} saw ${key} end in ${textOf(element)}, but ${nameOf(by)} appended more after it`,
       );
   }
 }
@@ -161,8 +161,7 @@ function findDirtyUpdates(
       anomalies.add(
         'dirty-update',
         [failed, operation],
-        () =>
-          `${nameOf(operation)} appended to ${key} on top of what ${nameOf(failed)}, which failed, had left there`,
+        () => `${nameOf(operation)} appended to ${key} on top of a write by ${nameOf(failed)}, which failed`,
       );
     aborted = undefined;
   }

@@ -70,17 +70,17 @@ export async function checkTransactions(
   const isEmpty = dependencies.all.length === 0;
   const empty: Anomaly = {
     type: EMPTY,
-    summary: 'no transaction is known to depend on another, so nothing is known of their isolation',
+    summary: 'no dependencies between transactions were found, so their isolation cannot be checked',
     operations: [],
   };
   return {
     verdict: found.length > 0 ? 'invalid' : isEmpty || !isComplete || twice.length > 0 ? 'unknown' : 'valid',
     anomalies: isEmpty ? [...found, empty] : found,
     ...(found[0] && { counterexample: found[0].operations }),
-    ...(!isComplete && { progress: 'the search for circles of dependencies was not brought to an end' }),
+    ...(!isComplete && { progress: 'the search for dependency cycles did not finish' }),
     notes: [
-      ...noteOf('written more than once, so that it is not known whose write was read', twice),
-      ...noteOf('read and never written; taken for the state before the history', unwritten),
+      ...noteOf('written more than once, so reads cannot be attributed to one write', twice),
+      ...noteOf('read but never written; assumed to be the initial state', unwritten),
     ],
     levels: [...levels],
     ruledOut: ruledOut(anomalies.types),

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Anomaly } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { textOf } from '../value.ts';
@@ -7,11 +8,11 @@ import type { Transaction } from './transaction.ts';
 
 /** What each kind of circle comes to, in words of everyday. */
 const MEANING: Readonly<Record<string, string>> = {
-  G0: 'transactions overwrote each other in a circle (dirty write)',
-  G1c: 'transactions saw the effects of each other in a circle',
-  'G-single-item': 'a transaction saw one part of what others did and missed another (read skew)',
+  G0: 'transactions overwrote each other in a cycle (dirty write)',
+  G1c: "transactions saw each other's writes in a cycle",
+  'G-single-item': "a transaction saw only part of other transactions' writes (read skew)",
   'G-nonadjacent-item': 'transactions saw updates in different orders (long fork)',
-  'G2-item': 'transactions each missed what another wrote (write skew)',
+  'G2-item': "transactions did not see each other's writes (write skew)",
 };
 /** Dependencies of a circle that are told one by one. */
 const TOLD = 6;
@@ -22,12 +23,12 @@ export function explainCycle(cycle: Cycle, transactions: readonly Transaction[])
   const dependencies = type.endsWith('-realtime') ? shorten(cycle, transactions) : cycle.dependencies;
   const operationOf = (id: number): Operation | undefined => transactions[id]?.operation;
   const steps = dependencies.slice(0, TOLD).map((step) => reasonOf(step, operationOf));
-  const more = dependencies.length > TOLD ? `; and ${dependencies.length - TOLD} more steps` : '';
+  const more = dependencies.length > TOLD ? `; and ${counted(dependencies.length - TOLD, 'more step')}` : '';
   const meaning = MEANING[type.replace(/-(?:process|realtime)$/, '')] ?? type;
   const order = type.endsWith('-realtime')
-    ? ', against the order of time'
+    ? ', violating real-time order'
     : type.endsWith('-process')
-      ? ', against the order of one client'
+      ? ', violating process order'
       : '';
   const operations = [...new Set(dependencies.map(({ from }) => from))].flatMap(
     (id) => operationOf(id) ?? [],
@@ -69,9 +70,9 @@ function reasonOf(
 ): string {
   const [before, after] = [from, to].map((id) => `line ${operationOf(id)?.line}`);
   const what = `${key} = ${textOf(value)}`;
-  if (kind === WW) return `${after} wrote ${what} after ${before} had written there`;
-  if (kind === WR) return `${after} read ${what} of ${before}`;
-  if (kind === RW) return `${before} did not see ${what} of ${after}`;
+  if (kind === WW) return `${after} wrote ${what} after ${before} wrote that key`;
+  if (kind === WR) return `${after} read ${what} written by ${before}`;
+  if (kind === RW) return `${before} did not see ${what} written by ${after}`;
   if (kind === PROCESS) return `${before} came before ${after} in process ${operationOf(from)?.process}`;
-  return kind === REALTIME ? `${before} had ended before ${after} began` : '';
+  return kind === REALTIME ? `${before} completed before ${after} began` : '';
 }

@@ -52,11 +52,11 @@ function tellInternal(
     'internal',
     [operation],
     () =>
-      `${nameOf(operation)} read ${key} as ${textOf(got)}, though it had itself read or written ${textOf(known)} there`,
+      `${nameOf(operation)} read ${key} as ${textOf(got)}, although it had already read or written ${textOf(known)} there`,
   );
 }
 
 /** A transaction in a sentence. */
 export function nameOf({ line }: Transaction['operation']): string {
-  return `the transaction of line ${line}`;
+  return `the transaction on line ${line}`;
 }

@@ -70,7 +70,7 @@ export function findLostUpdates(transactions: readonly Transaction[], anomalies:
       'lost-update',
       operations,
       () =>
-        `${updates.length} transactions (lines ${lines.join(', ')}) read ${key} as ${textOf(state)} and then wrote it: all but one update went unseen`,
+        `${updates.length} transactions (lines ${lines.join(', ')}) read ${key} as ${textOf(state)} and then wrote it: all but one update were lost`,
     );
   }
 }

@@ -1,4 +1,4 @@
-import { nearestName } from '../../logs/nearest-name.ts';
+import { unknownValue } from '../../logs/nearest-name.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { CYCLES, ORDERS } from './find-cycles.ts';
 
@@ -142,8 +142,5 @@ function canonical(level: string): string {
 }
 
 function unknownName(parameter: string, name: string, known: readonly string[]): UserError {
-  const near = nearestName(name, known);
-  return new UserError(
-    `"${parameter}": "${name.slice(0, 60)}" is not known${near ? `; did you mean ${near}?` : '.'} Known: ${known.join(', ')}.`,
-  );
+  return new UserError(unknownValue(`"${parameter}"`, name, known));
 }

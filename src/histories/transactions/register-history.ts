@@ -38,14 +38,14 @@ export function inspectRegisterHistory(
           'G1a',
           [by, operation],
           () =>
-            `aborted read: ${nameOf(operation)} read ${key} = ${textOf(value)}, which ${nameOf(by)}, which failed, had written`,
+            `aborted read: ${nameOf(operation)} read ${key} = ${textOf(value)}, written by ${nameOf(by)}, which failed`,
         );
       else if (writer.isOverwritten && by !== operation)
         anomalies.add(
           'G1b',
           [by, operation],
           () =>
-            `intermediate read: ${nameOf(operation)} read ${key} = ${textOf(value)}, which ${nameOf(by)} itself overwrote`,
+            `intermediate read: ${nameOf(operation)} read ${key} = ${textOf(value)}, which ${nameOf(by)} wrote and then overwrote`,
         );
     }
   }

@@ -48,7 +48,7 @@ export function readTransactions(operations: readonly Operation[], writes: reado
 
 function notTransaction(line: number, value: Value, writes: readonly string[]): UserError {
   return new UserError(
-    `Line ${line}: ${textOf(value).slice(0, 100)} is no part of a transaction; expected a list such as [[:r :x nil] [:${writes[0]} :y 1]].`,
+    `Line ${line}: ${textOf(value).slice(0, 100)} is not a valid transaction step; expected a list such as [[:r :x nil] [:${writes[0]} :y 1]].`,
   );
 }
 

@@ -84,11 +84,12 @@ export function orderVersions(
     });
   if (guarantees.wfrKeys)
     add(
-      'reads come before writes',
+      'writes follow reads',
       all.map(({ first, last }) => ({ from: first, to: last })),
     );
   const touching = all.map(({ transaction }) => transaction);
-  if (guarantees.sequentialKeys) add('each client sees a register move on', between(processOrder(touching)));
+  if (guarantees.sequentialKeys)
+    add('each register is sequentially consistent', between(processOrder(touching)));
   if (guarantees.linearizableKeys) add('each register is linearizable', between(realtimeOrder(touching)));
   return { versions, edges };
 }
@@ -108,6 +109,6 @@ function tellCircle(key: string, source: string, versions: readonly Version[], a
     'cyclic-versions',
     operations,
     () =>
-      `${key} went back to an earlier value (${values} come before each other), though it was said that ${source}`,
+      `${key} went back to an earlier value (the versions ${values} form a cycle), which contradicts the assumption that ${source}`,
   );
 }

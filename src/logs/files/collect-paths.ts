@@ -93,7 +93,9 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
 async function* filesOf(given: string, options: CollectOptions): AsyncGenerator<Candidate> {
   options.signal?.throwIfAborted();
   if (given.trim() === '' || given.includes('\0')) {
-    throw new UserError('A path is empty or holds a NUL character. Paths are files, folders or globs.');
+    throw new UserError(
+      'A path is empty or contains a NUL character. Paths must be files, folders or globs.',
+    );
   }
   if (given.length > LONGEST_PATH) {
     throw new UserError(`A path is ${given.length} characters long; at most ${LONGEST_PATH} are allowed.`);
@@ -168,13 +170,13 @@ async function realPathOf(given: string, path: string, options: CollectOptions):
   } catch (error) {
     const code = errorCode(error);
     if (code === 'ENOENT' || code === 'ENOTDIR') throw missingPathError(given, path, mayShow(options));
-    throw new UserError(`Cannot reach ${given}: ${reasonOf(error)}.`);
+    throw new UserError(`Cannot access ${given}: ${reasonOf(error)}.`);
   }
 }
 
 function emptyMessage(given: string, options: CollectOptions): string {
   const path = absolutePath(given, options.baseFolder);
-  if (!isGlob(given)) return `${given} holds no files to read.`;
+  if (!isGlob(given)) return `${given} contains no files to read.`;
   const pattern = patternsOf(given, options.baseFolder)[0];
   const wanted = pattern === undefined ? path : join(pattern.base, '*');
   return `No file matches ${given}. ${describeSurroundings(wanted, mayShow(options))}`;
@@ -186,7 +188,7 @@ function mayShow(options: CollectOptions): (path: string) => boolean {
 
 function outsideError(given: string, baseFolder: string): UserError {
   return new UserError(
-    `${given} is outside the allowed folders. Give a path under ${baseFolder}, or allow the folder: name it on the server's command line or in DSDEBUG_ALLOW.`,
+    `${given} is outside the allowed folders. Give a path under ${baseFolder}, or allow the folder: pass it on the server's command line or in DSDEBUG_ALLOW.`,
   );
 }
 

@@ -112,7 +112,7 @@ function openAllowed(path: string, mayRead: (realPath: string) => boolean): numb
     if (opened === undefined || opened === realPath || mayRead(opened)) return fd;
     closeSync(fd);
   }
-  throw new Error('it leads outside the allowed folders');
+  throw new Error('it resolves to a path outside the allowed folders');
 }
 
 /** Only Linux can tell. */

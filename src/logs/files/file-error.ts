@@ -10,9 +10,9 @@ export function reasonOf(error: unknown): string {
     case 'EPERM':
       return 'permission denied';
     case 'ENOENT':
-      return 'it is no longer there';
+      return 'it no longer exists';
     case 'ELOOP':
-      return 'its symbolic links run in a circle';
+      return 'its symbolic links form a loop';
     case 'EMFILE':
     case 'ENFILE':
       return 'too many files are open';
@@ -21,7 +21,7 @@ export function reasonOf(error: unknown): string {
     case 'EBADF':
       return 'it is not open';
     case 'EIO':
-      return 'the disk reports an error';
+      return 'disk I/O error';
     default:
       return error instanceof Error ? error.message : String(error);
   }

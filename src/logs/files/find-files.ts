@@ -1,5 +1,6 @@
 import { dirname, join, relative, sep } from 'node:path';
 import type { LogFile } from '../event.ts';
+import { counted } from '../plural.ts';
 import { UserError } from '../user-error.ts';
 import { type Collected, collectPaths } from './collect-paths.ts';
 import { GroupedWarnings } from './grouped-warnings.ts';
@@ -43,7 +44,7 @@ export interface FoundFiles {
  * @throws UserError where a path is missing or outside the allowed folders, or nothing at all can be read
  */
 export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
-  if (paths.length === 0) throw new UserError('No paths given. Give at least one file, folder or glob.');
+  if (paths.length === 0) throw new UserError('No paths given. Pass at least one file, folder or glob.');
   const { baseFolder, mayRead, signal, maxFiles = DEFAULT_MAX_FILES } = options;
   const streams = streamsIn(paths);
   const problems = new GroupedWarnings();
@@ -58,7 +59,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
   const texts = withoutCopies(withoutOthers(opener.texts, problems), (path) =>
-    problems.addSkipped('a copy of another file or of its beginning, left out', path),
+    problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
   );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
 
@@ -80,7 +81,7 @@ function streamsIn(paths: readonly string[]): Map<string, string> {
     const name = streamName(path);
     if (name === undefined) continue;
     if ([...streams.values()].includes(name))
-      throw new UserError(`Two paths would both be read as "${name}". Give only one of them.`);
+      throw new UserError(`Two paths would both be read as "${name}". Pass only one of them.`);
     streams.set(path, name);
   }
   return streams;
@@ -92,7 +93,10 @@ function withoutOthers(texts: readonly TextFile[], problems: GroupedWarnings): T
   return texts.filter((file) => {
     const isOther = !file.named && isNoLog(file, nameOf(file));
     if (isOther)
-      problems.addSkipped('no log (settings, notes, code or metrics), left out unless named', file.path);
+      problems.addSkipped(
+        'not a log (configuration, notes, code or metrics), skipped unless passed explicitly',
+        file.path,
+      );
     return !isOther;
   });
 }
@@ -155,7 +159,9 @@ function nameUnder(root: string, path: string): string {
 
 function leftOutWarning({ leftOut }: Collected, maxFiles: number): string[] {
   if (leftOut === 0) return [];
-  return [`More than ${maxFiles} files: at least ${leftOut} were left out. Narrow the paths to read them.`];
+  return [
+    `More than ${counted(maxFiles, 'file')}: at least ${counted(leftOut, 'was', 'were')} skipped. Narrow the paths to read them.`,
+  ];
 }
 
 function nothingToRead(
@@ -167,9 +173,9 @@ function nothingToRead(
   const reasons = [...collected.empty.slice(0, REASONS_SHOWN), ...problems.lines((path) => path)];
   if (texts.length > 0 && texts.every(({ stream }) => stream !== undefined))
     reasons.push('The pipe is empty: check that the command before it prints the logs to standard output.');
-  else if (texts.length > 0) reasons.push(`Of the files found, ${texts.length} are text, but empty.`);
+  else if (texts.length > 0) reasons.push(`Found ${counted(texts.length, 'empty text file')}.`);
   else if (reasons.length === 0)
-    reasons.push(`None of the ${Math.max(1, collected.candidates.size)} files found is text or holds any.`);
+    reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
   const shown = paths.slice(0, REASONS_SHOWN).join(', ') + (paths.length > REASONS_SHOWN ? ', ...' : '');
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }

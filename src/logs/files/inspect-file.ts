@@ -27,14 +27,17 @@ const SPREADSHEET = /\.(?:xlsx|xlsm|ods)$/i;
 
 /** Containers of logs that are not read, by their first bytes, and what to do with them. */
 const UNSUPPORTED: readonly { magic: string; advice: string }[] = [
-  { magic: '\x04\x22\x4d\x18', advice: 'lz4 is not read: decompress it first (unlz4)' },
-  { magic: '7z\xbc\xaf\x27\x1c', advice: '7z archives are not read: unpack it first' },
-  { magic: 'Rar!\x1a\x07', advice: 'rar archives are not read: unpack it first' },
+  { magic: '\x04\x22\x4d\x18', advice: 'lz4 is not supported: decompress it first (unlz4)' },
+  { magic: '7z\xbc\xaf\x27\x1c', advice: '7z archives are not supported: unpack the file first' },
+  { magic: 'Rar!\x1a\x07', advice: 'rar archives are not supported: unpack the file first' },
   {
     magic: 'LPKSHHRH',
-    advice: 'systemd journals are not read: export it first (journalctl --file FILE -o export)',
+    advice: 'systemd journals are not supported: export the journal first (journalctl --file FILE -o export)',
   },
-  { magic: 'ElfFile\0', advice: 'Windows event logs are not read: export it as text first (wevtutil qe)' },
+  {
+    magic: 'ElfFile\0',
+    advice: 'Windows event logs are not supported: export the log as text first (wevtutil qe)',
+  },
 ];
 
 /**
@@ -80,7 +83,7 @@ function judgeContent(content: OpenContent, path: string): Judgement {
 
 function judgeZip(path: string): Judgement {
   if (SPREADSHEET.test(path))
-    return { refused: 'spreadsheets are not read: save the sheet as CSV first', worthSaying: true };
+    return { refused: 'spreadsheets are not supported: save the sheet as CSV first', worthSaying: true };
   return ZIPPED_PROGRAM.test(path) ? BINARY : { packed: 'zip' };
 }
 

@@ -23,13 +23,13 @@ export function describeSurroundings(path: string, mayRead: (path: string) => bo
     wanted = folder;
     folder = dirname(folder);
   }
-  if (!mayRead(folder)) return 'Paths are files, folders or globs under the allowed folders.';
+  if (!mayRead(folder)) return 'Paths must be files, folders or globs under the allowed folders.';
   const names = namesIn(folder);
   const similar = similarNames(basename(wanted), names);
   if (similar.length > 0) return `Similar names in ${folder}: ${similar.join(', ')}.`;
   const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
   const shown = names.slice(0, NAMES_SHOWN).join(', ');
-  return `The nearest existing folder is ${folder}; it holds ${shown === '' ? 'nothing' : shown + more}.`;
+  return `The nearest existing folder is ${folder}; it ${shown === '' ? 'is empty' : `contains: ${shown}${more}`}.`;
 }
 
 /** The names most like the wanted one, best first: equal but for case, a part of each other, or some letters off. */

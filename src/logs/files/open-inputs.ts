@@ -64,7 +64,7 @@ export class InputOpener {
   async addStream(path: string, stream: string): Promise<void> {
     if (!isPasted(path) && this.#options.mayRead !== undefined) {
       throw new UserError(
-        'Standard input and pipes are read on the command line only. Give a file under the allowed folders, or pass the lines as "text" to analyze_logs.',
+        'Standard input and pipes can be read only on the command line. Use a file under the allowed folders, or pass the lines as "text" to analyze_logs.',
       );
     }
     const content = isPasted(path) ? pastedContent(path) : await readPipe(path, this.#spool);
@@ -86,7 +86,7 @@ export class InputOpener {
     if (packed !== undefined) await this.#addArchive(input, inspection, parts);
     else if (parts?.[0] !== undefined)
       throw new UserError(
-        `No such file or folder: ${parts[0].given}. ${input.path} is a file, and no archive.`,
+        `No such file or folder: ${parts[0].given}. ${input.path} is a file, not an archive.`,
       );
     else if (refused === undefined) this.texts.push({ ...input, bytes, modifiedMs });
     else if (input.named || worthSaying) problems.add(refused, input.path);
@@ -123,6 +123,6 @@ function checkPart(part: ArchivePart, archive: string, { members }: Unpacked): v
   const shown = members.slice(0, MEMBERS_SHOWN).map(({ name }) => name || 'one compressed file');
   const more = members.length > shown.length ? ` and ${members.length - shown.length} more` : '';
   throw new UserError(
-    `No file matches ${part.given}. ${archive} holds ${shown.join(', ') || 'no files'}${more}.`,
+    `No file matches ${part.given}. ${archive} contains: ${shown.join(', ') || 'no files'}${more}.`,
   );
 }

@@ -15,7 +15,7 @@ const kept = new Map<string, Content>();
  * @throws UserError where the text is blank
  */
 export function keepPasted(text: string): string {
-  if (text.trim() === '') throw new UserError('"text" is empty. Give the log lines themselves, or "paths".');
+  if (text.trim() === '') throw new UserError('"text" is empty. Pass the log lines, or use "paths".');
   // A paste usually lacks its last line feed, which in a file is a sign of a crash.
   const bytes = Buffer.from(/[\r\n]$/.test(text) ? text : `${text}\n`);
   const path = `${PASTED_NAME}:${createHash('sha256').update(bytes).digest('hex').slice(0, 12)}`;
@@ -34,5 +34,5 @@ export function isPasted(path: string): boolean {
 export function pastedContent(path: string): Content {
   const content = kept.get(path);
   if (content !== undefined) return content;
-  throw new UserError(`The text of ${path} is no longer kept. Pass it as "text" to analyze_logs again.`);
+  throw new UserError(`The text of ${path} is no longer cached. Pass it as "text" to analyze_logs again.`);
 }

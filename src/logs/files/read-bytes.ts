@@ -58,9 +58,9 @@ export async function readBytes(
   } catch (error) {
     options.signal?.throwIfAborted();
     if (content === undefined) problem = `could not be read: ${reasonOf(error)}`;
-    else if (compression === undefined) problem = `could not be read to its end: ${reasonOf(error)}`;
+    else if (compression === undefined) problem = `could not be read completely: ${reasonOf(error)}`;
     else
-      problem = `is truncated or corrupt (${compression}: ${reasonOf(error)}); what could be decompressed was read`;
+      problem = `is truncated or corrupt (${compression}: ${reasonOf(error)}); the part that could be decompressed was read`;
   } finally {
     content?.close();
   }
@@ -105,7 +105,7 @@ async function readPlain(
   for (let position = options.offset ?? 0; position < content.size; ) {
     const chunk = await content.read(buffer, position);
     if (chunk.length === 0)
-      return 'became shorter while it was read (rotated or truncated); what was there was read';
+      return 'shrank while it was being read (rotated or truncated); the available part was read';
     position += chunk.length;
     options.onBytes?.(chunk.length);
     if (!sink(chunk)) break;

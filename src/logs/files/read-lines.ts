@@ -95,19 +95,20 @@ function warningsOf(
   const warnings: string[] = [];
   if (problem !== undefined) warnings.push(`${name} ${problem}`);
   const { cutLines, cutJsonLines, badLines, holedLines } = splitter;
-  if (cutLines.count > 0) warnings.push(`${name}: ${countLines(cutLines)} cut at ${maxLineBytes} bytes`);
+  if (cutLines.count > 0)
+    warnings.push(`${name}: ${countLines(cutLines)} truncated at ${maxLineBytes} bytes`);
   if (cutJsonLines.count > 0)
     warnings.push(
-      `${name}: ${countLines(cutJsonLines)} cut at ${maxJsonLineBytes} bytes; the JSON records there are lost`,
+      `${name}: ${countLines(cutJsonLines)} truncated at ${maxJsonLineBytes} bytes; the affected JSON records are lost`,
     );
   if (badLines.count > 0) {
     warnings.push(
-      `${name}: ${countLines(badLines)} not valid UTF-8; their text may differ from what was written`,
+      `${name}: ${countLines(badLines)} not valid UTF-8; the text shown may differ from what was written`,
     );
   }
   if (holedLines.count > 0) {
     warnings.push(
-      `${name}: ${countLines(holedLines)} beside a run of NUL bytes; records are lost there, as when a machine goes down before they reach its disk`,
+      `${name}: ${countLines(holedLines)} next to a run of NUL bytes; records are missing there, typically because the machine crashed before they were flushed to disk`,
     );
   }
   return warnings;
@@ -115,5 +116,5 @@ function warningsOf(
 
 function countLines(lines: LineNote): string {
   const { count, first } = lines;
-  return count === 1 ? `line ${first} is` : `${count} lines, the first of them line ${first}, are`;
+  return count === 1 ? `line ${first} is` : `${count} lines (first: line ${first}) are`;
 }

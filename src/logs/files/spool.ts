@@ -36,7 +36,7 @@ export class Spool {
   checkRoom(bytes: number): void {
     if (this.size + bytes <= this.#limitBytes) return;
     throw new SpoolError(
-      `the limit of ${this.#limitBytes / MIB} MiB of unpacked or piped data in one call is exceeded. Save or unpack the logs you need to a folder and give that, or raise ${LIMIT_VARIABLE}`,
+      `the limit of ${this.#limitBytes / MIB} MiB of unpacked or piped data in one call is exceeded. Save or unpack the logs you need to a folder and pass that, or raise ${LIMIT_VARIABLE}`,
     );
   }
 
@@ -49,7 +49,7 @@ export class Spool {
         done += writeSync(fd, chunk, done, chunk.length - done, this.size + done);
     } catch (error) {
       throw new SpoolError(
-        `the temporary folder ${tmpdir()} cannot take the data (${reasonOf(error)}). Free some space or set TMPDIR to another folder`,
+        `the temporary folder ${tmpdir()} cannot store the data (${reasonOf(error)}). Free some space or set TMPDIR to another folder`,
       );
     }
     this.size += chunk.length;

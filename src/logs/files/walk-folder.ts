@@ -92,14 +92,14 @@ async function resolveLink(path: string, options: WalkOptions): Promise<Entry | 
   try {
     const realPath = await realpath(path);
     if (options.mayRead?.(realPath) === false) {
-      options.onProblem('symbolic link out of the allowed folders, not followed', path);
+      options.onProblem('symbolic link to outside the allowed folders, not followed', path);
       return undefined;
     }
     const stats = await stat(realPath);
     if (stats.isFile()) return { kind: 'file', path, realPath, linked: true };
     return stats.isDirectory() ? { kind: 'folder', path, realPath, linked: true } : undefined;
   } catch {
-    options.onProblem('symbolic link that leads nowhere', path);
+    options.onProblem('broken symbolic link', path);
     return undefined;
   }
 }

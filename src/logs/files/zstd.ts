@@ -63,7 +63,7 @@ async function decodeFrame(
   sink: Sink,
   isWanted: () => boolean,
 ): Promise<void> {
-  if (magic.readUInt32LE(0) !== FRAME_MAGIC) throw new Error('data that is no zstd frame');
+  if (magic.readUInt32LE(0) !== FRAME_MAGIC) throw new Error('data that is not a zstd frame');
   const start = Buffer.concat([magic, await input.take(1)]);
   const descriptor = start.readUInt8(4);
   const header = Buffer.concat([start, await input.take(headerBytes(descriptor) - start.length)]);

@@ -91,7 +91,7 @@ export class PartialLines {
 export function oversizedWarnings(fileName: string, lines: readonly number[]): string[] {
   if (lines.length === 0) return [];
   return [
-    `${fileName}: the partial lines from line ${lines[0]} on add up to more than ${MAX_HELD_MIB} MiB and were read as several records.`,
+    `${fileName}: the partial lines starting at line ${lines[0]} add up to more than ${MAX_HELD_MIB} MiB and were read as several records.`,
   ];
 }
 

@@ -1,6 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import { createEvent, type EventParts } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
+import { counted } from '../plural.ts';
 import { type Entry, textOf } from './outline.ts';
 
 /** What Kubernetes knows of a pod, each value with its line. */
@@ -53,7 +54,7 @@ function containerRecords({ name, restarts, lastRun, run }: ContainerStatus, nod
   const hasFailed = run.exitCode !== undefined && !IN_ORDER.has(run.exitCode.value);
   const runs = restarts > 0 || hasFailed ? [lastRun, run].flatMap((one) => runRecords(one, name, node)) : [];
   if (run.reason === undefined || run.exitCode !== undefined) return runs;
-  const text = `container ${name} is waiting: ${run.reason.value} after ${restarts} restarts`;
+  const text = `container ${name} is waiting: ${run.reason.value} after ${counted(restarts, 'restart')}`;
   return [...runs, toldAt(run.reason, text, { node, timeMs: timeOf(lastRun.finishedAt), level: 'warn' })];
 }
 

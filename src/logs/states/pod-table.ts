@@ -1,6 +1,7 @@
 import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { timeAgo } from '../formats/kubernetes-events.ts';
+import { counted } from '../plural.ts';
 import type { Entry } from './outline.ts';
 import { addressRecords, toldAt } from './pod-records.ts';
 
@@ -20,6 +21,7 @@ export function podTable({ entries }: Entry, context: FormatContext): LogEvent[]
     if (WELL.test(status) && age === undefined) return known;
     const timeMs = age === undefined ? undefined : timeAgo(age, context);
     const level = age === undefined ? 'warn' : 'fatal';
-    return [...known, toldAt(row, `pod is ${status} after ${restarts} restarts`, { node, timeMs, level })];
+    const text = `pod is ${status} after ${counted(Number(restarts), 'restart')}`;
+    return [...known, toldAt(row, text, { node, timeMs, level })];
   });
 }

@@ -86,10 +86,10 @@ export class StatusReport {
     for (const record of inOrder(recent)) this.#joiner.add(record);
     const [top] = root.entries;
     if (records.length === 0 && top)
-      this.#joiner.add(toldAt(top, 'a status in which no container has ended or waits', {}));
+      this.#joiner.add(toldAt(top, 'status report with no terminated or waiting container', {}));
     if (records.some(({ level, timeMs = sinceMs }) => level === 'fatal' && timeMs < sinceMs))
       this.warnings.push(
-        `${name}: tells of containers that ended long before the logs begin; give it alone to see those.`,
+        `${name}: reports containers that terminated long before the logs begin; analyze this file alone to see them.`,
       );
   }
 }

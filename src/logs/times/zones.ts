@@ -127,7 +127,7 @@ function zoneFormat(timezone: string): Intl.DateTimeFormat {
     return new Intl.DateTimeFormat('en-US', { timeZone: timezone, timeZoneName: 'longOffset' });
   } catch {
     throw new UserError(
-      `Unknown timezone ${JSON.stringify(timezone)}. Expected an IANA name such as "Europe/Berlin" or "UTC".`,
+      `Unknown time zone ${JSON.stringify(timezone)}. Expected an IANA name such as "Europe/Berlin" or "UTC".`,
     );
   }
 }

@@ -1,3 +1,4 @@
+import { counted, plural } from '../../logs/plural.ts';
 import { type ClockEvent, type Execution, lostEntry } from './clock-event.ts';
 
 /** A fault of the clocks. */
@@ -69,7 +70,7 @@ function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Ma
       violations.push({
         type: 'own-entry-missing',
         events: [`${event.host}:?`],
-        summary: `line ${event.line}: the clock of ${event.host} has no entry of its own`,
+        summary: `line ${event.line}: the clock of ${event.host} has no entry for that host`,
       });
     const list = byHost.get(event.host);
     if (list === undefined) byHost.set(event.host, [i]);
@@ -94,13 +95,13 @@ function checkOrder(events: readonly ClockEvent[], list: readonly number[], viol
       violations.push({
         type: 'clock-backwards',
         events: [nameOf(before), nameOf(now)],
-        summary: `line ${now.line}: ${now.host} knew of ${host}:${count}, then only of ${host}:${now.clock.get(host) ?? 0}`,
+        summary: `line ${now.line}: the clock of ${now.host} went backward from ${host}:${count} to ${host}:${now.clock.get(host) ?? 0}`,
       });
     } else if (ownOf(now) === ownOf(before))
       violations.push({
         type: 'duplicate-event',
         events: [nameOf(now)],
-        summary: `${nameOf(now)} stands in lines ${before.line} and ${now.line}`,
+        summary: `${nameOf(now)} appears on lines ${before.line} and ${now.line}`,
       });
   }
 }
@@ -113,7 +114,10 @@ function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, num
   for (const [host, list] of byHost) {
     const first = ownOf(events[list[0] ?? 0]);
     const last = ownOf(events[list.at(-1) ?? 0]);
-    if (first > 1) gaps.push(`${host}: the start is cut off, events 1 to ${first - 1} are missing`);
+    if (first > 1)
+      gaps.push(
+        `${host}: the start of the log is missing (${first === 2 ? 'event 1' : `events 1 to ${first - 1}`})`,
+      );
     let missing = 0;
     const examples: string[] = [];
     for (let i = 1; i < list.length; i++) {
@@ -125,10 +129,10 @@ function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, num
     }
     if (missing > 0)
       gaps.push(
-        `${host}: ${missing} events inside are missing (${examples.join(', ')}${missing > 3 ? ', ...' : ''})`,
+        `${host}: ${counted(missing, 'event is', 'events are')} missing from the middle of the log (${examples.join(', ')}${missing > 3 ? ', ...' : ''})`,
       );
     const known = highest.get(host) ?? 0;
-    if (known > last) gaps.push(`${host}: others know of its event ${known}, its log ends at ${last}`);
+    if (known > last) gaps.push(`${host}: other hosts saw its event ${known}, but its log ends at ${last}`);
   }
   return gaps;
 }
@@ -178,10 +182,12 @@ function findMessages(
     violations.push({
       type: 'unknown-host',
       events: names.slice(0, 5),
-      summary: `${host} stands in the clocks of ${names.length} events but has none of its own: its log is missing`,
+      summary: `${host} appears in the ${plural(names.length, 'clock')} of ${counted(names.length, 'event')} but has no events: its log is missing`,
     });
   for (const [host, count] of unsent)
-    gaps.push(`${host}: ${count} messages came from events that are not in the log`);
+    gaps.push(
+      `${host}: ${counted(count, 'message')} came from ${plural(count, 'an event that is', 'events that are')} not in the log`,
+    );
   return messages;
 }
 
@@ -193,7 +199,7 @@ function checkMerge(sender: ClockEvent | undefined, taker: ClockEvent, violation
     violations.push({
       type: 'forgotten-merge',
       events: [nameOf(sender), nameOf(taker)],
-      summary: `line ${taker.line}: ${nameOf(taker)} heard from ${nameOf(sender)}, which knew of ${host}:${count}, but knows only of ${host}:${known}`,
+      summary: `line ${taker.line}: ${nameOf(taker)} received a message from ${nameOf(sender)}, whose clock had ${host}:${count}, but its own clock has only ${host}:${known}`,
     });
     return;
   }

@@ -1,4 +1,5 @@
 import type { LogEvent, LogFile } from '../../logs/event.ts';
+import { counted, countedOf, plural } from '../../logs/plural.ts';
 import { parseJson } from '../readers/json-scan.ts';
 import { isObject, type JsonObject, textOf } from '../readers/json-value.ts';
 import { serviceOf } from '../readers/log-records.ts';
@@ -68,7 +69,7 @@ export class JsonClocks {
       this.#events.length = start;
       if (/vec|vclock/i.test(key))
         this.#warnings.push(
-          `${file.name}: "${key}" was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names one of them; give a "parser" for other shapes`,
+          `${file.name}: '${key}' was not read as a vector clock. Expected counters by node, such as {"a":1,"b":2}, and a field such as "node" that names one of them; set "parser" for other formats`,
         );
     }
     this.#file = { start: this.#events.length, records: 0, attributed: 0, key: '' };
@@ -82,11 +83,11 @@ export class JsonClocks {
     const snapshots = this.#events.length - events.length;
     if (snapshots > 0)
       warnings.push(
-        `${snapshots} of ${this.#events.length} records with a clock do not advance their own node's counter, as in a version vector; only the others count as events in causality`,
+        `${countedOf(snapshots, this.#events.length, 'record')} with a clock ${plural(snapshots, 'does', 'do')} not advance the local node's counter, as in a version vector; only the others count as events in the causal order`,
       );
     if (this.#leftOut > 0)
       warnings.push(
-        `${this.#leftOut} records with a vector clock beyond the first 500,000 were left out of causality; give fewer paths`,
+        `${counted(this.#leftOut, 'record')} with a vector clock beyond the first 500,000 ${plural(this.#leftOut, 'was', 'were')} omitted from the causal order; pass fewer paths`,
       );
     return { events, unreadable: this.#unreadable, warnings };
   }

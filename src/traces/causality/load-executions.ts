@@ -1,5 +1,6 @@
 import type { LogFile } from '../../logs/event.ts';
 import { readText } from '../../logs/files/read-bytes.ts';
+import { counted } from '../../logs/plural.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { detectSpanLayout } from '../readers/span-layout.ts';
 import type { Execution } from './clock-event.ts';
@@ -47,7 +48,7 @@ export async function loadExecutions(
   }
   if (asked !== undefined && loaded.executions.every(({ events }) => events.length === 0))
     throw new UserError(
-      `"parser" matches no event with a clock in ${files.length} files. It is applied to the whole text, ^ and $ stand for ends of lines, . matches no line feed; "clock" must match JSON such as {"a":1,"b":2}.`,
+      `"parser" matches no event with a clock in ${counted(files.length, 'file')}. It is applied to the entire text: ^ and $ match at line boundaries, and . does not match a newline. The clock group must match JSON such as {"a":1,"b":2}.`,
     );
   return loaded;
 }

@@ -34,8 +34,8 @@ async function compile(parameter: string, source: string): Promise<RE2JS> {
     return RE2JS.compile(source, RE2JS.MULTILINE);
   } catch (error) {
     throw new UserError(
-      `"${parameter}" is not a regular expression of RE2: ${error instanceof Error ? error.message : String(error)}. ` +
-        `RE2 has no lookaround and no backreferences. A parser that works: ${EXAMPLE}`,
+      `"${parameter}" is not a valid RE2 regular expression: ${error instanceof Error ? error.message : String(error)}. ` +
+        `RE2 does not support lookaround or backreferences. Example parser: ${EXAMPLE}`,
     );
   }
 }

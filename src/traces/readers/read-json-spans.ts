@@ -1,5 +1,6 @@
 import type { LogFile } from '../../logs/event.ts';
 import { readText } from '../../logs/files/read-bytes.ts';
+import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
 import { ATTRIBUTE_NAMES } from './attributes.ts';
@@ -134,13 +135,19 @@ export async function readJsonSpans(
   if (layout !== 'in-log') {
     const { broken, truncated } = cutter;
     if (truncated && options.isLate?.() !== true)
-      say('the JSON ends in the middle; what came before was read');
-    if (broken > 0) say(`${broken} ${broken === 1 ? 'part is' : 'parts are'} no valid JSON and not read`);
-    if (documents > 0 && report.spans > 0) say(`${documents} JSON documents hold no spans`);
+      say('the JSON is truncated; the part before the truncation was read');
+    if (broken > 0) say(`${counted(broken, 'part is', 'parts are')} not valid JSON (skipped)`);
+    if (documents > 0 && report.spans > 0)
+      say(`${counted(documents, 'JSON document contains', 'JSON documents contain')} no spans`);
   }
-  if (unknown > 0) say(`${unknown} elements of lists of spans have no trace id or span id and were left out`);
+  if (unknown > 0)
+    say(
+      `${counted(unknown, 'span list entry has', 'span list entries have')} no trace id or span id (skipped)`,
+    );
   for (const [unit, count] of units)
-    say(`${count} spans have times in ${unit}, which is not the unit of their format; they were converted`);
+    say(
+      `${counted(count, 'span has', 'spans have')} times in ${unit}, which is not the unit of the format; the times were converted`,
+    );
   return report;
 }
 

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import type { Visualization } from '../answer.ts';
 import type { DescribedTrace } from '../describe-trace.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
@@ -69,7 +70,7 @@ function fileOf(found: Reconstruction, kind: string, path: string): string | und
   const [order] = orders;
   if (order !== undefined && (kind === 'space-time' || described === undefined)) {
     const svg = drawSpaceTime(order);
-    const summary = `${order.hosts.length} hosts, ${order.events.length} events, ${order.messages.length} messages`;
+    const summary = `${counted(order.hosts.length, 'host')}, ${counted(order.events.length, 'event')}, ${counted(order.messages.length, 'message')}`;
     return isSvg
       ? svg
       : renderPage({ kind: 'space-time', title: 'Space-time diagram', summary, svg, tables: [] });
@@ -78,7 +79,7 @@ function fileOf(found: Reconstruction, kind: string, path: string): string | und
   const svg = drawWaterfall(described);
   if (isSvg) return svg;
   const { detail } = described;
-  const summary = `${detail.start ?? ''} ${detail.duration_ms} ms, ${detail.span_count} spans, services: ${label(detail.services.join(', '), 300)}`;
+  const summary = `${detail.start ?? ''} ${detail.duration_ms} ms, ${counted(detail.span_count, 'span')}, services: ${label(detail.services.join(', '), 300)}`;
   const title = `Trace ${label(detail.trace_id)}`;
   return renderPage({ kind: 'waterfall', title, summary, svg, tables: tablesOf(described) });
 }
@@ -87,7 +88,7 @@ function tablesOf({ detail }: DescribedTrace): PageTable[] {
   return [
     {
       title: 'Bottlenecks',
-      head: ['Service', 'Operation', 'On the critical path, ms', 'Share', 'Saves, ms'],
+      head: ['Service', 'Operation', 'Critical path time (ms)', 'Share', 'Saves, ms'],
       rows: detail.bottlenecks.map((row) => [
         row.service,
         row.operation,

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { codeBlock } from '../../safety/escape-markup.ts';
 import type { MarkdownStyle } from '../../safety/markdown-style.ts';
 import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
@@ -11,7 +12,7 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
   const formats = summary.formats.map(({ format, spans }) => `${format} ${spans}`).join(', ');
   if (summary.traces > 0)
     parts.push(
-      `${summary.traces} ${summary.traces === 1 ? 'trace' : 'traces'}, ${summary.spans} spans (${formats}) in ${summary.files} ${summary.files === 1 ? 'file' : 'files'} under ${answer.root}`,
+      `${counted(summary.traces, 'trace')}, ${counted(summary.spans, 'span')} (${formats}) in ${counted(summary.files, 'file')} under ${answer.root}`,
     );
   if (answer.suspects)
     parts.push(
@@ -26,9 +27,9 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
     const rows = answer.clock_skew.map(({ caller, callee, calls, min_ms, max_ms, skew_ms, varies }) => {
       const verdict =
         skew_ms === undefined
-          ? 'no skew is proven'
+          ? 'no skew detected'
           : `skew ${skew_ms} ms${varies === true ? ', not constant' : ''}`;
-      return `- ${callee} against ${caller}: ${verdict} (between ${min_ms} and ${max_ms} ms, ${calls} calls)`;
+      return `- ${callee} relative to ${caller}: ${verdict} (between ${min_ms} and ${max_ms} ms, ${counted(calls, 'call')})`;
     });
     parts.push(section('Clock skew', rows));
   }
@@ -38,7 +39,7 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
     const { format, text, path } = answer.visualization;
     const language = format === 'sequence' ? 'mermaid' : 'text';
     const body = text === undefined ? [] : [codeBlock(text, language)];
-    parts.push(section(`Picture (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]));
+    parts.push(section(`Diagram (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]));
   }
   if (answer.warnings)
     parts.push(
@@ -62,27 +63,27 @@ function section(title: string, lines: readonly string[]): string {
 }
 
 function omissionLine({ what, count, see }: Omission, style: MarkdownStyle): string {
-  const howMany = count === undefined ? '' : `${count} `;
-  return `- ${howMany}${what}${see === undefined ? '' : `; see ${style.code(style.call(see))}`}`;
+  const howMany = count === undefined ? '' : `: ${count}`;
+  return `- ${what}${howMany}${see === undefined ? '' : `; see ${style.code(style.call(see))}`}`;
 }
 
 function renderOverview(traces: NonNullable<TraceAnswer['traces']>): string {
   return section(
-    'Traces, the most anomalous first',
+    'Traces, most anomalous first',
     traces.map(
       ({ trace_id, start, duration_ms, spans, services, errors, anomaly_score, root }) =>
-        `- ${trace_id} ${start ?? ''} ${root.service} ${root.operation}: ${duration_ms} ms, ${spans} spans, ${errors} errors, anomaly ${anomaly_score}; ${services.join(', ')}`,
+        `- ${trace_id} ${start ?? ''} ${root.service} ${root.operation}: ${duration_ms} ms, ${counted(spans, 'span')}, ${counted(errors, 'error')}, anomaly score ${anomaly_score}; ${services.join(', ')}`,
     ),
   );
 }
 
 function renderDetail(trace: TraceDetail, row: TraceRow | undefined): string[] {
   const parts = [
-    `# Trace ${trace.trace_id}\n${trace.start ?? 'no start time'}, ${trace.duration_ms} ms, ${trace.span_count} spans, ${row?.errors ?? 0} errors, ${trace.orphans} orphans, anomaly ${row?.anomaly_score ?? 0}; services: ${trace.services.join(', ')}`,
+    `# Trace ${trace.trace_id}\n${trace.start ?? 'no start time'}, ${trace.duration_ms} ms, ${counted(trace.span_count, 'span')}, ${counted(row?.errors ?? 0, 'error')}, ${counted(trace.orphans, 'orphan')}, anomaly score ${row?.anomaly_score ?? 0}; services: ${trace.services.join(', ')}`,
   ];
   if (trace.adjusted_skew)
     parts.push(
-      `Clocks adjusted: ${trace.adjusted_skew.map(({ service, skew_ms }) => `${service} by ${-skew_ms} ms`).join(', ') || 'none had to be'}. Starts are raw; adjusted ones follow in brackets.`,
+      `Clocks adjusted: ${trace.adjusted_skew.map(({ service, skew_ms }) => `${service} by ${-skew_ms} ms`).join(', ') || 'none needed'}. Start times are raw; adjusted times follow in brackets.`,
     );
   if (trace.bottlenecks.length > 0)
     parts.push(
@@ -125,20 +126,22 @@ function spanLine(span: SpanRow): string {
   const failed =
     span.status === 'error' ? ` ERROR${span.message === undefined ? '' : ` ${span.message}`}` : '';
   const links = span.links === undefined ? '' : ` linked to ${span.links.join(', ')}`;
-  return `${indent}- ${deep}${span.service} ${span.operation} (${span.kind}) ${span.start ?? ''}${adjusted} ${span.duration_ms} ms, own ${span.self_ms} ms [${span.span_id}]${links}${failed}`;
+  return `${indent}- ${deep}${span.service} ${span.operation} (${span.kind}) ${span.start ?? ''}${adjusted} ${span.duration_ms} ms, self ${span.self_ms} ms [${span.span_id}]${links}${failed}`;
 }
 
 function renderFlows(flows: Flows): string {
   const lines = [
-    `${flows.messages} messages; ${flows.unmatched_sends} sends and ${flows.unmatched_receives} receives without the other side; ${flows.duplicates} duplicates; ${flows.reordered} out of order`,
+    `${counted(flows.messages, 'message')}; ${counted(flows.unmatched_sends, 'unmatched send')}; ${counted(flows.unmatched_receives, 'unmatched receive')}; ${counted(flows.duplicates, 'duplicate')}; ${flows.reordered} out of order`,
     ...flows.edges.map(
       ({ from, to, count, errors, p50_ms, p95_ms, p99_ms }) =>
-        `- ${from} -> ${to}: ${count}, ${errors} errors${p50_ms === undefined ? '' : `, p50 ${p50_ms} ms, p95 ${p95_ms} ms, p99 ${p99_ms} ms`}`,
+        `- ${from} -> ${to}: ${counted(count, 'message')}, ${counted(errors, 'error')}${p50_ms === undefined ? '' : `, p50 ${p50_ms} ms, p95 ${p95_ms} ms, p99 ${p99_ms} ms`}`,
     ),
-    ...flows.loops.map(({ services, traces }) => `- loop in ${traces} traces: ${services.join(' -> ')}`),
+    ...flows.loops.map(
+      ({ services, traces }) => `- loop in ${counted(traces, 'trace')}: ${services.join(' -> ')}`,
+    ),
     ...flows.broadcast_storms.map(
       ({ service, operation, messages, trace_id }) =>
-        `- storm: ${service} ${operation} sent ${messages} messages in trace ${trace_id}`,
+        `- broadcast storm: ${service} ${operation} sent ${counted(messages, 'message')} in trace ${trace_id}`,
     ),
   ];
   return section('Flows between services', lines);
@@ -171,9 +174,9 @@ function renderCausality(causality: CausalityAnswer): string {
 function executionLines(execution: ExecutionAnswer): string[] {
   const { motifs } = execution;
   const motif = (name: string, one: { count: number; example?: string[] }): string =>
-    `${one.count} ${name}${one.example === undefined ? '' : ` (as ${one.example.join(', ')})`}`;
+    `${one.count} ${name}${one.example === undefined ? '' : ` (for example ${one.example.join(', ')})`}`;
   const lines = [
-    `${execution.hosts} hosts, ${execution.events} events, ${execution.messages} messages, ${execution.concurrent_pairs} concurrent pairs, longest chain ${execution.longest_chain} events`,
+    `${counted(execution.hosts, 'host')}, ${counted(execution.events, 'event')}, ${counted(execution.messages, 'message')}, ${counted(execution.concurrent_pairs, 'concurrent pair')}, longest chain ${counted(execution.longest_chain, 'event')}`,
     `Hosts: ${execution.by_host.map(({ host, events }) => `${host} ${events}`).join(', ')}`,
     `Patterns: ${motif('request-response', motifs.request_response)}, ${motif('broadcast', motifs.broadcast)}, ${motif('gather', motifs.gather)}`,
   ];
@@ -181,10 +184,10 @@ function executionLines(execution: ExecutionAnswer): string[] {
     lines.push(`- violation ${type}: ${summary} [${events.join(', ')}]`);
   for (const gap of execution.gaps ?? []) lines.push(`- gap: ${gap}`);
   if (execution.unreadable_clocks !== undefined)
-    lines.push(`- ${execution.unreadable_clocks} events have a clock that could not be read`);
+    lines.push(`- ${counted(execution.unreadable_clocks, 'event has', 'events have')} an unreadable clock`);
   return lines;
 }
 
 function percent(share: number): string {
-  return `${Math.round(share * 1000) / 10} %`;
+  return `${Math.round(share * 1000) / 10}%`;
 }

@@ -14,9 +14,9 @@ const FILTER = '<label>Filter <input id="filter" type="search" autocomplete="off
 
 /** What stands above a picture of each kind. */
 const TOOLS = {
-  waterfall: `${FILTER} <label><input id="critical" type="checkbox"> critical path only</label> <button id="all" type="button">whole time</button>
-<span class="hint">Zoom: drag over a stretch, <kbd>Ctrl</kbd> and wheel, wheel on the axis, <kbd>+</kbd> <kbd>-</kbd>, double click on a span. Move: <kbd>Shift</kbd> and drag, <kbd>&larr;</kbd> <kbd>&rarr;</kbd>. Whole: <kbd>0</kbd>.</span>`,
-  'space-time': `${FILTER} <span class="hint">A column a host, later events below; a line leads from where a message was sent to where it was taken. Rest on an event to read it.</span>`,
+  waterfall: `${FILTER} <label><input id="critical" type="checkbox"> critical path only</label> <button id="all" type="button">Reset zoom</button>
+<span class="hint">Zoom: drag over a range, <kbd>Ctrl</kbd>+scroll, scroll on the axis, <kbd>+</kbd> <kbd>-</kbd>, or double-click a span. Pan: <kbd>Shift</kbd>+drag, <kbd>&larr;</kbd> <kbd>&rarr;</kbd>. Reset: <kbd>0</kbd>.</span>`,
+  'space-time': `${FILTER} <span class="hint">Each column is a host, and time runs downward. A line connects the send and the receive of a message. Hover over an event to read it.</span>`,
 };
 
 /** A table of a page. */

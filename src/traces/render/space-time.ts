@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { escapeMarkup } from '../../safety/escape-markup.ts';
 import { type CausalOrder, nameOf } from '../causality/causal-order.ts';
 import { label } from './label.ts';
@@ -56,7 +57,9 @@ export function drawSpaceTime(order: CausalOrder): string {
     ...lines,
     ...messages,
     ...events,
-    left > 0 ? `<text class="faint" x="4" y="${height - 6}">${left} later events are not drawn</text>` : '',
+    left > 0
+      ? `<text class="faint" x="4" y="${height - 6}">${counted(left, 'later event')} not shown</text>`
+      : '',
     `<g class="head"><rect class="ground" width="${width}" height="${TOP - 14}"/>${names.join('')}</g>`,
     '</svg>',
   ].join('\n');
@@ -83,7 +86,7 @@ export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
     const line = `${cells} ${label(event?.text ?? '', 60)}${from === undefined ? '' : ` <- ${from}`}`;
     bytes += Buffer.byteLength(line) + 1;
     if (bytes > maxBytes) {
-      lines.push(`... ${all.length - i} later events`);
+      lines.push(`... ${counted(all.length - i, 'later event')}`);
       break;
     }
     lines.push(line);

@@ -1,3 +1,4 @@
+import { counted } from '../../logs/plural.ts';
 import { escapeMarkup } from '../../safety/escape-markup.ts';
 import { type DescribedTrace, extentOf } from '../describe-trace.ts';
 import type { Span } from '../span.ts';
@@ -65,7 +66,7 @@ export function drawWaterfall(described: DescribedTrace): string {
     `<g class="grid">${ticks.map(({ x }) => `<line x1="${round(x)}" x2="${round(x)}" y1="${top - 4}" y2="${height}"/>`).join('')}</g>`,
     `<g class="rows">${rows.join('\n')}</g>`,
     left > 0
-      ? `<text class="faint" x="4" y="${height - 6}">${left} less telling spans are not drawn</text>`
+      ? `<text class="faint" x="4" y="${height - 6}">${counted(left, 'less significant span')} not shown</text>`
       : '',
     `<g class="head"><rect class="ground" width="${WIDTH}" height="${top - 4}"/>${legend.svg}<line class="rule" x1="${LABELS}" x2="${LABELS + PLOT}" y1="${top - 4}" y2="${top - 4}"/>`,
     `<g class="ticks">${ticks.map(({ x, label }) => `<text x="${round(x)}" y="${top - 9}" text-anchor="middle">${label}</text>`).join('')}</g></g>`,
@@ -115,7 +116,7 @@ function titleOf(span: Span, afterUs: number, tookUs: number): string {
   const failed = span.error
     ? `\nfailed${span.message === undefined ? '' : `: ${label(span.message, 300)}`}`
     : '';
-  const after = Number.isFinite(afterUs) ? ` from ${afterUs / 1000} ms on` : '';
+  const after = Number.isFinite(afterUs) ? ` starting at ${afterUs / 1000} ms` : '';
   return `${label(span.service)}: ${label(span.operation, 200)}\n${tookUs / 1000} ms${after}, ${span.kind}${failed}`;
 }
 

@@ -44,7 +44,7 @@ export function missingCalls(before: Profile, during: Profile): Reason[] {
       const z = (Math.min(1, rate) - rateNow) / error;
       if (z < 3 || isReplaced(usual, now, rate)) continue;
       const weight = 0.6 * Math.min(1, z / 8) * Math.min(1, rate - rateNow + 0.3);
-      const words = `${operation} is missing beneath ${Math.round((rate - rateNow) * 100)} % of ${usual.service} ${usual.operation}`;
+      const words = `${operation} is missing under ${Math.round((rate - rateNow) * 100)}% of ${usual.service} ${usual.operation} spans`;
       reasons.push({ service, weight, why: words });
       if (service !== usual.service)
         reasons.push({ service: usual.service, weight: weight * 0.3, why: words });
@@ -78,7 +78,7 @@ export function lostMessages(during: Profile, before: Profile): Reason[] {
       reasons.push({
         service,
         weight: 0.3,
-        why: `${operation} did not follow ${all - taken} of ${all} ${work.service} ${work.operation}: messages may be lost`,
+        why: `${operation} did not follow ${all - taken} of ${all} ${work.service} ${work.operation} spans: messages may be lost`,
       });
     }
   }

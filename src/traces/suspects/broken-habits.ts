@@ -28,11 +28,11 @@ export function brokenHabits({
     const what =
       best.template === undefined ? 'logs nothing' : `logs "${templateText(best.template).slice(0, 120)}"`;
     const share = (part: number): string =>
-      `${Math.round((best.template === undefined ? 1 - part : part) * 100)} %`;
+      `${Math.round((best.template === undefined ? 1 - part : part) * 100)}%`;
     reasons.push({
       service,
       weight: 0.75 * best.strength * (1 - 0.6 * below),
-      why: `${what} in ${share(best.during)} of ${best.operation || 'its work'}, before in ${share(best.before)}`,
+      why: `${what} in ${share(best.during)} of ${best.operation || 'its requests'} (baseline: ${share(best.before)})`,
     });
   }
   return reasons;

@@ -1,3 +1,4 @@
+import { countedOf } from '../../logs/plural.ts';
 import type { Profile } from '../profile.ts';
 import type { Reason } from './reason.ts';
 
@@ -13,12 +14,14 @@ export function failures(before: Profile, during: Profile): Reason[] {
     const sure = Math.min(1, origin.traces / 3) * Math.min(1, excess / Math.max(rate, 1e-9));
     const weight = 0.85 * share * sure;
     const said = origin.message === undefined ? '' : `: "${origin.message.slice(0, 100)}"`;
-    const words = `errors arise in ${origin.operation} in ${origin.traces} of ${during.traces} traces${said}`;
+    const words = `errors originate in ${origin.operation} in ${countedOf(origin.traces, during.traces, 'trace')}${said}`;
     const callee = origin.callee ?? usualCallee(origin, before, during);
     const unanswered = origin.unanswered + origin.cutShort >= origin.traces / 2;
     if (callee !== undefined && unanswered) {
       const how =
-        origin.cutShort > origin.unanswered ? 'answers after its caller gave up' : 'left no span when called';
+        origin.cutShort > origin.unanswered
+          ? 'responded after its caller gave up'
+          : 'recorded no span when called';
       reasons.push({ service: callee, weight, why: `${how}, ${words}` });
       reasons.push({ service: origin.service, weight: weight * 0.4, why: words });
       continue;
@@ -27,7 +30,7 @@ export function failures(before: Profile, during: Profile): Reason[] {
     // It failed before a call that it usually makes: the call may have been what failed.
     const absent = absentCallee(origin, before, during);
     if (absent !== undefined)
-      reasons.push({ service: absent, weight: weight * 0.6, why: `not reached where ${words}` });
+      reasons.push({ service: absent, weight: weight * 0.6, why: `not reached when ${words}` });
   }
   return reasons;
 }

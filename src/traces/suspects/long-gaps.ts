@@ -15,7 +15,7 @@ export function longGaps(during: Profile): Reason[] {
   const reasons: Reason[] = [];
   for (const { work, middle } of gaps) {
     if (middle < LONG_GAP_MS || middle < 10 * usual || !during.services.has(work.callee ?? '')) continue;
-    const words = `calls from ${work.service} (${work.operation}) lose ${milliseconds(middle)} on the way, others ${milliseconds(usual)}`;
+    const words = `calls from ${work.service} (${work.operation}) spend ${milliseconds(middle)} in transit; other calls spend ${milliseconds(usual)}`;
     reasons.push({
       service: work.callee ?? '',
       weight: 0.3 * Math.min(1, Math.log2(middle / (usual + FLOOR_MS)) / 8),

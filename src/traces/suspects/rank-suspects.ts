@@ -61,6 +61,6 @@ function withEntry(ranked: readonly Suspect[], during: Profile): Suspect[] {
   if (entry === undefined || (ranked[0]?.score ?? 0) > 0.3 || ranked.some(({ service }) => service === entry))
     return [...ranked];
   const why =
-    'traces begin here, and the spans beneath show little: what has no span of its own happens in it';
+    'traces start here and downstream spans show little change; the cause may be uninstrumented work in this service';
   return [...ranked.slice(0, 2), { service: entry, score: 0.04, why }];
 }

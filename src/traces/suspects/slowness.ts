@@ -126,7 +126,7 @@ function describe({ work, shift }: Slower): string {
   const [from, to] = useMedian ? shift.medians : shift.tails;
   const what =
     work.callee === undefined
-      ? `own time of ${work.operation}`
+      ? `self time of ${work.operation}`
       : `time between ${work.service} and ${work.callee} (${work.operation})`;
   return `${what} ${useMedian ? 'p50' : 'p90'} ${milliseconds(from)} -> ${milliseconds(to)}`;
 }

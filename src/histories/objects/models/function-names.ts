@@ -27,7 +27,7 @@ export function functionOf<Name extends string>(
   const found = known.find((name) => isCalled(operation.f, name));
   if (found !== undefined) return found;
   throw new UserError(
-    `Line ${operation.line}: a ${model} has no function "${operation.f.slice(0, 60)}"; expected ${known.join(', ')}. Choose another "model", or leave it out to have one chosen.`,
+    `Line ${operation.line}: the ${model} model has no function '${operation.f.slice(0, 60)}'; expected ${known.join(', ')}. Choose another "model", or omit it to detect the model.`,
   );
 }
 

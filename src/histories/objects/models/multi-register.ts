@@ -15,7 +15,7 @@ export function multiRegisterModel(initial: Value, nilIsUnknown: boolean): Objec
       const parts = isMap(value) ? [...value].map(([key, member]): Value => [f, key, member]) : value;
       if (!isList(parts)) {
         throw new UserError(
-          `Line ${line}: ${textOf(value).slice(0, 80)} names no registers; expected [[:read :x 1] [:write :y 2]] or {:x 1}.`,
+          `Line ${line}: ${textOf(value).slice(0, 80)} does not name any register; expected [[:read :x 1] [:write :y 2]] or {:x 1}.`,
         );
       }
       const whole = parts.map((part): Value => (isList(part) && part.length === 2 ? [f, ...part] : part));

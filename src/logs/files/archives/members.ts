@@ -46,7 +46,7 @@ export class UnpackLimits {
     this.#spool.checkRoom(bytes);
     if (this.#bytes + bytes <= this.#maxBytes) return;
     throw new SpoolError(
-      `it unpacks to more than ${Math.round(this.#maxBytes / MIB)} MiB, the limit for its size. If it really holds logs, unpack it yourself or set ${LIMIT_VARIABLE}`,
+      `it unpacks to more than ${Math.round(this.#maxBytes / MIB)} MiB, the limit for its size. If it does contain logs, unpack it yourself or set ${LIMIT_VARIABLE}`,
     );
   }
 
@@ -63,7 +63,7 @@ export class UnpackLimits {
     this.#members += count;
     if (this.#members > MAX_MEMBERS)
       throw new SpoolError(
-        `it holds more than ${MAX_MEMBERS} entries. Unpack the logs you need and give those`,
+        `it has more than ${MAX_MEMBERS} entries. Unpack the logs you need and pass those`,
       );
   }
 }

@@ -71,7 +71,7 @@ function tarConsumer(writer: MemberWriter, limits: UnpackLimits): Consumer {
     end() {
       parser.end();
       const why = damage ?? (ended ? undefined : 'unexpected end of file');
-      return why && `is truncated or corrupt (tar: ${why}); what could be unpacked was read`;
+      return why && `is truncated or corrupt (tar: ${why}); the part that could be unpacked was read`;
     },
   };
 }

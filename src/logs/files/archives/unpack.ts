@@ -82,7 +82,7 @@ async function unpackLevel(
   } catch (error) {
     if (!(error instanceof OutOfTime)) throw error;
     run.isLate = true;
-    writer.report('not unpacked in full within the time budget: unpack it yourself and give the folder');
+    writer.report('not fully unpacked within the time budget: unpack it yourself and pass the folder');
   }
   const under = (name: string): string => (name === '' ? prefix : posix.join(prefix, name));
   for (const { name, problem } of writer.problems) run.problems.push({ name: under(name), problem });

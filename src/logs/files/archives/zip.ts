@@ -55,7 +55,9 @@ async function unpackEntry(
 ): Promise<void> {
   const name = nameOf(entry);
   if (!entry.canDecodeFileData()) {
-    const why = entry.isEncrypted() ? 'it is encrypted' : 'its zip method is neither store nor deflate';
+    const why = entry.isEncrypted()
+      ? 'it is encrypted'
+      : 'its compression method is neither store nor deflate';
     writer.report(`not read, ${why}: unpack it first`, name);
     return;
   }
@@ -72,7 +74,10 @@ async function unpackEntry(
     if (error instanceof SpoolError || error instanceof OutOfTime) throw error;
     // Throws again if the call was cancelled.
     limits.countBytes(0);
-    writer.report(`is truncated or corrupt (zip: ${reasonOf(error)}); what could be unpacked was read`, name);
+    writer.report(
+      `is truncated or corrupt (zip: ${reasonOf(error)}); the part that could be unpacked was read`,
+      name,
+    );
   }
 }
 
