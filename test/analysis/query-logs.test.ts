@@ -104,7 +104,7 @@ describe('queryLogs', () => {
     const { omissions, next_cursor } = await query({ limit: 5 });
     expect(omissions).toEqual([
       {
-        what: 'further matching records',
+        what: 'more matching records',
         count: 2,
         see: { tool: 'query_logs', arguments: { paths: ['logs'], cursor: next_cursor } },
       },
@@ -205,7 +205,7 @@ describe('queryLogs', () => {
     ['a bad regular expression', { text: '/(a/' }, /RE2/],
     ['lookaround', { text: '/(?=a)b/' }, /lookaround/],
     ['a bad flag', { text: '/a/q' }, /flag "q"/],
-    ['a cursor that is none', { cursor: 'next' }, /next_cursor/],
+    ['a cursor that is none', { cursor: 'next' }, /earlier answer/],
     [
       'a file that is not there',
       { around: { file: 'gamma.log', line: 1, before: 1, after: 1 } },

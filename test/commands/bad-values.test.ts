@@ -120,7 +120,11 @@ const TABLES: Table[] = [
       visualize: ['timelin', '--visualize: unknown value "timelin"; did you mean timeline?'],
       baseline: missingFile,
       parser: ['(', '--parser is not a valid RE2'],
-      'execution-delimiter': ['(', '--execution-delimiter is not a valid RE2', ['@a.log', '--parser', PARSER]],
+      'execution-delimiter': [
+        '(',
+        '--execution-delimiter is not a valid RE2',
+        ['@a.log', '--parser', PARSER],
+      ],
       timezone,
       output: ['@trace.png', '--output must end in'],
       limit: ['201', '--limit must be an integer from 1 to 200'],

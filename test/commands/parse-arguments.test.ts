@@ -40,6 +40,8 @@ describe('parseArguments', () => {
     expect(parse('--draw=html').text('draw')).toBe('html');
     const input = parse('--draw', 'a.log');
     expect([input.text('draw'), ...input.positionals]).toEqual(['tree', 'a.log']);
+    expect(parse('--draw', 'src').positionals).toEqual(['src']);
+    expect(parse('--draw', 'htm').text('draw')).toBe('htm');
     expect(parse('--json').text('draw')).toBeUndefined();
   });
 
@@ -66,7 +68,7 @@ describe('commandHelp', () => {
         --fail-on SEVERITY  When to fail
         --draw [KIND]       A picture
         --json              JSON
-        --help              Show this page
+        --help              Show this help
       "
     `);
   });

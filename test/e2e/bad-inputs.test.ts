@@ -45,7 +45,7 @@ describe('a call that cannot be served', () => {
     ['a way out by dots', 'query_logs', { paths: ['../../../../etc/passwd'] }, /allowed/],
     ['a symbolic link that leads out', 'query_logs', { paths: ['link.log'] }, /allowed/],
     ['a linked folder that leads out', 'analyze_logs', { paths: ['linked/secret.log'] }, /allowed/],
-    ['a malformed time', 'query_logs', { paths: ['app.log'], since: 'noon' }, /"since" is not a time/],
+    ['a malformed time', 'query_logs', { paths: ['app.log'], since: 'noon' }, /"since" is not a valid time/],
     [
       'a range upside down',
       'analyze_logs',
@@ -55,7 +55,12 @@ describe('a call that cannot be served', () => {
     ['a bad regular expression', 'query_logs', { paths: ['app.log'], text: '/(/' }, /RE2/],
     ['an unknown level', 'query_logs', { paths: ['app.log'], levels: ['loud'] }, /"loud" is not a log level/],
     ['an unknown zone', 'analyze_logs', { paths: ['app.log'], timezone: 'Mars/Base' }, /IANA/],
-    ['an unknown area', 'analyze_logs', { paths: ['app.log'], check: ['network'] }, /"network-partition"/],
+    [
+      'an unknown area',
+      'analyze_logs',
+      { paths: ['app.log'], check: ['network'] },
+      /did you mean network-partition\?/,
+    ],
     ['a number out of range', 'query_logs', { paths: ['app.log'], limit: 0 }, /"limit"/],
     [
       'filters beside around',

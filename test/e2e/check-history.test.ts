@@ -30,18 +30,18 @@ describe('check_history', () => {
   });
 
   it.each([
-    [{}, /Give either "path"/],
+    [{}, /Pass either "path"/],
     [{ path: 'missing.edn' }, /No such file/],
     [{ path: '/etc/passwd' }, /outside the allowed folders/],
-    [{ history: 'hello' }, /holds no operations.*Expected/],
-    [{ history: '{:process 0, :type :invoke' }, /Line 1 .*ends within a value/],
-    [{ history: '0 :invoke :write 1', model: 'registre' }, /"model"/],
-    [{ history: '0 :invoke :write 1', anomalies: ['G1'] }, /are for transactions/],
+    [{ history: 'hello' }, /contains no operations.*Expected/],
+    [{ history: '{:process 0, :type :invoke' }, /Line 1 .*ends in the middle of a value/],
+    [{ history: '0 :invoke :write 1', model: 'registre' }, /"model".*did you mean register\?/],
+    [{ history: '0 :invoke :write 1', anomalies: ['G1'] }, /apply only to transactional models/],
     [
       { history: '0 :invoke :txn [[:r :x nil]]', consistency_models: ['serialisable'] },
       /did you mean serializable/,
     ],
-    [{ history: '0 :invoke :txn [[:x :y nil]]', model: 'list-append' }, /no part of a transaction/],
+    [{ history: '0 :invoke :txn [[:x :y nil]]', model: 'list-append' }, /not a valid transaction step/],
   ])('says what is wrong with %j and what to do', async (args, words) => {
     const server = await startServer(temporaryFolder());
     const result = await server.call('check_history', args);

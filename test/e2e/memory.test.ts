@@ -84,7 +84,7 @@ describe('the memory tools', () => {
     ['neither id nor module', 'memory_get', {}, /give one of/],
     ['both', 'memory_get', { id: 'mem-000000000000', module: 'a.ts' }, /give one of/],
     ['an unknown module', 'memory_get', { module: 'src/nothing.ts' }, /No memory is linked/],
-    ['a malformed time', 'memory_search', { since: 'noon' }, /"since" is not a time/],
+    ['a malformed time', 'memory_search', { since: 'noon' }, /"since" is not a valid time/],
     [
       'two ends of life',
       'memory_create',
@@ -338,21 +338,21 @@ describe('dsdebug memory', () => {
     dsdebug(one, ['memory', 'create', '--content', 'The quorum was lost.']);
     expect(dsdebug(one, ['memory', 'export', file])).toMatchObject({ status: 0, stdout: '' });
     expect(dsdebug(two, ['memory', 'import', file]).stdout).toBe(
-      '1 added, 0 updated, 0 known already, 0 left out\n',
+      '1 added, 0 updated, 0 unchanged, 0 skipped\n',
     );
     const { stdout } = dsdebug(two, ['memory', 'export']);
     const again = dsdebug(two, ['memory', 'import', '-'], `${stdout}broken\n`);
-    expect(again).toMatchObject({ status: 2, stdout: '0 added, 0 updated, 1 known already, 1 left out\n' });
+    expect(again).toMatchObject({ status: 2, stdout: '0 added, 0 updated, 1 unchanged, 1 skipped\n' });
     expect(again.stderr).toContain('line 2: not JSON');
   });
 
   it.each([
-    [['memory'], /what to do\?/],
+    [['memory'], /needs a subcommand/],
     [['memory', 'serach'], /did you mean search\?/],
-    [['memory', 'search', '--content', 'x'], /unknown parameter "content"/],
-    [['memory', 'import'], /which file\?/],
+    [['memory', 'search', '--content', 'x'], /--content does not apply to memory search/],
+    [['memory', 'import'], /no file given/],
     [['memory', 'import', 'nothing-here.jsonl'], /cannot read nothing-here\.jsonl/],
-    [['memory', 'create', 'bare', 'words'], /stands without an option/],
+    [['memory', 'create', 'bare', 'words'], /unexpected argument "bare"/],
   ])('refuses %j with status 2', (args, words) => {
     const { status, stdout, stderr } = dsdebug(join(temporaryFolder(), 'm.db'), args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -209,7 +209,7 @@ describe('query_logs', () => {
   it('warns of a missing time zone only where a time range depends on it', async () => {
     const since = '2026-11-02T10:00:01Z';
     expect((await query({})).warnings).toBeUndefined();
-    expect((await query({ since })).warnings?.join()).toContain('worker.log: times carry no zone');
+    expect((await query({ since })).warnings?.join()).toContain('worker.log: timestamps have no time zone');
     expect((await query({ since, timezone: 'UTC' })).warnings).toBeUndefined();
   });
 
@@ -224,25 +224,25 @@ describe('query_logs', () => {
     { fields: ['status'] },
   ])('names the fields that exist for %j', async (args) => {
     const { hint, records, groups, markdown } = await query(args);
-    expect(hint).toMatch(/"status" \(did you mean "http.status"\?\)\. Fields found: .*\btook\b/);
+    expect(hint).toMatch(/'status' \(did you mean 'http.status'\?\)\. Fields found: .*\btook\b/);
     expect(markdown).toContain(hint);
     expect(records ?? groups).toBeUndefined();
   });
 
   it('explains why a field of words has no statistics', async () => {
     expect((await query({ stats: 'db' })).hint).toBe(
-      '"stats" needs numbers. Field "db" has values such as pg1, pg3.',
+      `"stats" needs numbers. Field 'db' has values such as pg1, pg3.`,
     );
   });
 
   it.each([
     [{ where: ['status'] }, 'status>=500'],
     [{ group_by: 'status' }, 'field:NAME'],
-    [{ group_by: 'time', bucket: '5' }, 'with its unit'],
-    [{ group_by: 'node', bucket: '5s' }, 'needs group_by "time"'],
-    [{ group_by: 'node', cursor: '0_0_1_0' }, 'next_cursor'],
+    [{ group_by: 'time', bucket: '5' }, 'with a unit'],
+    [{ group_by: 'node', bucket: '5s' }, 'requires "group_by" to be time'],
+    [{ group_by: 'node', cursor: '0_0_1_0' }, 'earlier answer'],
     [{ stats: 'took', fields: ['db'] }, 'leave one out'],
-    [{ exclude: ['/(a/'] }, '"exclude" is not a regular expression'],
+    [{ exclude: ['/(a/'] }, '"exclude" is not a valid RE2 regular expression'],
     [{ around: { file: 'api.log', line: 1 }, where: ['a=1'] }, 'leave out where'],
   ])('refuses %j', async (args, reason) => {
     const result = await server.call('query_logs', { paths: ['logs'], ...args });

@@ -143,8 +143,8 @@ describe('reconstruct_trace', () => {
   });
 
   it.each([
-    [{ trace_id: 'abd1' }, /Nearest: abc1/],
-    [{ parser: '(' }, /not a regular expression/],
+    [{ trace_id: 'abd1' }, /Similar ids: abc1/],
+    [{ parser: '(' }, /not a valid RE2 regular expression/],
     [{ paths: ['gone.json'] }, /gone\.json/],
     [{ trace: 'abc1' }, /unknown parameter "trace".*did you mean "trace_id"/],
     [{ visualize: 'pie' }, /"visualize"/],

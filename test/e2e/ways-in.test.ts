@@ -137,8 +137,8 @@ describe('over MCP', () => {
     [{}, /"paths" is missing.*as "text"/],
     [{ paths: ['.'], text: 'a' }, /not both/],
     [{ text: ' \n' }, /"text" is empty/],
-    [{ paths: ['-'] }, /command line only/],
-    [{ paths: ['pasted:0123456789ab'] }, /no longer kept/],
+    [{ paths: ['-'] }, /only on the command line/],
+    [{ paths: ['pasted:0123456789ab'] }, /no longer cached/],
   ])('refuses %j and goes on serving', async (args, message) => {
     const { server } = await serve();
     const result = await server.call('analyze_logs', args);

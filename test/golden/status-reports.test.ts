@@ -89,7 +89,7 @@ describe('an end that a status has kept', () => {
       'shop.log': logAfter(7_200_000),
     });
     expect(findings).toEqual([]);
-    expect(warnings?.join()).toContain('ended long before the logs begin');
+    expect(warnings?.join()).toContain('terminated long before the logs begin');
   });
 });
 

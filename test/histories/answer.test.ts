@@ -56,7 +56,7 @@ describe('an answer', () => {
     ])('is unknown, with how far it came, where %s runs out', async (_what, limit) => {
       const answer = await checkText(hard, { initialValue: 0, ...limit });
       expect(answer.verdict).toBe('unknown');
-      expect(answer.progress).toMatch(/an order was found for \d+ of 42 operations/);
+      expect(answer.progress).toMatch(/a valid order was found for \d+ of 42 operations/);
     });
 
     it('does not come once the call is cancelled', async () => {

@@ -57,7 +57,10 @@ describe('a history', () => {
     ];
     const reader = [row(1, 'invoke', 'read', null, 2), row(1, 'ok', 'read', 1, 3)];
     const answer = await checkText([...writer, row(0, 'ok', 'write', 2, 7), ...reader].join('\n'));
-    expect(answer).toMatchObject({ verdict: 'valid', warnings: [expect.stringContaining('order of time')] });
+    expect(answer).toMatchObject({
+      verdict: 'valid',
+      warnings: [expect.stringContaining('not in time order')],
+    });
     const sorted = await checkText([...writer.slice(0, 2), ...reader].join('\n'));
     expect(sorted.warnings).toBeUndefined();
   });
@@ -71,13 +74,13 @@ describe('a history', () => {
   });
 
   it.each([
-    ['', /holds no operations/],
-    ['some words', /holds no operations/],
-    ['{:process 0, :type :invoke', /Line 1 .*ends within a value/],
-    ['{"process": 0, "type": "ok"}', /Line 1 has no "f"/],
-    ['\n{:process 0, :f :read, :value 1}', /Line 2 has no "type"/],
-    ['{:process 0, :type :ok, :f :read, :value ]}', /closes nothing/],
-    [`${'['.repeat(3)}{:a ${'['.repeat(100_000)}`, /nested over 200 deep/],
+    ['', /contains no operations/],
+    ['some words', /contains no operations/],
+    ['{:process 0, :type :invoke', /Line 1 .*ends in the middle of a value/],
+    ['{"process": 0, "type": "ok"}', /Line 1 has no valid 'f'/],
+    ['\n{:process 0, :f :read, :value 1}', /Line 2 has no valid 'type'/],
+    ['{:process 0, :type :ok, :f :read, :value ]}', /unmatched/],
+    [`${'['.repeat(3)}{:a ${'['.repeat(100_000)}`, /nested more than 200 deep/],
     ['0 :invoke :dance 1', /No model fits.*dance/],
   ])('that is none is refused with what was expected: %.40s', async (text, words) => {
     await expect(checkText(text)).rejects.toThrow(words);

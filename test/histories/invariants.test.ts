@@ -146,7 +146,7 @@ describe('rules of objects', () => {
     expect(await checkText(ADDED, { model: 'set' })).toMatchObject({ verdict: 'unknown' });
     expect(await checkText(ADDED, { model: 'counter' })).toMatchObject({
       verdict: 'valid',
-      warnings: [expect.stringContaining('nothing was put to the test')],
+      warnings: [expect.stringContaining('nothing could be checked')],
     });
   });
 });

@@ -84,7 +84,7 @@ describe('reading a history', { timeout: 60_000 }, () => {
     const anonymous = '{"type":"ok","f":"read"}\n';
     expect(parseHistory(anonymous.repeat(2)).warnings).toEqual([]);
     expect(parseHistory(`{"process":0,"type":"invoke","f":"read"}\n${anonymous}`).warnings).toEqual([
-      expect.stringContaining('1 of 2 events have no process (the first is in line 2)'),
+      expect.stringContaining('1 of 2 events has no process (first: line 2)'),
     ]);
   });
 });

@@ -123,7 +123,7 @@ describe('readEvents', () => {
     const text = 'Jan 15 10:30:45 web1 app[1]: x\n'.repeat(3);
     const { warnings } = await readEvents(fileOf('bare.log', text), () => {});
     expect(warnings).toHaveLength(2);
-    expect(warnings.join(' ')).toMatch(/bare\.log.*no zone.*UTC.*timezone.*bare\.log.*no year/);
+    expect(warnings.join(' ')).toMatch(/bare\.log.*no time zone.*UTC.*timezone.*bare\.log.*no year/);
   });
 
   it('keeps a log over the turn of the year in order', async () => {

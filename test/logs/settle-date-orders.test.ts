@@ -86,7 +86,9 @@ describe('the date order of a file', () => {
       'month-first',
     ],
   ])('is a guess with a warning for %s', async (_, text, dates, order) => {
-    const warning = expect.stringMatching(new RegExp(`^a.log: .*swapped.* were read ${order}.*date_order`));
+    const warning = expect.stringMatching(
+      new RegExp(`^a.log: .*swapped.* were read as ${order}.*date_order`),
+    );
     expect(await read({ 'a.log': text })).toEqual({ dates, warnings: [warning] });
   });
 
@@ -113,7 +115,7 @@ describe('the date order of a file', () => {
     });
     expect(await read({ 'a.log': log('11/12/2026 10:00:00', '11/13/2026 10:00:00') }, 'day-first')).toEqual({
       dates: '2026-11-12 2026-11-13',
-      warnings: ['a.log: its dates are not valid as day-first and were read month-first.'],
+      warnings: ['a.log: its dates are not valid as day-first and were read as month-first.'],
     });
   });
 

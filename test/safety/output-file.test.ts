@@ -26,7 +26,7 @@ describe('a file to write', () => {
     const folder = temporaryFolder({ 'log.svg': 'precious' });
     mkdirSync(join(folder, 'd.svg'));
     for (const name of ['log.svg', 'd.svg'])
-      await expect(checkOutputPath(name, rulesIn(folder))).rejects.toThrow('left as it is');
+      await expect(checkOutputPath(name, rulesIn(folder))).rejects.toThrow('not overwritten');
     await expect(checkOutputPath('a.log', rulesIn(folder))).rejects.toThrow('must end in .svg');
   });
 
@@ -83,7 +83,7 @@ describe('a target that changes between the check and the write', () => {
     writeFileSync(file, 'precious');
     symlinkSync(join(other, 'b.svg'), link);
     for (const path of [file, link])
-      await expect(writeOutput(path, 'x', 'output_path')).rejects.toThrow('left as it is');
+      await expect(writeOutput(path, 'x', 'output_path')).rejects.toThrow('not overwritten');
     expect(readFileSync(file, 'utf8')).toBe('precious');
     expect(readdirSync(other)).toEqual([]);
   });

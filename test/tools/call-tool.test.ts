@@ -61,7 +61,7 @@ describe('callTool', () => {
       context,
     );
     expect(outcome).toMatchObject({ ok: false, unexpected: fault });
-    expect(outcome).toHaveProperty('message', expect.stringContaining('fault of its own'));
+    expect(outcome).toHaveProperty('message', expect.stringContaining('sample: internal error'));
   });
 
   it.each(['x', 'é', '日', '"'])('keeps errors under 2 KB: %s', async (char) => {

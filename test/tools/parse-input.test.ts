@@ -51,12 +51,28 @@ describe('parseInput', () => {
     [
       'an unknown parameter within another',
       { paths: ['a'], around: { file: 'x', line: 1, befor: 2 } },
-      /"befor" in "around" \(it has file, line\)/,
+      /"befor" in "around"\. Valid parameters: file, line\./,
     ],
-    ['a missing parameter', {}, /"paths" is missing \(expected array\)/],
-    ['a number out of range', { paths: ['a'], limit: 51 }, /"limit".*50/],
-    ['words for a number', { paths: ['a'], limit: 'many' }, /"limit": expected number/],
-    ['a word that is no choice', { paths: ['a'], mode: 'quick' }, /"mode".*"fast"\|"slow"/],
+    ['a missing parameter', {}, /"paths" is required; expected a non-empty list\./],
+    [
+      'a number out of range',
+      { paths: ['a'], limit: 51 },
+      /"limit" must be an integer from 1 to 50, but got 51\./,
+    ],
+    ['words for a number', { paths: ['a'], limit: 'many' }, /"limit" must be an integer .*but got "many"/],
+    [
+      'a word that is no choice',
+      { paths: ['a'], mode: 'quick' },
+      /"mode": unknown value "quick"\. Expected one of: fast, slow\./,
+    ],
+    ['a misspelled choice', { paths: ['a'], mode: 'fsat' }, /did you mean fast\?/],
+    ['a number for a choice', { paths: ['a'], mode: 1 }, /"mode" must be one of fast, slow, but got 1\./],
+    ['a list item of the wrong type', { paths: ['a', {}] }, /"paths" must be a string, but got an object\./],
+    [
+      'a missing member',
+      { paths: ['a'], around: { file: 'x' } },
+      /"around.line" is required; expected an integer\./,
+    ],
     ['an empty list', { paths: [] }, /"paths"/],
     ['arguments that are no object', 'paths', /must be an object/],
   ])('refuses %s', (_name, given, words) => {

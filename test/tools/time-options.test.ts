@@ -73,7 +73,7 @@ describe('date_order', () => {
 
   it('is named in the warning, and corrects the guess in a query', async () => {
     const { warnings, analysis_id } = await analyze({ paths });
-    expect(warnings.join()).toMatch(/were read month-first.*date_order/);
+    expect(warnings.join()).toMatch(/were read as month-first.*date_order/);
     for (const from of [{ analysis_id }, { paths }])
       expect((await query({ ...from, date_order: 'day-first' })).records[0]?.time).toContain('2025-11-03');
   });
@@ -118,13 +118,13 @@ describe('a time of day in since and until', () => {
   ])('is on the latest day of %s that has it, with a warning: %j', async (name, range, start, end) => {
     const { summary, warnings } = await analyze({ paths: write(name, days), ...range });
     expect([summary.start.slice(0, 16), summary.end.slice(0, 16)]).toEqual([start, end]);
-    expect(warnings.join()).toContain(`since ${range.since} was taken as ${start}`);
+    expect(warnings.join()).toContain(`"since" ${range.since} was read as ${start}`);
   });
 
   it('refuses swapped times, and logs without times', async () => {
     await expect(query({ paths: oneDay, since: '13:05', until: '13:00' })).rejects.toThrow(/swap/);
     await expect(query({ paths: write('bare.log', ['x']), since: '13:00' })).rejects.toThrow(
-      /no record.*has a time/,
+      /have no timestamp/,
     );
   });
 });

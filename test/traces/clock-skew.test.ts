@@ -67,9 +67,7 @@ describe('clock skew', () => {
       { ...row, caller: 'orders', callee: 'bank', skew_ms: -47_000 },
       { ...row, caller: 'orders', callee: 'stock' },
     ];
-    expect(skewedServices(rows)).toEqual([
-      { service: 'bank', words: 'its clock is 47000 ms behind that of orders' },
-    ]);
+    expect(skewedServices(rows)).toEqual([{ service: 'bank', words: 'its clock is 47000 ms behind orders' }]);
     expect(skewedServices([{ ...row, caller: 'a', callee: 'b', skew_ms: 2 }])).toEqual([]);
   });
 });

@@ -39,7 +39,7 @@ describe('traces of a time', () => {
 
   it('that are none are an error that says when traces are', async () => {
     await expect(answerOf({ 'a.json': TRACES }, { untilMs: minute(-5) })).rejects.toThrow(
-      'None of 10 traces lies between "since" and "until": they are from 2026-11-02T10:00:00.000Z to 2026-11-02T10:09:10.000Z',
+      'No trace is between "since" and "until". The input has 10 traces, from 2026-11-02T10:00:00.000Z to 2026-11-02T10:09:10.000Z',
     );
   });
 

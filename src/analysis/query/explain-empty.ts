@@ -51,7 +51,7 @@ export class DataProfile {
     const steps = [...this.#passed].map(([filter, count]) => `${counted(count, 'passes', 'pass')} ${filter}`);
     const range =
       this.#startMs <= this.#endMs
-        ? `spans ${formatTime(this.#startMs)} to ${formatTime(this.#endMs)}`
+        ? `runs from ${formatTime(this.#startMs)} to ${formatTime(this.#endMs)}`
         : 'has no timestamps';
     const levels = [...this.#levels].sort((a, b) => b[1] - a[1]).map(([level, count]) => `${level} ${count}`);
     const nodes = this.nodes();

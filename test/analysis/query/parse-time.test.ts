@@ -36,7 +36,9 @@ describe('parseTime', () => {
   it.each(['yesterday', '10:00', '2026-13-02', '2026-11-02T25:00:00Z', '', '12'])(
     'refuses %j and shows the form',
     (text) => {
-      expect(() => parseTime(text, 'until', 'end')).toThrow(/"until" is not a time.*2026-11-02T10:00:00Z/);
+      expect(() => parseTime(text, 'until', 'end')).toThrow(
+        /"until" is not a valid time.*2026-11-02T10:00:00Z/,
+      );
     },
   );
 
@@ -74,12 +76,13 @@ describe('parseAskedRange', () => {
 
   it.each(['12', '1 month', 'ago', 'now+1h', '1h 5', '25:00', '13pm', '999999999w', 'yesterday noon'])(
     'refuses %j and shows the forms',
-    (text) => expect(() => parseAskedRange(text, undefined)).toThrow(/"since" is not a time.*10 minutes ago/),
+    (text) =>
+      expect(() => parseAskedRange(text, undefined)).toThrow(/"since" is not a valid time.*10 minutes ago/),
   );
 
   it('accepts relative times but no time of day where there are no logs', () => {
     expect(parseTimeRange('2d').sinceMs).toBeLessThan(Date.now());
-    expect(() => parseTimeRange('13:00')).toThrow(/"since" needs a day.*today 13:00/);
+    expect(() => parseTimeRange('13:00')).toThrow(/"since" needs a date.*today 13:00/);
   });
 });
 

@@ -111,7 +111,7 @@ describe('a condition', () => {
     ['status', 'no operator'],
     ['status=>5', '"=>" is not an operator'],
     ['host=~pg', '"=~" is not an operator'],
-    ['>5', 'names no field'],
+    ['>5', 'has no field name'],
     ['status>=', 'no value'],
     ['status>high', 'needs a number'],
     ['a=1 AND b=2', 'each condition separately'],

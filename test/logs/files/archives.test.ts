@@ -83,8 +83,10 @@ describe('archives', () => {
 
   it('says what an archive holds when a path into it leads nowhere', async () => {
     const files = { 'b.zip': zipOf(TWO), 'a.log': 'a\n' };
-    await expect(read(files, ['b.zip/log'])).rejects.toThrow(/b\.zip holds logs\/db1\.log, logs\/db2\.log/);
-    await expect(read(files, ['a.log/x'])).rejects.toThrow(/a\.log is a file, and no archive/);
+    await expect(read(files, ['b.zip/log'])).rejects.toThrow(
+      /b\.zip contains: logs\/db1\.log, logs\/db2\.log/,
+    );
+    await expect(read(files, ['a.log/x'])).rejects.toThrow(/a\.log is a file, not an archive/);
   });
 
   it.each([
@@ -161,7 +163,7 @@ describe('limits on archives', () => {
   it('stops unpacking when the time budget has ended, and says so', async () => {
     const found = await read({ 'a.log': 'a\n', 'b.zip': zipOf(TWO) }, ['.'], { deadlineMs: 0 });
     expect(found.warnings).toEqual([
-      expect.stringMatching(/^b\.zip: not unpacked in full within the time budget/),
+      expect.stringMatching(/^b\.zip: not fully unpacked within the time budget/),
     ]);
     expect(found.unread).toBe(1);
   });
@@ -169,7 +171,7 @@ describe('limits on archives', () => {
   it('says what to do when the temporary folder cannot be written', async () => {
     const folder = temporaryFolder({ 'b.zip': zipOf(TWO) });
     vi.stubEnv('TMPDIR', join(folder, 'missing'));
-    await expect(readAll(folder)).rejects.toThrow(/cannot take the data.*set TMPDIR/);
+    await expect(readAll(folder)).rejects.toThrow(/cannot store the data.*set TMPDIR/);
   });
 });
 

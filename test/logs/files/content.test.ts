@@ -24,7 +24,7 @@ describe('a file that was found earlier', () => {
   const refused = {
     lines: [],
     ends: ['', ''],
-    warnings: ['app.log could not be read: it leads outside the allowed folders'],
+    warnings: ['app.log could not be read: it resolves to a path outside the allowed folders'],
   };
 
   it('is not read after it has become a link out of the allowed folders', async () => {

@@ -48,7 +48,7 @@ describe('findFiles', () => {
     const files = { 'a.log': logOf('a'), 'b.log': logOf('b'), 'old/a.log': logOf('a') };
     const { files: found, warnings } = await findFiles(['.'], { baseFolder: temporaryFolder(files) });
     expect(found.map(({ name }) => name)).toEqual(['a.log', 'b.log']);
-    expect(warnings).toEqual(['old/a.log: a copy of another file or of its beginning, left out']);
+    expect(warnings).toEqual(['old/a.log: duplicate of another file or of its beginning, skipped']);
   });
 
   it('keeps two short files that hold the same by chance', async () => {
@@ -154,7 +154,9 @@ describe('findFiles', () => {
   it('leaves out settings, notes and metrics among logs, says so, and keeps logs of any name', async () => {
     const { files, warnings } = await findFiles(['.'], { baseFolder: temporaryFolder(BUNDLE) });
     expect(files.map(({ name }) => name).sort()).toEqual(['etc/app.log', 'etcd.service', 'stderr']);
-    expect(warnings).toEqual([expect.stringMatching(/and 1 more: no log .* left out unless named$/)]);
+    expect(warnings).toEqual([
+      expect.stringMatching(/and 1 more: not a log .* skipped unless passed explicitly$/),
+    ]);
   });
 
   it('reads notes that the caller names', async () => {
@@ -170,8 +172,8 @@ describe('findFiles', () => {
     const found = await findFiles(['.'], { baseFolder: folder });
     expect(found.files.map((file) => file.name)).toEqual(['a.log']);
     expect(found.warnings).toEqual([
-      expect.stringMatching(/^b\.7z: 7z archives are not read: unpack/),
-      expect.stringMatching(/^c\.log\.lz4: lz4 is not read: decompress/),
+      expect.stringMatching(/^b\.7z: 7z archives are not supported: unpack/),
+      expect.stringMatching(/^c\.log\.lz4: lz4 is not supported: decompress/),
     ]);
   });
 
@@ -181,7 +183,7 @@ describe('findFiles', () => {
       `Similar names in ${join(folder, 'logs')}: etcd1.log.`,
     );
     expect(await errorOf(folder, ['lgos/etcd1.log'])).toContain(`Similar names in ${folder}: logs.`);
-    expect(await errorOf(folder, ['logs/nothing-like-it'])).toContain('it holds etcd1.log, zk.log.');
+    expect(await errorOf(folder, ['logs/nothing-like-it'])).toContain('it contains: etcd1.log, zk.log.');
     expect(await errorOf(folder, ['logs/zk.log/x'])).toContain('No such file or folder: logs/zk.log/x');
   });
 
@@ -191,14 +193,14 @@ describe('findFiles', () => {
     expect(await errorOf(folder, [])).toContain('No paths given');
     expect(await errorOf(folder, [' '])).toContain('A path is empty');
     expect(await errorOf(folder, ['a\0b'])).toContain('NUL');
-    expect(await errorOf(folder, ['empty'])).toContain('empty holds no files');
+    expect(await errorOf(folder, ['empty'])).toContain('empty contains no files');
     expect(await errorOf(folder, ['*.txt'])).toContain(
       'No file matches *.txt. The nearest existing folder is',
     );
     expect(await errorOf(folder, ['no/such/*.txt'])).toContain('No file matches');
-    expect(await errorOf(folder, ['a.log'])).toContain('1 are text, but empty');
+    expect(await errorOf(folder, ['a.log'])).toContain('Found 1 empty text file.');
     expect(await errorOf(folder, ['b.bin'])).toContain('b.bin: binary, not text');
-    expect(await errorOf(folder, ['*.bin'])).toContain('None of the 1 files found is text');
+    expect(await errorOf(folder, ['*.bin'])).toContain('Found 1 file, but no text.');
   });
 
   it('warns where one of many paths leads to nothing', async () => {
@@ -227,7 +229,7 @@ describe('findFiles', () => {
     expect(await namesFound(baseFolder, ['a.log'], { mayRead })).toEqual(['a.log']);
   });
 
-  it('refuses a given link out of the allowed folders, and warns of one met on the way', async () => {
+  it('refuses a given link to outside the allowed folders, and warns of one met on the way', async () => {
     const folder = temporaryFolder({ 'in/a.log': 'x', 'out/b.log': 'secret' });
     symlinkSync(join(folder, 'out/b.log'), join(folder, 'in/link.log'));
     symlinkSync(join(folder, 'out'), join(folder, 'in/linked'));
@@ -240,7 +242,7 @@ describe('findFiles', () => {
     expect(found.files.map((file) => file.name)).toEqual(['a.log']);
     expect(found.warnings).toHaveLength(1);
     expect(found.warnings[0]).toMatch(
-      /link(ed|\.log), link(ed|\.log): symbolic link out of the allowed folders/,
+      /link(ed|\.log), link(ed|\.log): symbolic link to outside the allowed folders/,
     );
   });
 
@@ -251,7 +253,7 @@ describe('findFiles', () => {
     symlinkSync(join(folder, 'gone'), join(folder, 'dangling.log'));
     const found = await findFiles(['.'], { baseFolder: folder, mayRead: isAllowed([folder]) });
     expect(found.files.map((file) => file.path)).toEqual([join(folder, 'real/a.log')]);
-    expect(found.warnings).toEqual([expect.stringContaining('symbolic link that leads nowhere')]);
+    expect(found.warnings).toEqual([expect.stringContaining('broken symbolic link')]);
     expect(await namesFound(folder, ['**/*.log'])).toEqual(['a.log']);
     expect(await namesFound(folder, ['0-first.log'])).toEqual(['0-first.log']);
   });
@@ -279,7 +281,7 @@ describe('findFiles', () => {
     for (let i = 0; i < 30; i++) writeFileSync(join(folder, `${i}.log`), 'x');
     const found = await findFiles(['.'], { baseFolder: folder, maxFiles: 10 });
     expect(found.files.length).toBe(10);
-    expect(found.warnings).toEqual([expect.stringContaining('at least 20 were left out')]);
+    expect(found.warnings).toEqual([expect.stringContaining('at least 20 were skipped')]);
   });
 
   it('stops when aborted', async () => {

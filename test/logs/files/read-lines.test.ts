@@ -94,7 +94,7 @@ describe('readLines', () => {
     expect(texts.slice(0, 3)).toEqual(['café', 'plain', '日本ÿ']);
     expect(texts[4]).toBe('日\ufffd');
     expect(warnings).toEqual([
-      expect.stringMatching(/^a\.log: 3 lines, the first of them line 1, are not valid UTF-8/),
+      expect.stringMatching(/^a\.log: 3 lines \(first: line 1\) are not valid UTF-8/),
     ]);
   });
 
@@ -126,7 +126,7 @@ describe('readLines', () => {
   it('reads the record behind a hole that a torn one stands before, and says that some are lost', async () => {
     const { texts, warnings } = await read(`first\nsecond, torn${'\0'.repeat(900)}started\nlast\n`);
     expect(texts).toEqual(['first', 'started', 'last']);
-    expect(warnings).toEqual([expect.stringMatching(/^a\.log: line 2 is beside a run of NUL bytes/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^a\.log: line 2 is next to a run of NUL bytes/)]);
   });
 
   it('keeps the last words before a hole, and a record that holds a buffer of NULs', async () => {
@@ -143,7 +143,7 @@ describe('readLines', () => {
       maxLineBytes: 9,
     });
     expect(texts).toEqual(['üüüü', 'xxxxxxxxx', 'short']);
-    expect(warnings).toEqual(['a.log: line 1 is cut at 9 bytes']);
+    expect(warnings).toEqual(['a.log: line 1 is truncated at 9 bytes']);
   });
 
   it('cuts a line that spans chunks without holding it', async () => {
@@ -151,7 +151,7 @@ describe('readLines', () => {
       `first\n${'x'.repeat(3_000_000)}\nlast\n${'y'.repeat(100_000)}`,
     );
     expect(texts.map((text) => text.length)).toEqual([5, 65_536, 4, 65_536]);
-    expect(warnings).toEqual(['a.log: 2 lines, the first of them line 2, are cut at 65536 bytes']);
+    expect(warnings).toEqual(['a.log: 2 lines (first: line 2) are truncated at 65536 bytes']);
     expect(bytes).toBe(3_100_012);
   });
 
@@ -236,7 +236,7 @@ describe('readLines', () => {
     writeFileSync(path, manyLines.join('\n'));
     const shrunk = await readPath(path, { onBytes: () => truncateSync(path, 5) });
     expect(shrunk.texts[0]).toBe(manyLines[0]);
-    expect(shrunk.warnings).toEqual([expect.stringContaining('a.log became shorter while it was read')]);
+    expect(shrunk.warnings).toEqual([expect.stringContaining('a.log shrank while it was being read')]);
     expect((await readPath(join(folder, 'gone'))).warnings).toEqual([
       expect.stringContaining('could not be read'),
     ]);
@@ -272,13 +272,13 @@ describe('long lines of JSON', () => {
   it.each(['', '2026-11-03T13:00:04Z stdout F '])('are read whole after the prefix %j', async (prefix) => {
     const { texts, warnings } = await read(`first\n${prefix}${record}\n${'y'.repeat(3_000_000)}\nlast\n`);
     expect(texts.map((text) => text.length)).toEqual([5, prefix.length + record.length, 65_536, 4]);
-    expect(warnings).toEqual(['a.log: line 3 is cut at 65536 bytes']);
+    expect(warnings).toEqual(['a.log: line 3 is truncated at 65536 bytes']);
   });
 
   it('make the result partial where they exceed 64 MiB', async () => {
     const { warnings, isIncomplete } = await read(`{"message":"${'x'.repeat(64 * 2 ** 20)}"}\nlast\n`);
     expect(warnings).toEqual([
-      expect.stringMatching(/line 1 is cut at 67108864 bytes; the JSON records there are lost/),
+      expect.stringMatching(/line 1 is truncated at 67108864 bytes; the affected JSON records are lost/),
     ]);
     expect(isIncomplete).toBe(true);
   });

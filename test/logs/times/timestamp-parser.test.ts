@@ -126,7 +126,7 @@ describe('TimestampParser', () => {
   });
 
   it('tells an unknown zone with what was expected', () => {
-    expect(() => parser('Mars/Olympus')).toThrow(/Unknown timezone "Mars\/Olympus".*IANA/);
+    expect(() => parser('Mars/Olympus')).toThrow(/Unknown time zone "Mars\/Olympus".*IANA/);
   });
 
   it('takes the latest year that is not after the limit', () => {

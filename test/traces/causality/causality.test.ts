@@ -53,8 +53,8 @@ describe('causal order', () => {
   });
 
   it.each([
-    ['a cut-off start', ['a a4', 'a a5'], 'events 1 to 3 are missing'],
-    ['a hole', ['a a1', 'a a5'], '3 events inside are missing (2 to 4)'],
+    ['a cut-off start', ['a a4', 'a a5'], 'the start of the log is missing (events 1 to 3)'],
+    ['a hole', ['a a1', 'a a5'], '3 events are missing from the middle of the log (2 to 4)'],
     ['a cut-off end', ['a a1', 'b a7,b1'], 'its log ends at 1'],
     ['a message whose sending is missing', ['a a1', 'a a3', 'b a2,b1'], 'not in the log'],
   ] as [string, string[], string][])('analyses a log with %s and names it', (_name, events, words) => {
@@ -135,9 +135,9 @@ State 3: <got line 3, col 4 of module M>
   });
 
   it.each([
-    ['(?<host>x', 'not a regular expression'],
+    ['(?<host>x', 'not a valid RE2 regular expression'],
     ['(?<host>x)(?<event>y)', 'no group named clock'],
-    ['(?<host>x)(?=y)(?<clock>z)(?<event>q)', 'no lookaround'],
+    ['(?<host>x)(?=y)(?<clock>z)(?<event>q)', 'does not support lookaround'],
   ])('are refused with words where the parser is %s', async (parser, words) => {
     await expect(compileParser(parser, undefined)).rejects.toThrow(words);
   });

@@ -54,7 +54,7 @@ describe('a JSON log with vector clocks', () => {
 
   it('gets a warning when the clock has another shape', async () => {
     const { warnings } = await answerOf({ 'x.log': jsonLines(logRecords({ vectorClock: [1, 0] })) });
-    expect(warnings?.join()).toContain('"vectorClock" was not read as a vector clock');
+    expect(warnings?.join()).toContain("'vectorClock' was not read as a vector clock");
   });
 
   it('reports a single repeated clock as a duplicate', async () => {

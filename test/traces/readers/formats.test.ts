@@ -322,7 +322,7 @@ describe('faulty span files', () => {
       'a.json': whole.slice(0, whole.indexOf('"name":"load"')),
     });
     expect(summary.spans).toBe(1);
-    expect(warnings?.join()).toContain('ends in the middle');
+    expect(warnings?.join()).toContain('is truncated');
   });
 
   it('converts times in another unit than their format has, and leaves small numbers as they are', async () => {
@@ -374,7 +374,7 @@ describe('faulty span files', () => {
       },
     });
     expect(traces?.[0]).toMatchObject({ trace_id: '7', spans: 1, root: { service: 'unknown' } });
-    expect(warnings?.join()).toContain('1 elements');
+    expect(warnings?.join()).toContain('1 span list entry has');
   });
 
   it.each([
@@ -387,9 +387,7 @@ describe('faulty span files', () => {
 
   it('names the nearest ids for one that is not there', async () => {
     const document = { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }] };
-    await expect(answerOf({ 'a.json': document }, { traceId: 'ab13' })).rejects.toThrow('Nearest: ab12');
-    await expect(answerOf({ 'a.json': document }, { traceId: 'ffff' })).rejects.toThrow(
-      'Some that are there: ab12',
-    );
+    await expect(answerOf({ 'a.json': document }, { traceId: 'ab13' })).rejects.toThrow('Similar ids: ab12');
+    await expect(answerOf({ 'a.json': document }, { traceId: 'ffff' })).rejects.toThrow('Example ids: ab12');
   });
 });

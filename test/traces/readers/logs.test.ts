@@ -226,5 +226,5 @@ it('names a service after its file, whatever the case of the extension', async (
 it('warns about a line of invalid JSON in a JSON log', async () => {
   const line = '{"time":"2026-11-02T10:00:00Z","msg":"added","trace_id":"c0ffee00"}\n';
   const { warnings } = await answerOf({ 'a.log': line + line.replace('"msg":', '"msg" ') });
-  expect(warnings).toContain('a.log: 1 line is not valid JSON and not read');
+  expect(warnings).toContain('a.log: 1 line is not valid JSON (skipped)');
 });
