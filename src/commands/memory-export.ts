@@ -93,7 +93,7 @@ async function refuseLoss({ count, damage }: ExportResult, file: string, databas
   let lines = 0;
   for await (const line of textLines(file)) if (line.trim() !== '') lines += 1;
   if (count >= lines) return;
-  const cause = setAside === undefined ? '' : `, after a damaged file was moved to ${setAside}`;
+  const cause = setAside === undefined ? '' : `, after a damaged file was set aside as ${setAside}`;
   throw new UserError(
     `${file} has ${counted(lines, 'line')} but the memory at ${database} contains only ${counted(count, 'memory')}${cause}; the file was left unchanged. Restore it with dsdebug memory import, or export to another file.`,
   );

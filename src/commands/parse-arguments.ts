@@ -62,6 +62,7 @@ function unknownOption(name: string, spec: CommandSpec): string {
   const bare = name.replace(/^-+/, '');
   const near = nearestName(bare, [...Object.keys(spec.options), 'help', 'version']);
   const meant = flagOf(bare.replaceAll('-', '_'), spec) ?? (near && `--${near}`);
-  const hint = meant === undefined ? '' : `; did you mean ${meant}?`;
+  const advice = meant?.startsWith('--') ? `did you mean ${meant}?` : `pass ${meant} without an option`;
+  const hint = meant === undefined ? '' : `; ${advice}`;
   return `unknown option ${name}${hint} (dsdebug ${spec.name} --help lists the options)`;
 }

@@ -225,6 +225,7 @@ describe('the command line', () => {
     [analyze, ['--baseline_paths', 'x'], 'unknown option --baseline_paths; did you mean --baseline?'],
     [analyze, ['--constructor'], 'unknown option --constructor'],
     [memory, ['serach'], 'unknown subcommand "serach"; did you mean search?'],
+    [memory, ['get', '--id', 'mem-1'], 'unknown option --id; pass ID without an option'],
     [memory, ['delete'], 'ID is required'],
     [memory, ['create'], '--content'],
     [match, [], 'pass a log excerpt with --logs FILE'],

@@ -37,7 +37,7 @@ const FILES: [string, string | Buffer, number, RegExp | undefined][] = [
     'long.log',
     `${atSecond(0)} INFO ${'x'.repeat(3_000_000)}\n${log('long', 5)}`,
     6,
-    /long\.log: line 1 is cut at/,
+    /long\.log: line 1 is truncated at/,
   ],
   [
     'future.log',

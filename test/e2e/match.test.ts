@@ -95,7 +95,7 @@ describe('dsdebug match', () => {
   });
 
   it.each([
-    [[], /give "symptoms"/],
+    [[], /nothing to match/],
     [['--logs', 'nowhere.log'], /No such file or folder: nowhere\.log/],
     [['no leader', '--category', 'weather'], /consensus/],
   ])('refuses %j with status 2 and says why', (args, words) => {

@@ -141,7 +141,7 @@ describe('query_logs', () => {
       fields: { 'http.status': 503, api_key: '[REDACTED]' },
     });
     expect(markdown).toContain('http.status=503 api_key="[REDACTED]"');
-    expect(warnings?.join()).toContain('"tok" (did you mean "took"?)');
+    expect(warnings?.join()).toContain("'tok' (did you mean 'took'?)");
   });
 
   it('masks secrets in group keys and in example values', async () => {

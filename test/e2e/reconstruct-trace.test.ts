@@ -195,7 +195,7 @@ describe('dsdebug trace', () => {
       });
     const tree = run('--trace-id', 'abc1', '--visualize', '--analyze-flow');
     expect(tree).toMatchObject({ status: 0, stderr: '' });
-    expect(tree.stdout).toContain('## Picture (tree)');
+    expect(tree.stdout).toContain('## Diagram (tree)');
     expect(tree.stdout).toContain('## Flows between services');
     expect(run('--trace-id', 'abc1', '--visualize', 'sequence').stdout).toContain('sequenceDiagram');
     expect(JSON.parse(run('--json').stdout).traces).toHaveLength(2);
@@ -213,6 +213,6 @@ describe('a time budget', () => {
     const server = await startServer(folder, { DSDEBUG_BUDGET_MS: '1' });
     const result = await server.call('reconstruct_trace', { paths: ['.'], baseline_paths: ['a.json'] });
     const late = result.isError === true ? textOf(result) : JSON.stringify(result.structuredContent);
-    expect(late).toMatch(/time budget ended/);
+    expect(late).toMatch(/time budget ran out/);
   });
 });

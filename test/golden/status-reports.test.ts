@@ -47,7 +47,7 @@ describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
   it.each(['healthy-steady', 'healthy-release'])('finds nothing in %s', async (scenario) => {
     const { findings, warnings = [] } = await analyse(scenario, file);
     expect(findings).toEqual([]);
-    expect(warnings).toEqual(file.endsWith('.txt') ? [expect.stringContaining('tells ages')] : []);
+    expect(warnings).toEqual(file.endsWith('.txt') ? [expect.stringContaining('has ages')] : []);
   });
 });
 

@@ -224,7 +224,7 @@ describe('findFiles', () => {
     ]) {
       const message = await errorOf(baseFolder, [path], { mayRead });
       expect(message).toContain('outside the allowed folders');
-      expect(message).not.toContain('b.log holds');
+      expect(message).not.toContain('b.log contains');
     }
     expect(await namesFound(baseFolder, ['a.log'], { mayRead })).toEqual(['a.log']);
   });
