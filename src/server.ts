@@ -20,8 +20,10 @@ import { createAnalysisStore } from './analysis/analysis-store.ts';
 import { nearestName } from './logs/nearest-name.ts';
 import { UserError } from './logs/user-error.ts';
 import type { ResourceContext } from './resources/define-resource.ts';
+import { type AllowedFolders, folderStatus, isAllowed } from './safety/allowed-paths.ts';
 import { callTool } from './tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from './tools/define-tool.ts';
+import { withFolderErrors } from './tools/folder-errors.ts';
 import { TOOLS } from './tools/index.ts';
 import { INSTRUCTIONS } from './tools/instructions.ts';
 import { jsonSchemaOf, outputSchemaOf } from './tools/json-schema.ts';
@@ -31,9 +33,7 @@ type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
 
 export interface ServerOptions {
   version: string;
-  /** Folder that relative paths are resolved against. */
-  baseFolder: string;
-  mayRead: (realPath: string) => boolean;
+  allowed: AllowedFolders;
   /** A call that takes longer answers with what it has. */
   budgetMs: number;
 }
@@ -47,6 +47,7 @@ const PROGRESS_INTERVAL_MS = 250;
  */
 export function buildServer(options: ServerOptions): Server {
   const analyses = createAnalysisStore();
+  const mayRead = isAllowed(options.allowed);
   const server = new Server(
     { name: 'dsdebug', title: 'Distributed systems debugging', version: options.version },
     {
@@ -65,15 +66,16 @@ export function buildServer(options: ServerOptions): Server {
     const { name, arguments: args, _meta } = call.data;
     const tool = TOOLS.find((candidate) => candidate.name === name);
     if (tool === undefined) return errorResult(unknownTool(name));
+    const folders = folderStatus(options.allowed);
     const context: ToolContext = {
       analyses,
-      baseFolder: options.baseFolder,
-      mayRead: options.mayRead,
+      baseFolder: folders.baseFolder ?? process.cwd(),
+      mayRead,
       signal: extra.signal,
       deadlineMs: performance.now() + options.budgetMs,
       ...progressOf(_meta?.progressToken, extra),
     };
-    const outcome = await callTool(tool, args, context);
+    const outcome = await callTool(withFolderErrors(tool, folders), args, context);
     if (!outcome.ok) {
       if (outcome.unexpected !== undefined && !extra.signal.aborted) {
         await log('error', `${name} failed`, { err: outcome.unexpected });

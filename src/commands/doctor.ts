@@ -1,40 +1,57 @@
-import { existsSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { counted } from '../logs/plural.ts';
 import { checkMemory } from '../memory/check-memory.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
-import { allowedFolders } from '../safety/allowed-paths.ts';
+import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
+import { loadDriver } from '../store/load-driver.ts';
 import { defineCommand } from './define-command.ts';
+import { hostConfiguration, stableNodePath } from './host-configuration.ts';
 import { packageVersion } from './package-version.ts';
 
 export const command = defineCommand({
   name: 'doctor',
-  summary: 'Check the installation; show what to put into the configuration of a host',
+  summary: 'Check the installation and print the configuration for an MCP host',
   usage: '[FOLDER...]',
   options: {},
   async run(input, terminal) {
-    const checks = [
-      nodeCheck(),
+    const node = stableNodePath(process.execPath, process.env.PATH ?? '');
+    const allowed = allowedFolders(input.positionals, process.env);
+    const checks: Check[] = [
+      nodeCheck(node),
       catalogueCheck(),
-      ...folderChecks(input.positionals),
+      ...folderChecks(allowed),
       ...(await checkMemory()),
     ];
-    for (const { ok, text } of checks) terminal.out(`${ok ? 'ok  ' : 'BAD '} ${text}\n`);
-    terminal.out(`\n${configuration(input.positionals)}\n`);
+    for (const { ok, isWarning, text } of checks)
+      terminal.out(`${isWarning ? 'warn' : ok ? 'ok  ' : 'BAD '} ${text}\n`);
+    const folders = allowed.folders.map(({ path }) => path);
+    terminal.out(`\n${hostConfiguration(node, folders.length > 0 ? folders : [EXAMPLE_FOLDER])}\n\n`);
+    if (folders.length === 0)
+      terminal.out(`Replace ${EXAMPLE_FOLDER} with the folder that holds your logs.\n`);
+    terminal.out('The server reads logs and writes reports only under the folders after "serve".\n');
+    await loadDriver().catch(() =>
+      terminal.out(
+        'With this Node only the log tools work. Apply the fix above and run doctor again with the Node that the host should use.\n',
+      ),
+    );
     return checks.every(({ ok }) => ok) ? 0 : 2;
   },
 });
 
+const EXAMPLE_FOLDER = '/path/to/logs';
+
 interface Check {
   ok: boolean;
+  /** Needs attention, but the installation works. */
+  isWarning?: boolean;
   text: string;
 }
 
-function nodeCheck(): Check {
+function nodeCheck(node: string): Check {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
   const ok = major > 20 || (major === 20 && minor >= 19);
   return {
     ok,
-    text: `dsdebug ${packageVersion()} on Node ${process.versions.node}${ok ? '' : '; it needs 20.19 or later'}`,
+    text: `dsdebug ${packageVersion()} on Node ${process.versions.node} (${node})${ok ? '' : '; it needs Node 20.19 or later'}`,
   };
 }
 
@@ -45,36 +62,29 @@ function catalogueCheck(): Check {
     for (const { cases: own } of signals.values()) cases += own.says.length + own.silent.length;
     return {
       ok: patterns.size > 0,
-      text: `catalogue: ${patterns.size} failure patterns, ${signals.size} signals with ${cases} cases`,
+      text: `catalog: ${counted(patterns.size, 'failure pattern')}, ${counted(signals.size, 'signal')} with ${counted(cases, 'test case')}`,
     };
   } catch (error) {
     return {
       ok: false,
-      text: `catalogue: ${error instanceof Error ? error.message : String(error)}; install again, or run npm run build`,
+      text: `catalog: ${error instanceof Error ? error.message : String(error)}; reinstall, or run npm run build`,
     };
   }
 }
 
-/** The folders that `serve` with the same arguments would read. */
-function folderChecks(folders: readonly string[]): Check[] {
-  return allowedFolders(folders, process.env).map((folder) => {
-    const ok = existsSync(folder);
-    return { ok, text: `allowed folder: ${folder}${ok ? '' : ' does not exist'}` };
-  });
-}
-
-function configuration(folders: readonly string[]): string {
-  const cli = fileURLToPath(new URL('../cli.js', import.meta.url));
-  const args = [cli, 'serve', ...folders];
-  const json = JSON.stringify({ mcpServers: { dsdebug: { command: 'node', args } } }, null, 2);
-  const quoted = args.map((arg) => (/^[\w./:@-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`));
+/** What `serve` would allow with the same arguments, environment and working directory. */
+function folderChecks(allowed: AllowedFolders): Check[] {
+  const { baseFolder, problems } = folderStatus(allowed);
+  // Running doctor in the home folder is no fault of the installation. A folder that was named wrongly is one.
+  const severity = { ok: !allowed.isExplicit, isWarning: !allowed.isExplicit };
+  const usable = allowed.folders.filter(
+    (folder) => folderStatus({ ...allowed, folders: [folder] }).baseFolder !== undefined,
+  );
   return [
-    'For the configuration of an MCP host (Claude Desktop and others):',
-    json,
-    '',
-    'For Claude Code:',
-    `claude mcp add dsdebug -- node ${quoted.join(' ')}`,
-    '',
-    'Folders after "serve" are those the server may read; without them DSDEBUG_ALLOW, CLAUDE_PROJECT_DIR or the working directory.',
-  ].join('\n');
+    ...usable.map(({ path }) => ({ ok: true, text: `allowed folder: ${path} (${allowed.source})` })),
+    ...problems.map((problem) => ({ ...severity, text: `allowed folder: ${problem}` })),
+    ...(baseFolder === undefined
+      ? [{ ...severity, text: `A server started this way cannot read or write log files. ${HOW_TO_ALLOW}` }]
+      : []),
+  ];
 }

@@ -1,6 +1,6 @@
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { ErrorCode, type JSONRPCMessage } from '@modelcontextprotocol/sdk/types.js';
-import { allowedFolders, isAllowed } from '../safety/allowed-paths.ts';
+import { allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
 import { buildServer } from '../server.ts';
 import { log } from '../tools/logger.ts';
 import { packageVersion } from './package-version.ts';
@@ -18,11 +18,13 @@ const FAREWELL_MS = 1000;
  */
 export async function serve(folders: readonly string[]): Promise<void> {
   const allowed = allowedFolders(folders, process.env);
+  const { baseFolder, problems } = folderStatus(allowed);
+  for (const problem of problems) await log('warn', problem);
+  if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);
   const server = buildServer({
     version: packageVersion(),
-    baseFolder: allowed[0] ?? process.cwd(),
-    mayRead: isAllowed(allowed),
+    allowed,
     budgetMs: budgetMs > 0 ? budgetMs : DEFAULT_BUDGET_MS,
   });
   // The SDK's transport closes for good at its own size limit, so it only gets whole lines that are within ours.

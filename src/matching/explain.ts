@@ -35,7 +35,7 @@ export function explain(
       ...entry.expects
         .filter((text) => !isSeen(matcher, text, passages))
         .slice(0, MAX_EXPECTED)
-        .map((text) => `expected if it holds: ${text}`),
+        .map((text) => `expected with this pattern: ${text}`),
     ],
     rules_out: [...entry.contradicts.slice(0, MAX_CONTRADICTIONS), ...tellsOf(entry, others)],
     mitigations: entry.mitigations,

@@ -24,7 +24,7 @@ export function findingEvidence(findings: readonly FindingEvidence[]): Evidence[
   return findings.map(({ id, pattern, role, confidence, title, evidence }) => ({
     pattern,
     weight: UNITS[role] * confidence,
-    signal: `finding of role ${role}`,
+    signal: `${role} finding`,
     quote: evidence[0]?.text ?? title,
     where: id,
   }));

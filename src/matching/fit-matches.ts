@@ -1,3 +1,4 @@
+import { plural } from '../logs/plural.ts';
 import type { MatchAnswer, PatternMatch } from './match-patterns.ts';
 
 /** Room for what comes after fitting: a mask longer than what it masks. */
@@ -28,7 +29,8 @@ export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
   const all = matches.length;
   while (!fits(fitted) && matches.length > 1) {
     matches = matches.slice(0, -1);
-    const fewer = { what: 'later matches; raise max_bytes', count: all - matches.length };
+    const count = all - matches.length;
+    const fewer = { what: `lower-ranked ${plural(count, 'match')}; raise max_bytes`, count };
     fitted = { ...answer, matches, omissions: [...omissions, fewer] };
   }
   return fitted;

@@ -19,7 +19,7 @@ const REPEATED = 2;
 const SHAPES: readonly Shape[] = [
   {
     pattern: 'leader-election-churn',
-    name: 'leadership changes again and again',
+    name: 'repeated leader changes',
     weight: 4,
     find: (all) =>
       repetition(
@@ -30,7 +30,7 @@ const SHAPES: readonly Shape[] = [
   },
   {
     pattern: 'membership-flapping',
-    name: 'members go and come back',
+    name: 'members repeatedly leave and rejoin',
     weight: 4,
     find: (all) =>
       repetition(
@@ -41,7 +41,7 @@ const SHAPES: readonly Shape[] = [
   },
   {
     pattern: 'crash-loop',
-    name: 'the process starts again and again',
+    name: 'the process restarts repeatedly',
     weight: 8,
     find: (all) =>
       repetition(
@@ -52,7 +52,7 @@ const SHAPES: readonly Shape[] = [
   },
   {
     pattern: 'split-brain',
-    name: 'two nodes hold the leading role',
+    name: 'two nodes are leader at the same time',
     weight: 5,
     find: rivals,
   },

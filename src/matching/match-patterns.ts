@@ -1,3 +1,4 @@
+import { plural } from '../logs/plural.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { explain } from './explain.ts';
 import { fitMatches } from './fit-matches.ts';
@@ -61,7 +62,7 @@ const FAINT = 0.01;
 /** Most faint matches that are named where the verdict is `none`. */
 const MAX_FAINT = 3;
 const HINT =
-  'If something is wrong all the same, tell what fails, for whom, since when and what changed before, or give error lines of all nodes as "logs"; with log files, call analyze_logs.';
+  'If there is a problem, describe what fails, who is affected, when it started and what changed before it. Or pass error lines from all nodes as "logs". For log files, call analyze_logs.';
 
 /** Ranks the failure patterns of the catalogue by what symptoms, an excerpt and findings say for them. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
@@ -104,17 +105,17 @@ function unread({ symptoms = '', logs = '' }: Testimony, records: number): Omiss
   const omissions: Omission[] = [];
   if (symptoms.length > MAX_SYMPTOM_CHARS)
     omissions.push({
-      what: `characters of "symptoms" after the first ${MAX_SYMPTOM_CHARS}; give log lines as "logs"`,
+      what: `${plural(symptoms.length - MAX_SYMPTOM_CHARS, 'character')} of "symptoms" after the first ${MAX_SYMPTOM_CHARS}; pass log lines as "logs"`,
       count: symptoms.length - MAX_SYMPTOM_CHARS,
     });
   if (logs.length > MAX_LOG_CHARS)
     omissions.push({
-      what: `characters of "logs" after the first ${MAX_LOG_CHARS}; put them into a file and call analyze_logs`,
+      what: `${plural(logs.length - MAX_LOG_CHARS, 'character')} of "logs" after the first ${MAX_LOG_CHARS}; save the logs to a file and call analyze_logs`,
       count: logs.length - MAX_LOG_CHARS,
     });
   if (records > MAX_MESSAGES)
     omissions.push({
-      what: `records of "logs" after the first ${MAX_MESSAGES}: their signals count, their other words were not compared; give those around the trouble`,
+      what: `${plural(records - MAX_MESSAGES, 'record')} of "logs" after the first ${MAX_MESSAGES}, checked for known signals only; pass the lines around the failure`,
       count: records - MAX_MESSAGES,
     });
   return omissions;

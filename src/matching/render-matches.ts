@@ -2,8 +2,8 @@ import type { MatchAnswer, PatternMatch } from './match-patterns.ts';
 
 const VERDICTS: Readonly<Record<MatchAnswer['verdict'], string>> = {
   match: '**Match**: the first pattern is well supported.',
-  weak: '**Weak match**: something speaks for these patterns, not enough to be sure.',
-  none: '**No match**: this shows no known distributed failure.',
+  weak: '**Weak match**: there is some evidence, but not enough to confirm a pattern.',
+  none: '**No match**: the input matches no known distributed failure pattern.',
 };
 
 /** The answer of `match_failure_pattern` as Markdown. */
@@ -26,16 +26,16 @@ export function renderMatches(answer: MatchAnswer): string {
 function renderMatch(match: PatternMatch, rank: number): string {
   const lines = [`## ${rank}. ${match.name} (\`${match.pattern}\`, ${match.category}, score ${match.score})`];
   for (const { signal, quote, where } of match.matched) lines.push(`- ${where}: ${signal}: "${quote}"`);
-  if (match.matched.length === 0) lines.push('- No phrase of it is met; the words as a whole resemble it.');
+  if (match.matched.length === 0) lines.push('- No specific phrase matched; the overall wording is similar.');
   const lists: [string, readonly string[] | undefined][] = [
-    ['To be sure, collect', match.missing],
-    ['Speaks against it', match.rules_out],
+    ['To confirm, collect', match.missing],
+    ['Would rule it out', match.rules_out],
     ['What to do', match.mitigations],
     [
-      'Seen before (memory_get shows the whole)',
+      'Seen before (read with memory_get)',
       match.memories?.map(({ id, title, score }) => `${title} (${id}, score ${score})`),
     ],
-    ['Happened before', match.incidents?.map(({ title, url, system }) => `${title} (${system}) ${url}`)],
+    ['Public incidents', match.incidents?.map(({ title, url, system }) => `${title} (${system}) ${url}`)],
   ];
   for (const [title, items] of lists) {
     if (items === undefined || items.length === 0) continue;

@@ -1,3 +1,4 @@
+import { plural } from '../logs/plural.ts';
 import type { Omission } from './answer-search.ts';
 import type { ModuleHealth, WholeMemory } from './get-memory.ts';
 import { type SessionView, sessionView, type WholeCaps, type WholeView, wholeView } from './views.ts';
@@ -49,7 +50,7 @@ export function answerGet(
     last.omissions = [
       ...(last.omissions ?? []),
       {
-        what: 'memories',
+        what: plural(ids.length, 'memory'),
         count: ids.length,
         see: { tool: 'memory_get', arguments: { ids: ids.slice(0, 10) } },
       },
@@ -76,7 +77,7 @@ function omitted({ memory, links, linkedFrom, history }: WholeMemory, caps: Whol
   const rows: Omission[] = [];
   if (memory.content.length > end) {
     rows.push({
-      what: `characters of the content of ${memory.id}`,
+      what: `${plural(memory.content.length - end, 'character')} of the content of ${memory.id}`,
       count: memory.content.length - end,
       see: { tool: 'memory_get', arguments: { id: memory.id, offset: end } },
     });
@@ -87,14 +88,14 @@ function omitted({ memory, links, linkedFrom, history }: WholeMemory, caps: Whol
     over(linkedFrom.length, caps.lists);
   if (entries > 0) {
     rows.push({
-      what: `lines of evidence and links of ${memory.id}`,
+      what: `${plural(entries, 'evidence line or link', 'evidence lines and links')} of ${memory.id}`,
       count: entries,
       see: { tool: 'memory_get', arguments: { id: memory.id, max_bytes: 40_000 } },
     });
   }
   if (!caps.was && history.length > caps.history) {
     rows.push({
-      what: `entries of the history of ${memory.id}`,
+      what: `${plural(history.length - caps.history, 'history entry')} of ${memory.id}`,
       count: history.length - caps.history,
       see: { tool: 'memory_get', arguments: { id: memory.id, history: true } },
     });
@@ -131,8 +132,9 @@ export function answerModule(health: ModuleHealth, maxBytes: number): ModuleAnsw
       ...(health.warnings.length > 0 && { warnings: health.warnings }),
     };
     if (count < health.total) {
+      const older = health.total - count;
       const see = { tool: 'memory_search', arguments: { module: health.module, limit: 50 } };
-      answer.omissions = [{ what: 'older memories of the module', count: health.total - count, see }];
+      answer.omissions = [{ what: `older ${plural(older, 'memory')} of the module`, count: older, see }];
     }
     if (count <= 1 || Buffer.byteLength(JSON.stringify(answer)) <= maxBytes - MARGIN_BYTES) return answer;
   }

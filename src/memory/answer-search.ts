@@ -1,3 +1,4 @@
+import { counted, plural } from '../logs/plural.ts';
 import type { SearchAnswer, SearchRequest } from './search-memory.ts';
 import { type HitView, hitView } from './views.ts';
 
@@ -34,8 +35,8 @@ export function answerSearch(
     if (count < total) {
       const what =
         count < rows.length
-          ? 'matches that had no room: narrow the search'
-          : 'further matches: raise limit (at most 50)';
+          ? `${plural(total - count, 'match')} over the size limit: narrow the search`
+          : `more ${plural(total - count, 'match')}: raise limit (at most 50)`;
       results.omissions = [{ what, count: total - count }];
     }
     if (count === 0 || Buffer.byteLength(JSON.stringify(results)) <= maxBytes) return results;
@@ -57,7 +58,7 @@ function hintOf({ hits, stored }: SearchAnswer, request: SearchRequest): string 
   const asked = request.query !== undefined || (request.alternatives ?? []).length > 0;
   if (hits.length > 0) {
     return hits.every(({ weak }) => weak === true)
-      ? 'Only weak matches: perhaps nothing like this is stored. Try alternatives, with the error text you would expect in the log.'
+      ? 'Only weak matches were found; there may be no similar memory. Try "alternatives" with the error text you expect in the log.'
       : undefined;
   }
   if (stored === 0) return 'The memory is empty. Store what you learn with memory_create.';
@@ -67,6 +68,9 @@ function hintOf({ hits, stored }: SearchAnswer, request: SearchRequest): string 
         !['query', 'alternatives', 'limit'].includes(name) && value !== undefined && value !== false,
     )
     .map(([name]) => PARAMETERS[name] ?? name);
-  const narrow = filters.length > 0 ? ` Filters in force: ${filters.join(', ')}; leave some out.` : '';
-  return `None of ${stored} memories fits.${narrow}${asked ? ' Try other words, or alternatives with the error text.' : ''} Expired and superseded ones are left out unless asked for.`;
+  const narrow =
+    filters.length > 0
+      ? ` Active ${plural(filters.length, 'filter')}: ${filters.join(', ')}. Try with fewer filters.`
+      : '';
+  return `No match in ${counted(stored, 'stored memory')}.${narrow}${asked ? ' Try other words, or "alternatives" with the error text.' : ''} Expired and superseded memories are excluded unless you set include_expired or include_superseded.`;
 }

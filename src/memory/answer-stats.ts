@@ -38,7 +38,7 @@ const RECURRING_SESSIONS = 2;
 
 /** The figures as an answer shows them; without any, what that means. */
 export function answerStats(found: { stats: MemoryStats; warnings: string[] } | undefined): StatsAnswer {
-  if (found === undefined) return { total: 0, hint: 'There is no memory yet; memory_create begins one.' };
+  if (found === undefined) return { total: 0, hint: 'There is no memory yet. Store one with memory_create.' };
   const { stats, warnings } = found;
   const { timeToResolution: times, store } = stats;
   return {

@@ -1,6 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
+import { counted } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { checkStore } from '../store/check-store.ts';
+import { Database } from '../store/database.ts';
+import type { Driver } from '../store/driver.ts';
 import { loadDriver } from '../store/load-driver.ts';
 import { whyReadOnly } from '../store/read-only.ts';
 import { filesSetAside, salvageAdvice } from '../store/set-aside.ts';
@@ -20,18 +23,31 @@ export interface MemoryCheck {
  */
 export async function checkMemory(): Promise<MemoryCheck[]> {
   const { path } = await storePlace();
+  const checks: MemoryCheck[] = [];
   try {
-    const Database = await loadDriver();
-    const aside = setAsideChecks(path);
-    if (!existsSync(path))
-      return [{ ok: true, text: `memory: none yet; the first one makes ${path}` }, ...aside];
-    const { state, details } = checkStore(Database, path);
-    if (state !== 'sound') return [{ ok: false, text: recovery(path, state, details) }, ...aside];
-    return [await describe(path), ...aside];
+    const driver = await loadDriver();
+    checks.push({ ok: true, text: `SQLite driver: ${describeDriver(driver)}` });
+    checks.push(await checkFile(driver, path), ...setAsideChecks(path));
   } catch (error) {
     const text = error instanceof UserError ? error.message : `memory: ${path}: ${String(error)}`;
-    return [{ ok: false, text }];
+    checks.push({ ok: false, text });
   }
+  return checks;
+}
+
+function describeDriver(driver: Driver): string {
+  const db = new Database(driver.open(':memory:', {}));
+  try {
+    return `${driver.name} (SQLite ${String(db.value('SELECT sqlite_version()'))})`;
+  } finally {
+    db.close();
+  }
+}
+
+async function checkFile(driver: Driver, path: string): Promise<MemoryCheck> {
+  if (!existsSync(path)) return { ok: true, text: `memory: none yet; it will be created at ${path}` };
+  const { state, details } = checkStore(driver, path);
+  return state === 'sound' ? describe(path) : { ok: false, text: recovery(path, state, details) };
 }
 
 async function describe(path: string): Promise<MemoryCheck> {
@@ -40,11 +56,11 @@ async function describe(path: string): Promise<MemoryCheck> {
     journalMode,
     readOnly,
   }));
-  const parts = [`memory: ${path}`, `${found?.value.count ?? 0} memories`, 'sound'];
-  if (found !== undefined) parts.push(`journal ${found.value.journalMode}`);
+  const parts = [`memory: ${path}`, counted(found?.value.count ?? 0, 'memory'), 'integrity check passed'];
+  if (found !== undefined) parts.push(`journal mode ${found.value.journalMode}`);
   if (found?.value.readOnly !== undefined) parts.push(`read-only: ${found.value.readOnly}`);
   const isOpen = process.platform !== 'win32' && (statSync(path).mode & 0o077) !== 0;
-  if (isOpen) parts.push(`others may read it: chmod 600 '${path}'`);
+  if (isOpen) parts.push(`other users can access it, run: chmod 600 '${path}'`);
   return {
     ok: !isOpen || found?.value.readOnly !== undefined,
     text: [...parts, ...(found?.warnings ?? [])].join('; '),
@@ -57,13 +73,13 @@ function recovery(path: string, state: 'index-damaged' | 'damaged', details: rea
   if (readOnly !== undefined)
     return `memory: ${path} is damaged (${what}) and cannot be repaired in place: ${readOnly}. ${salvageAdvice(path)}`;
   if (state === 'index-damaged')
-    return `memory: the search index of ${path} is damaged (${what}); the next search builds it anew`;
-  return `memory: ${path} is damaged (${what}). The next use sets it aside and begins anew. ${salvageAdvice(path)}`;
+    return `memory: the search index of ${path} is damaged (${what}); the next search rebuilds it`;
+  return `memory: ${path} is damaged (${what}). On next use it is renamed and an empty memory is created. ${salvageAdvice(path)}`;
 }
 
 function setAsideChecks(path: string): MemoryCheck[] {
   return filesSetAside(path).map((name) => ({
     ok: true,
-    text: `memory: a damaged file was set aside: ${name}. ${salvageAdvice(name)}; delete it when nothing more is wanted`,
+    text: `memory: a damaged file was set aside as ${name}; delete it when you no longer need it. ${salvageAdvice(name)}`,
   }));
 }

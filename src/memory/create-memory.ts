@@ -77,7 +77,7 @@ function workingMemory(store: Store, id: string): MemoryRecord {
   const memory = knownMemory(store, id);
   if (memory.type === 'working') return memory;
   throw new UserError(
-    `"promotes": ${id} is ${memory.type}, not working; to replace it give its id as "supersedes", to name it give it under "links"`,
+    `"promotes": ${id} has type ${memory.type}; only a working memory can be promoted. To replace it, pass its id as "supersedes". To refer to it, add it to "links".`,
   );
 }
 

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { counted, countedOf } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { wholeHistory } from '../store/history-rows.ts';
 import { findBySeq, rowNumbers } from '../store/memory-rows.ts';
@@ -29,7 +30,7 @@ export async function exportMemories(write: Write): Promise<ExportResult> {
   const place = await storePlace();
   if (!existsSync(place.path)) {
     throw new UserError(
-      `There is no memory at ${place.path}, so nothing was exported. If it is kept elsewhere, set DSDEBUG_DB to that file.`,
+      `There is no memory at ${place.path}, so nothing was exported. If it is stored elsewhere, set DSDEBUG_DB to that file.`,
     );
   }
   let source: Source | undefined;
@@ -76,7 +77,8 @@ async function writeLines(
   await write(piece);
   const damage = state === 'damaged' ? [details.join('; ').slice(0, 200)] : [];
   if (!isExact) damage.push('an unknown number of memories could not be read');
-  else if (lostMemories > 0) damage.push(`${lostMemories} of ${seqs.length} memories could not be read`);
-  if (lostHistories > 0) damage.push(`the history of ${lostHistories} memories could not be read`);
+  else if (lostMemories > 0)
+    damage.push(`${countedOf(lostMemories, seqs.length, 'memory')} could not be read`);
+  if (lostHistories > 0) damage.push(`the history of ${counted(lostHistories, 'memory')} could not be read`);
   return damage.length === 0 ? { count } : { count, damage: damage.join('; ') };
 }

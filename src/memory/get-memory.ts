@@ -91,7 +91,7 @@ export async function moduleHealth(path: string, nowMs = Date.now()): Promise<Mo
   });
   if (found === undefined || found.value.total === 0) {
     throw new UserError(
-      `No memory is linked to the module "${module.slice(0, 100)}". Give its path as it was stored or the end of it (plan-sync.ts); memory_stats lists the modules; to link one, store JSON content with "module", or a link to the path`,
+      `No memory is linked to the module "${module.slice(0, 100)}". Pass the stored path or its last segments (plan-sync.ts); memory_stats lists the modules. To link a memory to a module, add the path to "links", or store JSON content with a "module" field.`,
     );
   }
   const { memories, total } = found.value;

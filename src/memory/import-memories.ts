@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { counted } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { addHistory, historyOf, mergeHistory } from '../store/history-rows.ts';
 import { dropDangling, findMemory, insertMemory, updateMemory } from '../store/memory-rows.ts';
@@ -65,7 +66,7 @@ export async function importMemories(
   if (answer.added + answer.updated > 0) {
     const { value: dropped } = await changeMemory(({ db }) => dropDangling(db));
     if (dropped > 0)
-      answer.warnings.push(`${dropped} links lead to memories that are not here and were dropped`);
+      answer.warnings.push(`Dropped ${counted(dropped, 'link')} whose target is not in this memory`);
   }
   return answer;
 }
@@ -95,5 +96,5 @@ function faultOf(error: unknown): string {
     return `${issue?.path.join('.') ?? ''} ${issue?.message ?? 'is malformed'}`.trim();
   }
   if (error instanceof UserError) return error.message;
-  return error instanceof SyntaxError ? 'not JSON' : String(error);
+  return error instanceof SyntaxError ? 'not valid JSON' : String(error);
 }

@@ -15,5 +15,5 @@ export function unknownMemory(id: string): UserError {
   const form = /^mem-[0-9a-f]{12}$/.test(id.trim())
     ? 'it may have been deleted'
     : 'ids look like mem-0123456789ab';
-  return new UserError(`There is no memory "${id.slice(0, 60)}" (${form}); memory_search gives the ids`);
+  return new UserError(`There is no memory "${id.slice(0, 60)}" (${form}); use memory_search to find ids`);
 }

@@ -110,7 +110,7 @@ export function readTitle(text: string): string {
   const [line = ''] = text.trim().split('\n');
   const [sentence = ''] = line.split(/(?<=[.!?])\s/);
   const title = cutText(safeLine(sentence), MAX_TITLE_CHARS);
-  if (title === '') throw new UserError('"title" is empty; leave it out to have it taken from the content');
+  if (title === '') throw new UserError('"title" is empty; omit it to derive the title from the content');
   return title;
 }
 
@@ -138,7 +138,9 @@ export function readWord(given: string | undefined): string | undefined {
 
 export function readEvidence(given: readonly GivenEvidence[]): EvidenceLine[] {
   if (given.length > MAX_EVIDENCE)
-    throw new UserError(`"evidence" has ${given.length} lines; at most ${MAX_EVIDENCE}, the most telling`);
+    throw new UserError(
+      `"evidence" has ${given.length} lines; at most ${MAX_EVIDENCE} are allowed. Keep the most relevant ones.`,
+    );
   return given.map(({ file, line, text }) => ({
     file: safeLine(file),
     ...(line !== undefined && { line }),
@@ -149,25 +151,27 @@ export function readEvidence(given: readonly GivenEvidence[]): EvidenceLine[] {
 /** Links without repeats. */
 export function distinctLinks(links: readonly Link[]): Link[] {
   const found = new Map(links.map((link) => [`${link.rel}\0${link.kind}\0${link.target}`, link]));
-  if (found.size > MAX_LINKS) throw new UserError(`"links" has ${found.size} entries; at most ${MAX_LINKS}`);
+  if (found.size > MAX_LINKS)
+    throw new UserError(`"links" has ${found.size} entries; at most ${MAX_LINKS} are allowed`);
   return [...found.values()];
 }
 
 export function readExpiry(expiresMs: number | undefined, nowMs: number): number | undefined {
   if (expiresMs !== undefined && expiresMs <= nowMs)
     throw new UserError(
-      `"expires_at" lies in the past (${new Date(expiresMs).toISOString()}); expected a later time, or ttl_hours`,
+      `"expires_at" is in the past (${new Date(expiresMs).toISOString()}); expected a later time, or ttl_hours`,
     );
   return expiresMs;
 }
 
 export function checkSpan(startedMs: number | undefined, endedMs: number | undefined): void {
   if (startedMs !== undefined && endedMs !== undefined && endedMs < startedMs)
-    throw new UserError('"ended_at" lies before "started_at"; swap them');
+    throw new UserError('"ended_at" is before "started_at"; swap them');
 }
 
 function distinct(given: readonly string[], name: string, most: number): string[] {
   const found = [...new Set(given.filter((text) => text !== ''))];
-  if (found.length > most) throw new UserError(`"${name}": ${found.length} entries; at most ${most}`);
+  if (found.length > most)
+    throw new UserError(`"${name}": ${found.length} entries; at most ${most} are allowed`);
   return found;
 }

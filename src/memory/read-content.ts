@@ -27,7 +27,7 @@ export function readContent(given: unknown): Content {
   const content = isObject(value) ? jsonContent(value) : textContent(given);
   if (content.text.length > MAX_CONTENT_CHARS) {
     throw new UserError(
-      `"content" has ${content.text.length} characters; at most ${MAX_CONTENT_CHARS}. Store the session in your own words, with the telling lines as "evidence" and files as "links"`,
+      `"content" has ${content.text.length} characters; at most ${MAX_CONTENT_CHARS} are allowed. Summarize the session, and pass the key log lines as "evidence" and files as "links".`,
     );
   }
   return content;

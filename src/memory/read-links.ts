@@ -28,7 +28,7 @@ export function readLink({ rel, to }: GivenLink): Link {
   if (loadCatalogue().patterns.has(slug) && !/\.\w+$/.test(target)) return as('pattern', slug, 'pattern');
   if (/[\\/]|\.\w{1,8}$/.test(target)) return as('module', modulePath(target), 'module');
   throw new UserError(
-    `"links": "${target.slice(0, 60)}" leads to nothing; expected the slug of a failure pattern (such as split-brain), a memory id (mem-...), an analysis id (an-...), the path of a module, or a URL`,
+    `"links": "${target.slice(0, 60)}" is not a valid link target; expected the slug of a failure pattern (such as split-brain), a memory id (mem-...), an analysis id (an-...), the path of a module, or a URL`,
   );
 }
 

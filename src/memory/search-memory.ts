@@ -106,12 +106,12 @@ function matchingHit(
       .slice(0, MAX_WHY_WORDS)
       .map(({ word }) => word)
       .join(', ');
-  const without = missing.length > 0 && weak ? `; without ${words(missing)}` : '';
+  const without = missing.length > 0 && weak ? `; not matched: ${words(missing)}` : '';
   return {
     memory,
     score,
     ...(weak && { weak }),
     snippet: snippetOf(contentWords(memory.content, memory.is_json), weights),
-    why: `${weak ? 'weak match: ' : ''}${matched.length > 0 ? words(matched) : 'parts of words'}${without}`,
+    why: `${weak ? 'weak match: ' : ''}${matched.length > 0 ? words(matched) : 'partial words'}${without}`,
   };
 }

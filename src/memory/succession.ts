@@ -7,7 +7,7 @@ import { knownMemory } from './known-memory.ts';
 export function checkSuccessor(old: MemoryRecord): void {
   if (old.superseded_by === undefined) return;
   throw new UserError(
-    `${old.id} was superseded by ${old.superseded_by} already; supersede that one, or see it with memory_get`,
+    `${old.id} is already superseded by ${old.superseded_by}; supersede that memory instead, or read it with memory_get`,
   );
 }
 

@@ -13,7 +13,7 @@ const texts = z.array(z.string()).default([]);
 const historyEntry = z.strictObject({
   at: time,
   action: z.string().regex(/^[a-z-]{1,40}$/, 'must be a word such as created or updated'),
-  details: z.unknown().refine(hasValidTimes, 'holds a time that is out of range').optional(),
+  details: z.unknown().refine(hasValidTimes, 'contains a time that is out of range').optional(),
 });
 
 /** Former times are kept as epoch milliseconds and must be printable as dates. */

@@ -62,7 +62,7 @@ function update(
   const changed = differing(before, memory);
   if (changed.length === 0 && request.feedback === undefined && request.note === undefined) {
     throw new UserError(
-      `memory_update: nothing to change on ${before.id}; give the fields to change, or "feedback" (helped or misled)`,
+      `memory_update: nothing to change on ${before.id}; pass the fields to change, or "feedback" (helped or misled)`,
     );
   }
   memory.updated_ms = nowMs;

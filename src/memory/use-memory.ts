@@ -51,7 +51,7 @@ export async function changeMemory<T>(work: (store: Store) => T): Promise<Memory
       throw new UserError(
         `The memory at ${store.path} can only be read: ${store.readOnly}. Nothing was changed. To store memories, set DSDEBUG_DB to a writable file; dsdebug memory export and import copy these into it.`,
       );
-    return store.db.transaction(() => work(store)).immediate();
+    return store.db.transaction(() => work(store));
   });
 }
 

@@ -1,4 +1,5 @@
-import type Sqlite from 'better-sqlite3';
+import type { Database } from './database.ts';
+import type { Driver } from './driver.ts';
 import { connectReadOnly } from './read-only.ts';
 import { storeFault } from './store-fault.ts';
 
@@ -10,12 +11,11 @@ export interface Soundness {
 }
 
 /** Checks the whole file on a fresh connection, which sees what is on disk. Reads only. */
-export function checkStore(Database: typeof Sqlite, path: string): Soundness {
-  let db: Sqlite.Database | undefined;
+export function checkStore(driver: Driver, path: string): Soundness {
+  let db: Database | undefined;
   try {
-    db = connectReadOnly(Database, path);
-    const rows = db.pragma('integrity_check(10)');
-    const details = Array.isArray(rows) ? rows.map((row) => Object.values(Object(row)).join(' ')) : [];
+    db = connectReadOnly(driver, path);
+    const details = db.column('PRAGMA integrity_check(10)').map(String);
     if (details.join() === 'ok') return { state: 'sound', details: [] };
     const isIndex = details.every((line) => /fts5/i.test(line));
     return {

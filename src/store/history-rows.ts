@@ -1,6 +1,5 @@
-import type { Database } from 'better-sqlite3';
 import { z } from 'zod';
-import { statement } from './statement.ts';
+import type { Database } from './database.ts';
 
 /** SQLite takes a negative LIMIT as none. */
 const NO_LIMIT = -1;
@@ -28,7 +27,8 @@ export function addHistory(
   action: string,
   details?: unknown,
 ): void {
-  statement(db, 'INSERT INTO history (memory_id, at_ms, action, details) VALUES (?, ?, ?, ?)').run(
+  db.run(
+    'INSERT INTO history (memory_id, at_ms, action, details) VALUES (?, ?, ?, ?)',
     memoryId,
     atMs,
     action,
@@ -38,11 +38,12 @@ export function addHistory(
 
 /** What was done to a memory, newest first. */
 export function historyOf(db: Database, memoryId: string, limit: number): HistoryRow[] {
-  return statement(
-    db,
-    'SELECT memory_id, at_ms, action, details FROM history WHERE memory_id = ? ORDER BY n DESC LIMIT ?',
-  )
-    .all(memoryId, limit)
+  return db
+    .all(
+      'SELECT memory_id, at_ms, action, details FROM history WHERE memory_id = ? ORDER BY n DESC LIMIT ?',
+      memoryId,
+      limit,
+    )
     .map((row) => historyRow.parse(row));
 }
 
@@ -68,7 +69,7 @@ export function mergeHistory(db: Database, memoryId: string, entries: readonly H
   }
   if (missing.length === 0) return 0;
   const merged = known.length === 0 ? missing : [...known, ...missing].sort((a, b) => a.at_ms - b.at_ms);
-  statement(db, 'DELETE FROM history WHERE memory_id = ?').run(memoryId);
+  db.run('DELETE FROM history WHERE memory_id = ?', memoryId);
   for (const { at_ms, action, details } of merged) addHistory(db, memoryId, at_ms, action, details);
   return missing.length;
 }

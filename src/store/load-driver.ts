@@ -1,51 +1,62 @@
 import { fileURLToPath } from 'node:url';
-import type Sqlite from 'better-sqlite3';
 import { UserError } from '../logs/user-error.ts';
-
-let driver: Promise<typeof Sqlite> | undefined;
+import { betterSqlite } from './better-sqlite.ts';
+import type { Driver } from './driver.ts';
+import { nodeSqlite } from './node-sqlite.ts';
 
 /**
- * better-sqlite3, loaded with the first use of the memory: what does not touch the memory works without it.
- * Throws a `UserError` that says what to install where it is missing or was built for another Node.
+ * better-sqlite3 12 is not used from this major version of Node on. On some releases, such as 24.19.0, it aborts the
+ * process when a statement is garbage-collected (an assertion in `RemoveEnvironmentCleanupHook`), which cannot be caught.
  */
-export function loadDriver(): Promise<typeof Sqlite> {
-  driver ??= load();
+const BUILT_IN_ONLY_FROM = 24;
+const MAX_REASON_CHARS = 200;
+
+let driver: Promise<Driver> | undefined;
+
+/**
+ * The first SQLite driver that works in this process: better-sqlite3, then `node:sqlite`. It is loaded on the first use
+ * of the memory, so the log tools work without one. Throws a `UserError` with each driver's failure and the fix.
+ */
+export function loadDriver(): Promise<Driver> {
+  driver ??= firstWorking();
   return driver;
 }
 
-const NODE_MAJOR = Number(process.versions.node.split('.')[0]);
-/** From here on a database of version 12 that is collected as garbage ends the process (its destructor outlives V8's context). */
-const NEEDS_13 = 24;
+async function firstWorking(): Promise<Driver> {
+  const mayUseAddon = Number.parseInt(process.versions.node, 10) < BUILT_IN_ONLY_FROM;
+  const loaders = { ...(mayUseAddon && { 'better-sqlite3': betterSqlite }), 'node:sqlite': nodeSqlite };
+  const failures: string[] = [];
+  for (const [name, load] of Object.entries(loaders)) {
+    try {
+      return requireFullTextSearch(await load());
+    } catch (error) {
+      failures.push(`${name}: ${reasonOf(error)}`);
+    }
+  }
+  const folder = fileURLToPath(new URL('../..', import.meta.url));
+  const fix = mayUseAddon
+    ? `Use Node 22.16 or later (not 23), which needs no native addon. Or build the addon with this Node: in ${folder} run "npm rebuild better-sqlite3", or "npm install better-sqlite3@12" if it is missing (may need python3, make and a C++ compiler). Then restart the server.`
+    : 'Use an official build of Node, without --no-experimental-sqlite. Then restart the server.';
+  throw new UserError(
+    `The memory is unavailable: no SQLite driver works on Node ${process.versions.node} at ${process.execPath} (${failures.join('; ')}). ${fix} The log tools still work.`,
+  );
+}
 
-/**
- * Version 13 where Node is new enough for it: it needs no compiler and outlives garbage collection on Node 24. Version 12
- * is the last that runs on Node 20.
- */
-async function loadFirst(): Promise<typeof Sqlite> {
-  if (NODE_MAJOR < 22) return proven(await import('better-sqlite3'));
+/** Opens a database, which also loads a native addon. `node:sqlite` has FTS5 in Node 22.16 and later, except Node 23. */
+function requireFullTextSearch(candidate: Driver): Driver {
+  const connection = candidate.open(':memory:', {});
   try {
-    // @ts-expect-error: the same package under another name, without types of its own, and not installed on Node 20
-    return proven(await import('better-sqlite3-node22'));
-  } catch (error) {
-    if (NODE_MAJOR >= NEEDS_13) throw error;
-    return proven(await import('better-sqlite3'));
+    connection.exec('CREATE VIRTUAL TABLE probe USING fts5(text)');
+    return candidate;
+  } catch {
+    throw new Error('built without FTS5, the full-text search that the memory needs');
+  } finally {
+    connection.close();
   }
 }
 
-/** Opens a database: the native part is loaded with the first, not with the module. */
-function proven({ default: Database }: { default: typeof Sqlite }): typeof Sqlite {
-  new Database(':memory:').close();
-  return Database;
-}
-
-async function load(): Promise<typeof Sqlite> {
-  try {
-    return await loadFirst();
-  } catch (error) {
-    const [why = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
-    const folder = fileURLToPath(new URL('../..', import.meta.url));
-    throw new UserError(
-      `The memory needs the package better-sqlite3, which cannot be loaded (${why.slice(0, 200)}). In ${folder} run: ${NODE_MAJOR < 22 ? 'npm install better-sqlite3@12, or npm rebuild better-sqlite3 after a change of Node (where no binary is offered it compiles, with python3, make and a C++ compiler)' : 'npm install --include=optional'}, and start the server anew. The tools that read logs work without it.`,
-    );
-  }
+function reasonOf(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  if (message.includes('NODE_MODULE_VERSION')) return 'compiled for another version of Node';
+  return (message.split('\n')[0] ?? '').slice(0, MAX_REASON_CHARS);
 }

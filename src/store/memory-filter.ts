@@ -1,3 +1,4 @@
+import type { SqlValue } from './driver.ts';
 import type { MemoryType } from './memory-record.ts';
 
 /** Which memories are asked for; what is absent does not narrow. */
@@ -18,10 +19,10 @@ export interface MemoryFilter {
 }
 
 /** The conditions of a filter on `memories m`, joined with AND, with their parameters. */
-export function filterClause(filter: MemoryFilter): { sql: string; params: unknown[] } {
+export function filterClause(filter: MemoryFilter): { sql: string; params: SqlValue[] } {
   const parts: string[] = [];
-  const params: unknown[] = [];
-  const add = (sql: string, ...values: unknown[]): void => {
+  const params: SqlValue[] = [];
+  const add = (sql: string, ...values: SqlValue[]): void => {
     parts.push(sql);
     params.push(...values);
   };

@@ -1,7 +1,7 @@
-import type { Database } from 'better-sqlite3';
 import { z } from 'zod';
+import type { Database } from './database.ts';
+import type { SqlValue } from './driver.ts';
 import { type MemoryRecord, memoryRow, type NewRecord } from './memory-record.ts';
-import { statement } from './statement.ts';
 import { unlessDamaged } from './store-fault.ts';
 
 /** Every column of a memory, with its tags and links as JSON lists in a fixed order. */
@@ -39,15 +39,13 @@ const UPDATE = `UPDATE memories SET ${COLUMNS.map((name) => `${name} = @${name}`
 
 /** The memory of an id. */
 export function findMemory(db: Database, id: string): MemoryRecord | undefined {
-  const row = statement(db, `${WHOLE} WHERE m.id = ?`).get(id);
+  const row = db.all(`${WHOLE} WHERE m.id = ?`, id)[0];
   return row === undefined ? undefined : memoryRow.parse(row);
 }
 
 /** The memories of some row numbers, in the order given. */
 export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[] {
-  const rows = statement(db, `${WHOLE} WHERE m.seq IN (SELECT value FROM json_each(?))`).all(
-    JSON.stringify(seqs),
-  );
+  const rows = db.all(`${WHOLE} WHERE m.seq IN (SELECT value FROM json_each(?))`, JSON.stringify(seqs));
   const found = new Map(rows.map((row) => memoryRow.parse(row)).map((record) => [record.seq, record]));
   return seqs.flatMap((seq) => found.get(seq) ?? []);
 }
@@ -61,7 +59,7 @@ const MAX_GUESSED_ROWS = 100_000;
 export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
   const lists: unknown[][] = [];
   for (const source of ROW_SOURCES) {
-    const seqs = unlessDamaged(() => statement(db, `SELECT seq FROM ${source}`).pluck().all());
+    const seqs = unlessDamaged(() => db.column(`SELECT seq FROM ${source}`));
     if (seqs !== undefined) lists.push(seqs);
   }
   if (lists.length === 0)
@@ -71,10 +69,11 @@ export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
 
 /** Titles by id, of those that exist. */
 export function titlesOf(db: Database, ids: readonly string[]): Map<string, string> {
-  const rows = statement(db, 'SELECT id, title FROM memories WHERE id IN (SELECT value FROM json_each(?))')
-    .raw()
-    .all(JSON.stringify(ids));
-  return new Map(rows.flatMap((row) => (Array.isArray(row) ? [[String(row[0]), String(row[1])]] : [])));
+  const rows = db.arrays(
+    'SELECT id, title FROM memories WHERE id IN (SELECT value FROM json_each(?))',
+    JSON.stringify(ids),
+  );
+  return new Map(rows.map(([id, title]) => [String(id), String(title)]));
 }
 
 const titled = z.object({ id: z.string(), title: z.string() });
@@ -83,36 +82,34 @@ const titled = z.object({ id: z.string(), title: z.string() });
 export function findTitled(db: Database, text: string, limit: number): z.infer<typeof titled>[] {
   const sql =
     "SELECT id, title FROM memories WHERE instr(lower(id || ' ' || title), lower(?)) > 0 ORDER BY seq DESC LIMIT ?";
-  return statement(db, sql)
-    .all(text, limit)
-    .map((row) => titled.parse(row));
+  return db.all(sql, text, limit).map((row) => titled.parse(row));
 }
 
 /** Stores a new memory with its tags and links; returns its row number. */
 export function insertMemory(db: Database, record: NewRecord): number {
-  const seq = Number(statement(db, INSERT).run(columnsOf(record)).lastInsertRowid);
+  const seq = db.run(INSERT, columnsOf(record)).lastInsertRowid;
   insertTagsAndLinks(db, seq, record);
   return seq;
 }
 
 /** Writes all columns, tags and links of a memory that exists. */
 export function updateMemory(db: Database, record: MemoryRecord): void {
-  statement(db, UPDATE).run({ ...columnsOf(record), seq: record.seq });
-  statement(db, 'DELETE FROM tags WHERE seq = ?').run(record.seq);
-  statement(db, 'DELETE FROM links WHERE seq = ?').run(record.seq);
+  db.run(UPDATE, { ...columnsOf(record), seq: record.seq });
+  db.run('DELETE FROM tags WHERE seq = ?', record.seq);
+  db.run('DELETE FROM links WHERE seq = ?', record.seq);
   insertTagsAndLinks(db, record.seq, record);
 }
 
 /** Takes a memory away, with its tags and links, the links that lead to it, and its history. Returns how many links led to it. */
 export function deleteMemory(db: Database, { seq, id }: MemoryRecord): number {
-  const dropped = statement(db, `DELETE FROM links WHERE kind = 'memory' AND target = ?`).run(id).changes;
-  statement(db, 'UPDATE memories SET superseded_by = NULL WHERE superseded_by = ?').run(id);
-  statement(db, 'DELETE FROM history WHERE memory_id = ?').run(id);
-  statement(db, 'DELETE FROM memories WHERE seq = ?').run(seq);
+  const dropped = db.run(`DELETE FROM links WHERE kind = 'memory' AND target = ?`, id).changes;
+  db.run('UPDATE memories SET superseded_by = NULL WHERE superseded_by = ?', id);
+  db.run('DELETE FROM history WHERE memory_id = ?', id);
+  db.run('DELETE FROM memories WHERE seq = ?', seq);
   return dropped;
 }
 
-function columnsOf(record: NewRecord): Record<string, unknown> {
+function columnsOf(record: NewRecord): Record<string, SqlValue> {
   return {
     ...record,
     is_json: record.is_json ? 1 : 0,
@@ -132,22 +129,23 @@ function columnsOf(record: NewRecord): Record<string, unknown> {
 }
 
 function insertTagsAndLinks(db: Database, seq: number, { tags, links }: NewRecord): void {
-  const tagRow = statement(db, 'INSERT OR IGNORE INTO tags (seq, tag) VALUES (?, ?)');
-  for (const tag of tags) tagRow.run(seq, tag);
-  const linkRow = statement(db, 'INSERT OR IGNORE INTO links (seq, rel, kind, target) VALUES (?, ?, ?, ?)');
-  for (const { rel, kind, target } of links) linkRow.run(seq, rel, kind, target);
+  for (const tag of tags) db.run('INSERT OR IGNORE INTO tags (seq, tag) VALUES (?, ?)', seq, tag);
+  for (const { rel, kind, target } of links)
+    db.run(
+      'INSERT OR IGNORE INTO links (seq, rel, kind, target) VALUES (?, ?, ?, ?)',
+      seq,
+      rel,
+      kind,
+      target,
+    );
 }
 
 /** Drops links and successions that lead to memories which are not there; returns how many. */
 export function dropDangling(db: Database): number {
-  const links = statement(
-    db,
+  const links = db.run(
     `DELETE FROM links WHERE kind = 'memory' AND target NOT IN (SELECT id FROM memories)`,
-  ).run().changes;
-  const successors = statement(
-    db,
-    `UPDATE memories SET superseded_by = NULL
-     WHERE superseded_by IS NOT NULL AND superseded_by NOT IN (SELECT id FROM memories)`,
-  ).run().changes;
+  ).changes;
+  const successors = db.run(`UPDATE memories SET superseded_by = NULL
+     WHERE superseded_by IS NOT NULL AND superseded_by NOT IN (SELECT id FROM memories)`).changes;
   return links + successors;
 }

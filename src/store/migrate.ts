@@ -1,4 +1,4 @@
-import type { Database } from 'better-sqlite3';
+import type { Database } from './database.ts';
 import { MIGRATIONS } from './migrations/index.ts';
 
 /** Marks a file as a memory of this program: `DSDB` in ASCII. */
@@ -13,17 +13,15 @@ export const SCHEMA_VERSION = MIGRATIONS.length;
  */
 export function migrate(db: Database): number {
   if (schemaVersion(db) >= SCHEMA_VERSION) return schemaVersion(db);
-  return db
-    .transaction(() => {
-      const from = schemaVersion(db);
-      for (const { sql } of MIGRATIONS.slice(from)) db.exec(sql);
-      if (from === 0) db.pragma(`application_id = ${APPLICATION_ID}`);
-      if (from < SCHEMA_VERSION) db.pragma(`user_version = ${SCHEMA_VERSION}`);
-      return Math.max(from, SCHEMA_VERSION);
-    })
-    .immediate();
+  return db.transaction(() => {
+    const from = schemaVersion(db);
+    for (const { sql } of MIGRATIONS.slice(from)) db.exec(sql);
+    if (from === 0) db.pragma(`application_id = ${APPLICATION_ID}`);
+    if (from < SCHEMA_VERSION) db.pragma(`user_version = ${SCHEMA_VERSION}`);
+    return Math.max(from, SCHEMA_VERSION);
+  });
 }
 
 export function schemaVersion(db: Database): number {
-  return Number(db.pragma('user_version', { simple: true }));
+  return Number(db.pragma('user_version'));
 }

@@ -1,12 +1,13 @@
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type Sqlite from 'better-sqlite3';
 import { UserError } from '../logs/user-error.ts';
 import { checkStore, type Soundness } from './check-store.ts';
+import { Database } from './database.ts';
+import type { Driver } from './driver.ts';
 import { loadDriver } from './load-driver.ts';
 import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrate.ts';
-import { BUSY_TIMEOUT_MS, connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
+import { connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
 import { salvageAdvice, setAside } from './set-aside.ts';
 import { storeFault } from './store-fault.ts';
 import type { StorePlace } from './store-path.ts';
@@ -19,7 +20,7 @@ const CHECKPOINT_PAGES = 4000;
 
 /** An open database. */
 export interface Store {
-  db: Sqlite.Database;
+  db: Database;
   path: string;
   /** `wal`, or what it fell back to. */
   journalMode: string;
@@ -36,13 +37,13 @@ export interface Store {
  * newer schema, and a file that may not be written, are opened read-only. Throws a `UserError` for what the user can mend.
  */
 export async function openStore(place: StorePlace): Promise<Store> {
-  const Database = await loadDriver();
+  const driver = await loadDriver();
   const notices: string[] = [];
   const deadlineMs = performance.now() + OPEN_RETRY_MS;
   for (let repairs = 0; ; ) {
     try {
       refuseForeign(place);
-      return openOnce(Database, place.path, notices);
+      return openOnce(driver, place.path, notices);
     } catch (error) {
       const fault = storeFault(error);
       if (fault === 'busy' && performance.now() < deadlineMs) {
@@ -51,7 +52,7 @@ export async function openStore(place: StorePlace): Promise<Store> {
       }
       if (fault !== 'damaged' || repairs > 1 || whyReadOnly(place.path) !== undefined) throw error;
       repairs += 1;
-      notices.push(...(await repair(Database, place.path)));
+      notices.push(...(await repair(driver, place.path)));
     }
   }
 }
@@ -60,13 +61,11 @@ export async function openStore(place: StorePlace): Promise<Store> {
  * Opens an existing memory in one read transaction, which lasts until the caller closes it, and checks its integrity.
  * Creates, migrates and repairs nothing. Throws a `UserError` for a file that is no memory.
  */
-export async function openForExport(
-  place: StorePlace,
-): Promise<{ db: Sqlite.Database; soundness: Soundness }> {
+export async function openForExport(place: StorePlace): Promise<{ db: Database; soundness: Soundness }> {
   refuseForeign(place);
-  const Database = await loadDriver();
-  const soundness = checkStore(Database, place.path);
-  const db = connectReadOnly(Database, place.path, soundness.state === 'damaged');
+  const driver = await loadDriver();
+  const soundness = checkStore(driver, place.path);
+  const db = connectReadOnly(driver, place.path, soundness.state === 'damaged');
   try {
     db.exec('BEGIN');
     requireMemory(db, place.path);
@@ -78,36 +77,36 @@ export async function openForExport(
 }
 
 /** Sets a damaged database aside, or builds its index anew where only that is damaged. Says what was done. */
-export async function repair(Database: typeof Sqlite, path: string): Promise<string[]> {
-  const { state, details } = checkStore(Database, path);
+export async function repair(driver: Driver, path: string): Promise<string[]> {
+  const { state, details } = checkStore(driver, path);
   if (state === 'index-damaged') {
-    const db = new Database(path, { timeout: BUSY_TIMEOUT_MS });
+    const db = new Database(driver.open(path, {}));
     try {
-      db.transaction(() => db.exec(`INSERT INTO words (words) VALUES ('rebuild')`)).immediate();
+      db.transaction(() => db.exec(`INSERT INTO words (words) VALUES ('rebuild')`));
     } finally {
       db.close();
     }
-    return ['The search index of the memory was damaged and has been built anew from the memories.'];
+    return ['The search index of the memory was damaged and has been rebuilt from the stored memories.'];
   }
-  const name = await setAside(path, () => checkStore(Database, path).state === 'damaged');
+  const name = await setAside(path, () => checkStore(driver, path).state === 'damaged');
   if (name === undefined) return [];
   return [
-    `The memory file was damaged (${details.join('; ').slice(0, 200)}). It is kept as ${name}; a new, empty memory was begun. ${salvageAdvice(name)}`,
+    `The memory file was damaged (${details.join('; ').slice(0, 200)}). It was renamed to ${name}, and an empty memory was created. ${salvageAdvice(name)}`,
   ];
 }
 
-function openOnce(Database: typeof Sqlite, path: string, notices: string[]): Store {
+function openOnce(driver: Driver, path: string, notices: string[]): Store {
   const readOnly = whyReadOnly(path);
-  if (readOnly !== undefined) return openReadOnly(Database, path, readOnly, notices);
+  if (readOnly !== undefined) return openReadOnly(driver, path, readOnly, notices);
   makePrivate(path);
-  const db = new Database(path, { timeout: BUSY_TIMEOUT_MS });
+  const db = new Database(driver.open(path, {}));
   try {
     const version = schemaVersion(db);
     refuseOtherPrograms(db, path);
     if (version > SCHEMA_VERSION) {
       db.close();
-      const why = `it was written by a newer dsdebug (schema ${version}, this one knows ${SCHEMA_VERSION}); update this one`;
-      return openReadOnly(Database, path, why, [...notices, `The memory is open for reading only: ${why}.`]);
+      const why = `it was written by a newer dsdebug (schema ${version}; this version supports ${SCHEMA_VERSION}); update dsdebug`;
+      return openReadOnly(driver, path, why, [...notices, `The memory is read-only: ${why}.`]);
     }
     const journalMode = setUp(db, notices);
     migrate(db);
@@ -118,16 +117,16 @@ function openOnce(Database: typeof Sqlite, path: string, notices: string[]): Sto
   }
 }
 
-function openReadOnly(Database: typeof Sqlite, path: string, why: string, notices: string[]): Store {
+function openReadOnly(driver: Driver, path: string, why: string, notices: string[]): Store {
   const isSameFile = watchInode(path);
   const access = whyReadOnly(path);
   const version = fileVersion(path);
-  const db = connectReadOnly(Database, path);
+  const db = connectReadOnly(driver, path);
   try {
     requireMemory(db, path);
-    const journalMode = String(db.pragma('journal_mode', { simple: true }));
+    const journalMode = String(db.pragma('journal_mode'));
     const isCurrent = (): boolean =>
-      isSameFile() && whyReadOnly(path) === access && (!db.memory || fileVersion(path) === version);
+      isSameFile() && whyReadOnly(path) === access && (!db.isSnapshot || fileVersion(path) === version);
     return { db, path, journalMode, readOnly: why, notices, isCurrent };
   } catch (error) {
     db.close();
@@ -141,14 +140,13 @@ function watchInode(path: string): () => boolean {
   return () => statSync(path, { throwIfNoEntry: false })?.ino === ino;
 }
 
-/** Pragmas in an order that matters: the timeout first, for the change to WAL may have to wait. Returns the journal mode. */
-function setUp(db: Sqlite.Database, notices: string[]): string {
-  db.pragma(`busy_timeout = ${BUSY_TIMEOUT_MS}`);
+/** Configures a writable connection. Returns the journal mode. */
+function setUp(db: Database, notices: string[]): string {
   db.pragma('foreign_keys = ON');
   const journalMode = chooseJournal(db);
   if (journalMode !== 'wal') {
     notices.push(
-      `The file system of the memory allows no write-ahead log (a network file system?); journal mode is ${journalMode}, writers wait longer for each other.`,
+      `The file system of the memory does not support a write-ahead log, which is common on network file systems. The journal mode is ${journalMode}, so concurrent writers wait longer.`,
     );
   }
   // With a write-ahead log NORMAL outlives the death of the process; only a power cut can cost the last writes, never the
@@ -162,15 +160,15 @@ function setUp(db: Sqlite.Database, notices: string[]): string {
 }
 
 /** WAL where the file system bears it, else a rollback journal. Returns what holds. */
-export function chooseJournal(db: Sqlite.Database): string {
+export function chooseJournal(db: Database): string {
   try {
-    const mode = String(db.pragma('journal_mode = WAL', { simple: true }));
-    db.prepare('SELECT count(*) FROM sqlite_schema').get();
+    const mode = String(db.pragma('journal_mode = WAL'));
+    db.value('SELECT count(*) FROM sqlite_schema');
     if (mode === 'wal') return mode;
   } catch (error) {
     if (storeFault(error) !== 'unreachable') throw error;
   }
-  return String(db.pragma('journal_mode = DELETE', { simple: true }));
+  return String(db.pragma('journal_mode = DELETE'));
 }
 
 /** The folder is for its user alone if it is ours to make; the file always. */
@@ -204,22 +202,20 @@ function refuseForeign({ path, isDefault }: StorePlace): void {
   if (!stat || stat.size === 0 || isDefault || /\.(?:db|sqlite3?)(?:\.corrupt-\w+)?$/i.test(path)) return;
   if (isSqliteFile(path)) return;
   throw new UserError(
-    `${path} is not a SQLite database and was left as it is; DSDEBUG_DB must name a memory or a file that does not exist yet`,
+    `${path} is not a SQLite database and was not changed; DSDEBUG_DB must name a dsdebug memory file or a file that does not exist yet`,
   );
 }
 
-function requireMemory(db: Sqlite.Database, path: string): void {
+function requireMemory(db: Database, path: string): void {
   refuseOtherPrograms(db, path);
   if (schemaVersion(db) > 0) return;
-  throw new UserError(
-    `The file ${path} is empty and holds no memory; check that DSDEBUG_DB names the right file.`,
-  );
+  throw new UserError(`The file ${path} is empty; check that DSDEBUG_DB names the right file.`);
 }
 
-function refuseOtherPrograms(db: Sqlite.Database, path: string): void {
-  const tables = Number(db.prepare('SELECT count(*) FROM sqlite_schema').pluck().get());
-  if (tables === 0 || Number(db.pragma('application_id', { simple: true })) === APPLICATION_ID) return;
+function refuseOtherPrograms(db: Database, path: string): void {
+  const tables = Number(db.value('SELECT count(*) FROM sqlite_schema'));
+  if (tables === 0 || Number(db.pragma('application_id')) === APPLICATION_ID) return;
   throw new UserError(
-    `${path} is a database of another program and was left as it is; DSDEBUG_DB must name a memory or a file that does not exist yet`,
+    `${path} is another program's database and was not changed; DSDEBUG_DB must name a dsdebug memory file or a file that does not exist yet`,
   );
 }

@@ -11,18 +11,15 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import type Sqlite from 'better-sqlite3';
+import { plural } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
+import { Database } from './database.ts';
+import type { Connection, Driver } from './driver.ts';
 import { isSetAside } from './set-aside.ts';
 import { storeFault } from './store-fault.ts';
 
-/** How long a statement waits for another process. */
-export const BUSY_TIMEOUT_MS = 5000;
-
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
 const JOURNALS = ['-wal', '-journal'];
-/** The two header bytes that hold 2 in WAL mode and 1 otherwise (SQLite file format, section 1.3.3). */
-const FORMAT_VERSION_OFFSETS = [18, 19];
 const SNAPSHOT_ATTEMPTS = 5;
 
 /** Why an existing database cannot be written; undefined where it can, or does not exist. */
@@ -32,10 +29,10 @@ export function whyReadOnly(path: string): string | undefined {
   const real = realpathSync(path);
   const refusal = writeRefusal(real);
   if (refusal === 'EROFS') return 'it is on a read-only file system';
-  if (refusal !== undefined) return 'this user may not write the file';
+  if (refusal !== undefined) return 'this user has no write permission for the file';
   const canWrite = (name: string): boolean => writeRefusal(name) === undefined;
   if (canWrite(dirname(real)) || (canWrite(`${real}-wal`) && canWrite(`${real}-shm`))) return undefined;
-  return 'this user may not write its folder, where SQLite keeps its journal';
+  return 'this user has no write permission for its folder, where SQLite keeps its journal';
 }
 
 function writeRefusal(path: string): string | undefined {
@@ -49,30 +46,30 @@ function writeRefusal(path: string): string | undefined {
 
 /**
  * Opens an existing database without changing it or leaving files beside it. To read a database in WAL mode SQLite needs
- * its `-wal` and `-shm` files; where they cannot be created (a read-only folder, a full disk) the result is a snapshot
- * in memory, which is current for as long as {@link fileVersion} stays the same. With `salvage` a truncated file, which SQLite
+ * its `-wal` and `-shm` files; where they cannot be created (a read-only folder, a full disk) the result is a snapshot,
+ * which is current for as long as {@link fileVersion} stays the same. With `salvage` a truncated file, which SQLite
  * otherwise refuses whole, is opened too.
  */
-export function connectReadOnly(Database: typeof Sqlite, path: string, salvage = false): Sqlite.Database {
+export function connectReadOnly(driver: Driver, path: string, salvage = false): Database {
   const real = realpathSync(path);
   const hasWal = existsSync(`${real}-wal`);
   if (hasWal ? existsSync(`${real}-shm`) : whyReadOnly(path) === undefined) {
     // A writable connection would checkpoint an existing log on closing; a read-only one cannot remove a log it created.
-    const options = { readonly: hasWal, fileMustExist: true, timeout: BUSY_TIMEOUT_MS };
+    const options = { readOnly: hasWal, mustExist: true, unsafe: salvage };
     try {
-      return restrict(new Database(real, options), salvage);
+      return restrict(new Database(driver.open(real, options)), salvage);
     } catch (error) {
       const fault = storeFault(error);
       if (fault !== 'read-only' && fault !== 'unreachable' && fault !== 'full') throw error;
     }
   }
-  return restrict(new Database(snapshot(Database, real), { readonly: true }), salvage);
+  return restrict(new Database(snapshot(driver, real, salvage), true), salvage);
 }
 
 /** Forbids writing and reads the header, so that a connection that cannot work fails here. */
-function restrict(db: Sqlite.Database, salvage: boolean): Sqlite.Database {
+function restrict(db: Database, salvage: boolean): Database {
   try {
-    if (salvage) db.unsafeMode().pragma('writable_schema = ON');
+    if (salvage) db.pragma('writable_schema = ON');
     db.pragma('query_only = ON');
     db.pragma('trusted_schema = OFF');
     db.pragma('user_version');
@@ -92,40 +89,57 @@ export function fileVersion(path: string): string {
     .join();
 }
 
-/** The bytes of a database with its journal applied. No lock is held, so it is read again if it changed meanwhile. */
-function snapshot(Database: typeof Sqlite, path: string): Buffer {
+/** A database with its journal applied. No lock is held, so it is opened again if it changed meanwhile. */
+function snapshot(driver: Driver, path: string, unsafe: boolean): Connection {
   for (let attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt += 1) {
     const version = fileVersion(path);
     const journals = JOURNALS.filter((suffix) => statSync(path + suffix, { throwIfNoEntry: false })?.size);
-    const bytes = journals.length === 0 ? readFileSync(path) : recoverCopy(Database, path, journals);
-    if (fileVersion(path) !== version) continue;
-    for (const offset of FORMAT_VERSION_OFFSETS) if (bytes[offset] === 2) bytes[offset] = 1;
-    return bytes;
+    const connection =
+      journals.length === 0
+        ? driver.openSnapshot(path, { unsafe })
+        : recoverCopy(driver, path, journals, unsafe);
+    if (fileVersion(path) === version) return connection;
+    connection.close();
   }
   throw new UserError(`The memory at ${path} kept changing while it was read. Try again.`);
 }
 
-/** Lets SQLite apply the journals to a private copy of the database, and returns the bytes of that copy. */
-function recoverCopy(Database: typeof Sqlite, path: string, journals: readonly string[]): Buffer {
+/** Lets SQLite apply the journals to a private copy of the database, and returns a snapshot of that copy. */
+function recoverCopy(driver: Driver, path: string, journals: readonly string[], unsafe: boolean): Connection {
   const files = ['', ...journals].map((suffix) => ({ suffix, bytes: readFileSync(path + suffix) }));
   let folder: string | undefined;
+  const removeCopy = (): void => {
+    try {
+      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+      folder = undefined;
+    } catch {
+      // Windows cannot delete an open file. It is deleted when the snapshot is closed.
+    }
+  };
   try {
     folder = mkdtempSync(join(tmpdir(), 'dsdebug-'));
     const copy = join(folder, 'copy.db');
     for (const { suffix, bytes } of files) writeFileSync(copy + suffix, bytes);
-    const db = new Database(copy);
+    const writer = driver.open(copy, {});
     try {
-      db.pragma('wal_checkpoint(TRUNCATE)');
+      writer.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     } finally {
-      db.close();
+      writer.close();
     }
-    return readFileSync(copy);
+    const reader = driver.openSnapshot(copy, { unsafe });
+    return {
+      ...reader,
+      close() {
+        reader.close();
+        removeCopy();
+      },
+    };
   } catch (error) {
     if (storeFault(error) === 'damaged') throw error;
     throw new UserError(
-      `The memory at ${path} has changes in its ${journals.join(' and ')} file that can only be read from a temporary copy, which failed (${error instanceof Error ? error.message : String(error)}). Set TMPDIR to a writable folder with free space.`,
+      `The memory at ${path} has changes in its ${journals.join(' and ')} ${plural(journals.length, 'file')}. Reading them needs a temporary copy, which failed (${error instanceof Error ? error.message : String(error)}). Set TMPDIR to a writable folder with free space.`,
     );
   } finally {
-    if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+    removeCopy();
   }
 }

@@ -26,7 +26,7 @@ export function isSetAside(path: string): boolean {
 
 /** The commands that save what can be read of a damaged database. */
 export function salvageAdvice(path: string): string {
-  return `To save what can be read: DSDEBUG_DB='${path.replaceAll("'", "'\\''")}' dsdebug memory export > saved.jsonl, then dsdebug memory import saved.jsonl`;
+  return `To recover the readable memories, run: DSDEBUG_DB='${path.replaceAll("'", "'\\''")}' dsdebug memory export > saved.jsonl, then dsdebug memory import saved.jsonl`;
 }
 
 /**

@@ -1,6 +1,6 @@
-import type { Database } from 'better-sqlite3';
+import type { Database } from './database.ts';
+import type { SqlValue } from './driver.ts';
 import { filterClause, type MemoryFilter, narrowsBesideLife } from './memory-filter.ts';
-import { statement } from './statement.ts';
 
 /** What is searched of a memory. `parts` are those of compound identifiers. */
 export interface IndexedText {
@@ -32,24 +32,29 @@ const POOL_FACTOR = 3;
 const RANKED_CHARS = 3000;
 
 export function indexMemory(db: Database, seq: number, text: IndexedText): void {
-  statement(
-    db,
+  db.run(
     `INSERT OR REPLACE INTO words (rowid, title, symptoms, content, tags, parts)
      VALUES (?, ?, ?, ?, ?, ?)`,
-  ).run(seq, text.title, text.symptoms, text.content, text.tags, text.parts);
+    seq,
+    text.title,
+    text.symptoms,
+    text.content,
+    text.tags,
+    text.parts,
+  );
 }
 
 export function unindexMemory(db: Database, seq: number): void {
-  statement(db, 'DELETE FROM words WHERE rowid = ?').run(seq);
+  db.run('DELETE FROM words WHERE rowid = ?', seq);
 }
 
 /** How many memories hold a stem, in any column. */
 export function documentFrequency(db: Database, stem: string): number {
-  return Number(statement(db, 'SELECT doc FROM vocabulary WHERE term = ?').pluck().get(stem) ?? 0);
+  return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', stem) ?? 0);
 }
 
 export function countMemories(db: Database): number {
-  return Number(statement(db, 'SELECT count(*) FROM memories').pluck().get());
+  return Number(db.value('SELECT count(*) FROM memories'));
 }
 
 /**
@@ -66,20 +71,14 @@ export function findCandidates(
   const match = words.map((word) => `"${word.replaceAll('"', '""')}"`).join(' OR ');
   const { from, params } = matching(filter);
   const pool = limit * POOL_FACTOR;
-  const found = statement(
-    db,
+  const found = db.arrays(
     `SELECT words.rowid, -bm25(words, ${WEIGHTS}) AS score ${from} ORDER BY score DESC LIMIT ?`,
-  )
-    .raw()
-    .all(match, ...params, pool);
+    match,
+    ...params,
+    pool,
+  );
   const total =
-    found.length < pool
-      ? found.length
-      : Number(
-          statement(db, `SELECT count(*) ${from}`)
-            .pluck()
-            .get(match, ...params),
-        );
+    found.length < pool ? found.length : Number(db.value(`SELECT count(*) ${from}`, match, ...params));
   return { candidates: textsOf(db, found, limit), total };
 }
 
@@ -87,7 +86,7 @@ export function findCandidates(
  * What the index is asked. Where nothing but the life of a memory narrows the search, the few that are over are named
  * and left out; to look each match up in its table would cost as much again as ranking it.
  */
-function matching(filter: MemoryFilter): { from: string; params: unknown[] } {
+function matching(filter: MemoryFilter): { from: string; params: SqlValue[] } {
   const { sql, params } = filterClause(filter);
   if (narrowsBesideLife(filter))
     return {
@@ -107,18 +106,16 @@ function matching(filter: MemoryFilter): { from: string; params: unknown[] } {
  * Read from the table in which FTS5 keeps the columns (`c0` is the title).
  */
 function textsOf(db: Database, found: readonly unknown[], limit: number): Candidate[] {
-  const rows = statement(
-    db,
+  const rows = db.arrays(
     `WITH best AS MATERIALIZED (
        SELECT m.seq, wanted.value ->> 1 AS score, m.importance, m.status, m.created_ms, m.helped, m.misled, m.id
        FROM json_each(?) AS wanted JOIN memories m ON m.seq = wanted.value ->> 0
        ORDER BY score * (0.7 + 0.6 * m.importance) DESC LIMIT ?)
      SELECT best.*, w.c0, w.c1, substr(w.c2, 1, ${RANKED_CHARS}), w.c3, w.c4
      FROM best JOIN words_content w ON w.id = best.seq`,
-  )
-    .raw()
-    .all(JSON.stringify(found), limit)
-    .filter((row) => Array.isArray(row));
+    JSON.stringify(found),
+    limit,
+  );
   return rows.map((row) => ({
     seq: Number(row[0]),
     bm25: Number(row[1]),
@@ -143,13 +140,12 @@ export function findNewest(
   limit: number,
 ): { seqs: number[]; total: number } {
   const { sql, params } = filterClause(filter);
-  const rows = statement(
-    db,
+  const rows = db.arrays(
     `SELECT m.seq, count(*) OVER () FROM memories m WHERE ${sql}
      ORDER BY m.importance + 1.0 / (1.0 + max(0, ? - m.created_ms) / 2592000000.0) DESC, m.seq DESC LIMIT ?`,
-  )
-    .raw()
-    .all(...params, filter.nowMs, limit)
-    .filter((row) => Array.isArray(row));
+    ...params,
+    filter.nowMs,
+    limit,
+  );
   return { seqs: rows.map((row) => Number(row[0])), total: Number(rows[0]?.[1] ?? 0) };
 }

@@ -4,10 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { Database } from '../../dist/store/database.js';
 import { loadDriver } from '../../dist/store/load-driver.js';
 import { CLI, quantile, startClient } from './mcp-client.mjs';
 
-const Database = await loadDriver();
+const driver = await loadDriver();
 
 const { values } = parseArgs({
   options: {
@@ -60,10 +61,10 @@ for (let round = 0; round < rounds; round += 1) {
       work(`r${round}p${i}`, killed.includes(i) ? Math.floor(Math.random() * creates) : undefined),
     ),
   );
-  const fresh = new Database(db, { readonly: true });
-  const stored = new Set(fresh.prepare('SELECT id FROM memories').pluck().all());
+  const fresh = new Database(driver.open(db, { readOnly: true }));
+  const stored = new Set(fresh.column('SELECT id FROM memories'));
   const lost = [...answered].filter((id) => !stored.has(id)).length;
-  const integrity = fresh.pragma('integrity_check', { simple: true });
+  const integrity = fresh.pragma('integrity_check');
   fresh.close();
   process.stdout.write(
     `${JSON.stringify({ round: round + 1, kills, answered: answered.size, stored: stored.size, lost, integrity, faults: faults.length, create_p50_ms: +quantile(times, 0.5).toFixed(1), create_p99_ms: +quantile(times, 0.99).toFixed(1) })}\n`,

@@ -17,25 +17,59 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { exportToFile } from '../../src/commands/memory-export.ts';
+import { textLines } from '../../src/commands/text-lines.ts';
+import { UserError } from '../../src/logs/user-error.ts';
 import { createMemory } from '../../src/memory/create-memory.ts';
+import { importMemories } from '../../src/memory/import-memories.ts';
 import { closeMemory } from '../../src/memory/use-memory.ts';
-import { loadDriver } from '../../src/store/load-driver.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
+import { connect } from '../store/connect.ts';
 import { CLI, canRunAsNobody, temporaryFolder } from './start-server.ts';
 
-const Database = await loadDriver();
 const COUNT = 40;
 const BACKUP = '{"id":"mem-0123456789ab"}\n'.repeat(COUNT);
 const hasPrlimit = spawnSync('prlimit', ['--version']).status === 0;
 
-/** A memory that is still open in this process, and an earlier backup beside it. */
+let template: Buffer | undefined;
+
+/** A closed memory of COUNT entries, and an earlier backup beside it. The database is built once and then copied. */
 async function setUp() {
   const { folder, path } = temporaryMemory();
-  for (let i = 0; i < COUNT; i += 1)
-    await createMemory({ content: `Quorum ${i}. ${'long text '.repeat(150)}` });
+  if (template === undefined) {
+    for (let i = 0; i < COUNT; i += 1)
+      await createMemory({ content: `Quorum ${i}. ${'long text '.repeat(150)}` });
+    await closeMemory();
+    template = readFileSync(path);
+  } else writeFileSync(path, template, { mode: 0o600 });
   const backup = join(folder, 'backup.jsonl');
   writeFileSync(backup, BACKUP);
   return { folder, path, backup };
+}
+
+/** `memory export FILE` in this process. Only stdout, resource limits and other users need a process of their own. */
+async function exportFile(db: string, target: string): Promise<{ status: number; stderr: string }> {
+  const before = process.env.DSDEBUG_DB;
+  process.env.DSDEBUG_DB = db;
+  let stderr = '';
+  const err = (text: string): void => {
+    stderr += text;
+  };
+  try {
+    const status = await exportToFile(target, { out: () => {}, err, colour: false, progress: false });
+    return { status, stderr };
+  } catch (error) {
+    if (error instanceof UserError) return { status: 2, stderr: error.message };
+    throw error;
+  } finally {
+    process.env.DSDEBUG_DB = before;
+  }
+}
+
+function runSql(path: string, sql: string): void {
+  const db = connect(path, { unsafe: true });
+  db.exec(sql);
+  db.close();
 }
 
 function memory(
@@ -61,9 +95,9 @@ const lineCount = (text: string) => text.split('\n').length - 1;
 
 /** Overwrites one leaf page of a table. */
 function damageTable(path: string, table: string): void {
-  const db = new Database(path);
+  const db = connect(path);
   const sql = "SELECT pageno FROM dbstat WHERE name = ? AND pagetype = 'leaf'";
-  const page = Number(db.prepare(sql).pluck().get(table));
+  const page = Number(db.value(sql, table));
   db.close();
   writeFileSync(path, readFileSync(path).fill(0xa5, (page - 1) * 4096, page * 4096));
 }
@@ -71,7 +105,6 @@ function damageTable(path: string, table: string): void {
 describe('memory export', () => {
   it('replaces a backup through a link, for its owner alone, and leaves nothing else', async () => {
     const { folder, path, backup } = await setUp();
-    await closeMemory();
     const link = join(folder, 'latest');
     symlinkSync('backup.jsonl', link);
     expect(memory(path, ['export', link]).status).toBe(0);
@@ -83,7 +116,6 @@ describe('memory export', () => {
 
   it.skipIf(!hasPrlimit)('keeps the backup when the disk fills up', async () => {
     const { folder, path, backup } = await setUp();
-    await closeMemory();
     const before = filesIn(folder);
     const { status, stderr } = memory(path, ['export', backup], { maxFileBytes: 40_000 });
     expect(stderr).toMatch(/cannot write the export to .*backup\.jsonl \(EFBIG/);
@@ -93,12 +125,12 @@ describe('memory export', () => {
 
   it.skipIf(!hasPrlimit)('works to a pipe when the disk of the database is full', async () => {
     const { path } = await setUp();
-    await closeMemory();
     expect(lineCount(memory(path, ['export'], { maxFileBytes: 0 }).stdout)).toBe(COUNT);
   });
 
   it.skipIf(!hasPrlimit)('fails when stdout takes only a part, or nothing', async () => {
     const { folder, path } = await setUp();
+    await createMemory({ content: 'The database stays open in this process.' });
     for (const options of [
       { ...stdoutTo(join(folder, 'out')), maxFileBytes: 40_000 },
       stdoutTo('/dev/full'),
@@ -112,7 +144,6 @@ describe('memory export', () => {
 
   it('refuses the database, its journals and other databases as the target', async () => {
     const { folder, path } = await setUp();
-    await closeMemory();
     const links = temporaryFolder();
     symlinkSync(path, join(links, 'soft'));
     symlinkSync(`${path}-wal`, join(links, 'dangling'));
@@ -121,9 +152,12 @@ describe('memory export', () => {
     copyFileSync(path, join(folder, 'other.db'));
     const before = filesIn(folder);
     const names = ['soft', 'dangling', 'folder/memory.db-shm', 'folder/hard', 'folder/other.db'];
+    const refused = [];
+    for (const target of [path, ...names.map((name) => join(links, name))])
+      refused.push(await exportFile(path, target));
     for (const { status, stderr } of [
-      ...[path, ...names.map((name) => join(links, name))].map((target) => memory(path, ['export', target])),
-      memory(join(links, 'soft'), ['export', `${path}-wal`]),
+      ...refused,
+      await exportFile(join(links, 'soft'), `${path}-wal`),
       memory(path, ['export'], stdoutTo(path)),
     ]) {
       expect(stderr).toMatch(/database( itself)?; nothing was written/);
@@ -137,18 +171,17 @@ describe('memory export', () => {
     ['of length zero', (path) => truncateSync(path), /is empty/],
     ['truncated', (path) => truncateSync(path, 20_000), /is damaged/],
     ['overwritten', (path) => writeFileSync(path, 'junk '.repeat(999)), /none of it can be read/],
-    ['damaged in one page', (path) => damageTable(path, 'memories'), /is damaged.*To save what can be read/],
     [
-      'without memories',
-      (path) => new Database(path).exec('DELETE FROM memories').close(),
-      /only 0 memories/,
+      'damaged in one page',
+      (path) => damageTable(path, 'memories'),
+      /is damaged.*To recover the readable memories/,
     ],
+    ['without memories', (path) => runSql(path, 'DELETE FROM memories'), /only 0 memories/],
   ])('changes no file when the database is %s', async (_name, harm, message) => {
     const { folder, path, backup } = await setUp();
-    await closeMemory();
     harm(path);
     const before = filesIn(folder);
-    expect(memory(path, ['export', backup])).toMatchObject({
+    expect(await exportFile(path, backup)).toMatchObject({
       status: 2,
       stderr: expect.stringMatching(message),
     });
@@ -157,25 +190,23 @@ describe('memory export', () => {
 
   it('keeps a backup that holds more than a memory that was started again after damage', async () => {
     const { path, backup } = await setUp();
-    const whole = memory(path, ['export']).stdout;
-    await closeMemory();
-    writeFileSync(backup, whole);
+    await exportFile(path, backup);
+    const whole = readFileSync(backup, 'utf8');
     writeFileSync(path, 'junk '.repeat(999));
     await createMemory({ content: 'after the damage' });
-    expect(memory(path, ['export', backup])).toMatchObject({
+    expect(await exportFile(path, backup)).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('set aside'),
     });
     expect(readFileSync(backup, 'utf8')).toBe(whole);
     expect(memory(path, ['import', backup]).status).toBe(0);
-    expect(memory(path, ['export', backup]).stderr).toContain(`${COUNT + 1} memories written`);
+    expect((await exportFile(path, backup)).stderr).toContain(`${COUNT + 1} memories written`);
   });
 
   it('is complete when only the search index is damaged', async () => {
     const { path, backup } = await setUp();
-    await closeMemory();
-    new Database(path).unsafeMode().exec('UPDATE words_data SET block = zeroblob(20) WHERE id > 10').close();
-    expect(memory(path, ['export', backup]).stderr).toContain(`${COUNT} memories written`);
+    runSql(path, 'UPDATE words_data SET block = zeroblob(20) WHERE id > 10');
+    expect((await exportFile(path, backup)).stderr).toContain(`${COUNT} memories written`);
   });
 });
 
@@ -186,7 +217,6 @@ describe('saving what is readable of a damaged file', () => {
     ['the end', (path) => truncateSync(path, statSync(path).size - 20_000), /malformed/],
   ])('says that the export is partial when %s is lost', async (_name, harm, loss) => {
     const { folder, path, backup } = await setUp();
-    await closeMemory();
     harm(path);
     const live = memory(path, ['export']);
     expect(live.status).toBe(2);
@@ -197,14 +227,14 @@ describe('saving what is readable of a damaged file', () => {
     const setAside = `${path}.corrupt-1`;
     renameSync(path, setAside);
     const saved = join(folder, 'saved.jsonl');
-    expect(memory(setAside, ['export', backup]).status).toBe(2);
+    expect((await exportFile(setAside, backup)).status).toBe(2);
     expect(readFileSync(backup, 'utf8')).toBe(BACKUP);
     expect(memory(setAside, ['export'])).toMatchObject({ status: 0, stdout: live.stdout });
-    expect(memory(setAside, ['export', saved])).toMatchObject({
+    expect(await exportFile(setAside, saved)).toMatchObject({
       status: 0,
       stderr: expect.stringContaining('partial'),
     });
-    expect(memory(path, ['import', saved]).stdout).toContain(`${lineCount(live.stdout)} added`);
+    expect((await importMemories(textLines(saved))).added).toBe(lineCount(live.stdout));
   });
 });
 

@@ -3,13 +3,14 @@ import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { loadDriver } from '../../src/store/load-driver.ts';
+import { connect } from '../store/connect.ts';
 import { CLI, canRunAsNobody, startServer, temporaryFolder, textOf } from './start-server.ts';
-
-const Database = await loadDriver();
 
 const PARTITION = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
 const NO_DRIVER = fileURLToPath(new URL('without-sqlite.mjs', import.meta.url));
+const NO_BUILT_IN = process.allowedNodeEnvironmentFlags.has('--experimental-sqlite')
+  ? '--no-experimental-sqlite'
+  : '';
 
 function dsdebug(db: string, args: readonly string[], input = '') {
   const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...args], {
@@ -159,11 +160,14 @@ describe('analyze_logs', () => {
   });
 });
 
-describe('without better-sqlite3', () => {
+describe('without any SQLite driver', () => {
   it('logs are analysed, and the memory says what to install', async () => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, 'memory.db'), '');
-    const env = { DSDEBUG_DB: join(folder, 'memory.db'), NODE_OPTIONS: `--import=${NO_DRIVER}` };
+    const env = {
+      DSDEBUG_DB: join(folder, 'memory.db'),
+      NODE_OPTIONS: `--import=${NO_DRIVER} ${NO_BUILT_IN}`,
+    };
     const { call } = await startServer(PARTITION, env);
     expect((await call('analyze_logs', { paths: ['.'] })).isError).not.toBe(true);
     for (const [tool, args] of [
@@ -173,7 +177,7 @@ describe('without better-sqlite3', () => {
     ] as const) {
       const result = await call(tool, args);
       expect(result.isError).toBe(true);
-      expect(textOf(result)).toMatch(/run: npm install (?:better-sqlite3@12|--include=optional)/);
+      expect(textOf(result)).toMatch(/no SQLite driver works .*node:sqlite: not available.* Use /);
     }
   });
 });
@@ -183,7 +187,7 @@ describe('a file that may only be read', () => {
     const folder = temporaryFolder();
     const db = join(folder, 'memory.db');
     expect(dsdebug(db, ['memory', 'create', '--content', 'The quorum was lost.']).status).toBe(0);
-    const raw = new Database(db);
+    const raw = connect(db);
     raw.pragma('journal_mode = DELETE');
     raw.close();
     chmodSync(folder, 0o755);
@@ -198,7 +202,7 @@ describe('a file that may only be read', () => {
     expect(asNobody('search', 'quorum').stdout).toContain('The quorum was lost');
     const { status, stderr } = asNobody('create', '--content', 'x');
     expect(status).toBe(2);
-    expect(stderr).toMatch(/only be read: this user may not write the file/);
+    expect(stderr).toMatch(/only be read: this user has no write permission for the file/);
   });
 });
 
@@ -257,9 +261,9 @@ describe('several processes', () => {
         });
       await exited;
     }
-    const raw = new Database(db, { readonly: true });
-    const stored = new Set(raw.prepare('SELECT id FROM memories').pluck().all());
-    const sound = raw.pragma('integrity_check', { simple: true });
+    const raw = connect(db, { readOnly: true });
+    const stored = new Set(raw.column('SELECT id FROM memories'));
+    const sound = raw.pragma('integrity_check');
     raw.close();
     expect(answered.size).toBeGreaterThanOrEqual(60);
     expect([...answered].filter((id) => !stored.has(id))).toEqual([]);
@@ -363,7 +367,9 @@ describe('dsdebug memory', () => {
     const db = join(temporaryFolder(), 'memory.db');
     expect(dsdebug(db, ['doctor']).stdout).toMatch(/ok {3}memory: none yet/);
     dsdebug(db, ['memory', 'create', '--content', 'x']);
-    expect(dsdebug(db, ['doctor']).stdout).toMatch(/ok {3}memory: .*1 memories; sound; journal wal/);
+    expect(dsdebug(db, ['doctor']).stdout).toMatch(
+      /ok {3}memory: .*1 memory; integrity check passed; journal mode wal/,
+    );
     writeFileSync(db, 'junk '.repeat(1000));
     expect(dsdebug(db, ['doctor'])).toMatchObject({
       status: 2,

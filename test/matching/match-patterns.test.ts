@@ -108,10 +108,10 @@ describe('matchPatterns', () => {
   it('sees a course of events that no line states', () => {
     const shape = first({ logs: FLAPPING });
     expect(shape?.pattern).toBe('membership-flapping');
-    expect(shape?.matched.map(({ signal }) => signal)).toContain('members go and come back');
+    expect(shape?.matched.map(({ signal }) => signal)).toContain('members repeatedly leave and rejoin');
     const once = match({ logs: FLAPPING.split('\n').slice(0, 1).join('\n') });
     expect(once.matches?.flatMap(({ matched }) => matched.map(({ signal }) => signal))).not.toContain(
-      'members go and come back',
+      'members repeatedly leave and rejoin',
     );
   });
 

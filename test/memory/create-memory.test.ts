@@ -34,7 +34,7 @@ describe('creating a memory', () => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'a', type: 'working', expiresMs: now + HOUR_MS }, now);
     expect(memory.expires_ms).toBe(now + HOUR_MS);
-    await expect(createMemory({ content: 'a', expiresMs: now - 1 }, now)).rejects.toThrow(/lies in the past/);
+    await expect(createMemory({ content: 'a', expiresMs: now - 1 }, now)).rejects.toThrow(/is in the past/);
   });
 
   it('understands the health of a module', async () => {
@@ -156,7 +156,7 @@ describe('creating a memory', () => {
     ['two megabytes of JSON', { content: { a: 'x'.repeat(2_000_000) } }, /at most 100000/],
     ['a number', { content: 7 }, /text or a JSON object/],
     ['an empty title', { content: 'a', title: ' ' }, /"title" is empty/],
-    ['a link to a word', { content: 'a', links: [{ to: 'nonsense' }] }, /leads to nothing/],
+    ['a link to a word', { content: 'a', links: [{ to: 'nonsense' }] }, /not a valid link target/],
     [
       'a link to no memory',
       { content: 'a', links: [{ to: 'mem-000000000000' }] },
@@ -219,7 +219,7 @@ describe('a chain of memories', () => {
     expect(memory).toMatchObject({ started_ms: now, ended_ms: now + 2 * HOUR_MS });
     expect(superseded).toHaveLength(2);
     await expect(createMemory({ content: 'x', promotes: [memory.id] })).rejects.toThrow(
-      /episodic, not working/,
+      /has type episodic; only a working/,
     );
   });
 });

@@ -159,7 +159,7 @@ describe('search', () => {
     expect(Buffer.byteLength(JSON.stringify(answer))).toBeLessThanOrEqual(4000);
     expect(answer.results.length).toBeGreaterThan(2);
     expect(answer.omissions).toEqual([
-      { what: expect.stringContaining('no room'), count: 30 - answer.results.length },
+      { what: expect.stringContaining('over the size limit'), count: 30 - answer.results.length },
     ]);
   });
 });

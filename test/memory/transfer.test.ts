@@ -98,7 +98,7 @@ describe('export and import', () => {
     ]);
     expect(answer.faults[2]).toContain('importance');
     // Its successor is not here: it counts as valid again.
-    expect(answer.warnings).toEqual([expect.stringContaining('dropped')]);
+    expect(answer.warnings).toEqual([expect.stringContaining('Dropped 1 link whose')]);
     expect((await searchMemory({ limit: 5 })).total).toBe(1);
   });
 

@@ -1,8 +1,9 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
-import { allowedFolders, isAllowed } from '../../src/safety/allowed-paths.ts';
+import { fileURLToPath } from 'node:url';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { allowedFolders, folderStatus, isAllowed } from '../../src/safety/allowed-paths.ts';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'allowed-')));
 const logs = join(base, 'logs');
@@ -11,34 +12,93 @@ mkdirSync(logs);
 mkdirSync(other);
 afterAll(() => rmSync(base, { recursive: true }));
 
+afterEach(() => vi.unstubAllEnvs());
+
+const pathsOf = (...args: Parameters<typeof allowedFolders>) =>
+  allowedFolders(...args).folders.map(({ path }) => path);
+
 describe('allowedFolders', () => {
-  it('takes the folders of the command line before all else', () => {
-    expect(allowedFolders([logs], { DSDEBUG_ALLOW: other, CLAUDE_PROJECT_DIR: base })).toEqual([logs]);
+  it('prefers the folders of the command line', () => {
+    expect(pathsOf([logs], { DSDEBUG_ALLOW: other, CLAUDE_PROJECT_DIR: base })).toEqual([logs]);
   });
 
   it('takes DSDEBUG_ALLOW where the command line names none, and skips its empty parts', () => {
     const env = { DSDEBUG_ALLOW: [logs, '', other].join(delimiter), CLAUDE_PROJECT_DIR: base };
-    expect(allowedFolders([], env)).toEqual([logs, other]);
+    expect(pathsOf([], env)).toEqual([logs, other]);
   });
 
   it('falls back to CLAUDE_PROJECT_DIR, then to the working directory', () => {
-    expect(allowedFolders([], { DSDEBUG_ALLOW: '', CLAUDE_PROJECT_DIR: other })).toEqual([other]);
-    expect(allowedFolders([], {})).toEqual([process.cwd()]);
+    expect(pathsOf([], { DSDEBUG_ALLOW: '', CLAUDE_PROJECT_DIR: other }, logs)).toEqual([other]);
+    expect(pathsOf([], {}, logs)).toEqual([logs]);
   });
 
-  it('gives the real path first and the linked spelling after it', () => {
+  it('allows both spellings of a linked folder and resolves against the real one', () => {
     const link = join(base, 'link');
     symlinkSync(logs, link);
-    expect(allowedFolders([link], {})).toEqual([logs, link]);
+    const allowed = allowedFolders([link], {});
+    expect([link, logs, other].map(isAllowed(allowed))).toEqual([true, true, false]);
+    expect(folderStatus(allowed).baseFolder).toBe(logs);
   });
 
-  it('keeps a folder that does not exist yet', () => {
-    expect(allowedFolders([join(base, 'later')], {})).toEqual([join(base, 'later')]);
+  it('rejects the root, the home folder and its parents unless the user names them', () => {
+    vi.stubEnv('HOME', logs);
+    const linkToHome = join(base, 'home-link');
+    symlinkSync(logs, linkToHome);
+    for (const wide of ['/', base, logs, linkToHome]) {
+      for (const allowed of [
+        allowedFolders([], {}, wide),
+        allowedFolders([], { CLAUDE_PROJECT_DIR: wide }, other),
+      ])
+        expect(allowed).toMatchObject({
+          folders: [],
+          rejected: [expect.stringContaining('No folder was given')],
+        });
+      expect(pathsOf([wide], {})).toEqual([wide]);
+      expect(pathsOf([], { DSDEBUG_ALLOW: wide })).toEqual([wide]);
+    }
+  });
+
+  it('accepts a working directory under the home folder', () => {
+    vi.stubEnv('HOME', base);
+    expect(pathsOf([], {}, logs)).toEqual([logs]);
+  });
+
+  it('expands a leading tilde only', () => {
+    vi.stubEnv('HOME', base);
+    expect(pathsOf(['~/logs', '~', '~old', 'a/~'], {}, other)).toEqual([
+      logs,
+      base,
+      `${other}/~old`,
+      `${other}/a/~`,
+    ]);
+  });
+
+  it.each([
+    [fileURLToPath(import.meta.url), 'is a file'],
+    [`\${user_config.folders}`, 'placeholder'],
+    [`\${HOME}/..`, 'placeholder'],
+  ])('rejects %s and does not fall back to another source', (name, problem) => {
+    const allowed = allowedFolders([name], { DSDEBUG_ALLOW: logs }, other);
+    expect(allowed.folders).toEqual([]);
+    expect(folderStatus(allowed)).toEqual({ problems: [expect.stringContaining(problem)] });
+  });
+});
+
+describe('folderStatus', () => {
+  it('reports a missing folder and skips it as the base until it is created', () => {
+    const later = join(base, 'later');
+    const allowed = allowedFolders([later, logs], {});
+    expect(folderStatus(allowed)).toEqual({
+      baseFolder: logs,
+      problems: [`${later} (from the command line) does not exist.`],
+    });
+    mkdirSync(later);
+    expect(folderStatus(allowed)).toEqual({ baseFolder: later, problems: [] });
   });
 });
 
 describe('isAllowed', () => {
-  const mayRead = isAllowed(['/srv/logs', '/data']);
+  const mayRead = isAllowed(allowedFolders(['/srv/logs', '/data'], {}));
 
   it.each(['/srv/logs', '/srv/logs/a.log', '/srv/logs/..a/b', '/data/x/y/z'])('allows %s', (path) => {
     expect(mayRead(path)).toBe(true);
@@ -52,10 +112,10 @@ describe('isAllowed', () => {
   );
 
   it('allows everything under the root folder', () => {
-    expect(isAllowed(['/'])('/etc/hosts')).toBe(true);
+    expect(isAllowed(allowedFolders(['/'], {}))('/etc/hosts')).toBe(true);
   });
 
   it('allows nothing where no folder is given', () => {
-    expect(isAllowed([])('/srv/logs')).toBe(false);
+    expect(isAllowed({ folders: [] })('/srv/logs')).toBe(false);
   });
 });

@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { loadDriver } from '../../src/store/load-driver.ts';
+import type { SqlValue } from '../../src/store/driver.ts';
 import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from '../../src/store/migrate.ts';
 import { MIGRATIONS } from '../../src/store/migrations/index.ts';
-
-const Database = await loadDriver();
+import { connect } from './connect.ts';
 
 /** A released migration is never edited: a change of the schema is a new one. */
 const RELEASED: Record<string, string> = {
@@ -22,28 +21,28 @@ describe('migrations', () => {
   });
 
   it('make a sound database, once', () => {
-    const db = new Database(':memory:');
+    const db = connect(':memory:');
     expect(migrate(db)).toBe(SCHEMA_VERSION);
     expect(migrate(db)).toBe(SCHEMA_VERSION);
     expect(schemaVersion(db)).toBe(SCHEMA_VERSION);
-    expect(db.pragma('application_id', { simple: true })).toBe(APPLICATION_ID);
-    expect(db.pragma('integrity_check', { simple: true })).toBe('ok');
+    expect(db.pragma('application_id')).toBe(APPLICATION_ID);
+    expect(db.pragma('integrity_check')).toBe('ok');
     db.close();
   });
 
   it('leave a newer schema alone', () => {
-    const db = new Database(':memory:');
+    const db = connect(':memory:');
     db.pragma('user_version = 99');
     expect(migrate(db)).toBe(99);
-    expect(db.prepare('SELECT count(*) FROM sqlite_schema').pluck().get()).toBe(0);
+    expect(db.value('SELECT count(*) FROM sqlite_schema')).toBe(0);
     db.close();
   });
 });
 
 describe('the schema', () => {
-  const db = new Database(':memory:');
+  const db = connect(':memory:');
   migrate(db);
-  const insert = (changes: Record<string, unknown>) => {
+  const insert = (changes: Record<string, SqlValue>) => {
     const row = {
       id: 'mem-1',
       type: 'episodic',
@@ -60,9 +59,10 @@ describe('the schema', () => {
       ...changes,
     };
     const names = Object.keys(row);
-    return db
-      .prepare(`INSERT INTO memories (${names.join()}) VALUES (${names.map((name) => `@${name}`).join()})`)
-      .run(row);
+    return db.run(
+      `INSERT INTO memories (${names.join()}) VALUES (${names.map((name) => `@${name}`).join()})`,
+      row,
+    );
   };
 
   it.each([

@@ -16,12 +16,10 @@ import { getMemories } from '../../src/memory/get-memory.ts';
 import { memoryStats } from '../../src/memory/memory-stats.ts';
 import { searchMemory } from '../../src/memory/search-memory.ts';
 import { closeMemory, readMemory } from '../../src/memory/use-memory.ts';
-import { loadDriver } from '../../src/store/load-driver.ts';
 import { chooseJournal, type Store } from '../../src/store/open.ts';
 import { storePlace } from '../../src/store/store-path.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
-
-const Database = await loadDriver();
+import { connect } from './connect.ts';
 
 const search = (query: string) => searchMemory({ query, limit: 5 });
 const doctor = async () =>
@@ -31,7 +29,7 @@ const doctor = async () =>
 async function tamper(path: string, change: (db: Store['db']) => void): Promise<void> {
   await createMemory({ content: 'The quorum was lost.' });
   await closeMemory();
-  const db = new Database(path);
+  const db = connect(path, { unsafe: true });
   db.pragma('journal_mode = DELETE');
   change(db);
   db.close();
@@ -69,7 +67,7 @@ describe('a database', () => {
     await tamper(path, (db) => db.pragma('user_version = 99'));
     const found = await search('quorum');
     expect(found.hits).toHaveLength(1);
-    expect(found.warnings).toEqual([expect.stringMatching(/reading only.*newer dsdebug \(schema 99/)]);
+    expect(found.warnings).toEqual([expect.stringMatching(/read-only.*newer dsdebug \(schema 99/)]);
     await expect(createMemory({ content: 'y' })).rejects.toThrow(/only be read.*newer dsdebug/);
     expect(await doctor()).toContain('read-only: it was written by a newer dsdebug');
   });
@@ -83,7 +81,7 @@ describe('a database', () => {
     process.env.DSDEBUG_DB = readOnly;
     expect((await search('quorum')).hits).toHaveLength(1);
     expect(readdirSync(dirname(path))).toEqual(['memory.db.corrupt-1']);
-    const writer = new Database(readOnly);
+    const writer = connect(readOnly);
     writer.exec("UPDATE memories SET title = 'Changed'");
     expect((await search('quorum')).hits[0]?.memory.title).toBe('Changed');
     writer.close();
@@ -91,7 +89,7 @@ describe('a database', () => {
 
   it('of another program is left as it is', async () => {
     const { path } = temporaryMemory();
-    const db = new Database(path);
+    const db = connect(path);
     db.exec('CREATE TABLE albums (name TEXT)');
     db.close();
     await expect(createMemory({ content: 'y' })).rejects.toThrow(/another program/);
@@ -102,9 +100,7 @@ describe('a database', () => {
   it('that is no database, by a name of its own, is left as it is', async () => {
     const { path } = temporaryMemory('notes.txt');
     writeFileSync(path, 'my notes\n');
-    await expect(createMemory({ content: 'y' })).rejects.toThrow(
-      /not a SQLite database and was left as it is/,
-    );
+    await expect(createMemory({ content: 'y' })).rejects.toThrow(/not a SQLite database and was not changed/);
     expect(readFileSync(path, 'utf8')).toBe('my notes\n');
   });
 
@@ -139,13 +135,13 @@ describe('a damaged file', () => {
     expect(await doctor()).toMatch(/BAD memory: .* is damaged .* dsdebug memory export/);
     const { warnings, memory } = await createMemory({ content: 'goes on' });
     expect(warnings).toEqual([
-      expect.stringMatching(/damaged.*kept as .*memory\.db\.corrupt-\w+; a new, empty memory/),
+      expect.stringMatching(/damaged.*renamed to .*memory\.db\.corrupt-\w+, and an empty memory/),
     ]);
     expect((await getMemories([memory.id])).memories).toHaveLength(1);
     const [name = ''] = readdirSync(folder).filter((each) => /\.corrupt-\w+$/.test(each));
     expect(readFileSync(`${folder}/${name}`, 'utf8')).toBe(junk);
     expect((await createMemory({ content: 'again' })).warnings).toEqual([]);
-    expect(await doctor()).toMatch(/ok memory: .*sound.*\nok memory: a damaged file was set aside/);
+    expect(await doctor()).toMatch(/ok memory: .*check passed.*\nok memory: a damaged file was set aside/);
   });
 
   it('with broken pages is set aside when it is met, and can be read for what is left', async () => {
@@ -160,9 +156,9 @@ describe('a damaged file', () => {
       ({ warnings } = await search('memory long things'));
       warnings.push(...(await createMemory({ content: `New ${i} things` })).warnings);
     }
-    expect(warnings.join()).toMatch(/set aside|kept as|built anew/);
+    expect(warnings.join()).toMatch(/set aside|renamed to|rebuilt/);
     expect((await createMemory({ content: 'sound again' })).warnings).toEqual([]);
-    expect(await doctor()).toContain('sound');
+    expect(await doctor()).toContain('integrity check passed');
     const aside = readdirSync(folder).find((name) => /\.corrupt-\w+$/.test(name)) ?? '';
     await closeMemory();
     process.env.DSDEBUG_DB = `${folder}/${aside}`;
@@ -175,15 +171,14 @@ describe('a damaged file', () => {
   it('whose index alone is broken gets a new one', async () => {
     const { path } = temporaryMemory();
     await tamper(path, (db) => {
-      db.unsafeMode();
       db.pragma('writable_schema = ON');
       db.exec('UPDATE words_data SET block = zeroblob(20) WHERE id > 10');
     });
     expect(await doctor()).toMatch(/BAD memory: the search index/);
     const found = await search('quorum');
     expect(found.hits).toHaveLength(1);
-    expect(found.warnings).toEqual([expect.stringContaining('built anew')]);
-    expect(await doctor()).toMatch(/^ok/);
+    expect(found.warnings).toEqual([expect.stringContaining('rebuilt')]);
+    expect(await doctor()).not.toContain('BAD');
   });
 });
 
@@ -193,14 +188,14 @@ describe('a full disk', () => {
     const first = await createMemory({ content: 'before the disk was full' });
     const db = (await readMemory((store) => store.db))?.value;
     if (db === undefined) throw new Error('no memory');
-    db.pragma(`max_page_count = ${Number(db.pragma('page_count', { simple: true }))}`);
+    db.pragma(`max_page_count = ${Number(db.pragma('page_count'))}`);
     const big = { content: Array.from({ length: 9000 }, (_, i) => `word${i}`).join(' ') };
     await expect(createMemory(big)).rejects.toThrow(/disk that holds the memory is full.*nothing was stored/);
     expect((await searchMemory({ limit: 5 })).hits.map(({ memory }) => memory.id)).toEqual([first.memory.id]);
     db.pragma('max_page_count = 1000000');
     await createMemory(big);
     expect((await memoryStats({ sinceMs: 0, untilMs: Number.MAX_SAFE_INTEGER }))?.stats.total).toBe(2);
-    expect(await doctor()).toContain('sound');
+    expect(await doctor()).toContain('integrity check passed');
   });
 });
 
@@ -210,10 +205,10 @@ describe('the journal', () => {
     await createMemory({ content: 'x' });
     expect((await memoryStats({ sinceMs: 0, untilMs: 1 }))?.stats.store.journalMode).toBe('wal');
     await closeMemory();
-    const db = new Database(path);
+    const db = connect(path);
     expect(chooseJournal(db)).toBe('wal');
     db.close();
     // A database in memory can have no log in a file: the real thing where WAL is refused.
-    expect(chooseJournal(new Database(':memory:'))).toBe('memory');
+    expect(chooseJournal(connect(':memory:'))).toBe('memory');
   });
 });

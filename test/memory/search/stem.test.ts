@@ -3,9 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { stem } from '../../../src/memory/search/stem.ts';
 import { wordsOf } from '../../../src/memory/search/words.ts';
-import { loadDriver } from '../../../src/store/load-driver.ts';
-
-const Database = await loadDriver();
+import { connect } from '../../store/connect.ts';
 
 const TEXTS = ['patterns', 'reference', 'sessions'].map((name) =>
   fileURLToPath(new URL(`../../../${name}`, import.meta.url)),
@@ -38,22 +36,17 @@ function words(): string[] {
 
 describe('stem', () => {
   it("gives the terms that SQLite's porter tokenizer gives", () => {
-    const db = new Database(':memory:');
+    const db = connect(':memory:');
     db.exec(`CREATE VIRTUAL TABLE texts USING fts5(text, tokenize = 'porter unicode61');
       CREATE VIRTUAL TABLE terms USING fts5vocab(texts, instance);`);
     const all = words();
     expect(all.length).toBeGreaterThan(3000);
-    const insert = db.prepare('INSERT INTO texts (rowid, text) VALUES (?, ?)');
-    for (const [i, word] of all.entries()) insert.run(i + 1, word);
-    const differing = db
-      .prepare('SELECT term, doc FROM terms')
-      .raw()
-      .all()
-      .flatMap((row) => {
-        const [term, doc] = Array.isArray(row) ? row : [];
-        const word = all[Number(doc) - 1] ?? '';
-        return stem(word) === term ? [] : [`${word}: SQLite ${term}, ours ${stem(word)}`];
-      });
+    for (const [i, word] of all.entries())
+      db.run('INSERT INTO texts (rowid, text) VALUES (?, ?)', i + 1, word);
+    const differing = db.arrays('SELECT term, doc FROM terms').flatMap(([term, doc]) => {
+      const word = all[Number(doc) - 1] ?? '';
+      return stem(word) === term ? [] : [`${word}: SQLite ${term}, ours ${stem(word)}`];
+    });
     db.close();
     expect(differing).toEqual([]);
   });

@@ -1,0 +1,82 @@
+import type { Connection, RunResult, SqlParameters, Statement } from './driver.ts';
+
+/** Queries and transactions on a connection of either driver. Each statement is prepared once. */
+export class Database {
+  /** Whether later changes to the file are invisible to this connection. */
+  readonly isSnapshot: boolean;
+  readonly #connection: Connection;
+  readonly #prepared = new Map<string, Statement>();
+
+  constructor(connection: Connection, isSnapshot = false) {
+    this.#connection = connection;
+    this.isSnapshot = isSnapshot;
+  }
+
+  /** Runs one or more statements that take no parameters. */
+  exec(sql: string): void {
+    this.#connection.exec(sql);
+  }
+
+  /** Runs a statement that returns no rows. */
+  run(sql: string, ...parameters: SqlParameters): RunResult {
+    return this.#statement(sql).run(parameters);
+  }
+
+  /** The rows of a query as objects. */
+  all(sql: string, ...parameters: SqlParameters): unknown[] {
+    return this.#statement(sql).all(parameters, false);
+  }
+
+  /** The rows of a query as arrays. */
+  arrays(sql: string, ...parameters: SqlParameters): unknown[][] {
+    return this.#statement(sql).all(parameters, true).filter(Array.isArray);
+  }
+
+  /** The first column of every row. */
+  column(sql: string, ...parameters: SqlParameters): unknown[] {
+    return this.arrays(sql, ...parameters).map(([first]) => first);
+  }
+
+  /** The first column of the first row; undefined if there is no row. */
+  value(sql: string, ...parameters: SqlParameters): unknown {
+    return this.arrays(sql, ...parameters)[0]?.[0];
+  }
+
+  /** Runs a pragma and returns its first value. Not cached, because some pragmas take effect when they are prepared. */
+  pragma(text: string): unknown {
+    const [row] = this.#connection.prepare(`PRAGMA ${text}`).all([], true);
+    return Array.isArray(row) ? row[0] : undefined;
+  }
+
+  /**
+   * Runs synchronous `work` in an immediate transaction, or in a savepoint if a transaction is open. Rolls back if it
+   * throws. Taking the write lock first lets SQLite wait for other writers; a deferred transaction would fail instead.
+   */
+  transaction<T>(work: () => T): T {
+    const isNested = this.#connection.isInTransaction();
+    this.exec(isNested ? 'SAVEPOINT nested' : 'BEGIN IMMEDIATE');
+    try {
+      const result = work();
+      this.exec(isNested ? 'RELEASE nested' : 'COMMIT');
+      return result;
+    } catch (error) {
+      // After some errors, such as a full disk, SQLite has already rolled back.
+      if (this.#connection.isInTransaction())
+        this.exec(isNested ? 'ROLLBACK TO nested; RELEASE nested' : 'ROLLBACK');
+      throw error;
+    }
+  }
+
+  close(): void {
+    this.#connection.close();
+  }
+
+  #statement(sql: string): Statement {
+    let statement = this.#prepared.get(sql);
+    if (statement === undefined) {
+      statement = this.#connection.prepare(sql);
+      this.#prepared.set(sql, statement);
+    }
+    return statement;
+  }
+}

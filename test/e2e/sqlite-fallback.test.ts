@@ -1,0 +1,56 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { createMemory } from '../../src/memory/create-memory.ts';
+import { searchMemory } from '../../src/memory/search-memory.ts';
+import { temporaryMemory } from '../memory/temporary-memory.ts';
+import { CLI } from './start-server.ts';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const INSTALLED = join(ROOT, 'node_modules/node22/bin/node');
+const RUNNING = Number.parseInt(process.versions.node, 10) >= 22 ? process.execPath : undefined;
+/** A Node that has `node:sqlite`. */
+const NODE = existsSync(INSTALLED) ? INSTALLED : RUNNING;
+
+function run(...args: string[]) {
+  const env = { ...process.env, NO_COLOR: '1' };
+  return spawnSync(NODE ?? '', args, { cwd: ROOT, encoding: 'utf8', env });
+}
+
+describe.skipIf(NODE === undefined)('node:sqlite', () => {
+  it('passes the tests of the store and the memory', { timeout: 300_000 }, () => {
+    // Only the worker refuses addons: Vitest itself needs them.
+    const options = ['--project=unit', '--maxWorkers=1', '--execArgv=--no-addons', '--reporter=verbose'];
+    const { status, stdout, stderr } = run(
+      'node_modules/vitest/vitest.mjs',
+      'run',
+      ...options,
+      'test/store/',
+      'test/memory/',
+    );
+    expect(status, stdout + stderr).toBe(0);
+    expect(stdout).toContain('the driver node:sqlite');
+  });
+
+  it('shares an open database with the driver of this process and prints no warning', async () => {
+    const { folder } = temporaryMemory();
+    const { memory } = await createMemory({ content: 'The quorum was lost.' });
+    const quiet = { status: 0, stderr: '' };
+    // Without the flag, an addon that was compiled for another Node fails to load.
+    expect(run(CLI, 'memory', 'search', 'quorum')).toMatchObject({
+      ...quiet,
+      stdout: expect.stringContaining(memory.id),
+    });
+    expect(run('--no-addons', CLI, 'memory', 'create', '--content', 'The disk filled up.')).toMatchObject(
+      quiet,
+    );
+    expect((await searchMemory({ query: 'disk', limit: 5 })).hits).toHaveLength(1);
+
+    const doctor = run('--no-addons', CLI, 'doctor', folder);
+    expect(doctor).toMatchObject(quiet);
+    expect(doctor.stdout).toMatch(/SQLite driver: node:sqlite.*\n.*2 memories; integrity check passed/);
+    expect(realpathSync(/"command": "(.*)"/.exec(doctor.stdout)?.[1] ?? '')).toBe(realpathSync(NODE ?? ''));
+  });
+});
