@@ -20,7 +20,7 @@ import { createAnalysisStore } from './analysis/analysis-store.ts';
 import { nearestName } from './logs/nearest-name.ts';
 import { UserError } from './logs/user-error.ts';
 import type { ResourceContext } from './resources/define-resource.ts';
-import { type AllowedFolders, folderStatus, isAllowed } from './safety/allowed-paths.ts';
+import { type AllowedFolders, allowedPaths, folderStatus, isAllowed } from './safety/allowed-paths.ts';
 import { callTool } from './tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from './tools/define-tool.ts';
 import { withFolderErrors } from './tools/folder-errors.ts';
@@ -47,7 +47,7 @@ const PROGRESS_INTERVAL_MS = 250;
  */
 export function buildServer(options: ServerOptions): Server {
   const analyses = createAnalysisStore();
-  const mayRead = isAllowed(options.allowed);
+  const mayRead = isAllowed(allowedPaths(options.allowed));
   const server = new Server(
     { name: 'dsdebug', title: 'Distributed systems debugging', version: options.version },
     {

@@ -73,7 +73,7 @@ function recovery(path: string, state: 'index-damaged' | 'damaged', details: rea
   if (readOnly !== undefined)
     return `memory: ${path} is damaged (${what}) and cannot be repaired in place: ${readOnly}. ${salvageAdvice(path)}`;
   if (state === 'index-damaged')
-    return `memory: the search index of ${path} is damaged (${what}); the next search rebuilds it`;
+    return `memory: the search index of ${path} is damaged (${what}); it is rebuilt automatically when a search detects the damage`;
   return `memory: ${path} is damaged (${what}). On next use it is renamed and an empty memory is created. ${salvageAdvice(path)}`;
 }
 

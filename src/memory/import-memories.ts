@@ -96,5 +96,5 @@ function faultOf(error: unknown): string {
     return `${issue?.path.join('.') ?? ''} ${issue?.message ?? 'is malformed'}`.trim();
   }
   if (error instanceof UserError) return error.message;
-  return error instanceof SyntaxError ? 'not valid JSON' : String(error);
+  return error instanceof SyntaxError ? 'not JSON' : String(error);
 }

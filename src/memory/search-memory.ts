@@ -8,6 +8,7 @@ import {
   documentFrequency,
   findCandidates,
   findNewest,
+  verifyIndex,
 } from '../store/word-index.ts';
 import { contentWords } from './read-content.ts';
 import { boostOf } from './search/boost.ts';
@@ -54,7 +55,12 @@ export async function searchMemory(
   request: SearchRequest,
   { nowMs = Date.now(), quietly = false } = {},
 ): Promise<SearchAnswer> {
-  const found = await readMemory((store) => search(store, request, nowMs), quietly);
+  const found = await readMemory((store) => {
+    const answer = search(store, request, nowMs);
+    // The check reads the entire index, which is too slow for the lookups that accompany other answers.
+    if (answer.total === 0 && !quietly) verifyIndex(store.db);
+    return answer;
+  }, quietly);
   return found === undefined
     ? { hits: [], total: 0, stored: 0, warnings: [] }
     : { ...found.value, warnings: found.warnings };

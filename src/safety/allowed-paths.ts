@@ -69,13 +69,14 @@ export function folderStatus({ source, folders, rejected }: AllowedFolders): Fol
   return status;
 }
 
-/**
- * Whether a path is one of the folders or is under one, compared by segment (`/logs2` is not in `/logs`). A folder that
- * was named through a symbolic link passes in both spellings.
- */
-export function isAllowed({ folders }: Pick<AllowedFolders, 'folders'>): (path: string) => boolean {
-  const spellings = [...new Set(folders.flatMap(({ path, realPath }) => [realPath, path]))];
-  return (path) => spellings.some((folder) => isInside(folder, path));
+/** The folders for `isAllowed`. One that was named through a symbolic link is listed in both spellings. */
+export function allowedPaths({ folders }: AllowedFolders): string[] {
+  return [...new Set(folders.flatMap(({ path, realPath }) => [realPath, path]))];
+}
+
+/** Whether a path is one of the folders or is under one, compared by segment (`/logs2` is not in `/logs`). */
+export function isAllowed(folders: readonly string[]): (realPath: string) => boolean {
+  return (realPath) => folders.some((folder) => isInside(folder, realPath));
 }
 
 const PROBLEMS = {

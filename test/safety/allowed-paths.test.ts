@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { allowedFolders, folderStatus, isAllowed } from '../../src/safety/allowed-paths.ts';
+import { allowedFolders, allowedPaths, folderStatus, isAllowed } from '../../src/safety/allowed-paths.ts';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'allowed-')));
 const logs = join(base, 'logs');
@@ -36,7 +36,7 @@ describe('allowedFolders', () => {
     const link = join(base, 'link');
     symlinkSync(logs, link);
     const allowed = allowedFolders([link], {});
-    expect([link, logs, other].map(isAllowed(allowed))).toEqual([true, true, false]);
+    expect(allowedPaths(allowed)).toEqual([logs, link]);
     expect(folderStatus(allowed).baseFolder).toBe(logs);
   });
 
@@ -98,7 +98,7 @@ describe('folderStatus', () => {
 });
 
 describe('isAllowed', () => {
-  const mayRead = isAllowed(allowedFolders(['/srv/logs', '/data'], {}));
+  const mayRead = isAllowed(['/srv/logs', '/data']);
 
   it.each(['/srv/logs', '/srv/logs/a.log', '/srv/logs/..a/b', '/data/x/y/z'])('allows %s', (path) => {
     expect(mayRead(path)).toBe(true);
@@ -112,10 +112,10 @@ describe('isAllowed', () => {
   );
 
   it('allows everything under the root folder', () => {
-    expect(isAllowed(allowedFolders(['/'], {}))('/etc/hosts')).toBe(true);
+    expect(isAllowed(['/'])('/etc/hosts')).toBe(true);
   });
 
   it('allows nothing where no folder is given', () => {
-    expect(isAllowed({ folders: [] })('/srv/logs')).toBe(false);
+    expect(isAllowed([])('/srv/logs')).toBe(false);
   });
 });
