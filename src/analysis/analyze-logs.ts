@@ -94,10 +94,10 @@ export async function analyzeLogs(
     const spans = during === '' ? [] : await timeSpansOf(found.files, request.timezone, context);
     const advice =
       spans.length > 0
-        ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit since and until.`
+        ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`
         : 'Pass non-empty logs, or widen the time range.';
     throw new UserError(
-      `no records found in ${counted(found.files.length, 'file')}${during && ` between since and until (${during})`}. ` +
+      `no records found in ${counted(found.files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
         `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`,
     );
   }

@@ -1,7 +1,5 @@
-import { unknownValue } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
 import { queryLogsTool } from '../tools/query-logs.ts';
-import { parseLevels } from '../tools/schema.ts';
 import { defineCommand } from './define-command.ts';
 import { logPaths } from './log-paths.ts';
 import { runTool } from './run-tool.ts';
@@ -121,7 +119,6 @@ export const command = defineCommand({
       const values = input.list(name);
       if (values !== undefined) args[name] = values;
     }
-    for (const level of input.list('levels') ?? []) checkLevel(level);
     // These values may contain commas.
     for (const name of ['exclude', 'where']) {
       const values = input.all(name);
@@ -135,14 +132,6 @@ export const command = defineCommand({
     return answer === undefined ? 2 : 0;
   },
 });
-
-function checkLevel(name: string): void {
-  try {
-    parseLevels([name]);
-  } catch {
-    throw new UserError(unknownValue('--levels', name, ['trace', 'debug', 'info', 'warn', 'error', 'fatal']));
-  }
-}
 
 function aroundOf(
   place: string,

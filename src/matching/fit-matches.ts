@@ -17,7 +17,7 @@ const CUTS: readonly ((match: PatternMatch, rank: number) => PatternMatch)[] = [
 export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
   const fits = (each: MatchAnswer): boolean =>
     Buffer.byteLength(JSON.stringify(each)) <= maxBytes - MARGIN_BYTES;
-  const what = 'details of matches; ask for one category, a smaller limit or a larger max_bytes';
+  const what = 'details of matches; ask for one "category", a smaller "limit" or a larger max_bytes';
   const omissions = [...(answer.omissions ?? []), { what }];
   let fitted = answer;
   let matches = answer.matches ?? [];

@@ -92,8 +92,9 @@ function storeOne(
 
 function faultOf(error: unknown): string {
   if (error instanceof z.ZodError) {
-    const [issue] = error.issues;
-    return `${issue?.path.join('.') ?? ''} ${issue?.message ?? 'is malformed'}`.trim();
+    const field = error.issues[0]?.path.join('.');
+    const fault = field ? `the field ${field} is missing or invalid` : 'not a JSON object';
+    return `${fault}; expected a line written by dsdebug memory export`;
   }
   if (error instanceof UserError) return error.message;
   return error instanceof SyntaxError ? 'not JSON' : String(error);

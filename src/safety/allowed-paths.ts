@@ -1,6 +1,6 @@
 import { realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -10,7 +10,7 @@ export interface AllowedFolders {
   source: string;
   /** Whether the user named them, as arguments or in `DSDEBUG_ALLOW`. */
   isExplicit: boolean;
-  /** In the order given. A folder that does not exist is kept, and can be used once it is created. */
+  /** In the order given; a file allows only itself. A folder that does not exist is kept, and can be used once it is created. */
   folders: { path: string; realPath: string }[];
   /** One sentence for each entry that was rejected. */
   rejected: string[];
@@ -46,8 +46,7 @@ export function allowedFolders(
     const path = resolve(cwd, isInHome ? join(homedir(), name.slice(1)) : name);
     const realPath = realPathOrSelf(path);
     const kind = kindOf(path);
-    if (kind === 'file') allowed.rejected.push(`${path} (${source}) ${PROBLEMS.file}.`);
-    else if (name.includes('${') && !(kind === 'folder' && path.includes('${')))
+    if (name.includes('${') && !(kind === 'folder' && path.includes('${')))
       allowed.rejected.push(`${name} (${source}) contains a placeholder that the host did not expand.`);
     else if (!isExplicit && isTooWide(realPath))
       allowed.rejected.push(
@@ -64,6 +63,7 @@ export function folderStatus({ source, folders, rejected }: AllowedFolders): Fol
   for (const { path, realPath } of folders) {
     const kind = kindOf(realPath);
     if (kind === 'folder') status.baseFolder ??= realPath;
+    else if (kind === 'file') status.baseFolder ??= dirname(realPath);
     else status.problems.push(`${path} (${source}) ${PROBLEMS[kind]}.`);
   }
   return status;
@@ -81,7 +81,6 @@ export function isAllowed(folders: readonly string[]): (realPath: string) => boo
 
 const PROBLEMS = {
   missing: 'does not exist',
-  file: 'is a file, not a folder',
   inaccessible: 'cannot be accessed by this user',
 } as const;
 
@@ -113,7 +112,7 @@ function isTooWide(realPath: string): boolean {
   }
 }
 
-function kindOf(path: string): 'folder' | keyof typeof PROBLEMS {
+function kindOf(path: string): 'folder' | 'file' | keyof typeof PROBLEMS {
   try {
     return statSync(path).isDirectory() ? 'folder' : 'file';
   } catch (error) {

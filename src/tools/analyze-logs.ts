@@ -3,6 +3,7 @@ import type { Finding } from '../analysis/finding.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { RecalledMemory } from '../memory/recall.ts';
 import type { Category } from '../patterns/categories.ts';
+import type { MarkdownStyle } from '../safety/markdown-style.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES, MOST_BYTES } from './schema.ts';
@@ -71,7 +72,7 @@ export const analyzeLogsTool = defineTool({
       ...(memories.rows.length > 0 && { memories: memories.rows }),
     };
     return toolResult(answer, (safe, style) =>
-      [renderMarkdown(safe, style), ...renderRecalled(safe.memories ?? [])].join('\n\n'),
+      [renderMarkdown(safe, style), ...renderRecalled(safe.memories ?? [], style)].join('\n\n'),
     );
   },
 });
@@ -96,13 +97,13 @@ async function memoriesOf(
   return { rows, bytes: bytes() };
 }
 
-function renderRecalled(rows: readonly RecalledMemory[]): string[] {
+function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): string[] {
   if (rows.length === 0) return [];
   const lines = rows.map(
     ({ id, title, score, status, outcome }) =>
       `- **${title}** ${[id, outcome, status, `score ${score}`].filter(Boolean).join(', ')}`,
   );
-  return [['## Seen before (memory_get shows the full text)', ...lines].join('\n')];
+  return [[style.advice('## Seen before (read with memory_get)'), ...lines].join('\n')];
 }
 
 /** The paths to read; pasted text gets one that follow-up calls can name. */

@@ -45,7 +45,9 @@ export const queryLogsTool = defineTool({
     }
     const clash = args.around && NOT_WITH_AROUND.filter((name) => args[name] !== undefined);
     if (clash && clash.length > 0) {
-      throw new UserError(`query_logs: "around" shows unfiltered lines; leave out ${clash.join(', ')}`);
+      throw new UserError(
+        `query_logs: "around" shows unfiltered lines; leave out ${clash.map((name) => `"${name}"`).join(', ')}`,
+      );
     }
     const groupBy = parseGrouping(args.group_by, args.bucket);
     if (args.fields && (groupBy || args.stats !== undefined)) {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Level } from '../logs/event.ts';
+import { nearestName, unknownValue } from '../logs/nearest-name.ts';
 import { DATE_ORDERS } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
 
@@ -54,8 +55,10 @@ export function checkTimezone(name: string): string {
   try {
     return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
   } catch {
+    const shown = name.slice(0, 60);
+    const near = nearestName(shown, Intl.supportedValuesOf('timeZone'));
     throw new UserError(
-      `"timezone" is not an IANA zone: "${name.slice(0, 60)}"; expected one such as Europe/Berlin or UTC`,
+      `"timezone" is not an IANA zone: "${shown}"; ${near ? `did you mean ${near}?` : 'expected one such as Europe/Berlin or UTC'}`,
     );
   }
 }
@@ -80,11 +83,8 @@ export function parseLevels(names: readonly string[]): Level[] {
   const levels = new Set<Level>();
   for (const name of names.flatMap((list) => list.split(','))) {
     const level = LEVEL_NAMES[name.trim().toLowerCase()];
-    if (level === undefined) {
-      throw new UserError(
-        `"levels": "${name.slice(0, 40)}" is not a log level; expected trace, debug, info, warn, error or fatal`,
-      );
-    }
+    if (level === undefined)
+      throw new UserError(unknownValue('"levels"', name, [...new Set(Object.values(LEVEL_NAMES))]));
     levels.add(level);
   }
   return [...levels];

@@ -1,25 +1,22 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
-import { join } from 'node:path';
+import { realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { createMemory } from '../../src/memory/create-memory.ts';
 import { searchMemory } from '../../src/memory/search-memory.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
+import { node22 } from './node22.ts';
 import { CLI } from './start-server.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const INSTALLED = join(ROOT, 'node_modules/node22/bin/node');
-const RUNNING = Number.parseInt(process.versions.node, 10) >= 22 ? process.execPath : undefined;
-/** A Node that has `node:sqlite`. */
-const NODE = existsSync(INSTALLED) ? INSTALLED : RUNNING;
+const NODE = node22();
 
 function run(...args: string[]) {
   const env = { ...process.env, NO_COLOR: '1' };
-  return spawnSync(NODE ?? '', args, { cwd: ROOT, encoding: 'utf8', env });
+  return spawnSync(NODE, args, { cwd: ROOT, encoding: 'utf8', env });
 }
 
-describe.skipIf(NODE === undefined)('node:sqlite', () => {
+describe('node:sqlite', () => {
   it('passes the tests of the store and the memory', { timeout: 300_000 }, () => {
     // Only the worker refuses addons: Vitest itself needs them.
     const options = ['--project=unit', '--maxWorkers=1', '--execArgv=--no-addons', '--reporter=verbose'];
@@ -51,6 +48,6 @@ describe.skipIf(NODE === undefined)('node:sqlite', () => {
     const doctor = run('--no-addons', CLI, 'doctor', folder);
     expect(doctor).toMatchObject(quiet);
     expect(doctor.stdout).toMatch(/SQLite driver: node:sqlite.*\n.*2 memories; integrity check passed/);
-    expect(realpathSync(/"command": "(.*)"/.exec(doctor.stdout)?.[1] ?? '')).toBe(realpathSync(NODE ?? ''));
+    expect(realpathSync(/"command": "(.*)"/.exec(doctor.stdout)?.[1] ?? '')).toBe(realpathSync(NODE));
   });
 });

@@ -74,7 +74,6 @@ describe('allowedFolders', () => {
   });
 
   it.each([
-    [fileURLToPath(import.meta.url), 'is a file'],
     [`\${user_config.folders}`, 'placeholder'],
     [`\${HOME}/..`, 'placeholder'],
   ])('rejects %s and does not fall back to another source', (name, problem) => {
@@ -85,6 +84,13 @@ describe('allowedFolders', () => {
 });
 
 describe('folderStatus', () => {
+  it('allows a named file but not its siblings', () => {
+    const file = fileURLToPath(import.meta.url);
+    const allowed = allowedFolders([file], {});
+    expect(folderStatus(allowed)).toEqual({ baseFolder: join(file, '..'), problems: [] });
+    expect([file, join(file, '../other.log')].map(isAllowed(allowedPaths(allowed)))).toEqual([true, false]);
+  });
+
   it('reports a missing folder and skips it as the base until it is created', () => {
     const later = join(base, 'later');
     const allowed = allowedFolders([later, logs], {});

@@ -42,7 +42,7 @@ export function tellOutside({ asked, outside }: Diagnosis, findings: readonly Fi
     .slice(0, MOST_OUTSIDE)
     .map(
       ({ title, startMs }) =>
-        `${startMs < asked.fromMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen since and until to see it.`,
+        `${startMs < asked.fromMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
     );
   return ids.length > 0 ? [quoted, ...faults] : faults;
 }

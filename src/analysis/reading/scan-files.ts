@@ -85,7 +85,7 @@ export async function scanFiles(
 function unread(files: readonly LogFile[], doneBytes: number, totalBytes: number): Omission {
   const names = files.slice(0, 20).map((file) => file.path);
   return {
-    what: `the time budget ended after ${Math.round((100 * doneBytes) / Math.max(1, totalBytes))}% of the bytes; the findings cover only what was read. Continue with fewer files or with since/until`,
+    what: `the time budget ended after ${Math.round((100 * doneBytes) / Math.max(1, totalBytes))}% of the bytes; the findings cover only what was read. Continue with fewer files or with "since" and "until"`,
     count: files.length,
     see: { tool: 'analyze_logs', arguments: { paths: names } },
   };

@@ -73,12 +73,12 @@ export class TimeOrder {
     }
     if (this.#future > 0) {
       found.push(
-        `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set until to exclude ${plural(this.#future, 'it', 'them')}.`,
+        `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set "until" to exclude ${plural(this.#future, 'it', 'them')}.`,
       );
     }
     if (this.#summerTimeLine !== undefined && !this.isUnordered) {
       found.push(
-        `${name}: times jump by an hour at line ${this.#summerTimeLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set timezone (such as Europe/Berlin).`,
+        `${name}: times jump by an hour at line ${this.#summerTimeLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
       );
     }
     if (isSorted || this.isUnordered) {
