@@ -2,6 +2,7 @@ import { counted, plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, caseWith, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
+import { quoteMessage } from '../describe-lines.ts';
 import { loneComplaints } from '../guesses/lone-complaints.ts';
 import { type Hypothesis, listNames } from '../hypothesis.ts';
 import { type Proposal, propose } from '../proposal.ts';
@@ -78,6 +79,7 @@ export function restsOn({ proofs }: Hypothesis, places: ReadonlySet<string>): bo
 function asBackground(times: readonly Hypothesis[]): Hypothesis {
   const first = times.reduce((earliest, one) => (one.startMs < earliest.startMs ? one : earliest));
   const support = times.reduce((sum, one) => sum + one.support, 0);
+  const example = first.proofs[0] === undefined ? '' : ` such as ${quoteMessage(first.proofs[0])}`;
   return {
     ...first,
     endMs: undefined,
@@ -85,6 +87,6 @@ function asBackground(times: readonly Hypothesis[]): Hypothesis {
     background: true,
     isOld: true,
     title: `chronic: ${first.title}`,
-    summary: `${counted(support, 'line')} ${plural(support, 'reports', 'report')} it at a steady rate over the whole period analyzed, so it is not what changed.`,
+    summary: `${counted(support, 'line')}${example} ${plural(support, 'occurs', 'occur')} at a steady rate throughout the logs, so this is not what changed.`,
   };
 }
