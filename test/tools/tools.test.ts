@@ -8,6 +8,7 @@ import { type JsonSchema, jsonSchemaOf, outputSchemaOf } from '../../src/tools/j
 const SUPPORT = [
   'call-tool.ts',
   'define-tool.ts',
+  'folder-errors.ts',
   'index.ts',
   'instructions.ts',
   'json-schema.ts',

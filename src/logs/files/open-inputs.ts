@@ -64,7 +64,7 @@ export class InputOpener {
   async addStream(path: string, stream: string): Promise<void> {
     if (!isPasted(path) && this.#options.mayRead !== undefined) {
       throw new UserError(
-        'Standard input and pipes can be read only on the command line. Use a file under the allowed folders, or pass the lines as "text" to analyze_logs.',
+        'Standard input and pipes can be read only on the command line. Pass a file, or pass the lines as "text" to analyze_logs.',
       );
     }
     const content = isPasted(path) ? pastedContent(path) : await readPipe(path, this.#spool);
