@@ -1,21 +1,41 @@
+import { existsSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 /** No test reads or writes the memory of whoever runs it. */
 const env = { DSDEBUG_DB: join(tmpdir(), `dsdebug-test-${process.pid}`, 'memory.db') };
 
-export default defineConfig({
+const SRC = resolve(import.meta.dirname, 'src');
+const DIST = resolve(import.meta.dirname, 'dist');
+
+/**
+ * With `--mode built`, tests import the compiled module in place of each source file, and Node loads it natively.
+ * Vitest's own loader turns every imported name into a property lookup, which slows the analysis.
+ */
+const compiledModules = {
+  name: 'compiled-modules',
+  enforce: 'pre' as const,
+  resolveId(id: string, importer?: string) {
+    const path = resolve(dirname(importer ?? '.'), id);
+    const compiled = join(DIST, relative(SRC, path)).replace(/\.ts$/, '.js');
+    return path.startsWith(SRC) && existsSync(compiled) ? compiled : undefined;
+  },
+};
+
+export default defineConfig(({ mode }) => ({
   test: {
     reporters: ['default', './test/closing-line-reporter.ts'],
-    // Vitest keeps one core for itself, which of two is half.
+    // By default Vitest leaves one core unused, which is half of a small machine.
     maxWorkers: availableParallelism(),
     projects: [
       {
+        plugins: mode === 'built' ? [compiledModules] : [],
         test: {
           name: 'unit',
-          // No test replaces a module, so the files share them, and the catalogue is read from its sources once.
+          // No test replaces a module, so the files share them, and the catalog is read once.
           isolate: false,
+          server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } },
           env,
           include: ['test/**/*.test.ts'],
           exclude: ['test/e2e/**'],
@@ -26,4 +46,4 @@ export default defineConfig({
       { test: { name: 'e2e', env, include: ['test/e2e/**/*.test.ts'], testTimeout: 60_000 } },
     ],
   },
-});
+}));
