@@ -165,5 +165,5 @@ describe('a rotated log', () => {
 it('names in its verdict a worker whose log ends amid its work', async () => {
   const presses = (name: string, toS: number): string => service(name)(every(0.2, 0, toS, 'info "pressed"'));
   const analysis = await analyze({ 'mill1.log': presses('mill1', 200), 'mill2.log': presses('mill2', 60) });
-  expect(verdictOf(analysis)).toMatch(/^No known failure pattern.*Uncertain: mill2 stopped writing/);
+  expect(verdictOf(analysis)).toMatch(/^No known failure pattern.*Uncertain: mill2 stopped logging/);
 });

@@ -79,8 +79,8 @@ describe('a line that proves by where it stands', () => {
       .filter(({ node }) => node === 'node1')
       .map(({ line, note }) => [line, note]);
     expect(notes).toEqual([
-      [120, 'last before its silence'],
-      [121, 'first after its silence'],
+      [120, 'last line before the gap'],
+      [121, 'first line after the gap'],
     ]);
   });
 

@@ -56,7 +56,7 @@ describe('messages', () => {
   it('counts those that were lost one by one, and quotes them where they stand', async () => {
     const { findings, root } = await analyse(shop((n) => isInFault(n) && n % 4 !== 0));
     const [first] = findings;
-    expect(first?.title).toBe('90 requests or messages were never handled by press');
+    expect(first?.title).toBe('press left requests or messages unhandled (90 in total)');
     expect(first?.evidence.length).toBeGreaterThan(2);
     for (const { file, line, text } of first?.evidence ?? [])
       expect(readFileSync(join(root, file), 'utf8').split('\n')[line - 1]).toBe(text);

@@ -25,8 +25,8 @@ describe('a fault that no single line shows', () => {
     const again = every(1, 63.5, 85, (n) => mailed(n + 60));
     const logs = { 'mailer.log': service('mailer')(every(1, 0, 120, mailed), again) };
     expect(told(shown(logs, 'message-duplication'), /ev-\d+/)).toEqual([
-      'mailer: ev-61 (first time)',
-      'mailer: ev-61 (repeats line 61)',
+      'mailer: ev-61 (first occurrence)',
+      'mailer: ev-61 (duplicate of line 61)',
     ]);
   });
 
@@ -61,7 +61,7 @@ describe('a fault that no single line shows', () => {
       `info "request done" "durationMs":${20 + (n % 7) + (n > 200 && n < 280 ? 1_600 : 0)}`;
     const finding = shown({ 'shop.log': service('shop')(every(0.5, 0, 200, timed)) }, 'latency-spike');
     expect(told(finding, /"durationMs":\d+/)).toEqual([
-      expect.stringMatching(/":2\d \(as usual\)/),
+      expect.stringMatching(/":2\d \(typical\)/),
       expect.stringMatching(/":162\d \(slower than line \d+\)/),
     ]);
   });
@@ -74,8 +74,8 @@ describe('a fault that no single line shows', () => {
       'clock-skew',
     );
     expect(evidence.map(({ line, note }) => [line, note])).toEqual([
-      [60, 'last before the step'],
-      [61, 'its clock stepped back after line 60'],
+      [60, 'last line before the clock jump'],
+      [61, 'clock jumped back after line 60'],
     ]);
   });
 
@@ -156,7 +156,7 @@ describe('a restart beside a fault', () => {
     ).summary;
 
   it('is asked about where the fault came with it', () =>
-    expect(summaryWith(61)).toContain('It came with a planned restart'));
+    expect(summaryWith(61)).toContain('It began with a planned restart'));
   it('is not where the node told of the fault before it stopped', () =>
     expect(summaryWith(59.2)).not.toContain('planned restart'));
 });
@@ -184,8 +184,8 @@ it('shows of a member that comes and goes a return, and the loss after it', () =
   const logs = { 'mq1.log': member(['mq3']), 'mq2.log': member(['mq3']), 'mq3.log': member(['mq1', 'mq2']) };
   const { evidence } = shown(logs, 'membership-flapping', 5);
   expect(evidence.flatMap(({ note, time }) => (note ? `${time?.slice(14, 19)} ${note}` : []))).toEqual([
-    '00:50 back',
-    '01:00 lost again',
+    '00:50 reachable again',
+    '01:00 unreachable again',
   ]);
 });
 
@@ -221,9 +221,9 @@ describe('settings that are read anew', () => {
   const RELOAD = 'INFO reloading configuration file';
 
   it('are asked about just before a fault', () =>
-    expect(summaryWith(`60 ${RELOAD}`)).toContain('at 10:01:00, store read its settings anew'));
+    expect(summaryWith(`60 ${RELOAD}`)).toContain('at 10:01:00, store reloaded its configuration'));
   it('are not long before it, nor where a timer does that', () => {
-    expect(summaryWith(`30 ${RELOAD}`)).not.toContain('settings');
-    expect(summaryWith(every(15, 0, 150, RELOAD))).not.toContain('settings');
+    expect(summaryWith(`30 ${RELOAD}`)).not.toContain('configuration');
+    expect(summaryWith(every(15, 0, 150, RELOAD))).not.toContain('configuration');
   });
 });

@@ -91,7 +91,9 @@ describe('new lines', () => {
       'db2.log': log(),
       'db3.log': log('0.5 INFO using built-in defaults'),
     });
-    expect(answer.changes).toMatchObject([{ nodes: ['db3'], note: expect.stringContaining('sibling') }]);
+    expect(answer.changes).toMatchObject([
+      { nodes: ['db3'], note: expect.stringContaining('not on its peers') },
+    ]);
   });
 
   it('are judged against the baseline where one is given', async () => {

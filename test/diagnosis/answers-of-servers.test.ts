@@ -61,7 +61,7 @@ describe('requests that are refused for lack of a right', () => {
     'TopicAuthorizationException: Not authorized to access topics: [orders]',
   ])('are reported where "%s" goes on, with a look at the grants', (error) => {
     const finding = told(error);
-    expect(finding?.title).toBe('requests on shop are refused: a right is lacking');
+    expect(finding?.title).toBe('requests on shop are refused: a permission is missing');
     expect(finding?.recommendations?.[0]).toContain('grants');
   });
   it('are not where they are few', () => {

@@ -82,7 +82,7 @@ describe('an application before two kinds of databases', () => {
   });
 
   it('quotes the primary of the one that its library calls', () => expect(found?.culprits).toEqual(['db']));
-  it('is said to be taken so', () => expect(found?.summary).toContain('are taken to mean db'));
+  it('is said to be taken so', () => expect(found?.summary).toContain('are assumed to mean db'));
 });
 
 describe('timeouts while a service and a database are silent', () => {
@@ -97,7 +97,7 @@ describe('timeouts while a service and a database are silent', () => {
     };
   };
   const waitedFor = (library: string): string[] =>
-    diagnoseLogs(logsOf(library)).flatMap(({ summary }) => /taken to mean (\w+)/.exec(summary)?.[1] ?? []);
+    diagnoseLogs(logsOf(library)).flatMap(({ summary }) => /assumed to mean (\w+)/.exec(summary)?.[1] ?? []);
 
   it('are of the service where the calls go over HTTP', () => expect(waitedFor('undici')).toContain('rates'));
   it('are of neither where nothing tells', () => expect(waitedFor('p-timeout')).toEqual([]));

@@ -146,7 +146,7 @@ describe('the first process in a log', () => {
   };
 
   it('has failed to start where it says so within seconds', () => {
-    expect(titleOf(2)).toBe('etcd3 failed to start: its port is taken');
+    expect(titleOf(2)).toBe('etcd3 failed to start: its port is in use');
   });
 
   it('has crashed where it had run for long', () => {

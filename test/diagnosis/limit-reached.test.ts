@@ -12,12 +12,12 @@ describe('a fixed limit', () => {
   it.each([
     [
       'database is not accepting commands to avoid wraparound data loss in database "shop"',
-      'store runs out of transaction ids',
+      'store is running out of transaction ids',
       'pg_replication_slots',
     ],
     [
       'failed to allocate for range 0: no IP addresses available in range set',
-      'store has no more addresses to give',
+      'store has no addresses left to allocate',
       'reserved',
     ],
     [
@@ -41,7 +41,7 @@ describe('a fixed limit', () => {
   it('is that of its server where a client passes it on', () => {
     expect(repeated('pq: nextval: reached maximum value of sequence "orders_id_seq"')).toMatchObject({
       culprits: [],
-      title: 'a counter of ids at a server that store calls is at its end',
+      title: 'an id sequence at a server that store calls is exhausted',
     });
   });
 

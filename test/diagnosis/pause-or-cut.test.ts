@@ -38,7 +38,7 @@ it('leaves it open where a node that seldom writes only finds its connections re
 it('advises first to tell the two apart where it is left open, and only there', () => {
   expect(findingWith()?.recommendations?.[0]).toMatch(/store1 for whether it was paused .* or partitioned/);
   expect(findingWith('67 warn "event loop was blocked for 16000 ms"')?.recommendations?.[0]).toMatch(
-    /^find what stopped store1/,
+    /^find what paused store1/,
   );
 });
 

@@ -15,11 +15,11 @@ describe('refused logins', () => {
   it('say that a certificate has expired, and to renew it', () => {
     const finding = refused('certificate has expired');
     expect(finding?.title).toMatch(/: a certificate has expired$/);
-    expect(finding?.recommendations?.[0]).toContain('end date of the certificate of bank');
+    expect(finding?.recommendations?.[0]).toContain('expiry date of the certificate of bank');
   });
   it('say that a certificate is not accepted where its time has not yet come', () => {
     const early = 'x509: certificate has expired or is not yet valid: current time 10:00 is before 11:00';
-    expect(refused(early)?.title).toMatch(/: a certificate is not accepted$/);
+    expect(refused(early)?.title).toMatch(/: a certificate is rejected$/);
   });
   it('give no reason where the records give none', () => {
     expect(refused('authentication failed')?.title).toMatch(/are rejected$/);
@@ -30,8 +30,8 @@ describe('refused logins', () => {
   });
   it('say that one end does not speak TLS, and do not send the reader to the certificates', () => {
     const finding = refused('tls: first record does not look like a TLS handshake');
-    expect(finding?.title).toMatch(/: one end does not speak TLS$/);
-    expect(finding?.recommendations?.join()).not.toMatch(/authority|expiry/);
+    expect(finding?.title).toMatch(/: one end does not use TLS$/);
+    expect(finding?.recommendations?.join()).not.toMatch(/authority|\bCA\b|expiry/);
   });
   it('do not take the reason of one stray record for that of all', () => {
     const stray =
@@ -51,34 +51,30 @@ describe('what has run out', () => {
   it.each([
     ['accept4: too many open files', 'kv1 ran out of file descriptors', '/proc/PID/limits'],
     ['connect: cannot assign requested address', 'kv1 ran out of local ports', 'TIME_WAIT'],
-    ['connection pool exhausted', 'the connection pool of kv1 ran dry', 'pooled connections'],
+    ['connection pool exhausted', 'the connection pool of kv1 was exhausted', 'pooled connections'],
     [
       'java.lang.OutOfMemoryError: Java heap space',
-      "kv1 ran out of memory: its runtime's own limit was reached",
+      "kv1 ran out of memory: it reached its runtime's memory limit",
       'heap dump',
     ],
     [
       'java.lang.OutOfMemoryError: unable to create native thread',
-      'kv1 could start no more threads',
+      'kv1 could not create more threads',
       'pids.max',
     ],
     ['etcdserver: no space', 'the database of kv1 reached its quota', 'alarm disarm'],
     [
       'inotify_add_watch /srv/data: no space left on device',
-      'kv1 can watch no more files',
+      'kv1 ran out of file watches',
       'max_user_watches',
     ],
     [
       'nf_conntrack: table full, dropping packet',
-      'the connection table of the kernel of kv1 is full',
+      "the kernel's connection tracking table on kv1 is full",
       'nf_conntrack_max',
     ],
-    ['fork: retry: Resource temporarily unavailable', 'kv1 could start no more threads', 'pids.max'],
-    [
-      'java.lang.OutOfMemoryError: Map failed',
-      'kv1 can map no more files into its memory',
-      'vm.max_map_count',
-    ],
+    ['fork: retry: Resource temporarily unavailable', 'kv1 could not create more threads', 'pids.max'],
+    ['java.lang.OutOfMemoryError: Map failed', 'kv1 ran out of memory mappings', 'vm.max_map_count'],
     ['write /dev/shm/queue: no space left on device', 'the shared memory of kv1 is full', '/dev/shm'],
   ])('is named, with advice of its own, where the lines say "%s"', (error, title, advice) => {
     const [finding] = exhausted(error);
@@ -136,12 +132,12 @@ describe('starts in vain', () => {
   }
 
   it.each([
-    ['bind: address already in use', 'its port is taken', 'ss -ltnp'],
-    ['open /data/db: permission denied', 'it may not read or write its files', 'owner, mode'],
-    ['unknown option cache-sise', 'its configuration is not accepted', 'last change'],
-    ['/etc/kv/kv.conf:2: syntax error', 'its configuration is not accepted', 'last change'],
-    ['failed to obtain node locks', 'its data are locked by another process', 'second instance'],
-    ['database files are incompatible with server', 'its data are not of its version', 'image tag'],
+    ['bind: address already in use', 'its port is in use', 'ss -ltnp'],
+    ['open /data/db: permission denied', 'access to its files is denied', 'owner, mode'],
+    ['unknown option cache-sise', 'its configuration is invalid', 'last configuration change'],
+    ['/etc/kv/kv.conf:2: syntax error', 'its configuration is invalid', 'last configuration change'],
+    ['failed to obtain node locks', 'its data is locked by another process', 'second instance'],
+    ['database files are incompatible with server', 'its data is from another version', 'image tag'],
   ])('are told with their reason where the last words are "%s"', (last, reason, advice) => {
     const finding = loop(last);
     expect(finding?.title).toBe(`kv1 crashes on every start: ${reason}`);

@@ -52,9 +52,9 @@ describe.each(['describe-pods.txt', 'pods.yaml', 'pods.json'])('%s', (file) => {
 });
 
 it.each([
-  ['pods.txt', 'memory-loop', /^permits-.* ends again and again/],
-  ['events.txt', 'failing-probe', /^payments-.* for its liveness probe again and again/],
-  ['events.txt', 'no-room', /^gates.* finds no machine/],
+  ['pods.txt', 'memory-loop', /^permits-.* exits repeatedly/],
+  ['events.txt', 'failing-probe', /^payments-.* restarted repeatedly by its liveness probe/],
+  ['events.txt', 'no-room', /^gates.* cannot be scheduled/],
   ['describe-pods.txt', 'missing-volume', /^permits.* cannot be started/],
   ['events.yaml', 'missing-volume', /^permits.* cannot be started/],
   ['events.yaml', 'worker-crash', /worker3 was not ready/],

@@ -65,7 +65,9 @@ describe.each([
   });
 
   it('are told as their machine where both stand still', async () =>
-    expect(await titlesOf(logs('nats', 'etcd'))).toEqual(['box1 stood still, with nats@box1 and etcd@box1']));
+    expect(await titlesOf(logs('nats', 'etcd'))).toEqual([
+      'box1 was paused, affecting nats@box1 and etcd@box1',
+    ]));
 
   it('are all asked for by the name of their machine', async () => {
     const { analysis } = await analyzeLogs(

@@ -136,7 +136,7 @@ describe('a server that is gone without a word', () => {
 
   it('went down with its machine where that boots before it', async () =>
     expect(await titleWith(systemd(78, 'Reached target sysinit.target - System Initialization.'))).toBe(
-      'store1 went down with its machine',
+      'store1 went down with its host',
     ));
 
   it('crashed where the machine runs on', async () =>

@@ -68,12 +68,12 @@ describe('a node that was missed before its log begins', () => {
 
   it('is not said to have stood still where that log was cut', async () => {
     const finding = await first(100);
-    expect(finding).toMatchObject({ title: 'd1 did not answer', severity: 'medium' });
-    expect(finding?.summary).toContain('was not fetched');
+    expect(finding).toMatchObject({ title: 'd1 did not respond', severity: 'medium' });
+    expect(finding?.summary).toContain('were not collected');
   });
   it('may have stood still where nothing says that it was cut', async () => {
     const finding = await first(103);
     expect(finding?.pattern).toBe('process-pause');
-    expect(finding?.summary).toContain('it wrote nothing before, or that part is missing');
+    expect(finding?.summary).toContain('it logged nothing earlier, or that part is missing');
   });
 });

@@ -114,7 +114,7 @@ describe('the other programs of a machine', () => {
     ],
   ])('are not those in unknown words that fall silent for good, %s', async (_, logs) => {
     const { findings } = await analysed({ ...logs, ...callers('') });
-    expect(findings.map(({ title }) => title)).toEqual([expect.stringContaining('store1 stopped writing')]);
+    expect(findings.map(({ title }) => title)).toEqual([expect.stringContaining('store1 stopped logging')]);
   });
 
   it('count among the lines that were read', async () => {
@@ -171,7 +171,7 @@ describe('what systemd says of a unit', () => {
     const logs = away('java', MACHINE, ended(50, 'keeper', '1/FAILURE'));
     const journal = logs['store1.log']?.replace(/^(\S+) store1 (\w+)(?:\[(\d+)\])?: (.*)$/gm, asJson) ?? '';
     const { findings } = await analysed({ ...logs, 'store1.log': journal });
-    expect(findings[0]?.summary).toContain('store1 died');
+    expect(findings[0]?.summary).toContain('store1 crashed');
   });
 
   it('is no goodbye in what the kernel keeps of a boot', () => {

@@ -18,7 +18,7 @@ describe('renderMarkdown', () => {
     expect(verdictWith({ end_unconfirmed: true })).toContain(
       'last seen at 2026-11-02T10:00:40.000Z, no recovery logged',
     );
-    expect(verdictWith({})).not.toContain('mended');
+    expect(verdictWith({})).not.toContain('no recovery logged');
   });
 
   it('says in the verdict what a cause brought about, unless that is minor', () => {
@@ -28,7 +28,7 @@ describe('renderMarkdown', () => {
       return verdictOf(sampleAnalysis(1, { findings }));
     };
     expect(verdictWith({ severity: 'high' })).toContain(' It led to: db2 crashed. ');
-    expect(verdictWith({ severity: 'low' })).not.toContain('followed');
+    expect(verdictWith({ severity: 'low' })).not.toContain('It led to');
   });
 
   it('begins with the verdict: what, where, when, how sure', () => {

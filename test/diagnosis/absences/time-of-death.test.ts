@@ -26,7 +26,7 @@ describe('the death of a quiet process', () => {
   it('lies between its last record and the word of a failure detector', () => {
     const { summary, recommendations = [], next_steps = [] } = deathWith(seldom, givenUp);
     expect(summary).toContain('between 10:00:40 and 10:01:40 and restarted at 10:02:10');
-    expect(recommendations[0]).toContain('ended between 10:00:40 and 10:01:40');
+    expect(recommendations[0]).toContain('exited between 10:00:40 and 10:01:40');
     expect(next_steps[0]?.arguments.since).toBe('2026-11-20T10:00:40.000Z');
   });
   it('lies before its next start where nobody missed it', () =>
@@ -36,7 +36,7 @@ describe('the death of a quiet process', () => {
   it('is at the moment in which a connection was reset', () => {
     const { summary, recommendations = [] } = deathWith(seldom, '100 WARN loom1: connection reset by peer');
     expect(summary).toContain('restarted 30 s later');
-    expect(recommendations[0]).toContain('ended at 10:01:40');
+    expect(recommendations[0]).toContain('exited at 10:01:40');
   });
   it('is at the moment in which several callers were refused', () =>
     expect(deathWith(seldom, refused, refused).summary).not.toContain('between'));

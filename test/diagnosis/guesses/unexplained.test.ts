@@ -84,8 +84,8 @@ describe('keys that are taken', () => {
 
   it('may be those of a counter that is behind', () =>
     expect(moveAt('duplicate key value violates unique constraint "orders_pkey"')).toContain(
-      'counter is behind',
+      'sequence is behind',
     ));
   it('are not what a message that comes twice is about', () =>
-    expect(moveAt('duplicate message #, processed again')).toContain('doubled effects'));
+    expect(moveAt('duplicate message #, processed again')).toContain('duplicate side effects'));
 });

@@ -27,11 +27,11 @@ describe('a node that is stopped in order', () => {
     const [first] = diagnoseLogs(stopped('*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***'));
     expect(first).toMatchObject({
       pattern: 'node-crash',
-      title: 'cache1 failed to start: its configuration is not accepted',
+      title: 'cache1 failed to start: its configuration is invalid',
       severity: 'critical',
     });
     expect(first?.evidence[0]?.text).toContain('FATAL CONFIG FILE ERROR');
-    expect(first?.recommendations?.[0]).toContain('what was corrected on cache1');
+    expect(first?.recommendations?.[0]).toContain('the fix on cache1 was also made in the source');
   });
 
   it('is told first why each of its starts fails', () => {
