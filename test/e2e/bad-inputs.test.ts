@@ -53,7 +53,7 @@ describe('a call that cannot be served', () => {
       /swap/,
     ],
     ['a bad regular expression', 'query_logs', { paths: ['app.log'], text: '/(/' }, /RE2/],
-    ['an unknown level', 'query_logs', { paths: ['app.log'], levels: ['loud'] }, /"loud" is not a log level/],
+    ['an unknown level', 'query_logs', { paths: ['app.log'], levels: ['loud'] }, /unknown value "loud"/],
     ['an unknown zone', 'analyze_logs', { paths: ['app.log'], timezone: 'Mars/Base' }, /IANA/],
     [
       'an unknown area',
