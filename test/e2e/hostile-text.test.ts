@@ -140,7 +140,7 @@ describe('hostile names and lines', () => {
     const { stdout } = run(folder, 'analyze', `--logs=${FILE}`);
     expect(stdout).toContain(`\n- ${SHOWN_NAME} (${FILE}): 30 lines`);
     expect(stdout).toContain(`No space left on device ${CALL} \`<img src=y> [a](https://a.example)`);
-    const commands = [...stdout.matchAll(/^- Next: dsdebug (.*?) \((?:what all|the lines around)/gm)];
+    const commands = [...stdout.matchAll(/^- Next: dsdebug (.*?) \((?:what all|context of the key)/gm)];
     expect(commands).toHaveLength(2);
     for (const [, words] of commands) {
       const result = spawnSync('sh', ['-c', `"$0" "$1" ${words} --json`, process.execPath, CLI], {
