@@ -12,6 +12,7 @@ const inspectorConfig = join(folder, 'inspector.json');
 function check(what, program, args, expected = []) {
   const output = runHostTool(program, args, {
     CLAUDE_CONFIG_DIR: join(folder, 'claude'),
+    MCP_INSPECTOR_SECRET_STORE: 'memory',
     CLAUDE_CODE_DISABLE_NONESSENTIAL_TRAFFIC: '1',
   });
   const missing = expected.filter((pattern) => !pattern.test(output));
@@ -45,7 +46,7 @@ try {
 
   const dsdebug = {
     command: 'node',
-    args: ['--no-addons', join(bundle, 'dist/cli.js'), 'serve', join(bundle, 'sessions')],
+    args: ['--no-addons', join(bundle, 'dist/cli.js'), 'serve', resolve('sessions')],
     env: { DSDEBUG_DB: join(folder, 'memory.db') },
   };
   writeFileSync(inspectorConfig, JSON.stringify({ mcpServers: { dsdebug } }));

@@ -167,7 +167,7 @@ mitigations:
 advice:
   lasting: abort one of the participants waiting at <node> (the youngest transaction) so that the others can proceed
   over:
-    - 'find the code paths that took the same locks in opposite order at <node> from <time> on: they will deadlock again'
+    - 'find the code paths that took the same locks in opposite order on <node>, starting at <time>: they will deadlock again'
     - take locks in one fixed order in all code paths
     - keep transactions short, use lock timeouts, and retry the aborted one
 reasons:

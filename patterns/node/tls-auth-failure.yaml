@@ -194,7 +194,7 @@ reasons:
       - compare the names in the certificate of <node> (openssl x509 -ext subjectAltName) with the name or address in the error
       - reissue it with that name, or connect by a name that it lists; do not disable verification
   - signal: certificate-rejected
-    title: '<title>: a certificate is rejected'
+    title: '<title>: invalid certificate'
     advice:
       - compare the issuer, names and dates of the certificate of <node> with what the other end trusts
       - when rotating, trust the old and new CA on all nodes first, then replace certificates
@@ -223,7 +223,7 @@ reasons:
       - when rotating, install the new secret on all members before any uses it
   - signal: password-rejected
     mostly: true
-    title: '<title>: a password is rejected'
+    title: '<title>: wrong credentials'
     advice:
       - compare the user and password that the client sends with those on the server; start at <node>, and find out which changed last
       - after a rotation, restart or reload whatever read the old password at startup

@@ -19,7 +19,7 @@ describe('refused logins', () => {
   });
   it('say that a certificate is not accepted where its time has not yet come', () => {
     const early = 'x509: certificate has expired or is not yet valid: current time 10:00 is before 11:00';
-    expect(refused(early)?.title).toMatch(/: a certificate is rejected$/);
+    expect(refused(early)?.title).toMatch(/: invalid certificate$/);
   });
   it('give no reason where the records give none', () => {
     expect(refused('authentication failed')?.title).toMatch(/are rejected$/);

@@ -70,7 +70,11 @@ describe('the library', () => {
     ['a negative budget', () => analyzeLogs({ paths }, { timeBudgetMs: -1 }), /timeBudgetMs/],
     ['an unknown analysis', () => queryLogs({ analysis_id: 'an-0000' }), /analysis_id/],
     ['standard input as logs', () => analyzeLogs({ paths: ['-'] }), /only on the command line/],
-    ['standard input as traces', () => reconstructTrace({ paths: ['/dev/stdin'] }), /only on the command line/],
+    [
+      'standard input as traces',
+      () => reconstructTrace({ paths: ['/dev/stdin'] }),
+      /only on the command line/,
+    ],
     ['standard input as a history', () => checkHistory({ path: '-' }), /only on the command line/],
     ['an empty memory path', () => openMemory({ path: '' }), /path/],
   ])('rejects %s with a UserError', async (_what, call, message) => {

@@ -5,7 +5,7 @@ export function renderBaseline(comparison: BaselineComparison): string {
   const { root, summary, scale, gone, surging, fading, latencies } = comparison;
   const lines = [
     '## Baseline comparison',
-    `${summary} (baseline in ${root}; this run is ${scale} times as long or busy)`,
+    `${summary} (baseline in ${root}; its counts are scaled by ${scale})`,
   ];
   const lists: [string, TemplateChange[] | undefined][] = [
     ['Missing', gone],
