@@ -23,27 +23,33 @@ const compiledModules = {
   },
 };
 
-export default defineConfig(({ mode }) => ({
-  test: {
-    reporters: ['default', './test/closing-line-reporter.ts'],
-    // By default Vitest leaves one core unused, which is half of a small machine.
-    maxWorkers: availableParallelism(),
-    projects: [
-      {
-        plugins: mode === 'built' ? [compiledModules] : [],
-        test: {
-          name: 'unit',
-          // No test replaces a module, so the files share them, and the catalog is read once.
-          isolate: false,
-          server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } },
-          env,
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/e2e/**'],
-          testTimeout: 30_000,
-          hookTimeout: 30_000,
+export default defineConfig(({ mode }) => {
+  const plugins = mode === 'built' ? [compiledModules] : [];
+  const common = { env, server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } } };
+  return {
+    test: {
+      reporters: ['default', './test/closing-line-reporter.ts'],
+      // By default Vitest leaves one core unused, which is half of a small machine.
+      maxWorkers: availableParallelism(),
+      projects: [
+        {
+          plugins,
+          test: {
+            ...common,
+            name: 'unit',
+            // No test replaces a module, so the files share them, and the catalog is read once.
+            isolate: false,
+            include: ['test/**/*.test.ts'],
+            exclude: ['test/e2e/**'],
+            testTimeout: 30_000,
+            hookTimeout: 30_000,
+          },
         },
-      },
-      { test: { name: 'e2e', env, include: ['test/e2e/**/*.test.ts'], testTimeout: 60_000 } },
-    ],
-  },
-}));
+        {
+          plugins,
+          test: { ...common, name: 'e2e', include: ['test/e2e/**/*.test.ts'], testTimeout: 60_000 },
+        },
+      ],
+    },
+  };
+});

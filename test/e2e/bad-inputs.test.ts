@@ -66,7 +66,7 @@ describe('a call that cannot be served', () => {
       'filters beside around',
       'query_logs',
       { paths: ['app.log'], around: { file: 'app.log', line: 1 }, text: 'x' },
-      /leave out text/,
+      /leave out "text"/,
     ],
     [
       'a line of no file',

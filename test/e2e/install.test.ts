@@ -110,8 +110,11 @@ describe('the tarball', { timeout: 0 }, () => {
   let files = [];
 
   beforeAll(async () => {
-    symlinkSync(join(ROOT, 'node_modules'), join(repository, 'node_modules'));
-    tarball = join(repository, await run(repository, 'npm', 'pack', '--silent'));
+    // The install from git covers the build step, so this packs the existing build.
+    tarball = join(
+      folder,
+      await run(ROOT, 'npm', 'pack', '--silent', '--ignore-scripts', '--pack-destination', folder),
+    );
     files = (await run(folder, 'tar', '-tzf', tarball))
       .split('\n')
       .map((path) => path.replace('package/', ''));

@@ -243,7 +243,7 @@ describe('query_logs', () => {
     [{ group_by: 'node', cursor: '0_0_1_0' }, 'earlier answer'],
     [{ stats: 'took', fields: ['db'] }, 'leave one out'],
     [{ exclude: ['/(a/'] }, '"exclude" is not a valid RE2 regular expression'],
-    [{ around: { file: 'api.log', line: 1 }, where: ['a=1'] }, 'leave out where'],
+    [{ around: { file: 'api.log', line: 1 }, where: ['a=1'] }, 'leave out "where"'],
   ])('refuses %j', async (args, reason) => {
     const result = await server.call('query_logs', { paths: ['logs'], ...args });
     expect(result.isError).toBe(true);

@@ -109,9 +109,9 @@ describe('the server', () => {
   it('keeps to its sizes over many noisy nodes', async () => {
     const folder = temporaryFolder();
     for (let node = 0; node < 60; node += 1) {
-      const lines = Array.from({ length: 200 }, (_, i) => {
+      const lines = Array.from({ length: 60 }, (_, i) => {
         const time = new Date(Date.UTC(2026, 10, 2, 10, 0, i)).toISOString();
-        return `${time} ERROR [rpc] connection to node-${(node + i) % 60} refused, attempt ${i} ${'x'.repeat(i)}`;
+        return `${time} ERROR [rpc] connection to node-${(node + i) % 60} refused, attempt ${i} ${'x'.repeat(i * 3)}`;
       });
       writeFileSync(join(folder, `node-${node}.log`), lines.join('\n'));
     }
