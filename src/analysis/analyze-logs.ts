@@ -84,12 +84,12 @@ export async function analyzeLogs(
   const warnings = [...rangeWarnings, ...found.warnings, ...pass.warnings];
   const omissions: Omission[] = [...pass.omissions];
   const baseline = await readBaseline(request, context, vocabulary, { warnings, omissions });
-  if (pass.scan.speakers.size === 0 && pass.omissions.length > 0) {
+  if (pass.scan.streams.size === 0 && pass.omissions.length > 0) {
     throw new UserError(
       'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.',
     );
   }
-  if (pass.scan.speakers.size === 0) {
+  if (pass.scan.streams.size === 0) {
     const during = describeRange(range);
     const spans = during === '' ? [] : await timeSpansOf(found.files, request.timezone, context);
     const advice =
@@ -214,10 +214,10 @@ function askedOf(request: AnalyzeRequest, { input }: BuiltCase, warnings: string
 }
 
 /** The node that wrote a file, where only one did. */
-function writersOf({ speakersOf }: BuiltCase): (file: string) => string | undefined {
+function writersOf({ streamsOf }: BuiltCase): (file: string) => string | undefined {
   const writers = new Map<string, Set<string>>();
-  for (const [node, speakers] of speakersOf) {
-    for (const file of speakers.flatMap((speaker) => [...speaker.files])) {
+  for (const [node, streams] of streamsOf) {
+    for (const file of streams.flatMap((stream) => [...stream.files])) {
       writers.set(file, (writers.get(file) ?? new Set<string>()).add(node.name));
     }
   }

@@ -134,7 +134,7 @@ function evidenceOf(proofs: readonly Quote[], writerOf: NonNullable<LogContext['
     file: proof.file,
     line: proof.line,
     ...(proof.timeMs !== undefined && { time: iso(proof.timeMs) }),
-    node: writerOf(proof.file) ?? proof.speaker,
+    node: writerOf(proof.file) ?? proof.stream,
     text: proof.text,
     ...(proof.note !== undefined && { note: proof.note }),
     ...(proof.words && { words: proof.words }),

@@ -3,7 +3,7 @@ import type { Hypothesis, Proof } from '../diagnosis/hypothesis.ts';
 import { shapeOf } from '../templates/shape.ts';
 
 /** A line to quote, with the name of the node that wrote it. */
-export type Quote = Omit<Proof, 'node'> & { speaker: string };
+export type Quote = Omit<Proof, 'node'> & { stream: string };
 
 const MAX_PROOFS = 12;
 const MAX_CONTRASTS = 2;
@@ -26,7 +26,7 @@ export function chooseProofs({ proofs, contrasts = [] }: Pick<Hypothesis, 'proof
     .toSorted((a, b) => b.weight - a.weight)
     .slice(0, MAX_PROOFS * 4)
     .map((proof, _, all) => withError(proof, all))
-    .map(({ node, ...proof }) => ({ ...proof, speaker: node.name }));
+    .map(({ node, ...proof }) => ({ ...proof, stream: node.name }));
   // One more of their kind says nothing without its counterpart, unless it has a note.
   let left = eachOnce([...chosen, ...single])
     .slice(chosen.length)
@@ -62,7 +62,7 @@ function eachOnce(quotes: readonly Quote[]): Shaped[] {
 }
 
 function worthOf(quote: Shaped, chosen: readonly Shaped[]): number {
-  const own = chosen.filter(({ speaker }) => speaker === quote.speaker);
+  const own = chosen.filter(({ stream }) => stream === quote.stream);
   const alike = own.filter(({ shape }) => shape === quote.shape);
   const isRepeated = alike.length >= OF_A_KIND || alike.some((other) => areTogether(quote, other));
   return (
@@ -75,12 +75,12 @@ function worthOf(quote: Shaped, chosen: readonly Shaped[]): number {
 
 /** Whether a node wrote the same again, and no time tells the two apart. */
 function isEcho(a: Quote, b: Quote): boolean {
-  const areUntimed = a.speaker === b.speaker && a.timeMs === undefined && b.timeMs === undefined;
+  const areUntimed = a.stream === b.stream && a.timeMs === undefined && b.timeMs === undefined;
   return a.text === b.text && (areUntimed || areTogether(a, b));
 }
 
 /** Whether one node wrote two lines in one moment. */
 function areTogether(a: Quote, b: Quote): boolean {
-  if (a.speaker !== b.speaker || a.timeMs === undefined || b.timeMs === undefined) return false;
+  if (a.stream !== b.stream || a.timeMs === undefined || b.timeMs === undefined) return false;
   return Math.abs(a.timeMs - b.timeMs) <= BREATH_MS;
 }

@@ -23,8 +23,8 @@ export function digestInput(
     for (const kept of records.values()) kept.sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
     return {
       name: node.name,
-      cluster: node.family,
-      streams: node.speakers,
+      cluster: node.cluster,
+      streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,
       count: activity.total,
@@ -107,11 +107,11 @@ export function baselineChanges(
 
 /** The template of a record that the scan has kept; its text stands in where it has not. */
 function templateAt(
-  { speakers, miner }: LogScan,
+  { streams, miner }: LogScan,
   { file, line }: { file: string; line: number },
   template: string,
 ): Pick<Change, 'sample' | 'templateId' | 'count'> {
-  for (const { facts, files } of speakers.values()) {
+  for (const { facts, files } of streams.values()) {
     for (const [id, { kept, count }] of files.has(file) ? facts.kinds : []) {
       const record = kept.find((each) => each.file === file && each.event.line === line);
       if (record !== undefined) return { sample: sampleOfKept(record), templateId: miner.resolve(id), count };

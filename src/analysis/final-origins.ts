@@ -1,12 +1,12 @@
 import type { TimeBins } from '../facts/time-bins.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import { allFactsOf } from '../scan/speaker-scan.ts';
+import { allFactsOf } from '../scan/stream-scan.ts';
 import type { TemplateOrigin } from '../scan/template-origin.ts';
 
-/** Where a template was first seen, and the keys of all speakers that wrote it. */
+/** Where a template was first seen, and the keys of all streams that wrote it. */
 export interface FinalOrigin extends TemplateOrigin {
-  speakers: Set<string>;
+  streams: Set<string>;
   /** When each of them wrote it. */
   rates: TimeBins[];
   /** Whether any of them wrote it as a warning or an error. */
@@ -14,19 +14,19 @@ export interface FinalOrigin extends TemplateOrigin {
 }
 
 /** Origins under the final ids of the templates. */
-export function finalOrigins({ origins, miner, speakers }: LogScan): Map<number, FinalOrigin> {
+export function finalOrigins({ origins, miner, streams }: LogScan): Map<number, FinalOrigin> {
   const final = new Map<number, FinalOrigin>();
   for (const [id, origin] of origins) {
     const key = miner.resolve(id);
     const known = final.get(key);
     if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
-      final.set(key, { speakers: new Set(), rates: [], isProblem: false, ...origin });
+      final.set(key, { streams: new Set(), rates: [], isProblem: false, ...origin });
   }
-  for (const [key, speaker] of speakers)
-    for (const [id, { level, rate }] of allFactsOf(speaker).flatMap(({ kinds }) => [...kinds])) {
+  for (const [key, stream] of streams)
+    for (const [id, { level, rate }] of allFactsOf(stream).flatMap(({ kinds }) => [...kinds])) {
       const origin = final.get(miner.resolve(id));
       if (origin === undefined) continue;
-      origin.speakers.add(key);
+      origin.streams.add(key);
       origin.rates.push(rate);
       origin.isProblem ||= isProblem(level);
     }

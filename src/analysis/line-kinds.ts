@@ -50,8 +50,8 @@ export function lineKinds(
   return scan.miner.templates().flatMap(({ id, text, count }) => {
     const origin = origins.get(id);
     if (origin === undefined) return [];
-    const { file, line, timeMs, speakers, isProblem } = origin;
-    const nodes = [...new Set([...speakers].flatMap((key) => input.directory.ofSpeaker(key) ?? []))];
+    const { file, line, timeMs, streams, isProblem } = origin;
+    const nodes = [...new Set([...streams].flatMap((key) => input.directory.ofStream(key) ?? []))];
     const timed = timeMs !== undefined && { start: iso(timeMs) };
     const beganAsPlanned =
       timeMs === undefined

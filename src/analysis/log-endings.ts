@@ -4,7 +4,7 @@ import type { ClusterModel } from '../diagnosis/hypothesis.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { FileReport } from '../logs/event.ts';
 import type { Node } from '../nodes/node-directory.ts';
-import type { SpeakerScan } from '../scan/speaker-scan.ts';
+import type { StreamScan } from '../scan/stream-scan.ts';
 import type { RecordSample } from '../scan/variants.ts';
 import { groupBy } from '../statistics/group-by.ts';
 import { shapeOf } from '../templates/shape.ts';
@@ -23,14 +23,14 @@ const MAX_LAST_LINE_CHARS = 200;
 
 /** How the log of each node ends. `files`: what reading each file gave, by its name. */
 export function logEndings(
-  { speakersOf, collectors, input }: BuiltCase,
+  { streamsOf, collectors, input }: BuiltCase,
   models: readonly ClusterModel[],
   files: ReadonlyMap<string, Pick<FileReport, 'endsMidLine' | 'lines'>>,
 ): Map<Node, Ending> {
   const lastLife = new Map(
     models.flatMap(({ lives }) => [...lives].map(([{ name }, own]) => [name, own.at(-1)] as const)),
   );
-  const lasts = [...speakersOf].flatMap(([node, streams]) => {
+  const lasts = [...streamsOf].flatMap(([node, streams]) => {
     const last = lastRecordOf(streams);
     const activity = collectors.get(node)?.activity;
     return last && activity ? [{ node, last, activity, shape: shapeOf(bodyOf(last)) }] : [];
@@ -64,7 +64,7 @@ export function logEndings(
 }
 
 /** The last record that a node wrote itself. */
-export function lastRecordOf(streams: readonly SpeakerScan[]): RecordSample | undefined {
+export function lastRecordOf(streams: readonly StreamScan[]): RecordSample | undefined {
   const [latest] = streams
     .filter(({ isSpokenFor, previousLine }) => !isSpokenFor && previousLine !== undefined)
     .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));

@@ -38,7 +38,7 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
       // A log that was cut has a warning of its own.
       if (isTailed) continue;
       // Its platform tells whether it ran; one that never did has no log.
-      if (!hasOwnLog(node) && node.speakers.length > 0) continue;
+      if (!hasOwnLog(node) && node.streams.length > 0) continue;
       if (!hasOwnLog(node))
         warnings.set(
           node.name,
@@ -65,7 +65,7 @@ export function tellTailed({ tailed, input: { activity } }: BuiltCase): string[]
 }
 
 function lateLogs(activity: Logs['activity']): string[] {
-  const late = [...groupBy([...activity], ([{ family }]) => family).values()].flatMap((fellows) => {
+  const late = [...groupBy([...activity], ([{ cluster: family }]) => family).values()].flatMap((fellows) => {
     const startMs = Math.min(...fellows.map(([, { firstMs }]) => firstMs));
     const endMs = Math.max(...fellows.map(([, { lastMs }]) => lastMs));
     return fellows.filter(([, { firstMs }]) => firstMs - startMs > Math.max(TOGETHER_MS, endMs - firstMs));

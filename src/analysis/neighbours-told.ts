@@ -6,11 +6,11 @@ const MOST_NAMED = 6;
 const MOST_CHARS = 40;
 
 /** A warning that names the programs which had trouble and were taken for neighbours of the service: that is a guess. */
-export function neighboursTold({ speakersOf, input }: BuiltCase): string[] {
+export function neighboursTold({ streamsOf, input }: BuiltCase): string[] {
   const counts = new Map<string, number>();
-  for (const logs of speakersOf.values()) {
+  for (const logs of streamsOf.values()) {
     const neighbours = neighboursOf(logs);
-    for (const seen of logs.flatMap(({ sightings }) => sightings.all())) {
+    for (const seen of logs.flatMap(({ excerpts }) => excerpts.all())) {
       const isTrouble = input.catalogue.signals.get(seen.signal)?.tone === 'bad';
       const name = isTrouble ? neighbours.writerOf(seen)?.split('/').at(-1) : undefined;
       if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + seen.weight);

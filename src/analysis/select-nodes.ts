@@ -27,7 +27,8 @@ export function nodesNamed(given: string, directory: NodeDirectory): string[] {
   const lower = asked.toLowerCase();
   const exact = directory.nodes.filter(
     (node) =>
-      [node, node.housed?.machine].some((one) => one?.name.toLowerCase() === lower) || speaksIn(node, asked),
+      [node, node.colocated?.machine].some((one) => one?.name.toLowerCase() === lower) ||
+      speaksIn(node, asked),
   );
   if (exact.length > 0) return exact.map((node) => node.name);
   const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
@@ -38,14 +39,14 @@ export function nodesNamed(given: string, directory: NodeDirectory): string[] {
   return resolved !== undefined && known.has(resolved) ? [resolved.name] : [];
 }
 
-/** Whether a node's records come from a file: speakers are named by their file, and by a name within it. */
+/** Whether a node's records come from a file: streams are named by their file, and by a name within it. */
 function speaksIn(node: Node, file: string): boolean {
-  return node.speakers.some((key) => key.split('\0')[0] === file);
+  return node.streams.some((key) => key.split('\0')[0] === file);
 }
 
 /** Says that names stand for no node, and which nodes there are. */
 export function unknownNodes(unknown: readonly string[], directory: NodeDirectory): string {
-  const names = directory.nodes.filter((node) => node.speakers.length > 0).map((node) => node.name);
+  const names = directory.nodes.filter((node) => node.streams.length > 0).map((node) => node.name);
   const more = names.length > 12 ? `, ${names.length - 12} more` : '';
   const asked = unknown.slice(0, 6).map((name) => `"${name.slice(0, 60)}"`);
   return `"nodes": no node is named ${asked.join(', ')}; the nodes are ${names.slice(0, 12).join(', ')}${more}`;

@@ -1,6 +1,6 @@
 import type { FileReport } from '../logs/event.ts';
 import type { Node } from '../nodes/node-directory.ts';
-import { allFactsOf, type SpeakerScan } from '../scan/speaker-scan.ts';
+import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
 import type { BuiltCase } from './case/build-case.ts';
 import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
@@ -36,32 +36,32 @@ export function summarize(
     formats: [...formats]
       .map(([format, counts]) => ({ format, ...counts }))
       .sort((a, b) => b.lines - a.lines),
-    nodes: [...built.speakersOf].map(([node, speakers]) => {
+    nodes: [...built.streamsOf].map(([node, streams]) => {
       const silence = isSure ? undefined : silenceOf(built.input, node);
-      return { ...nodeSummary(node, speakers), ...endings.get(node), ...(silence && { silence }) };
+      return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
     }),
   };
 }
 
 /** Records that were analysed: those within the time asked for. */
-function recordsOf({ speakersOf }: BuiltCase): number {
+function recordsOf({ streamsOf }: BuiltCase): number {
   let records = 0;
-  for (const speakers of speakersOf.values()) for (const speaker of speakers) records += speaker.records;
+  for (const streams of streamsOf.values()) for (const stream of streams) records += stream.records;
   return records;
 }
 
-function nodeSummary(node: Node, speakers: readonly SpeakerScan[]): NodeSummary {
+function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
   const files = new Set<string>();
   let lines = 0;
   let errors = 0;
   let warnings = 0;
   let firstMs = Number.POSITIVE_INFINITY;
   let lastMs = Number.NEGATIVE_INFINITY;
-  for (const speaker of speakers) {
-    for (const file of speaker.files) files.add(file);
-    lines += speaker.records;
+  for (const stream of streams) {
+    for (const file of stream.files) files.add(file);
+    lines += stream.records;
   }
-  for (const { activity } of speakers.flatMap(allFactsOf)) {
+  for (const { activity } of streams.flatMap(allFactsOf)) {
     errors += activity.errors;
     warnings += activity.warnings;
     if (activity.firstMs !== undefined) firstMs = Math.min(firstMs, activity.firstMs);

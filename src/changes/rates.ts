@@ -14,7 +14,7 @@ const STOPPED = { gaps: 8, ms: 8_000 };
 export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
   return nodes.flatMap(({ name, facts }) =>
     facts.flatMap((fact): Change[] => {
-      const [line] = fact.sightings;
+      const [line] = fact.excerpts;
       if (line === undefined || (fact.kind !== 'burst' && fact.kind !== 'bad-requests')) return [];
       const sample = sampleOfLine(line);
       const { startMs, endMs, count } = fact;

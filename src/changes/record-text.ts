@@ -1,5 +1,5 @@
+import type { Excerpt } from '../facts/excerpt.ts';
 import type { Pending } from '../facts/pending-record.ts';
-import type { Sighting } from '../facts/sighting.ts';
 import { createEvent } from '../logs/formats/format.ts';
 import { roleOfKey } from '../logs/formats/json-keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
@@ -77,7 +77,7 @@ function isHeader(key: string, value: unknown, { node, component }: Partial<Writ
 }
 
 /** Parses a line again of which the scan kept only the text. */
-export function sampleOfLine({ file, line, timeMs, text }: Sighting): RecordSample {
+export function sampleOfLine({ file, line, timeMs, text }: Excerpt): RecordSample {
   const event = eventsOfText(text).events[0] ?? createEvent('unknown', text, {});
   return sampleOf(file, { ...event, line, timeMs, raw: text });
 }

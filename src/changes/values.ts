@@ -71,7 +71,7 @@ function withoutSecret(change: Change): Change {
 /** The scan follows numbers through logs of any length; only their first records are kept whole. */
 function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
   if (fact.kind !== 'latency-shift' && fact.kind !== 'value-shift' && fact.kind !== 'growth') return [];
-  const line = fact.contrasts?.[0]?.[1] ?? fact.sightings.at(fact.kind === 'growth' ? -1 : 0);
+  const line = fact.contrasts?.[0]?.[1] ?? fact.excerpts.at(fact.kind === 'growth' ? -1 : 0);
   if (line === undefined) return [];
   const [before, during] =
     fact.kind === 'latency-shift' ? [fact.usualMs, fact.shiftedMs] : [fact.from, fact.to];
@@ -83,7 +83,7 @@ function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Chan
       startMs: fact.startMs,
       endMs: fact.endMs,
       nodes: [node.name],
-      count: fact.kind === 'latency-shift' ? fact.count : fact.sightings.length,
+      count: fact.kind === 'latency-shift' ? fact.count : fact.excerpts.length,
       gravity: 'plain',
       templateId: finalId(fact.templateId),
       detail: '',

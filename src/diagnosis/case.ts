@@ -1,13 +1,13 @@
 import type { Fact } from '../facts/fact.ts';
-import type { Lapse, TimedSighting } from '../facts/lapses-in.ts';
+import type { Lapse, TimedExcerpt } from '../facts/lapses-in.ts';
 import type { UsualRequest } from '../facts/requests/request-track.ts';
 import type { TaskLedger } from '../facts/tasks/task-ledger.ts';
 import type { Node, NodeDirectory } from '../nodes/node-directory.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
-import type { SignalSighting } from '../scan/sighting-log.ts';
+import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 
-/** A sighting whose names are resolved: who says what of whom, when. */
-export interface Observation extends SignalSighting {
+/** An excerpt whose names are resolved: who says what of whom, when. */
+export interface Observation extends SignalExcerpt {
   /** Its place on the time line. */
   timeMs: number;
   /** Its place in its log, in lines: greater for what was written later, also in a file that stands newest first. */
@@ -20,11 +20,11 @@ export interface Observation extends SignalSighting {
   observer: Node;
   /** Other nodes that the record names, in order. */
   subjects: Node[];
-  /** All nodes that the record names, the speaker included, in order. */
+  /** All nodes that the record names, the stream included, in order. */
   named: Node[];
   /** Its subject, where the record names nobody and only its circumstances point to one. */
   inferredSubject?: Node;
-  /** Who asked, where the record is of a request that its speaker served. */
+  /** Who asked, where the record is of a request that its stream served. */
   caller?: Node;
   /** The server that is meant where the record names a fellow who is only heard through it, if the logs know it. */
   heardThrough?: Node | 'unknown';
@@ -76,7 +76,7 @@ export interface Exchange {
   subject: Node;
   templateId: number;
   /** In order of time. */
-  records: readonly TimedSighting[];
+  records: readonly TimedExcerpt[];
   lapses: readonly Lapse[];
 }
 
@@ -110,7 +110,7 @@ export interface Case {
   serving?: ReadonlySet<Node>;
   /** Whom each node calls directly, as far as logs of requests tell; in the order of its calls. */
   callGraph?: ReadonlyMap<Node, readonly Node[]>;
-  /** Who had which task when; speakers bear the names of their nodes. */
+  /** Who had which task when; streams bear the names of their nodes. */
   tasks?: TaskLedger;
   activity: ReadonlyMap<Node, NodeActivity>;
   /** Clocks that differed from the others all the time; the times of their nodes have been put right. */
@@ -143,8 +143,8 @@ export function isTailedAfter({ activity }: Pick<Case, 'activity'>, node: Node, 
 }
 
 /** Whether a record is what Kubernetes or Docker says of a node, not what that says itself. */
-export function isReported({ observer, speaker }: Observation): boolean {
-  return observer.reports?.includes(speaker) === true;
+export function isReported({ observer, stream }: Observation): boolean {
+  return observer.statusStreams?.includes(stream) === true;
 }
 
 /** Where a record stands: one record may state several things. */

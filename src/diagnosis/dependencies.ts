@@ -62,7 +62,7 @@ function readDependencies(input: Pick<Case, 'observations' | 'callGraph'>): Depe
 function note(said: Map<Node, Map<Node, number>>, { observer, subjects, weight }: Observation): void {
   const own = said.get(observer) ?? new Map<Node, number>();
   for (const subject of subjects.slice(0, 1)) {
-    if (subject.family === observer.family) continue;
+    if (subject.cluster === observer.cluster) continue;
     own.set(subject, (own.get(subject) ?? 0) + weight);
   }
   said.set(observer, own);

@@ -2,7 +2,7 @@ import type { LogEvent } from '../logs/event.ts';
 import { counted } from '../logs/plural.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import { cutText, quoteLine } from '../safety/quote-line.ts';
-import { MAX_SIGNAL_TEXT } from '../scan/sighting-log.ts';
+import { MAX_SIGNAL_TEXT } from '../scan/excerpt-log.ts';
 import type { Observation } from './case.ts';
 import { listNames, type Proof, proofOf } from './hypothesis.ts';
 import { clock, during, opening } from './wording.ts';

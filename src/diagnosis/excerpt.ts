@@ -21,7 +21,7 @@ export function isExcerpt({ activity, startMs, endMs }: Case): boolean {
     let records = 0;
     for (const each of activity.values()) records += each.count(startMs, endMs);
     const files = new Set(
-      [...activity.keys()].flatMap(({ speakers }) => speakers.map((key) => key.split('\0')[0])),
+      [...activity.keys()].flatMap(({ streams }) => streams.map((key) => key.split('\0')[0])),
     );
     short = records < RECORDS && files.size < FILES;
     known.set(activity, short);

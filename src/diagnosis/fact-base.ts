@@ -12,9 +12,9 @@ export function factBase(
     nodes: [fact.node],
     startMs: fact.startMs,
     endMs: fact.endMs,
-    proofs: fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
+    proofs: fact.excerpts.map((excerpt) => ({ ...excerpt, node: fact.node, weight: 4 })),
     contrasts: notedContrasts(fact),
-    support: fact.sightings.length,
+    support: fact.excerpts.length,
     strength,
   };
 }

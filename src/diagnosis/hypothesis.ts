@@ -1,4 +1,4 @@
-import type { Contrast, Sighting } from '../facts/sighting.ts';
+import type { Contrast, Excerpt } from '../facts/excerpt.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import type { Reason } from '../patterns/pattern-schema.ts';
 import type { Absence } from './absences/absences.ts';
@@ -10,7 +10,7 @@ import type { Outage } from './links/reachability.ts';
 import type { Life } from './lives/lives.ts';
 
 /** A line that speaks for a hypothesis, with the node that wrote it. */
-export interface Proof extends Sighting {
+export interface Proof extends Excerpt {
   node: Node;
   /** How telling it is; the most telling are quoted. */
   weight: number;

@@ -1,5 +1,5 @@
+import type { Contrast } from '../facts/excerpt.ts';
 import type { Fact } from '../facts/fact.ts';
-import type { Contrast } from '../facts/sighting.ts';
 
 /** By kind of fact: what the earlier record is, and what the later is to it. */
 const NOTES: Partial<Record<Fact['kind'], readonly [string, string]>> = {
@@ -23,7 +23,7 @@ export function notedContrasts({ kind, contrasts = [] }: Fact): Contrast[] {
   const notes = NOTES[kind];
   if (notes === undefined) return [];
   return contrasts.map(([earlier, later]) => {
-    const whose = earlier.file === later.file ? '' : ` of ${earlier.speaker}`;
+    const whose = earlier.file === later.file ? '' : ` of ${earlier.stream}`;
     return [
       { ...earlier, note: notes[0] },
       { ...later, note: `${notes[1]} line ${earlier.line}${whose}` },

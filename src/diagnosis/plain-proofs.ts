@@ -1,4 +1,4 @@
-import type { Sighting } from '../facts/sighting.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
 import type { Node } from '../nodes/node-directory.ts';
 import type { Observation } from './case.ts';
 import { type Proof, proofOf } from './hypothesis.ts';
@@ -8,7 +8,7 @@ import type { Life } from './lives/lives.ts';
 
 /** The records on either side of a silence, as far as they are known. */
 export function proofsOfSilence(
-  { before, after }: { before?: Sighting | undefined; after?: Sighting | undefined },
+  { before, after }: { before?: Excerpt | undefined; after?: Excerpt | undefined },
   node: Node,
   weight: number,
 ): Proof[] {

@@ -20,7 +20,7 @@ export function quotesInternalError({ text }: Pick<Observation, 'text'>): boolea
   return INTERNAL.test(text);
 }
 
-/** Whether the trouble that a record names is what a server answered, not the speaker's own. */
+/** Whether the trouble that a record names is what a server answered, not the stream's own. */
 export function quotesStatus({ text, head = '' }: Pick<Observation, 'text' | 'head'>): boolean {
   return STATUS.test(text) || STATUS.test(head);
 }

@@ -28,11 +28,11 @@ export interface StatedFault {
   title: (who: string, episode: readonly Observation[]) => string;
   /** What to do before the advice of its pattern, while it lasts and afterwards. */
   move?: (who: string) => string;
-  /** Where the fault is, given who said it; the speaker unless said otherwise. */
+  /** Where the fault is, given who said it; the stream unless said otherwise. */
   place?: (seen: Observation) => Node;
   /** Records that do not count (a false guess of the software, a start). */
   unless?: (seen: Observation, model: ClusterModel) => boolean;
-  /** Counts also while its speaker starts or is being restarted: nothing about a start makes it harmless. */
+  /** Counts also while its stream starts or is being restarted: nothing about a start makes it harmless. */
   always?: boolean;
   /** Programs also tell as news, once or twice, how they cope with little of it: that is no fault yet. */
   weakAsNews?: boolean;
@@ -124,7 +124,7 @@ function hypothesisOf(
   const count = countOf(episode);
   const [weak, strong] = fault.strength;
   const endMs = over?.timeMs ?? endOfTrouble(model.input, episode);
-  const speakers = distinct(episode.map((seen) => seen.observer));
+  const streams = distinct(episode.map((seen) => seen.observer));
   const move = fault.move?.(node.name);
   const longestMs = longestOf(episode).attrs.ms ?? 0;
   const longest = longestMs > 0 ? ` The longest reported duration is ${duration(longestMs)}.` : '';
@@ -133,7 +133,7 @@ function hypothesisOf(
     culprits: [node],
     nodes: distinct(
       [node],
-      speakers,
+      streams,
       episode.flatMap((seen) => seen.subjects.slice(0, 2)),
     ),
     startMs: first.timeMs,
@@ -177,7 +177,7 @@ function longestOf(episode: readonly Observation[]): Observation {
   return episode.reduce((most, seen) => ((seen.attrs.ms ?? 0) > (most.attrs.ms ?? 0) ? seen : most));
 }
 
-/** First records of each signal and speaker, then the one that tells the longest time, and the last. */
+/** First records of each signal and stream, then the one that tells the longest time, and the last. */
 function pickTelling(episode: readonly Observation[]): Observation[] {
   const seenKeys = new Set<string>();
   const telling: Observation[] = [];

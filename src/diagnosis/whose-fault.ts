@@ -47,7 +47,7 @@ function isPassedOn(model: ClusterModel, seen: Observation): boolean {
   return observationsOf(model.input, [seen.signal], near).some(
     ({ observer }) =>
       observer !== seen.observer &&
-      observer.family !== seen.observer.family &&
+      observer.cluster !== seen.observer.cluster &&
       !isServerOf(seen.observer, observer) &&
       (quotesStatus(seen) ||
         dependsOn(seen.observer, observer) ||
@@ -106,7 +106,7 @@ function gotNoSocket({ input }: ClusterModel, seen: Observation): boolean {
 const LASTING = new Set(['no-space']);
 const LASTING_MS = 60_000;
 
-/** The node that a line names, where it says the same about that time, and not as the answer that it got from the speaker. */
+/** The node that a line names, where it says the same about that time, and not as the answer that it got from the stream. */
 function toldOfOther(
   { input }: ClusterModel,
   { signal, timeMs, observer, subjects, attrs }: Observation,
@@ -117,7 +117,7 @@ function toldOfOther(
   const near = { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS };
   return subjects.find(
     (subject) =>
-      (subject.family === observer.family || dependenciesOf(input).dependsOn(observer, subject)) &&
+      (subject.cluster === observer.cluster || dependenciesOf(input).dependsOn(observer, subject)) &&
       observationsOf(input, [signal], { ...near, observer: subject }).some(
         (theirs) => !(theirs.subjects.includes(observer) && quotesServerError(theirs)),
       ),
@@ -159,7 +159,7 @@ function toldOfServer({ input }: ClusterModel, { signal, timeMs, subjects }: Obs
   if (!PASSED_ON.has(signal) || subjects.length > 0) return undefined;
   const near = { fromMs: timeMs - PASSED_ON_MS, toMs: timeMs + PASSED_ON_MS };
   const tellers = distinct(observationsOf(input, [signal], near).map(({ observer }) => observer));
-  const families = new Set(tellers.map(({ family }) => family));
+  const families = new Set(tellers.map(({ cluster: family }) => family));
   if (families.size < 2 || tellers.some(isKnownServer)) return undefined;
   if (observationsOf(input, OWN, near).some(({ observer }) => tellers.includes(observer))) return undefined;
   return tellers.some((teller) => hasUntroubledFellows(input, teller, tellers, timeMs))
@@ -174,13 +174,13 @@ function isKnownServer({ kind, name }: Node): boolean {
 /** Whether most others of its software work on without that complaint: they call the same server. */
 function hasUntroubledFellows(
   input: Case,
-  { family }: Node,
+  { cluster: family }: Node,
   tellers: readonly Node[],
   timeMs: number,
 ): boolean {
   const busy = input.nodes.filter(
     (node) =>
-      node.family === family && (input.activity.get(node)?.count(timeMs, timeMs + PASSED_ON_MS) ?? 0) > 0,
+      node.cluster === family && (input.activity.get(node)?.count(timeMs, timeMs + PASSED_ON_MS) ?? 0) > 0,
   );
   return busy.filter((node) => !tellers.includes(node)).length > busy.length / 2;
 }
@@ -217,7 +217,7 @@ function onlyServer(input: Case): Node | undefined {
 /** Answers that a client only passes on: nobody ever speaks of it, others speak of the node it names. */
 function isToldByClient(model: ClusterModel, seen: Observation): boolean {
   const [subject] = seen.subjects;
-  if (subject === undefined || subject.family === seen.observer.family || isAcceptedCaller(subject, seen))
+  if (subject === undefined || subject.cluster === seen.observer.cluster || isAcceptedCaller(subject, seen))
     return false;
   return (
     PASSED_ON.has(seen.signal) &&

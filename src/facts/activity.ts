@@ -4,7 +4,7 @@ import { SparseBins } from './sparse-bins.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
 const BIN_MS = 250;
-/** A speaker that writes without a break for a day is still told to the second. */
+/** A stream that writes without a break for a day is still told to the second. */
 const MAX_BINS = 100_000;
 const MAX_PROBLEM_BINS = 4_096;
 
@@ -14,7 +14,7 @@ const LEAST_TIMED = 1 / 2;
 const MANY_TIMED = 50;
 const LEAST_OF_MANY = 0.2;
 
-/** Records of one speaker over time: how many, how many warnings and errors, in bounded memory. */
+/** Records of one stream over time: how many, how many warnings and errors, in bounded memory. */
 export class Activity {
   readonly #bins = new SparseBins(BIN_MS, MAX_BINS);
   readonly #problems = new SparseBins(BIN_MS, MAX_PROBLEM_BINS);

@@ -1,8 +1,8 @@
+import { firstAndLast } from './excerpt.ts';
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';
-import { firstAndLast } from './sighting.ts';
 import type { ClockJump, Gap, Strand } from './strand.ts';
 
-/** Steps of a speaker's clock, and the gaps that are no silence but the clock's other step. */
+/** Steps of a stream's clock, and the gaps that are no silence but the clock's other step. */
 export interface ClockSteps {
   facts: (TimeBackwardsFact | TimeForwardsFact)[];
   /** Gaps explained by a step forward. */
@@ -13,31 +13,31 @@ export interface ClockSteps {
 const RESTART_MS = 30_000;
 
 /** Pairs each step back with the gap, before or after it in the file, that puts the clock forward by as much. */
-export function clockStepsOf(speaker: string, strands: readonly Strand[]): ClockSteps {
+export function clockStepsOf(stream: string, strands: readonly Strand[]): ClockSteps {
   const facts: ClockSteps['facts'] = [];
   const forward = new Set<Gap>();
   for (const strand of strands) {
     for (const jump of strand.confirmedJumps()) {
       facts.push({
         kind: 'time-backwards',
-        speaker,
+        stream,
         startMs: jump.before.timeMs ?? 0,
         endMs: jump.after.timeMs ?? 0,
         jumpMs: jump.jumpMs,
-        sightings: [jump.before, jump.after],
-        contrasts: firstAndLast([jump.before, jump.after], speaker),
+        excerpts: [jump.before, jump.after],
+        contrasts: firstAndLast([jump.before, jump.after], stream),
       });
       const gap = counterpart(jump, strand.gaps, forward);
       if (gap?.before === undefined || gap.after === undefined) continue;
       forward.add(gap);
       facts.push({
         kind: 'time-forwards',
-        speaker,
+        stream,
         startMs: gap.fromMs,
         endMs: gap.toMs,
         jumpMs: gap.toMs - gap.fromMs,
-        sightings: [gap.before, gap.after],
-        contrasts: firstAndLast([gap.before, gap.after], speaker),
+        excerpts: [gap.before, gap.after],
+        contrasts: firstAndLast([gap.before, gap.after], stream),
       });
     }
   }

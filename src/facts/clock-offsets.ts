@@ -1,8 +1,8 @@
 import { median, quantile } from '../statistics/quantile.ts';
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import type { ClockOffsetFact } from './fact.ts';
 import { contrastsBetween, pairIds } from './id-pairs.ts';
-import { sightingsOfIds } from './id-set.ts';
+import { excerptsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
 const MIN_OFFSET_MS = 1000;
@@ -15,7 +15,7 @@ const MAX_SPREAD_MS = 500;
 /** Where so many records agree while others disagree, no clock is off: ids were given out anew. */
 const MAX_AGREEING = 0.5;
 
-/** How far the records of one speaker moved against those of another, for a time. */
+/** How far the records of one stream moved against those of another, for a time. */
 interface Disagreement {
   a: IdLink;
   b: IdLink;
@@ -23,12 +23,12 @@ interface Disagreement {
   pairs: { a: IdEntry; b: IdEntry }[];
 }
 
-/** Times of the records of two speakers that agree, by speaker. */
+/** Times of the records of two streams that agree, by stream. */
 type Agreeing = ReadonlyMap<string, number[]>;
 
 /**
- * Times in which the records of two speakers about the same ids stand constantly further apart than usual.
- * The clock at fault is that of the speaker who disagrees with most others.
+ * Times in which the records of two streams about the same ids stand constantly further apart than usual.
+ * The clock at fault is that of the stream who disagrees with most others.
  */
 export function clockOffsets(links: readonly IdLink[]): ClockOffsetFact[] {
   const found = new Map<string, Disagreement>();
@@ -38,8 +38,8 @@ export function clockOffsets(links: readonly IdLink[]): ClockOffsetFact[] {
     for (let j = i + 1; j < links.length; j++) {
       const a = links[i];
       const b = links[j];
-      if (a === undefined || b === undefined || a.speaker === b.speaker) continue;
-      const names = [a.speaker.speaker, b.speaker.speaker];
+      if (a === undefined || b === undefined || a.stream === b.stream) continue;
+      const names = [a.stream.stream, b.stream.stream];
       const key = names.slice().sort().join('\n');
       const times = agreeing.get(key) ?? new Map(names.map((name): [string, number[]] => [name, []]));
       agreeing.set(key, times);
@@ -57,8 +57,8 @@ export function clockOffsets(links: readonly IdLink[]): ClockOffsetFact[] {
   const facts: ClockOffsetFact[] = [];
   for (const [key, disagreement] of found) {
     const { a, b } = disagreement;
-    const doubtA = partners.get(a.speaker.speaker)?.size ?? 0;
-    const doubtB = partners.get(b.speaker.speaker)?.size ?? 0;
+    const doubtA = partners.get(a.stream.stream)?.size ?? 0;
+    const doubtB = partners.get(b.stream.stream)?.size ?? 0;
     const fact = factOf(disagreement, doubtA > doubtB);
     const times = agreeing.get(key)?.get(fact.other) ?? [];
     const meanwhile = times.filter((timeMs) => timeMs >= fact.startMs && timeMs <= fact.endMs);
@@ -76,8 +76,8 @@ function compare(a: IdLink, b: IdLink, agreeing: Agreeing): Disagreement | undef
   const near = rows.filter((row) => Math.abs(row.b.firstMs - row.a.firstMs - usual) < MIN_OFFSET_MS / 2);
   const far = rows.filter((row) => Math.abs(row.b.firstMs - row.a.firstMs - usual) >= MIN_OFFSET_MS);
   for (const row of near) {
-    agreeing.get(a.speaker.speaker)?.push(row.a.firstMs);
-    agreeing.get(b.speaker.speaker)?.push(row.b.firstMs);
+    agreeing.get(a.stream.stream)?.push(row.a.firstMs);
+    agreeing.get(b.stream.stream)?.push(row.b.firstMs);
   }
   if (near.length < MIN_USUAL_PAIRS || far.length < MIN_PAIRS) return undefined;
   const shifts = far.map((row) => row.b.firstMs - row.a.firstMs - usual);
@@ -116,16 +116,16 @@ function factOf(disagreement: Disagreement, aIsOff: boolean): ClockOffsetFact {
   const rightTimes = pairs.map((pair) => (aIsOff ? pair.b : pair.a).firstMs);
   return {
     kind: 'clock-offset',
-    speaker: off.speaker.speaker,
-    other: right.speaker.speaker,
+    stream: off.stream.stream,
+    other: right.stream.stream,
     startMs: Math.min(...rightTimes),
     endMs: Math.max(...rightTimes),
-    sightings: [
-      ...sightingsOfIds(
+    excerpts: [
+      ...excerptsOfIds(
         pairs.map((pair) => pair.a),
         4,
       ),
-      ...sightingsOfIds(
+      ...excerptsOfIds(
         pairs.map((pair) => pair.b),
         4,
       ),

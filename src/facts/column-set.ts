@@ -42,7 +42,7 @@ export class ColumnSet implements FieldSink {
   /** Where the next value of a text is expected, since a kind names them in one order. */
   #next = 0;
 
-  /** `sequences`: those of the speaker by name, shared by its kinds; `isLong`: whether structured records are read for their members alone. */
+  /** `sequences`: those of the stream by name, shared by its kinds; `isLong`: whether structured records are read for their members alone. */
   constructor(sequences: Map<string, Sequence>, isLong = false) {
     this.#sequences = sequences;
     this.#isLong = isLong;

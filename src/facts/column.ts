@@ -56,7 +56,7 @@ const ID_SHARE = 0.2;
 
 /**
  * Decides what a column is from its first values and the times they came at. `sequences` holds the
- * sequences of the speaker by name: kinds of record that share a sequence are missing a value together.
+ * sequences of the stream by name: kinds of record that share a sequence are missing a value together.
  */
 export function settleColumn(
   column: Column,
@@ -196,7 +196,7 @@ export function noteGaps(column: Column | undefined): void {
   if (column.sequence !== undefined) column.sequence.overflown = true;
 }
 
-/** Joins two columns of one name into the first. Sequences are joined by the speaker, who shares them among kinds. */
+/** Joins two columns of one name into the first. Sequences are joined by the stream, who shares them among kinds. */
 export function joinColumns(own: Column, other: Column): void {
   if (own.series === undefined) own.series = other.series;
   else if (other.series !== undefined) own.series.merge(other.series);

@@ -3,7 +3,7 @@ import type { FactCollector } from './fact-collector.ts';
 import type { IdSet } from './id-set.ts';
 
 interface Ids {
-  speaker: FactCollector;
+  stream: FactCollector;
   column: Column;
   set: IdSet;
   /** Whether the same records bear another id, which never comes again. */
@@ -17,7 +17,7 @@ const MAX_COLUMNS = 64;
 const PROBES = 48;
 
 /**
- * Forgets ids that are none: where another speaker names nearly each of them several times, and the records bear an id of
+ * Forgets ids that are none: where another stream names nearly each of them several times, and the records bear an id of
  * their own besides, several clients count for themselves, and one number stands for a thing of each. That two nodes
  * worked on it, or one twice, says nothing.
  */
@@ -25,18 +25,18 @@ export function dropSharedCounts(collectors: readonly FactCollector[]): void {
   const all = collectors.flatMap(idsOf).sort((a, b) => b.set.total - a.set.total);
   const shared = all.filter(({ set }) => isNamedSeveralTimes(set)).slice(0, MAX_COLUMNS);
   if (shared.length === 0) return;
-  for (const { speaker, column, set, isBesideOwn } of all) {
-    if (isBesideOwn && shared.some((other) => other.speaker !== speaker && isAmong(set, other.set)))
+  for (const { stream, column, set, isBesideOwn } of all) {
+    if (isBesideOwn && shared.some((other) => other.stream !== stream && isAmong(set, other.set)))
       column.ids = undefined;
   }
 }
 
-function idsOf(speaker: FactCollector): Ids[] {
-  return [...speaker.kinds.values()].flatMap(({ columns }) => {
+function idsOf(stream: FactCollector): Ids[] {
+  return [...stream.kinds.values()].flatMap(({ columns }) => {
     columns?.settle();
     const all = (columns?.columns ?? []).flatMap((column) => {
       const set = column.ids;
-      return set !== undefined && set.ids.size >= MIN_IDS ? [{ speaker, column, set }] : [];
+      return set !== undefined && set.ids.size >= MIN_IDS ? [{ stream, column, set }] : [];
     });
     const own = all.filter(({ set }) => isOwnId(set));
     return all.map((one) => ({ ...one, isBesideOwn: own.some(({ column }) => column !== one.column) }));

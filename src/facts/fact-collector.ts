@@ -17,12 +17,12 @@ import { silencesOf } from './silence.ts';
 import { Strand } from './strand.ts';
 import { VersionLog, versionMembersOf } from './version-log.ts';
 
-/** Kinds of record beyond this are counted for the speaker alone. */
+/** Kinds of record beyond this are counted for the stream alone. */
 const MAX_KINDS = 20_000;
 /** Kinds whose fields are looked at. */
 const MAX_KINDS_WITH_FIELDS = 200;
 const MAX_KINDS_OF_LONG = 64;
-/** Beyond so many records of a speaker the numbers of every eighth record of a kind are looked at. */
+/** Beyond so many records of a stream the numbers of every eighth record of a kind are looked at. */
 const DENSE_RECORDS = 20_000;
 /** So many records of a kind are searched for a version. */
 const PROBED = 32;
@@ -34,9 +34,9 @@ const NEW_KINDS = 3;
 const STARTUP_PAUSE_MS = 10_000;
 const MAX_STARTUP_MS = 60_000;
 
-/** Collects what the records of one speaker show by their times, rates, numbers and ids, in bounded memory. */
+/** Collects what the records of one stream show by their times, rates, numbers and ids, in bounded memory. */
 export class FactCollector {
-  readonly speaker: string;
+  readonly stream: string;
   readonly activity = new Activity();
   kinds = new Map<number, Kind>();
   /** Sequences by the name of their field, over all kinds of record. */
@@ -50,9 +50,9 @@ export class FactCollector {
   readonly #isLong: boolean;
   #strands: Strand[];
 
-  /** `speaker`: any key that tells speakers apart; `file`: name for the sightings; `isLong`: whether a sample of its records is enough. */
-  constructor(speaker: string, file: string, isLong = false) {
-    this.speaker = speaker;
+  /** `stream`: any key that tells streams apart; `file`: name for the excerpts; `isLong`: whether a sample of its records is enough. */
+  constructor(stream: string, file: string, isLong = false) {
+    this.stream = stream;
     this.#isLong = isLong;
     this.#own = new Strand(file);
     this.#strands = [this.#own];
@@ -94,7 +94,7 @@ export class FactCollector {
     return kind.columns === undefined || (!kind.keepsNext(sparse) && kind.columns.passesOverNext(sparse));
   }
 
-  /** Joins what another collector saw of the same speaker (another file, another chunk), in any order. Template ids must mean the same in both. */
+  /** Joins what another collector saw of the same stream (another file, another chunk), in any order. Template ids must mean the same in both. */
   merge(other: FactCollector): void {
     this.activity.merge(other.activity);
     this.versions.merge(other.versions);
@@ -125,13 +125,13 @@ export class FactCollector {
 
   /** The facts, given the time range of all logs. */
   facts(span: { startMs: number; endMs: number }): Fact[] {
-    const { speaker, activity } = this;
-    const clock = clockStepsOf(speaker, this.#strands);
+    const { stream, activity } = this;
+    const clock = clockStepsOf(stream, this.#strands);
     const facts: Fact[] = [
       ...clock.facts,
-      ...this.#errors.facts(speaker),
-      ...this.requests.facts(speaker),
-      ...silencesOf(speaker, this.#strands, clock.forward, activity, span.endMs),
+      ...this.#errors.facts(stream),
+      ...this.requests.facts(stream),
+      ...silencesOf(stream, this.#strands, clock.forward, activity, span.endMs),
     ];
     for (const kind of this.kinds.values()) kind.columns?.settle();
     const startMs = activity.firstMs ?? span.startMs;
@@ -141,12 +141,12 @@ export class FactCollector {
     // A sequence is shared by kinds of record and told of once.
     const told = new Set<string>();
     for (const [id, kind] of this.kinds) {
-      bursts.push(...burstsOf(speaker, id, kind, activity, startedMs));
-      drops.push(...rateDropsOf(speaker, id, kind, activity));
+      bursts.push(...burstsOf(stream, id, kind, activity, startedMs));
+      drops.push(...rateDropsOf(stream, id, kind, activity));
       if (kind.columns === undefined) continue;
       for (const fact of this.#factsOfFields(id, kind.columns, startMs, told)) {
-        if (fact.sightings.length === 0) fact.sightings = kind.linesBetween(fact.startMs, fact.endMs, 4);
-        if (fact.sightings.length > 0) facts.push(fact);
+        if (fact.excerpts.length === 0) fact.excerpts = kind.linesBetween(fact.startMs, fact.endMs, 4);
+        if (fact.excerpts.length > 0) facts.push(fact);
       }
     }
     facts.push(...bursts.sort((a, b) => weightOf(b) - weightOf(a)).slice(0, MAX_BURSTS));
@@ -155,23 +155,23 @@ export class FactCollector {
   }
 
   #factsOfFields(id: number, set: ColumnSet, startMs: number, told: Set<string>): Fact[] {
-    const { speaker } = this;
+    const { stream } = this;
     const facts: Fact[] = [
-      ...noProgressOf(speaker, id, set.columns),
-      ...sameBeforeOf(speaker, id, set.chain, startMs),
+      ...noProgressOf(stream, id, set.columns),
+      ...sameBeforeOf(stream, id, set.chain, startMs),
     ];
     let duplicates: DuplicateFact[] = [];
     const idsOf = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);
     for (const column of set.columns) {
-      facts.push(...fieldShiftsOf(speaker, id, column, startMs), ...growthOf(speaker, id, column));
-      facts.push(...(column.shares?.hotKeysOf(speaker, id, column.label) ?? []));
-      const again = duplicatesOf(speaker, id, column);
+      facts.push(...fieldShiftsOf(stream, id, column, startMs), ...growthOf(stream, id, column));
+      facts.push(...(column.shares?.hotKeysOf(stream, id, column.label) ?? []));
+      const again = duplicatesOf(stream, id, column);
       if (idsOf(again) > idsOf(duplicates)) duplicates = again;
       if (column.sequence !== undefined && !told.has(column.name)) {
         told.add(column.name);
         facts.push(
-          ...sequenceHolesOf(speaker, id, column.name, column.sequence),
-          ...lateArrivalsOf(speaker, id, column.name, column.sequence),
+          ...sequenceHolesOf(stream, id, column.name, column.sequence),
+          ...lateArrivalsOf(stream, id, column.name, column.sequence),
         );
       }
     }

@@ -1,20 +1,20 @@
 import type { Level } from '../logs/event.ts';
+import type { Contrast, Excerpt } from './excerpt.ts';
 import type { Queue } from './flows/queue.ts';
 import type { BadRequests, BadRoute } from './requests/bad-requests.ts';
-import type { Contrast, Sighting } from './sighting.ts';
 
 interface FactBase {
-  /** Opaque key that the caller gave the speaker. */
-  speaker: string;
+  /** Opaque key that the caller gave the stream. */
+  stream: string;
   startMs: number;
   endMs: number;
   /** The lines that prove it, at most 8, in order of time. */
-  sightings: Sighting[];
+  excerpts: Excerpt[];
   /** Where it shows only in two records side by side: the first few such. */
   contrasts?: Contrast[];
 }
 
-/** Nobody wrote for much longer than this speaker usually takes between two records. */
+/** Nobody wrote for much longer than this stream usually takes between two records. */
 export interface SilenceFact extends FactBase {
   kind: 'silence';
   gapMs: number;
@@ -24,9 +24,9 @@ export interface SilenceFact extends FactBase {
   expected: number;
   /** From 0; grows by about 4 for each power of ten between the gap and the longest usual one. 2 is remarkable. */
   surprise: number;
-  before: Sighting;
-  /** Undefined where the speaker never spoke again although others did. */
-  after: Sighting | undefined;
+  before: Excerpt;
+  /** Undefined where the stream never spoke again although others did. */
+  after: Excerpt | undefined;
 }
 
 /** A kind of record that surges over its usual rate. */
@@ -39,7 +39,7 @@ export interface BurstFact extends FactBase {
   level: Level | undefined;
 }
 
-/** A steady kind of record that stops or slows while the speaker goes on speaking. */
+/** A steady kind of record that stops or slows while the stream goes on speaking. */
 export interface RateDropFact extends FactBase {
   kind: 'rate-drop';
   templateId: number;
@@ -108,7 +108,7 @@ export interface DuplicateFact extends FactBase {
   field: string;
   /** Distinct ids seen more than once. */
   ids: number;
-  /** Surplus sightings. */
+  /** Surplus excerpts. */
   extra: number;
   total: number;
 }
@@ -120,7 +120,7 @@ export interface SequenceHoleFact extends FactBase {
   field: string;
   missing: number;
   seen: number;
-  /** Whether another speaker logged the missing values (it sent them). */
+  /** Whether another stream logged the missing values (it sent them). */
   sentBy?: string;
 }
 
@@ -134,14 +134,14 @@ export interface OutOfOrderFact extends FactBase {
   among: number;
   /** By how many places the middle one of them was late. */
   places: number;
-  /** The speaker that logged the same values in their order: it sent them. */
+  /** The stream that logged the same values in their order: it sent them. */
   sentBy?: string;
 }
 
-/** Messages of one speaker reach another much later than usual, for a time. */
+/** Messages of one stream reach another much later than usual, for a time. */
 export interface LateTransferFact extends FactBase {
   kind: 'late-transfer';
-  /** The sender; `speaker` is the receiver. */
+  /** The sender; `stream` is the receiver. */
   from: string;
   field: string;
   /** Middle time between the records of sender and receiver, usually and in that time. */
@@ -173,7 +173,7 @@ export interface SameBeforeFact extends FactBase {
   beforeField: string;
   afterField: string;
   clashes: number;
-  /** Who wrote each of the sightings, where several speakers update the value. */
+  /** Who wrote each of the excerpts, where several streams update the value. */
   writers?: string[];
 }
 
@@ -199,14 +199,14 @@ export interface StaleVersionFact extends FactBase {
   among: number;
 }
 
-/** The clock of a speaker was put back: `startMs` is the time before, `endMs` the (earlier) time after. */
+/** The clock of a stream was put back: `startMs` is the time before, `endMs` the (earlier) time after. */
 export interface TimeBackwardsFact extends FactBase {
   kind: 'time-backwards';
   /** Negative. */
   jumpMs: number;
 }
 
-/** The clock of a speaker was put forward: the counterpart of a backwards jump. */
+/** The clock of a stream was put forward: the counterpart of a backwards jump. */
 export interface TimeForwardsFact extends FactBase {
   kind: 'time-forwards';
   jumpMs: number;
@@ -223,10 +223,10 @@ export interface MissingAnswerFact extends FactBase {
   missing: number;
 }
 
-/** Ids that are usually handled by one of two speakers, handled by both. */
+/** Ids that are usually handled by one of two streams, handled by both. */
 export interface SharedIdFact extends FactBase {
   kind: 'shared-id';
-  /** Usual time between the two records of an id; the sightings are such pairs, the speaker's first. */
+  /** Usual time between the two records of an id; the excerpts are such pairs, the stream's first. */
   apartMs: number;
   other: string;
   templateId: number;
@@ -235,23 +235,23 @@ export interface SharedIdFact extends FactBase {
   total: number;
 }
 
-/** Pieces of work that two speakers hand to each other again and again. */
+/** Pieces of work that two streams hand to each other again and again. */
 export interface HandedBackFact extends FactBase {
   kind: 'handed-back';
   /** The instances of the one and of the other, each with some of its records. */
-  sides: { speaker: string; sightings: Sighting[] }[][];
+  sides: { stream: string; excerpts: Excerpt[] }[][];
   templateId: number;
   ids: number;
-  /** Records of either speaker about them. */
+  /** Records of either stream about them. */
   times: number;
 }
 
-/** The speaker's clock is off: records of the same ids show effects before their causes or a constant shift. */
+/** The stream's clock is off: records of the same ids show effects before their causes or a constant shift. */
 export interface ClockOffsetFact extends FactBase {
   kind: 'clock-offset';
-  /** The speaker it was compared with. */
+  /** The stream it was compared with. */
   other: string;
-  /** What the speaker's clock shows less what it should show. */
+  /** What the stream's clock shows less what it should show. */
   offsetMs: number;
   /** Pairs of records compared. */
   pairs: number;
@@ -261,9 +261,9 @@ export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
 export type BadRouteFact = FactBase & BadRoute;
 
-/** A kind of record of a speaker, and how many distinct ids were seen in it. */
+/** A kind of record of a stream, and how many distinct ids were seen in it. */
 export interface KindReference {
-  speaker: string;
+  stream: string;
   templateId: number;
   ids: number;
 }

@@ -1,5 +1,5 @@
 import { isProblem } from '../logs/is-problem.ts';
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { hashOfId } from './id-set.ts';
 import type { Kind } from './kind.ts';
@@ -8,24 +8,22 @@ import { valuesOf } from './values-of.ts';
 /** Kinds with no more records than this have no columns of ids. */
 const RARE_RECORDS = 10;
 
-/** The hashes of the ids that any speaker names in a warning or an error: what failed on its way is not lost without a word. */
+/** The hashes of the ids that any stream names in a warning or an error: what failed on its way is not lost without a word. */
 export function failedIds(links: readonly IdLink[]): Set<number> {
-  const speakers = [...new Set(links.map(({ speaker }) => speaker))];
-  const often = links.filter(({ speaker, templateId }) => isProblem(speaker.kinds.get(templateId)?.level));
+  const streams = [...new Set(links.map(({ stream }) => stream))];
+  const often = links.filter(({ stream, templateId }) => isProblem(stream.kinds.get(templateId)?.level));
   return new Set([
     ...often.flatMap(({ set }) => [...set.ids.keys()]),
-    ...speakers.flatMap(({ kinds }) =>
-      idsOfRare([...kinds.values()].filter(({ level }) => isProblem(level))),
-    ),
+    ...streams.flatMap(({ kinds }) => idsOfRare([...kinds.values()].filter(({ level }) => isProblem(level)))),
   ]);
 }
 
 const rareIds = new WeakMap<FactCollector, Set<number>>();
 
-/** What a speaker names in rare kinds of record: each way to fail has words of its own. */
-export function rareIdsOf(speaker: FactCollector): Set<number> {
-  const ids = rareIds.get(speaker) ?? new Set(idsOfRare([...speaker.kinds.values()]));
-  rareIds.set(speaker, ids);
+/** What a stream names in rare kinds of record: each way to fail has words of its own. */
+export function rareIdsOf(stream: FactCollector): Set<number> {
+  const ids = rareIds.get(stream) ?? new Set(idsOfRare([...stream.kinds.values()]));
+  rareIds.set(stream, ids);
   return ids;
 }
 

@@ -1,6 +1,6 @@
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import type { RepeatedErrorFact } from './fact.ts';
-import { sightingsOfIds } from './id-set.ts';
+import { excerptsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
 /** A request is given up after fewer tries than that. */
@@ -32,10 +32,10 @@ export function failingWork(restless: readonly IdLink[], calm: readonly IdLink[]
     if (!others.some((other) => newBetween(other, startMs, endMs) >= OTHERS * failing.length)) continue;
     facts.push({
       kind: 'repeated-error',
-      speaker: link.speaker.speaker,
+      stream: link.stream.stream,
       startMs,
       endMs,
-      sightings: sightingsOfIds(failing, 8),
+      excerpts: excerptsOfIds(failing, 8),
       what: link.field,
       things: failing.length,
       times,
@@ -45,8 +45,8 @@ export function failingWork(restless: readonly IdLink[], calm: readonly IdLink[]
   return facts;
 }
 
-function isError({ speaker, templateId }: IdLink): boolean {
-  const level = speaker.kinds.get(templateId)?.level;
+function isError({ stream, templateId }: IdLink): boolean {
+  const level = stream.kinds.get(templateId)?.level;
   return level === 'error' || level === 'fatal';
 }
 

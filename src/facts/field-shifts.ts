@@ -1,10 +1,10 @@
 import { quantile } from '../statistics/quantile.ts';
 import type { Column } from './column.ts';
+import type { Excerpt } from './excerpt.ts';
+import { firstAndLast } from './excerpt.ts';
 import type { LatencyShiftFact, ValueShiftFact } from './fact.ts';
 import { isStockName, stockOf } from './field-role.ts';
 import type { Series, SeriesBin } from './series.ts';
-import type { Sighting } from './sighting.ts';
-import { firstAndLast } from './sighting.ts';
 
 /** The first requests of a process are slow. */
 const WARM_UP_MS = 5000;
@@ -23,11 +23,11 @@ const FALL = 0.1;
 /** Where more values stand out now and then, they are noise. */
 const MAX_STRAY = 0.05;
 const MAX_FACTS = 4;
-const SIGHTINGS = 6;
+const EXCERPTS = 6;
 
-/** Times in which a field is far out of its usual range, as long as a usual time before is known. `startMs`: when the speaker began. */
+/** Times in which a field is far out of its usual range, as long as a usual time before is known. `startMs`: when the stream began. */
 export function fieldShiftsOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   column: Column,
   startMs: number,
@@ -52,7 +52,7 @@ export function fieldShiftsOf(
     (value) => value > high,
     isDuration ? MIN_CALM_BINS : MIN_CALM_BINS_OF_VALUES,
   )) {
-    const fact = { speaker, templateId, field: column.label, ...spanOf(run, series) };
+    const fact = { stream, templateId, field: column.label, ...spanOf(run, series) };
     const shifted = middleOf(run);
     const count = valuesIn(run);
     if (isDuration && isEveryday(calm, shifted)) continue;
@@ -65,7 +65,7 @@ export function fieldShiftsOf(
             series.lineLike(usual.median, 0, fact.startMs),
             series.lineLike(shifted, fact.startMs, fact.endMs),
           ],
-          speaker,
+          stream,
         ),
         usualMs: usual.median,
         shiftedMs: shifted,
@@ -76,7 +76,7 @@ export function fieldShiftsOf(
   }
   if (!isDuration && !isStockName(column.name) && usual.median >= 3 && usual.low >= usual.median / 2) {
     for (const run of runsOf(bins, (value) => value <= usual.median * FALL, MIN_CALM_BINS_OF_VALUES)) {
-      const fact = { speaker, templateId, field: column.label, ...spanOf(run, series) };
+      const fact = { stream, templateId, field: column.label, ...spanOf(run, series) };
       facts.push({ kind: 'value-shift', ...fact, from: usual.median, to: middleOf(run) });
     }
   }
@@ -181,10 +181,10 @@ function runsOf(
 function spanOf(
   run: readonly SeriesBin[],
   series: Series,
-): { startMs: number; endMs: number; sightings: Sighting[] } {
+): { startMs: number; endMs: number; excerpts: Excerpt[] } {
   const startMs = run[0]?.firstMs ?? 0;
   const endMs = run.at(-1)?.lastMs ?? startMs;
-  return { startMs, endMs, sightings: series.linesBetween(startMs, endMs, SIGHTINGS) };
+  return { startMs, endMs, excerpts: series.linesBetween(startMs, endMs, EXCERPTS) };
 }
 
 /** Whether a value mostly moves one way: a counter, a stock that is used up. */

@@ -1,10 +1,10 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { isMereHeader } from '../logs/formats/is-mere-header.ts';
-import { makeSighting, type Sighting, sightingOf } from './sighting.ts';
+import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 import { thrownIn } from './thrown-in.ts';
 
 /** A later line of a record, with the first as its `head`. */
-export type FurtherLine = Sighting & { head: string };
+export type FurtherLine = Excerpt & { head: string };
 
 const MOST = 8;
 const AT_MARGIN = /^\S/;
@@ -21,8 +21,8 @@ export function furtherLines(file: string, event: LogEvent): FurtherLine[] {
     const text = rest[i] ?? '';
     if (thrown === undefined ? AT_MARGIN.test(text) : text === thrown)
       lines.push({
-        head: sightingOf(file, event).text,
-        ...makeSighting(file, lineIn(event, i + 1), timeMs, text),
+        head: excerptOf(file, event).text,
+        ...makeExcerpt(file, lineIn(event, i + 1), timeMs, text),
       });
   }
   return lines;

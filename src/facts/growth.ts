@@ -1,9 +1,9 @@
 import { median } from '../statistics/quantile.ts';
 import type { Column } from './column.ts';
+import { firstAndLast } from './excerpt.ts';
 import type { GrowthFact } from './fact.ts';
 import { isStockName } from './field-role.ts';
 import type { SeriesBin } from './series.ts';
-import { firstAndLast } from './sighting.ts';
 
 const MIN_STEPS = 6;
 const MIN_DURATION_MS = 10_000;
@@ -18,7 +18,7 @@ const MAX_FACTS = 3;
 const CREEP = 0.05;
 
 /** Stretches over which a stock grows without falling back in between. */
-export function growthOf(speaker: string, templateId: number, column: Column): GrowthFact[] {
+export function growthOf(stream: string, templateId: number, column: Column): GrowthFact[] {
   if (column.series === undefined || column.role === 'sequence' || column.role === 'duration') return [];
   if (!isStockName(column.name) && column.unit !== 'B' && column.unit !== '%') return [];
   const bins = column.series.bins();
@@ -36,15 +36,15 @@ export function growthOf(speaker: string, templateId: number, column: Column): G
     const bottom = afterWarmUp(values, lastIndexOfMin(values, from, top), top);
     const fact = growthBetween(bins, values, bottom, top, to, usualStep);
     if (fact !== undefined) {
-      const sightings = column.series.linesBetween(fact.startMs, fact.endMs, 8);
+      const excerpts = column.series.linesBetween(fact.startMs, fact.endMs, 8);
       facts.push({
         kind: 'growth',
-        speaker,
+        stream,
         templateId,
         field: column.label,
         inBytes: column.unit === 'B',
-        sightings,
-        contrasts: firstAndLast(sightings, speaker),
+        excerpts,
+        contrasts: firstAndLast(excerpts, stream),
         ...fact,
       });
     }
@@ -54,7 +54,7 @@ export function growthOf(speaker: string, templateId: number, column: Column): G
   return facts;
 }
 
-type Growth = Omit<GrowthFact, 'kind' | 'speaker' | 'templateId' | 'field' | 'inBytes' | 'sightings'>;
+type Growth = Omit<GrowthFact, 'kind' | 'stream' | 'templateId' | 'field' | 'inBytes' | 'excerpts'>;
 
 function growthBetween(
   bins: readonly SeriesBin[],

@@ -1,5 +1,5 @@
 import { groupBy } from '../statistics/group-by.ts';
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import type { HandedBackFact } from './fact.ts';
 import { isPartName } from './field-role.ts';
 import type { ServiceOf } from './flows/steps-of.ts';
@@ -23,7 +23,7 @@ interface Side extends IdLink {
 }
 
 /**
- * Work that two speakers, or two services, hand to each other again and again: ids that each of them records by turns in one
+ * Work that two streams, or two services, hand to each other again and again: ids that each of them records by turns in one
  * kind of record, while elsewhere each id comes once or twice. `restless`: fields whose ids come again and again; `calm`: those
  * whose ids mostly do not.
  */
@@ -32,7 +32,7 @@ export function handedBack(
   calm: readonly IdLink[],
   serviceOf: ServiceOf,
 ): HandedBackFact[] {
-  const service = ({ speaker }: IdLink): string => serviceOf(speaker.speaker);
+  const service = ({ stream }: IdLink): string => serviceOf(stream.stream);
   const links = [...restless, ...calm];
   const steps = groupBy(links, (link) => `${service(link)} ${link.templateId} ${link.field}`);
   const alone = links.map((link) => ({ ...link, instances: [link] })).filter(comesOften);
@@ -69,7 +69,7 @@ function pairsOf(sides: readonly Side[]): [Side, Side][] {
   return sides.flatMap((a, i) =>
     sides
       .slice(i + 1)
-      .filter((b) => a.speaker !== b.speaker && !isPartName(a.field) && !isPartName(b.field))
+      .filter((b) => a.stream !== b.stream && !isPartName(a.field) && !isPartName(b.field))
       .map((b): [Side, Side] => [a, b]),
   );
 }
@@ -80,9 +80,9 @@ const FIRST_PIECES = 8;
  * Whether the first pieces of work took few records each. Two in different roles, an author and a reviewer, may always
  * speak of one piece many times.
  */
-function wasBrief({ set, speaker, templateId }: IdLink): boolean {
+function wasBrief({ set, stream, templateId }: IdLink): boolean {
   const first = [...set.ids.values()].sort((a, b) => a.firstMs - b.firstMs).slice(0, FIRST_PIECES);
-  const level = speaker.kinds.get(templateId)?.level ?? 'info';
+  const level = stream.kinds.get(templateId)?.level ?? 'info';
   return level === 'info' && first.length === FIRST_PIECES && first.every(({ count }) => count <= FEW);
 }
 
@@ -104,12 +104,12 @@ function compare(a: Side, b: Side, calm: readonly IdLink[], least: number): Hand
   if (first === undefined) return undefined;
   return {
     kind: 'handed-back',
-    speaker: first.speaker,
+    stream: first.stream,
     sides: [given, returned],
     templateId: a.templateId,
     startMs: Math.min(...all.map((entry) => entry.firstMs)),
     endMs: Math.max(...all.map((entry) => entry.lastMs)),
-    sightings: first.sightings,
+    excerpts: first.excerpts,
     ids: hashes.length,
     times: all.reduce((sum, { count }) => sum + count, 0),
   };
@@ -123,9 +123,9 @@ function partsIn(
 ): HandedBackFact['sides'][number] {
   return instances
     .filter(({ set }) => hashes.some((hash) => set.ids.get(hash) !== undefined))
-    .map(({ speaker: { speaker }, set }) => {
+    .map(({ stream: { stream }, set }) => {
       const seen = set.ids.get(quoted)?.seen;
-      return { speaker, sightings: [seen, seen?.again].flatMap((one) => one ?? []) };
+      return { stream, excerpts: [seen, seen?.again].flatMap((one) => one ?? []) };
     });
 }
 

@@ -1,6 +1,6 @@
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
+import { type Contrast, contrastsOf } from './excerpt.ts';
 import type { IdEntry } from './id-table.ts';
-import { type Contrast, contrastsOf } from './sighting.ts';
 
 type HashedEntry = IdEntry & { hash: number };
 
@@ -64,8 +64,8 @@ function entriesOf(link: IdLink): Map<number, HashedEntry> {
 export function contrastsBetween(a: IdLink, b: IdLink, matched: IdPairs['matched']): Contrast[] {
   return contrastsOf(
     matched.map((pair) => [
-      { seen: pair.a.seen, speaker: a.speaker.speaker },
-      { seen: pair.b.seen, speaker: b.speaker.speaker },
+      { seen: pair.a.seen, stream: a.stream.stream },
+      { seen: pair.b.seen, stream: b.stream.stream },
     ]),
   );
 }

@@ -1,6 +1,6 @@
+import type { Excerpt } from './excerpt.ts';
+import { compareExcerpts, excerptOf, type Spot } from './excerpt.ts';
 import { type IdEntry, IdTable } from './id-table.ts';
-import type { Sighting } from './sighting.ts';
-import { compareSightings, type Spot, sightingOf } from './sighting.ts';
 
 const MAX_IDS = 4096;
 const MAX_SEEN = 128;
@@ -8,12 +8,12 @@ const MAX_AGAIN = 4;
 
 /**
  * The ids seen in one field of one kind of record. Beyond 4,096 ids half of them is let go, chosen by
- * a hash of the id: sets of different speakers keep the same ids, and an id seen twice is kept twice.
+ * a hash of the id: sets of different streams keep the same ids, and an id seen twice is kept twice.
  */
 export class IdSet {
   readonly ids = new IdTable();
   /** The first records in which an id came again, each after the first record with that id where it is kept. */
-  again: Sighting[] = [];
+  again: Excerpt[] = [];
   /** Records with an id, those let go included. */
   total = 0;
   /** Ids whose hash has none of these bits are kept; one in `mask + 1`. */
@@ -32,16 +32,16 @@ export class IdSet {
     const place = this.ids.placeOf(hash);
     if (place < 0) {
       this.ids.append(hash, timeMs);
-      if (((hash >>> 15) & this.#seenMask) === 0) this.ids.seen.set(hash, sightingOf(file, spot));
+      if (((hash >>> 15) & this.#seenMask) === 0) this.ids.seen.set(hash, excerptOf(file, spot));
       this.#bound();
       return true;
     }
     this.ids.repeat(place, timeMs);
     const seen = this.ids.seen.get(hash);
-    if (seen !== undefined) seen.again ??= sightingOf(file, spot);
+    if (seen !== undefined) seen.again ??= excerptOf(file, spot);
     if (this.again.length >= 2 * MAX_AGAIN) return false;
     if (seen !== undefined && !this.again.includes(seen)) this.again.push(seen);
-    this.again.push(sightingOf(file, spot));
+    this.again.push(excerptOf(file, spot));
     return false;
   }
 
@@ -53,7 +53,7 @@ export class IdSet {
     this.#thin(this.mask | other.mask);
     for (const [hash, entry] of other.ids) if ((hash & this.mask) === 0) this.ids.join(hash, entry);
     this.#bound();
-    this.again = [...this.again, ...other.again].sort(compareSightings).slice(0, 2 * MAX_AGAIN);
+    this.again = [...this.again, ...other.again].sort(compareExcerpts).slice(0, 2 * MAX_AGAIN);
   }
 
   #bound(): void {
@@ -73,10 +73,10 @@ export class IdSet {
 }
 
 /** The records that are kept of some ids, in order of time. */
-export function sightingsOfIds(entries: readonly IdEntry[], limit: number): Sighting[] {
-  const seen: Sighting[] = [];
+export function excerptsOfIds(entries: readonly IdEntry[], limit: number): Excerpt[] {
+  const seen: Excerpt[] = [];
   for (const entry of entries) if (entry.seen !== undefined) seen.push(entry.seen);
-  return seen.sort(compareSightings).slice(0, limit);
+  return seen.sort(compareExcerpts).slice(0, limit);
 }
 
 /** 31-bit hash of an id as text or number (FNV-1a, finished so that the low bits mix). */

@@ -1,10 +1,10 @@
-import type { Sighting } from './sighting.ts';
+import type { Excerpt } from './excerpt.ts';
 
 /** What is known of one id in one kind of record. */
 export interface IdEntry {
   count: number;
   firstMs: number;
-  /** Time of the second sighting; infinite while there is none. */
+  /** Time of the second excerpt; infinite while there is none. */
   againMs: number;
   lastMs: number;
   /** The first record; kept of some ids only. */
@@ -12,7 +12,7 @@ export interface IdEntry {
 }
 
 /** The first record with an id, and the second where one came. */
-type FirstRecord = Sighting & { again?: Sighting };
+type FirstRecord = Excerpt & { again?: Excerpt };
 
 const FIRST_CAPACITY = 16;
 

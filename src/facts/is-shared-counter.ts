@@ -2,18 +2,18 @@ import type { SequenceHoleFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 
 /**
- * Whether another speaker writes the records in which one lacks values, and has none of its values: the instances of a
+ * Whether another stream writes the records in which one lacks values, and has none of its values: the instances of a
  * service draw on one counter, as for the ids that their database gives out. The share of the other may be too scattered
  * to be a sequence.
  */
 export function isSharedCounter(
   collectors: readonly FactCollector[],
-  speaker: FactCollector,
+  stream: FactCollector,
   { templateId, field }: SequenceHoleFact,
 ): boolean {
-  const own = speaker.sequences.get(field);
+  const own = stream.sequences.get(field);
   return collectors.some((other) => {
-    if (other === speaker || !other.kinds.has(templateId)) return false;
+    if (other === stream || !other.kinds.has(templateId)) return false;
     const theirs = other.sequences.get(field);
     return theirs === undefined || own?.lagsBehind(theirs).length === 0;
   });

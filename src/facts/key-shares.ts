@@ -1,12 +1,12 @@
+import type { Excerpt } from './excerpt.ts';
+import { compareExcerpts, excerptOf, type Spot } from './excerpt.ts';
 import type { HotKeyFact } from './fact.ts';
-import type { Sighting } from './sighting.ts';
-import { compareSightings, type Spot, sightingOf } from './sighting.ts';
 import { TimeBins } from './time-bins.ts';
 
 const MAX_KEYS = 64;
 const MAX_BINS = 64;
 const BIN_MS = 1000;
-const MAX_SIGHTINGS = 6;
+const MAX_EXCERPTS = 6;
 /** From so many records on it is worth to know which value takes most. */
 const MIN_COUNT = 40;
 const MIN_KEYS = 2;
@@ -32,7 +32,7 @@ const MAX_PART = 0.75;
 /** How often each value of a key comes, over time; of values beyond the 64th only their number. */
 export class KeyShares {
   readonly #all = new TimeBins(BIN_MS, MAX_BINS);
-  readonly #byValue = new Map<string, { bins: TimeBins; seen: Sighting[]; every: number; count: number }>();
+  readonly #byValue = new Map<string, { bins: TimeBins; seen: Excerpt[]; every: number; count: number }>();
 
   add(value: string, spot: Spot, file: string): void {
     const { timeMs } = spot;
@@ -46,8 +46,8 @@ export class KeyShares {
     }
     own.bins.add(timeMs);
     if (own.count++ % own.every !== 0) return;
-    own.seen.push(sightingOf(file, spot));
-    if (own.seen.length < 4 * MAX_SIGHTINGS) return;
+    own.seen.push(excerptOf(file, spot));
+    if (own.seen.length < 4 * MAX_EXCERPTS) return;
     own.seen = own.seen.filter((_, i) => i % 2 === 0);
     own.every *= 2;
   }
@@ -63,12 +63,12 @@ export class KeyShares {
       own.bins.merge(theirs.bins);
       own.count += theirs.count;
       own.every = Math.max(own.every, theirs.every);
-      own.seen = [...own.seen, ...theirs.seen].sort(compareSightings).slice(0, 4 * MAX_SIGHTINGS);
+      own.seen = [...own.seen, ...theirs.seen].sort(compareExcerpts).slice(0, 4 * MAX_EXCERPTS);
     }
   }
 
   /** Times in which one of several values takes most of the records and usually does not. */
-  hotKeysOf(speaker: string, templateId: number, field: string): HotKeyFact[] {
+  hotKeysOf(stream: string, templateId: number, field: string): HotKeyFact[] {
     const total = sumOf(this.#all, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
     if (this.#byValue.size < MIN_KEYS || total < MIN_COUNT) return [];
     const facts: HotKeyFact[] = [];
@@ -76,10 +76,10 @@ export class KeyShares {
       if (count < MIN_HOT) continue;
       const hot = this.#hotTime(bins);
       if (hot === undefined) continue;
-      const sightings = seen
+      const excerpts = seen
         .filter(({ timeMs = 0 }) => timeMs >= hot.startMs && timeMs <= hot.endMs)
-        .slice(0, MAX_SIGHTINGS);
-      facts.push({ kind: 'hot-key', speaker, templateId, field, value, ...hot, sightings });
+        .slice(0, MAX_EXCERPTS);
+      facts.push({ kind: 'hot-key', stream, templateId, field, value, ...hot, excerpts });
     }
     return facts.sort((a, b) => b.count - a.count).slice(0, 1);
   }

@@ -1,10 +1,10 @@
 import type { Level, LogEvent } from '../logs/event.ts';
 import { type ColumnSet, WARM_UP } from './column-set.ts';
+import type { Excerpt } from './excerpt.ts';
+import { compareExcerpts } from './excerpt.ts';
 import { type FurtherLine, furtherLines } from './further-lines.ts';
 import { type Pending, pendingOf } from './pending-record.ts';
-import type { Sighting } from './sighting.ts';
-import { compareSightings } from './sighting.ts';
-import { sightingWithThrown, thrownIn } from './thrown-in.ts';
+import { excerptWithThrown, thrownIn } from './thrown-in.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';
 import type { VersionMembers } from './version-log.ts';
 
@@ -16,20 +16,20 @@ const FIRST_PEAK = 8;
 const MAX_KEPT = 2000;
 const MAX_FURTHER = 64;
 
-/** One kind of record (template) of one speaker: its rate over time, some of its lines, and its fields. */
+/** One kind of record (template) of one stream: its rate over time, some of its lines, and its fields. */
 export class Kind {
   count = 0;
   level: Level | undefined;
   readonly rate = new TimeBins(1000, 512);
   /** Records that came after a pause of the kind, in order of time. */
-  openings: Sighting[] = [];
+  openings: Excerpt[] = [];
   /** Records at which the rate reached a new height. */
-  peaks: Sighting[] = [];
+  peaks: Excerpt[] = [];
   /** Undefined where only the rate is collected. */
   columns: ColumnSet | undefined;
   /** Undefined where the kind tells no versions. */
   versionMembers: VersionMembers | undefined;
-  /** Its first records, of a long log few: other speakers may tell of the same counts and tasks. */
+  /** Its first records, of a long log few: other streams may tell of the same counts and tasks. */
   kept: Pending[] = [];
   /** What the first of these tell in later lines. */
   further: FurtherLine[] = [];
@@ -60,7 +60,7 @@ export class Kind {
       const inBin = this.rate.add(timeMs);
       if (inBin >= this.#nextPeak && this.peaks.length < MAX_PEAKS) {
         this.#nextPeak *= 2;
-        this.peaks.push(sightingWithThrown(this.file, event));
+        this.peaks.push(excerptWithThrown(this.file, event));
       }
       if (timeMs - this.#lastMs > this.#pauseMs) this.#keepOpening(event);
       this.#lastMs = timeMs;
@@ -87,7 +87,7 @@ export class Kind {
   }
 
   #keepOpening(event: LogEvent): void {
-    this.openings.push(sightingWithThrown(this.file, event));
+    this.openings.push(excerptWithThrown(this.file, event));
     if (this.openings.length < MAX_OPENINGS) return;
     this.openings = this.openings.filter((_, i) => i % 2 === 0);
     this.#pauseMs *= 2;
@@ -97,8 +97,8 @@ export class Kind {
     this.count += other.count;
     this.level ??= other.level;
     this.rate.merge(other.rate);
-    this.openings = [...this.openings, ...other.openings].sort(compareSightings).slice(0, 2 * MAX_OPENINGS);
-    this.peaks = [...this.peaks, ...other.peaks].sort(compareSightings).slice(0, MAX_PEAKS);
+    this.openings = [...this.openings, ...other.openings].sort(compareExcerpts).slice(0, 2 * MAX_OPENINGS);
+    this.peaks = [...this.peaks, ...other.peaks].sort(compareExcerpts).slice(0, MAX_PEAKS);
     this.kept = [...new Set([...this.kept, ...other.kept])].slice(0, MAX_KEPT);
     this.further = [...new Set([...this.further, ...other.further])].slice(0, MAX_FURTHER);
     if (other.columns === undefined) return;
@@ -107,14 +107,14 @@ export class Kind {
   }
 
   /** Lines of the kind between two times, at most `limit`. */
-  linesBetween(fromMs: number, toMs: number, limit: number): Sighting[] {
-    const lines: Sighting[] = [];
+  linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
+    const lines: Excerpt[] = [];
     const seen = new Set<number>();
-    for (const sighting of [...this.openings, ...this.peaks].sort(compareSightings)) {
-      const timeMs = sighting.timeMs ?? 0;
-      if (timeMs < fromMs || timeMs > toMs || seen.has(sighting.line)) continue;
-      seen.add(sighting.line);
-      lines.push(sighting);
+    for (const excerpt of [...this.openings, ...this.peaks].sort(compareExcerpts)) {
+      const timeMs = excerpt.timeMs ?? 0;
+      if (timeMs < fromMs || timeMs > toMs || seen.has(excerpt.line)) continue;
+      seen.add(excerpt.line);
+      lines.push(excerpt);
       if (lines.length >= limit) break;
     }
     return lines;

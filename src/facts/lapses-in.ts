@@ -1,12 +1,12 @@
-import type { Sighting } from './sighting.ts';
+import type { Excerpt } from './excerpt.ts';
 
 /** A line that bears a time. */
-export type TimedSighting = Sighting & { timeMs: number };
+export type TimedExcerpt = Excerpt & { timeMs: number };
 
 /** A time in which records that came steadily stayed away, and after which they came steadily again. */
 export interface Lapse {
-  last: TimedSighting;
-  next: TimedSighting;
+  last: TimedExcerpt;
+  next: TimedExcerpt;
   /** The longest time between two of them before it. */
   stepMs: number;
   /** Since when they had come so. */
@@ -21,7 +21,7 @@ const LAPSE = { lastsMs: 5_000, steps: 3 };
 const AGAIN = { momentMs: 1_000, occasions: 3 };
 
 /** The lapses in a series of records, which stand in order of time. A series that ends has none there: its work may be done. */
-export function lapsesIn(records: readonly TimedSighting[]): Lapse[] {
+export function lapsesIn(records: readonly TimedExcerpt[]): Lapse[] {
   const lapses: Lapse[] = [];
   let sinceMs = records[0]?.timeMs ?? 0;
   let stepMs = 0;
@@ -44,7 +44,7 @@ export function lapsesIn(records: readonly TimedSighting[]): Lapse[] {
 }
 
 /** Whether records come on several occasions from the one at `from` on, with no gap of `longMs` between. */
-function goesOn(records: readonly TimedSighting[], from: number, longMs: number): boolean {
+function goesOn(records: readonly TimedExcerpt[], from: number, longMs: number): boolean {
   let occasions = 1;
   let occasionMs = records[from]?.timeMs ?? 0;
   for (let i = from + 1; i < records.length && occasions < AGAIN.occasions; i++) {

@@ -15,7 +15,7 @@ const MAX_EPISODES = 4;
 
 /** Times in which values of a sequence overtake each other that usually come in their order. */
 export function lateArrivalsOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   field: string,
   sequence: Sequence,
@@ -28,7 +28,7 @@ export function lateArrivalsOf(
     const fact = reordering(episode);
     if (fact === undefined) continue;
     gathered += episode.length;
-    facts.push({ kind: 'out-of-order', speaker, templateId, field, ...fact });
+    facts.push({ kind: 'out-of-order', stream, templateId, field, ...fact });
   }
   const elsewhere = sequence.seen - facts.reduce((sum, fact) => sum + fact.among, 0);
   if (gathered < late.length * MIN_GATHERED || elsewhere < MIN_SEEN / 2) return [];
@@ -37,7 +37,7 @@ export function lateArrivalsOf(
 
 function reordering(
   episode: readonly LateArrival[],
-): Pick<OutOfOrderFact, 'startMs' | 'endMs' | 'sightings' | 'late' | 'among' | 'places'> | undefined {
+): Pick<OutOfOrderFact, 'startMs' | 'endMs' | 'excerpts' | 'late' | 'among' | 'places'> | undefined {
   const first = episode[0];
   const last = episode.at(-1);
   if (first === undefined || last === undefined || episode.length < MIN_LATE) return undefined;
@@ -47,9 +47,9 @@ function reordering(
   return {
     startMs: first.timeMs,
     endMs: last.timeMs,
-    sightings: episode
+    excerpts: episode
       .slice(0, 8)
-      .map(({ sighting, value, passedBy }) => ({ ...sighting, note: `${value} after ${passedBy}` })),
+      .map(({ excerpt, value, passedBy }) => ({ ...excerpt, note: `${value} after ${passedBy}` })),
     late: episode.length,
     among,
     places,

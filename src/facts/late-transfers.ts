@@ -1,9 +1,9 @@
 import { median, quantile } from '../statistics/quantile.ts';
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import { episodesOf } from './episodes.ts';
 import type { LateTransferFact } from './fact.ts';
 import { contrastsBetween, pairIds } from './id-pairs.ts';
-import { sightingsOfIds } from './id-set.ts';
+import { excerptsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
 const MIN_LATE_MS = 1000;
@@ -25,12 +25,12 @@ interface Transfer {
 }
 
 /**
- * Times in which the ids that one speaker hands on reach the one that usually has them next much later than usual.
+ * Times in which the ids that one stream hands on reach the one that usually has them next much later than usual.
  * A clock that is off moves all of them by one amount; these lie apart.
  */
 export function lateTransfers(links: readonly IdLink[]): LateTransferFact[] {
   const all = links.flatMap((to) =>
-    links.flatMap((from) => (from.speaker === to.speaker ? [] : (compare(from, to) ?? []))),
+    links.flatMap((from) => (from.stream === to.stream ? [] : (compare(from, to) ?? []))),
   );
   const facts: LateTransferFact[] = [];
   for (const to of links) {
@@ -84,8 +84,8 @@ function isSenders(
   return all.some(
     (other) =>
       other.from.templateId === from.templateId &&
-      other.from.speaker !== from.speaker &&
-      other.to.speaker === to.speaker &&
+      other.from.stream !== from.stream &&
+      other.to.stream === to.stream &&
       other.inTimeMs.filter(isMeanwhile).length >= MIN_LATE &&
       !other.late.some((pairs) => pairs.some(({ a }) => isMeanwhile(a.firstMs))),
   );
@@ -96,17 +96,17 @@ function factsOf(transfer: Transfer, all: readonly Transfer[]): LateTransferFact
   const scale = (from.set.mask | to.set.mask) + 1;
   return late.map((pairs) => ({
     kind: 'late-transfer',
-    speaker: to.speaker.speaker,
-    from: from.speaker.speaker,
+    stream: to.stream.stream,
+    from: from.stream.stream,
     field: to.field,
     startMs: pairs[0]?.a.firstMs ?? 0,
     endMs: Math.max(...pairs.map(({ b }) => b.firstMs)),
-    sightings: [
-      ...sightingsOfIds(
+    excerpts: [
+      ...excerptsOfIds(
         pairs.map(({ a }) => a),
         4,
       ),
-      ...sightingsOfIds(
+      ...excerptsOfIds(
         pairs.map(({ b }) => b),
         4,
       ),

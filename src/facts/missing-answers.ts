@@ -1,11 +1,11 @@
 import { median, quantile } from '../statistics/quantile.ts';
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import { episodesOf } from './episodes.ts';
 import type { KindReference, MissingAnswerFact } from './fact.ts';
 import { failedIds, rareIdsOf } from './failed-ids.ts';
 import { isIdName } from './field-role.ts';
 import { pairIds } from './id-pairs.ts';
-import { sightingsOfIds } from './id-set.ts';
+import { excerptsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 
 const MIN_MISSING = 3;
@@ -51,10 +51,10 @@ export function missingAnswers(
     for (const missing of candidate.episodes) {
       facts.push({
         kind: 'missing-answer',
-        speaker: to.speaker.speaker,
+        stream: to.stream.stream,
         startMs: missing[0]?.firstMs ?? 0,
         endMs: missing.at(-1)?.firstMs ?? 0,
-        sightings: sightingsOfIds(missing, 8),
+        excerpts: excerptsOfIds(missing, 8),
         field: from.field,
         sent: referenceTo(from),
         answered: referenceTo(to),
@@ -85,9 +85,9 @@ function sendersOf(to: IdLink, links: readonly IdLink[]): { from: IdLink; delayM
     .slice(0, MAX_SENDERS);
 }
 
-/** Records of one speaker share the names of things; that one comes for each other is said only of messages and their like. */
+/** Records of one stream share the names of things; that one comes for each other is said only of messages and their like. */
 function mayAnswer(from: IdLink, to: IdLink): boolean {
-  return from.speaker !== to.speaker || (from.templateId !== to.templateId && isIdName(from.field));
+  return from.stream !== to.stream || (from.templateId !== to.templateId && isIdName(from.field));
 }
 
 /** The ids of `from` that `to` lacks, where `to` follows `from` and usually has every id. */
@@ -102,15 +102,15 @@ function compare(
   const delays = pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs);
   if (quantile(delays, 0.1) < -1000) return undefined;
   // What was sent just before the logs of the other end is still on its way.
-  const begin = to.speaker.activity.firstMs ?? 0;
-  const end = (to.speaker.activity.lastMs ?? 0) - Math.max(1000, 3 * quantile(delays, 0.9));
+  const begin = to.stream.activity.firstMs ?? 0;
+  const end = (to.stream.activity.lastMs ?? 0) - Math.max(1000, 3 * quantile(delays, 0.9));
   const outcomes = all.filter(
-    ({ speaker, templateId }) =>
-      speaker === to.speaker && templateId !== to.templateId && templateId !== from.templateId,
+    ({ stream, templateId }) =>
+      stream === to.stream && templateId !== to.templateId && templateId !== from.templateId,
   );
   const fellows = all.filter(
     (link) =>
-      link.speaker !== from.speaker &&
+      link.stream !== from.stream &&
       link !== to &&
       link.templateId === to.templateId &&
       link.field === to.field &&
@@ -127,7 +127,7 @@ function compare(
         entry.firstMs < end &&
         !cameElsewhere(entry, outcomes, to) &&
         !failed.has(entry.hash) &&
-        !rareIdsOf(to.speaker).has(entry.hash),
+        !rareIdsOf(to.stream).has(entry.hash),
     );
   const shared = { from, to, scale: (from.set.mask | to.set.mask) + 1 };
   const episodes = episodesOf(missing, (entry) => entry.firstMs).filter(
@@ -170,7 +170,7 @@ function fallsShort(lost: readonly IdEntry[], own: readonly IdEntry[], others: r
 }
 
 /**
- * Whether an id was handled with another outcome: it came in another kind of record of the same speaker, later, or at any
+ * Whether an id was handled with another outcome: it came in another kind of record of the same stream, later, or at any
  * time where that kind comes in place of the usual one.
  */
 function cameElsewhere(
@@ -186,7 +186,7 @@ function cameElsewhere(
 
 function referenceTo(link: IdLink): KindReference {
   return {
-    speaker: link.speaker.speaker,
+    stream: link.stream.stream,
     templateId: link.templateId,
     ids: link.set.ids.size * (link.set.mask + 1),
   };

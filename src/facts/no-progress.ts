@@ -1,8 +1,8 @@
 import type { Column } from './column.ts';
+import { firstAndLast } from './excerpt.ts';
 import type { NoProgressFact } from './fact.ts';
 import { isIdName, isProgressName } from './field-role.ts';
 import type { SeriesBin } from './series.ts';
-import { firstAndLast } from './sighting.ts';
 
 const MIN_STEPS = 6;
 const MIN_GROWTH = 6;
@@ -14,7 +14,7 @@ const MIN_IN_STEP = 15;
 
 /** Stretches in which one counter of a kind of record grows while another, that should grow with it, stands still. */
 export function noProgressOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   columns: readonly Column[],
 ): NoProgressFact[] {
@@ -32,14 +32,14 @@ export function noProgressOf(
       const mayCountTries = growing.label !== '' && !isIdName(growing.name);
       const fact = longestStandstill(bins, others, mayCountTries && isProgressName(stuck.name));
       if (fact === undefined || (best !== undefined && best.grownBy >= fact.grownBy)) continue;
-      const sightings = growing.series?.linesBetween(fact.startMs, fact.endMs, 6) ?? [];
+      const excerpts = growing.series?.linesBetween(fact.startMs, fact.endMs, 6) ?? [];
       const shared = {
-        speaker,
+        stream,
         templateId,
         growing: growing.label,
         stuck: stuck.label,
-        sightings,
-        contrasts: firstAndLast(sightings, speaker),
+        excerpts,
+        contrasts: firstAndLast(excerpts, stream),
       };
       best = { kind: 'no-progress', ...shared, ...fact };
     }

@@ -1,6 +1,6 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { isMereHeader } from '../logs/formats/is-mere-header.ts';
-import type { Spot } from './sighting.ts';
+import type { Spot } from './excerpt.ts';
 
 /** What is read of a record. */
 export type Row = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 'fields'>;

@@ -1,9 +1,9 @@
 import type { Value } from './column.ts';
+import { contrastsOf } from './excerpt.ts';
 import type { SameBeforeFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { roleOfField } from './field-role.ts';
 import type { Kind } from './kind.ts';
-import { contrastsOf } from './sighting.ts';
 import { type Update, updateTable } from './update-table.ts';
 
 /** How records may tell of a value that is updated: whose it is, what it is afterwards, and from what it started. */
@@ -18,7 +18,7 @@ interface Reading {
 const MIN_RECORDS = 40;
 const MAX_NAMES = 8;
 const MAX_KINDS = 24;
-/** So many updates start where the one before ended until the first does not; so many of them at another speaker. */
+/** So many updates start where the one before ended until the first does not; so many of them at another stream. */
 const CALM = 12;
 const CALM_ACROSS = 4;
 /** A reading that fails so often meanwhile is none. */
@@ -33,10 +33,10 @@ const TOGETHER_MS = 2_000;
  */
 export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeFact[] {
   const shared = new Map<number, Map<string, Kind>>();
-  for (const { speaker, kinds } of collectors)
+  for (const { stream, kinds } of collectors)
     for (const [id, kind] of kinds)
       if (kind.mayCount && kind.kept.length >= MIN_RECORDS)
-        shared.set(id, (shared.get(id) ?? new Map()).set(speaker, kind));
+        shared.set(id, (shared.get(id) ?? new Map()).set(stream, kind));
   const compared = [...shared].filter(([, kinds]) => kinds.size > 1).slice(0, MAX_KINDS);
   return compared.flatMap(([templateId, kinds]) => {
     const updates = updateTable(kinds);
@@ -99,7 +99,7 @@ function clashesOf(updates: readonly Update[], reading: Reading): Clash[] {
     if (last === undefined) continue;
     if (from === last.to) {
       calm.links++;
-      if (update.speaker !== last.update.speaker) calm.across++;
+      if (update.stream !== last.update.stream) calm.across++;
       found.push(...last.clashes);
     } else if (calm.links < CALM || calm.across < CALM_ACROSS) {
       if (from === last.from || ++calm.stray >= STRAY) return [];
@@ -123,13 +123,13 @@ function factOf(templateId: number, { key = '', after }: Reading, clashes: Clash
   return [
     {
       kind: 'same-before',
-      speaker: first.speaker,
+      stream: first.stream,
       templateId,
       startMs: first.timeMs,
       endMs: all.at(-1)?.timeMs ?? first.timeMs,
-      sightings: all.slice(0, 8).map(({ seen }) => seen),
+      excerpts: all.slice(0, 8).map(({ seen }) => seen),
       contrasts: contrastsOf(clashes),
-      writers: all.slice(0, 8).map(({ speaker }) => speaker),
+      writers: all.slice(0, 8).map(({ stream }) => stream),
       keyField: key.split(' ').at(-1) ?? '',
       beforeField: field,
       afterField: field,

@@ -14,13 +14,13 @@ const BRIDGE_MS = 5000;
 const MIN_BURST = 10;
 const TIMES_USUAL = 4;
 const MAX_FACTS = 4;
-const SIGHTINGS = 6;
+const EXCERPTS = 6;
 /** A slowed kind writes less than this share of its usual rate. */
 const LOW = 0.3;
 const MIN_DEFICIT = 8;
 const MIN_DROP_MS = 3000;
 
-/** Records of a kind in equal stretches from the speaker's start to its end. */
+/** Records of a kind in equal stretches from the stream's start to its end. */
 interface Rate {
   startMs: number;
   widthMs: number;
@@ -41,7 +41,7 @@ function rateOf(kind: Kind, activity: Activity): Rate | undefined {
 
 /** Times in which a kind of record comes many times as often as usual; start-up chatter (until `startedMs`) is usual. */
 export function burstsOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   kind: Kind,
   activity: Activity,
@@ -74,14 +74,14 @@ export function burstsOf(
     if (count / (within.length * widthMs) < TIMES_USUAL * usual) continue;
     const startMs = rate.startMs + from * widthMs;
     const endMs = rate.startMs + to * widthMs;
-    const sightings = kind.linesBetween(startMs, endMs, SIGHTINGS);
+    const excerpts = kind.linesBetween(startMs, endMs, EXCERPTS);
     facts.push({
       kind: 'burst',
-      speaker,
+      stream,
       templateId,
-      startMs: sightings[0]?.timeMs ?? startMs,
+      startMs: excerpts[0]?.timeMs ?? startMs,
       endMs: Math.min(endMs, activity.lastMs ?? endMs),
-      sightings,
+      excerpts,
       count,
       usualPerMinute: usual * 60_000,
       peakPerMinute: (peak / widthMs) * 60_000,
@@ -91,9 +91,9 @@ export function burstsOf(
   return facts.sort((a, b) => b.count - a.count).slice(0, MAX_FACTS);
 }
 
-/** Times in which a steady kind of record (nearly) stops although its speaker writes on. */
+/** Times in which a steady kind of record (nearly) stops although its stream writes on. */
 export function rateDropsOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   kind: Kind,
   activity: Activity,
@@ -115,11 +115,11 @@ export function rateDropsOf(
     if (activity.countBetween(startMs, endMs) - count < 3) continue;
     facts.push({
       kind: 'rate-drop',
-      speaker,
+      stream,
       templateId,
       startMs,
       endMs,
-      sightings: [
+      excerpts: [
         ...kind.linesBetween(0, startMs - 1, Number.POSITIVE_INFINITY).slice(-1),
         ...kind.linesBetween(startMs, endMs + 2 * widthMs, 2),
       ],

@@ -1,7 +1,7 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
+import type { Excerpt } from './excerpt.ts';
+import { compareExcerpts, excerptOf, makeExcerpt } from './excerpt.ts';
 import type { RepeatedErrorFact } from './fact.ts';
-import type { Sighting } from './sighting.ts';
-import { compareSightings, makeSighting, sightingOf } from './sighting.ts';
 import { thrownIn } from './thrown-in.ts';
 
 /** What one complaint, word for word, was seen of. */
@@ -10,7 +10,7 @@ interface Complaint {
   firstMs: number;
   lastMs: number;
   /** Its first record, and the line of that which names the error. */
-  seen: Sighting[];
+  seen: Excerpt[];
 }
 
 const MAX_COMPLAINTS = 512;
@@ -55,7 +55,7 @@ export class RepeatedErrors {
         count: 1,
         firstMs: timeMs,
         lastMs: timeMs,
-        seen: [sightingOf(file, event), ...thrownOf(event, file)],
+        seen: [excerptOf(file, event), ...thrownOf(event, file)],
       });
   }
 
@@ -72,7 +72,7 @@ export class RepeatedErrors {
   }
 
   /** The things that fail again and again, told once for each kind of complaint. */
-  facts(speaker: string): RepeatedErrorFact[] {
+  facts(stream: string): RepeatedErrorFact[] {
     const kinds = new Map<string, Complaint[]>();
     for (const [text, complaint] of this.#complaints) {
       const kind = text.replace(ID, '#');
@@ -89,12 +89,12 @@ export class RepeatedErrors {
       return [
         {
           kind: 'repeated-error',
-          speaker,
+          stream,
           startMs,
           endMs,
-          sightings: again
+          excerpts: again
             .flatMap(({ seen }) => seen)
-            .sort(compareSightings)
+            .sort(compareExcerpts)
             .slice(0, 8),
           what,
           things: again.length,
@@ -106,12 +106,10 @@ export class RepeatedErrors {
   }
 }
 
-function thrownOf(event: LogEvent, file: string): Sighting[] {
+function thrownOf(event: LogEvent, file: string): Excerpt[] {
   const thrown = thrownIn(event);
   if (thrown === undefined) return [];
-  return [
-    makeSighting(file, lineIn(event, (event.rest?.lastIndexOf(thrown) ?? 0) + 1), event.timeMs, thrown),
-  ];
+  return [makeExcerpt(file, lineIn(event, (event.rest?.lastIndexOf(thrown) ?? 0) + 1), event.timeMs, thrown)];
 }
 
 /** The words of an error that names a thing by a number; what stands before it is of this try alone, unless it alone names one. */

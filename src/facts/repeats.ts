@@ -1,12 +1,12 @@
 import { median } from '../statistics/quantile.ts';
 import type { Column } from './column.ts';
 import { episodesOf } from './episodes.ts';
+import { contrastsOf } from './excerpt.ts';
 import type { DuplicateFact, SameBeforeFact, SequenceHoleFact } from './fact.ts';
 import { isIdName } from './field-role.ts';
-import { sightingsOfIds } from './id-set.ts';
+import { excerptsOfIds } from './id-set.ts';
 import type { IdEntry } from './id-table.ts';
 import type { Hole, Sequence } from './sequence.ts';
-import { contrastsOf } from './sighting.ts';
 import type { ValueChain } from './value-chain.ts';
 
 /** So many ids must have come once before the first repeat. */
@@ -26,7 +26,7 @@ const MIN_CALM_SHARE = 0.25;
 const MANY_TIMES = 3;
 
 /** Ids that a kind of record usually holds once, and for a time again and again. */
-export function duplicatesOf(speaker: string, templateId: number, column: Column): DuplicateFact[] {
+export function duplicatesOf(stream: string, templateId: number, column: Column): DuplicateFact[] {
   const ids = column.ids;
   if (ids === undefined) return [];
   const all = [...ids.ids.values()];
@@ -52,15 +52,15 @@ export function duplicatesOf(speaker: string, templateId: number, column: Column
     .slice(0, MAX_EPISODES)
     .map((entries) => ({
       kind: 'duplicate',
-      speaker,
+      stream,
       templateId,
       startMs: entries[0]?.againMs ?? startMs,
       endMs: Math.max(...entries.map(({ lastMs }) => lastMs)),
-      sightings: entries[0]?.againMs === startMs ? ids.again.slice(0, 8) : sightingsOfIds(entries, 8),
+      excerpts: entries[0]?.againMs === startMs ? ids.again.slice(0, 8) : excerptsOfIds(entries, 8),
       contrasts: contrastsOf(
         entries.map(({ seen }) => [
-          { seen, speaker },
-          { seen: seen?.again, speaker },
+          { seen, stream },
+          { seen: seen?.again, stream },
         ]),
       ),
       field: column.label,
@@ -119,7 +119,7 @@ const MAX_HOLEY = 0.75;
 
 /** Values missing from a sequence that is otherwise without holes, whichever kind of record they may stand in. */
 export function sequenceHolesOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   field: string,
   sequence: Sequence,
@@ -135,18 +135,18 @@ export function sequenceHolesOf(
     if (first === undefined || last === undefined || episode.length < MIN_IDS) continue;
     let missing = 0;
     for (const hole of episode) missing += hole.to - hole.from + 1;
-    const sightings = episode
+    const excerpts = episode
       .flatMap((hole) => (hole.after === undefined ? [] : { ...hole.after, note: lacking(hole) }))
       .slice(0, 8);
     const shared = {
       startMs: Math.min(first.fromMs, first.toMs),
       endMs: last.toMs,
-      sightings,
+      excerpts,
       field,
       missing,
       seen: sequence.seen,
     };
-    facts.push({ kind: 'sequence-hole', speaker, templateId, ...shared });
+    facts.push({ kind: 'sequence-hole', stream, templateId, ...shared });
     within += last.to - first.from + 1;
   }
   if (within > (sequence.seen / density) * MAX_HOLEY) return [];
@@ -155,7 +155,7 @@ export function sequenceHolesOf(
 
 /** Updates that overwrote each other. Where their records bear no time, they lie at `untimedMs`. */
 export function sameBeforeOf(
-  speaker: string,
+  stream: string,
   templateId: number,
   chain: ValueChain | undefined,
   untimedMs: number,
@@ -166,15 +166,15 @@ export function sameBeforeOf(
   return [
     {
       kind: 'same-before',
-      speaker,
+      stream,
       templateId,
       startMs: isTimed ? chain.firstMs : untimedMs,
       endMs: isTimed ? chain.lastMs : untimedMs,
-      sightings: chain.sightings.slice(0, 8),
+      excerpts: chain.excerpts.slice(0, 8),
       contrasts: contrastsOf(
         chain.pairs.map(([a, b]) => [
-          { seen: a, speaker },
-          { seen: b, speaker },
+          { seen: a, stream },
+          { seen: b, stream },
         ]),
       ),
       keyField: chain.keyField,

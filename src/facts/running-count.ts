@@ -1,4 +1,4 @@
-import type { Spot } from './sighting.ts';
+import type { Spot } from './excerpt.ts';
 import { ValueChain } from './value-chain.ts';
 
 /** What a count stood at, and the thing that it had just counted. */

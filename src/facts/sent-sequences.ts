@@ -5,14 +5,14 @@ import { lateArrivalsOf } from './late-arrivals.ts';
 import { sequenceHolesOf } from './repeats.ts';
 import type { Sequence } from './sequence.ts';
 
-/** Missing values looked up at the other speakers. */
+/** Missing values looked up at the other streams. */
 const MAX_LOOKUPS = 4096;
 const MIN_SHARE = 0.8;
 /** Clocks differ a little, and a sender may log a message just after it has left. */
 const EARLY_MS = 200;
 
 /**
- * Holes in a speaker's sequence whose values another speaker logged under the same name, in other words: sent, and never
+ * Holes in a stream's sequence whose values another stream logged under the same name, in other words: sent, and never
  * received. Who logs them in the same words is a replica: it applies the same changes, and may get several at once.
  */
 export function sentHoles(collectors: readonly FactCollector[]): SequenceHoleFact[] {
@@ -20,7 +20,7 @@ export function sentHoles(collectors: readonly FactCollector[]): SequenceHoleFac
   for (const receiver of collectors) {
     for (const [field, sequence] of receiver.sequences) {
       const { templateId, label } = holderOf(receiver, field);
-      for (const fact of sequenceHolesOf(receiver.speaker, templateId, label, sequence)) {
+      for (const fact of sequenceHolesOf(receiver.stream, templateId, label, sequence)) {
         const missing: number[] = [];
         for (const hole of sequence.holes().holes) {
           for (let value = hole.from; value <= hole.to && missing.length < MAX_LOOKUPS; value++)
@@ -32,7 +32,7 @@ export function sentHoles(collectors: readonly FactCollector[]): SequenceHoleFac
           if (holderOf(sender, field).templateId === templateId || isAhead(sequence, sent)) continue;
           const found = missing.filter((value) => sent.has(value)).length;
           if (found >= MIN_SHARE * missing.length) {
-            facts.push({ ...fact, sentBy: sender.speaker });
+            facts.push({ ...fact, sentBy: sender.stream });
             break;
           }
         }
@@ -64,12 +64,12 @@ function holderOf(collector: FactCollector, field: string): { templateId: number
   return best;
 }
 
-/** Values that came late to one speaker though another logged them in their order: they changed places on their way. */
+/** Values that came late to one stream though another logged them in their order: they changed places on their way. */
 export function sentInOrder(collectors: readonly FactCollector[]): OutOfOrderFact[] {
   return collectors.flatMap((receiver) =>
     [...receiver.sequences].flatMap(([field, sequence]) => {
       const { templateId, label } = holderOf(receiver, field);
-      return lateArrivalsOf(receiver.speaker, templateId, label, sequence).flatMap((fact) => {
+      return lateArrivalsOf(receiver.stream, templateId, label, sequence).flatMap((fact) => {
         const sender = collectors.find((other) => {
           const sent = other === receiver ? undefined : other.sequences.get(field);
           if (sent === undefined || sent.overflown || holderOf(other, field).templateId === templateId)
@@ -79,7 +79,7 @@ export function sentInOrder(collectors: readonly FactCollector[]): OutOfOrderFac
           const alsoLate = sent.late.filter(({ value }) => late.some((own) => own.value === value)).length;
           return known >= MIN_SHARE * late.length && alsoLate < late.length / 4;
         });
-        return sender === undefined ? [] : [{ ...fact, sentBy: sender.speaker }];
+        return sender === undefined ? [] : [{ ...fact, sentBy: sender.stream }];
       });
     }),
   );

@@ -1,5 +1,5 @@
-import type { Sighting, Spot } from './sighting.ts';
-import { sightingOf } from './sighting.ts';
+import type { Excerpt, Spot } from './excerpt.ts';
+import { excerptOf } from './excerpt.ts';
 
 /** Consecutive values that were seen. */
 interface Run {
@@ -8,7 +8,7 @@ interface Run {
   fromMs: number;
   toMs: number;
   /** The record that began the run, where it came after a hole. */
-  opened: Sighting | undefined;
+  opened: Excerpt | undefined;
 }
 
 /** A hole between two runs. */
@@ -17,7 +17,7 @@ export interface Hole {
   to: number;
   fromMs: number;
   toMs: number;
-  after: Sighting | undefined;
+  after: Excerpt | undefined;
 }
 
 /** A value that came after a higher one. */
@@ -26,7 +26,7 @@ export interface LateArrival {
   /** The highest value that had come before it. */
   passedBy: number;
   timeMs: number;
-  sighting: Sighting;
+  excerpt: Excerpt;
 }
 
 /** The runs since the count began (anew). */
@@ -82,7 +82,7 @@ export class Sequence {
     const isInTime = timeMs >= epoch.lastMs;
     if (isInTime) epoch.lastMs = timeMs;
     if (last === undefined || value > last.to + 1) {
-      const opened = last === undefined ? undefined : sightingOf(file, event);
+      const opened = last === undefined ? undefined : excerptOf(file, event);
       epoch.runs.push({ from: value, to: value, fromMs: timeMs, toMs: timeMs, opened });
       this.overflown = epoch.runs.length > MAX_RUNS || this.#epochs.length > MAX_EPOCHS;
     } else if (value === last.to + 1) {
@@ -94,7 +94,7 @@ export class Sequence {
       isInTime &&
       this.late.length < MAX_LATE
     )
-      this.late.push({ value, passedBy: last.to, timeMs, sighting: sightingOf(file, event) });
+      this.late.push({ value, passedBy: last.to, timeMs, excerpt: excerptOf(file, event) });
   }
 
   /** Where the count goes on from before what seemed a new start, some old values have only come again. */

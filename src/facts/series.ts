@@ -1,7 +1,7 @@
 import { median } from '../statistics/quantile.ts';
+import type { Excerpt } from './excerpt.ts';
+import { compareExcerpts, excerptOf, type Spot } from './excerpt.ts';
 import { Excursions } from './excursions.ts';
-import type { Sighting } from './sighting.ts';
-import { compareSightings, type Spot, sightingOf } from './sighting.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
 /** What a field was in one stretch of time. */
@@ -18,7 +18,7 @@ export interface SeriesBin {
 }
 
 /** A line that is kept, with the value that it holds. */
-type Reading = Sighting & { value: number };
+type Reading = Excerpt & { value: number };
 
 const MAX_POINTS = 1024;
 const MAX_BINS = 256;
@@ -77,10 +77,10 @@ export class Series {
     this.size = 0;
     const step = Math.ceil(points.length / (MAX_POINTS - 1));
     for (let i = 0; i < points.length; i += step) this.#push(...(points[i] ?? [0, 0]));
-    this.#spread = every(2, [...this.#spread, ...other.#spread].sort(compareSightings), MAX_SPREAD);
+    this.#spread = every(2, [...this.#spread, ...other.#spread].sort(compareExcerpts), MAX_SPREAD);
     this.#outstanding = every(
       2,
-      [...this.#outstanding, ...other.#outstanding].sort(compareSightings),
+      [...this.#outstanding, ...other.#outstanding].sort(compareExcerpts),
       MAX_OUTSTANDING,
     );
   }
@@ -97,19 +97,19 @@ export class Series {
   }
 
   /** Lines between two times, those whose value stands out first, in order of time. */
-  linesBetween(fromMs: number, toMs: number, limit: number): Sighting[] {
-    const lines: Sighting[] = [];
-    for (const sightings of [this.#outstanding, this.#spread]) {
-      const within = sightings.filter(({ timeMs = 0 }) => timeMs >= fromMs && timeMs <= toMs);
-      for (const sighting of every(2, within, limit)) {
-        if (lines.length < limit && !lines.some((line) => line.line === sighting.line)) lines.push(sighting);
+  linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
+    const lines: Excerpt[] = [];
+    for (const excerpts of [this.#outstanding, this.#spread]) {
+      const within = excerpts.filter(({ timeMs = 0 }) => timeMs >= fromMs && timeMs <= toMs);
+      for (const excerpt of every(2, within, limit)) {
+        if (lines.length < limit && !lines.some((line) => line.line === excerpt.line)) lines.push(excerpt);
       }
     }
-    return lines.sort(compareSightings);
+    return lines.sort(compareExcerpts);
   }
 
   /** Of the lines between two times, that whose value is nearest to one; undefined where none is within a factor of two. */
-  lineLike(value: number, fromMs: number, toMs: number): Sighting | undefined {
+  lineLike(value: number, fromMs: number, toMs: number): Excerpt | undefined {
     const off = (reading: Reading): number => Math.abs(Math.log2((reading.value + 1) / (value + 1)));
     return [...this.#outstanding, ...this.#spread]
       .filter(
@@ -144,7 +144,7 @@ export class Series {
   }
 
   #keepSpread(value: number, spot: Spot, file: string): void {
-    this.#spread.push({ ...sightingOf(file, spot), value });
+    this.#spread.push({ ...excerptOf(file, spot), value });
     if (this.#spread.length < 2 * MAX_SPREAD) return;
     this.#spread = this.#spread.filter((_, i) => i % 2 === 1);
     this.#spreadStride *= 2;
@@ -152,7 +152,7 @@ export class Series {
 
   #keepOutstanding(timeMs: number, value: number, spot: Spot, file: string): void {
     this.#lastOutstandingMs = timeMs;
-    this.#outstanding.push({ ...sightingOf(file, spot), value });
+    this.#outstanding.push({ ...excerptOf(file, spot), value });
     if (this.#outstanding.length < MAX_OUTSTANDING) return;
     this.#outstanding = this.#outstanding.filter((_, i) => i % 2 === 0);
     this.#outstandingPauseMs *= 2;

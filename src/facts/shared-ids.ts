@@ -1,6 +1,6 @@
 import { isProblem } from '../logs/is-problem.ts';
 import { median } from '../statistics/quantile.ts';
-import type { IdLink } from './compare-speakers.ts';
+import type { IdLink } from './compare-streams.ts';
 import type { SharedIdFact } from './fact.ts';
 import { isIdName, isRequestName } from './field-role.ts';
 import { contrastsBetween, pairIds } from './id-pairs.ts';
@@ -14,19 +14,19 @@ const MIN_SHARE = 0.5;
 /** The same where the name does not tell of tasks: customers come again, to whichever instance. */
 const MIN_SHARE_UNNAMED = 0.8;
 
-/** Ids that usually one of two alike speakers handles, for a time handled by both. */
+/** Ids that usually one of two alike streams handles, for a time handled by both. */
 export function sharedIds(links: readonly IdLink[]): SharedIdFact[] {
   const facts: SharedIdFact[] = [];
   for (let i = 0; i < links.length; i++) {
     for (let j = i + 1; j < links.length; j++) {
       const a = links[i];
       const b = links[j];
-      if (a === undefined || b === undefined || a.speaker === b.speaker) continue;
+      if (a === undefined || b === undefined || a.stream === b.stream) continue;
       if (a.templateId !== b.templateId || a.field !== b.field) continue;
       // The id of a request is handed on to all that it passes, and to another instance with each retry.
       if (isRequestName(a.field)) continue;
       // What fails at one is tried at the other.
-      if (isProblem(a.speaker.kinds.get(a.templateId)?.level)) continue;
+      if (isProblem(a.stream.kinds.get(a.templateId)?.level)) continue;
       const fact = compare(a, b);
       if (fact !== undefined) facts.push(fact);
     }
@@ -66,13 +66,13 @@ function compare(a: IdLink, b: IdLink): SharedIdFact | undefined {
   const scale = (a.set.mask | b.set.mask) + 1;
   return {
     kind: 'shared-id',
-    speaker: a.speaker.speaker,
-    other: b.speaker.speaker,
+    stream: a.stream.stream,
+    other: b.stream.stream,
     templateId: a.templateId,
     field: a.field,
     startMs,
     endMs,
-    sightings: pairs.matched.flatMap(({ a, b }) => (a.seen && b.seen ? [a.seen, b.seen] : [])).slice(0, 8),
+    excerpts: pairs.matched.flatMap(({ a, b }) => (a.seen && b.seen ? [a.seen, b.seen] : [])).slice(0, 8),
     contrasts: contrastsBetween(a, b, pairs.matched),
     apartMs: median(pairs.matched.map(({ a, b }) => Math.abs(a.firstMs - b.firstMs))),
     ids: pairs.matched.length * scale,

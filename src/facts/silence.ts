@@ -2,7 +2,7 @@ import type { Activity } from './activity.ts';
 import type { SilenceFact } from './fact.ts';
 import type { Gap, Strand } from './strand.ts';
 
-/** Silences reported of one speaker, the most surprising ones. */
+/** Silences reported of one stream, the most surprising ones. */
 const MAX_FACTS = 12;
 const MIN_SURPRISE = 0.8;
 const MAX_SURPRISE_AT_END = 5;
@@ -15,11 +15,11 @@ const STARTUP_MS = 3000;
 const MIN_PACE_WINDOW_MS = 20_000;
 
 /**
- * Gaps much longer than this speaker usually leaves, while it was speaking steadily before.
- * `endMs`: end of all logs, so that a speaker that stopped before the others is silent to the end.
+ * Gaps much longer than this stream usually leaves, while it was speaking steadily before.
+ * `endMs`: end of all logs, so that a stream that stopped before the others is silent to the end.
  */
 export function silencesOf(
-  speaker: string,
+  stream: string,
   strands: readonly Strand[],
   explained: ReadonlySet<Gap>,
   activity: Activity,
@@ -40,7 +40,7 @@ export function silencesOf(
     perSecond ??= activity.usualPerSecond();
     const fact: SilenceFact = {
       kind: 'silence',
-      speaker,
+      stream,
       startMs: gap.fromMs,
       endMs: gap.toMs,
       gapMs,
@@ -49,7 +49,7 @@ export function silencesOf(
       surprise,
       before: gap.before,
       after: gap.after,
-      sightings: gap.after === undefined ? [gap.before] : [gap.before, gap.after],
+      excerpts: gap.after === undefined ? [gap.before] : [gap.before, gap.after],
     };
     facts.push(fact);
   }
@@ -122,7 +122,7 @@ function longestUsualGap(gaps: readonly Gap[]): number {
 /** Of several strands, one with so small a part of the busiest one's records says nothing of the usual gap. */
 const SELDOM = 0.05;
 
-/** How long one file of a speaker was silent: the time spent in gaps of 2^i to 2^(i+1) ms. */
+/** How long one file of a stream was silent: the time spent in gaps of 2^i to 2^(i+1) ms. */
 interface FileTimes {
   time: Float64Array;
   minMs: number;
@@ -167,7 +167,7 @@ function typicalGap(time: Float64Array, gapMs: number): number {
   return gapMs;
 }
 
-/** How much longer than usual, as far as the speaker's steady pace before the gap bears it out. */
+/** How much longer than usual, as far as the stream's steady pace before the gap bears it out. */
 function surpriseOf(gap: Gap, usualMs: number, activity: Activity): number {
   const gapMs = gap.toMs - gap.fromMs;
   const longer = 4 * Math.log10(gapMs / usualMs);
@@ -184,6 +184,6 @@ function surpriseOf(gap: Gap, usualMs: number, activity: Activity): number {
   const expected = (gapMs / usualMs) * share;
   const surprise = Math.min(longer, expected * 0.6);
   if (gap.after !== undefined) return surprise;
-  // A speaker that never came back may have been a job that was done, the more so the shorter it lived.
+  // A stream that never came back may have been a job that was done, the more so the shorter it lived.
   return Math.min(MAX_SURPRISE_AT_END, surprise) * Math.min(1, (gap.fromMs - earliest) / LIFE_MS);
 }

@@ -2,23 +2,23 @@ import type { FileTiming, LogEvent } from '../logs/event.ts';
 import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
-import type { Sighting } from './sighting.ts';
-import { makeSighting, sightingOf } from './sighting.ts';
+import type { Excerpt } from './excerpt.ts';
+import { excerptOf, makeExcerpt } from './excerpt.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
-/** A stretch in which a file's speaker wrote nothing; `after` is undefined while it lasts. */
+/** A stretch in which a file's stream wrote nothing; `after` is undefined while it lasts. */
 export interface Gap {
   fromMs: number;
   toMs: number;
-  before: Sighting | undefined;
-  after: Sighting | undefined;
+  before: Excerpt | undefined;
+  after: Excerpt | undefined;
 }
 
 /** A step of the clock that the following records keep to. Negative: put back. */
 export interface ClockJump {
   jumpMs: number;
-  before: Sighting;
-  after: Sighting;
+  before: Excerpt;
+  after: Excerpt;
 }
 
 const MAX_GAPS = 64;
@@ -36,7 +36,7 @@ interface LastRecord {
   line: number;
   readonly raw: HeldText;
   /** Where its first line is only a header. */
-  message: Sighting | undefined;
+  message: Excerpt | undefined;
   format: string;
 }
 
@@ -44,15 +44,15 @@ interface LastRecord {
 interface PendingJump {
   fromMs: number;
   toMs: number;
-  before: Sighting;
-  after: Sighting;
+  before: Excerpt;
+  after: Excerpt;
   records: number;
 }
 
 /** The order of time in one file (or one chunk of it): its longest gaps and the steps of its clock, as records stream by. */
 export class Strand {
   readonly file: string;
-  first: Sighting | undefined;
+  first: Excerpt | undefined;
   readonly #gaps: Gap[] = [];
   readonly #jumps: ClockJump[] = [];
   records = 0;
@@ -77,7 +77,7 @@ export class Strand {
     if (timeMs < this.#minMs) this.#minMs = timeMs;
     if (timeMs > this.maxMs) this.maxMs = timeMs;
     if (this.first === undefined) {
-      this.first = sightingOf(this.file, event);
+      this.first = excerptOf(this.file, event);
       this.#fileTiming = event.fileTiming;
       this.#remember(timeMs, event);
       return;
@@ -101,8 +101,8 @@ export class Strand {
   }
 
   /** The last line that carries a time. */
-  get last(): Sighting | undefined {
-    return this.first === undefined ? undefined : this.#lastSighting();
+  get last(): Excerpt | undefined {
+    return this.first === undefined ? undefined : this.#lastExcerpt();
   }
 
   /** Where the silence before the strand ends: at its earliest record, less the time before its file that no file covers. */
@@ -126,9 +126,9 @@ export class Strand {
     ];
   }
 
-  #lastSighting(): Sighting {
+  #lastExcerpt(): Excerpt {
     const { line, timeMs, raw, message } = this.#last;
-    return makeSighting(this.file, message?.line ?? line, timeMs, message?.text ?? raw.text);
+    return makeExcerpt(this.file, message?.line ?? line, timeMs, message?.text ?? raw.text);
   }
 
   #remember(timeMs: number, event: LogEvent): void {
@@ -136,7 +136,7 @@ export class Strand {
     last.timeMs = timeMs;
     last.line = event.line;
     last.raw.hold(event);
-    last.message = isMereHeader(event) ? sightingOf(this.file, event) : undefined;
+    last.message = isMereHeader(event) ? excerptOf(this.file, event) : undefined;
     last.format = event.format;
     this.#foreign = 0;
   }
@@ -149,8 +149,8 @@ export class Strand {
       if (this.#foreign >= CONFIRMING_RECORDS) this.#remember(timeMs, event);
       return;
     }
-    const before = this.#lastSighting();
-    const after = sightingOf(this.file, event);
+    const before = this.#lastExcerpt();
+    const after = excerptOf(this.file, event);
     if (this.#pending === undefined) {
       this.#pending = { fromMs: last.timeMs, toMs: timeMs, before, after, records: 1 };
       this.#remember(timeMs, event);
@@ -181,8 +181,8 @@ export class Strand {
     const gap: Gap = {
       fromMs: last.timeMs,
       toMs: timeMs,
-      before: this.#lastSighting(),
-      after: sightingOf(this.file, event),
+      before: this.#lastExcerpt(),
+      after: excerptOf(this.file, event),
     };
     if (this.#gaps.length < MAX_GAPS) {
       this.#gaps.push(gap);

@@ -1,5 +1,5 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
-import { makeSighting, type Sighting, sightingOf } from './sighting.ts';
+import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 
 /** An error in a stack trace: `ValueError: sheet 17 has no colour`; as Rails tells one, `[id] Shop::SoldOut (no tea):`. */
 const THROWN =
@@ -17,10 +17,10 @@ export function classThrownIn(event: Pick<LogEvent, 'rest'>): string | undefined
 }
 
 /** Remembers a record by its first line, and with it the line that names its error. */
-export function sightingWithThrown(file: string, event: LogEvent): Sighting {
-  const seen = sightingOf(file, event);
+export function excerptWithThrown(file: string, event: LogEvent): Excerpt {
+  const seen = excerptOf(file, event);
   const at = (event.own ?? event).rest?.findLastIndex((line) => THROWN.test(line)) ?? -1;
   const text = event.rest?.[at];
-  if (text !== undefined) seen.errorLine = makeSighting(file, lineIn(event, at + 1), event.timeMs, text);
+  if (text !== undefined) seen.errorLine = makeExcerpt(file, lineIn(event, at + 1), event.timeMs, text);
   return seen;
 }

@@ -1,34 +1,34 @@
 import type { Value } from './column.ts';
+import type { Excerpt } from './excerpt.ts';
+import { excerptOf } from './excerpt.ts';
 import type { Kind } from './kind.ts';
-import type { Sighting } from './sighting.ts';
-import { sightingOf } from './sighting.ts';
 import { valuesOf } from './values-of.ts';
 
 /** A record with its words and whole numbers by name. */
 export interface Update {
-  speaker: string;
+  stream: string;
   timeMs: number;
-  seen: Sighting;
+  seen: Excerpt;
   values: ReadonlyMap<string, Value>;
 }
 
 const MAX_UPDATES = 10_000;
 
-/** The kept records of one kind of several speakers, in order of time, as long as those of all are kept. */
+/** The kept records of one kind of several streams, in order of time, as long as those of all are kept. */
 export function updateTable(kinds: ReadonlyMap<string, Kind>): Update[] {
   const cut = [...kinds.values()].filter(({ kept, count }) => kept.length < count);
   const untilMs = Math.min(...cut.map(({ kept }) => kept.at(-1)?.event.timeMs ?? 0));
   return [...kinds]
-    .flatMap(([speaker, { kept }]) =>
-      kept.map(({ event, file }) => ({ speaker, event, file, timeMs: event.timeMs ?? Number.NaN })),
+    .flatMap(([stream, { kept }]) =>
+      kept.map(({ event, file }) => ({ stream, event, file, timeMs: event.timeMs ?? Number.NaN })),
     )
     .filter(({ timeMs }) => timeMs <= untilMs)
     .sort((a, b) => a.timeMs - b.timeMs)
     .slice(0, MAX_UPDATES)
-    .map(({ speaker, timeMs, event, file }) => ({
-      speaker,
+    .map(({ stream, timeMs, event, file }) => ({
+      stream,
       timeMs,
-      seen: sightingOf(file, event),
+      seen: excerptOf(file, event),
       values: valuesOf(event),
     }));
 }

@@ -1,8 +1,8 @@
 import type { Value } from './column.ts';
+import type { Excerpt, Spot } from './excerpt.ts';
+import { compareExcerpts, excerptOf, makeExcerpt } from './excerpt.ts';
 import type { ChainColumns } from './find-chain.ts';
 import { hashOfId } from './id-set.ts';
-import type { Sighting, Spot } from './sighting.ts';
-import { compareSightings, makeSighting, sightingOf } from './sighting.ts';
 
 /** The last updates of one key. */
 interface Link {
@@ -16,7 +16,7 @@ interface Link {
 
 const MAX_KEYS = 512;
 const REMEMBERED = 6;
-const MAX_SIGHTINGS = 4;
+const MAX_EXCERPTS = 4;
 
 /**
  * Updates that each start from the value the one before them left (`before` → `after` under one key).
@@ -31,9 +31,9 @@ export class ValueChain {
   unbroken = 0;
   firstMs = Number.POSITIVE_INFINITY;
   lastMs = Number.NEGATIVE_INFINITY;
-  sightings: Sighting[] = [];
+  excerpts: Excerpt[] = [];
   /** Updates that followed each other and started from one value. */
-  pairs: [Sighting, Sighting][] = [];
+  pairs: [Excerpt, Excerpt][] = [];
   readonly #links = new Map<string | number, Link>();
 
   constructor(keyField: string, beforeField: string, afterField: string) {
@@ -76,7 +76,7 @@ export class ValueChain {
   protected note(event: Spot, file: string): void {
     this.clashes++;
     this.#span(event.timeMs);
-    if (this.sightings.length < 2 * MAX_SIGHTINGS) this.sightings.push(sightingOf(file, event));
+    if (this.excerpts.length < 2 * MAX_EXCERPTS) this.excerpts.push(excerptOf(file, event));
   }
 
   merge(other: ValueChain): void {
@@ -84,12 +84,10 @@ export class ValueChain {
     this.unbroken += other.unbroken;
     this.firstMs = Math.min(this.firstMs, other.firstMs);
     this.lastMs = Math.max(this.lastMs, other.lastMs);
-    this.sightings = [...this.sightings, ...other.sightings]
-      .sort(compareSightings)
-      .slice(0, 2 * MAX_SIGHTINGS);
+    this.excerpts = [...this.excerpts, ...other.excerpts].sort(compareExcerpts).slice(0, 2 * MAX_EXCERPTS);
     this.pairs = [...this.pairs, ...other.pairs]
-      .sort(([a], [b]) => compareSightings(a, b))
-      .slice(0, MAX_SIGHTINGS);
+      .sort(([a], [b]) => compareExcerpts(a, b))
+      .slice(0, MAX_EXCERPTS);
   }
 
   #span(timeMs: number | undefined): void {
@@ -101,11 +99,11 @@ export class ValueChain {
     this.clashes++;
     this.#span(link.timeMs);
     this.#span(event.timeMs);
-    if (this.sightings.length >= 2 * MAX_SIGHTINGS) return;
-    const earlier = makeSighting(file, link.line, link.timeMs, link.raw);
-    if (this.sightings.at(-1)?.line !== earlier.line) this.sightings.push(earlier);
-    const later = sightingOf(file, event);
-    this.sightings.push(later);
+    if (this.excerpts.length >= 2 * MAX_EXCERPTS) return;
+    const earlier = makeExcerpt(file, link.line, link.timeMs, link.raw);
+    if (this.excerpts.at(-1)?.line !== earlier.line) this.excerpts.push(earlier);
+    const later = excerptOf(file, event);
+    this.excerpts.push(later);
     if (link.befores.at(-1) === before) this.pairs.push([earlier, later]);
   }
 }

@@ -1,8 +1,8 @@
 import { groupBy } from '../statistics/group-by.ts';
+import { compareExcerpts, contrastsOf } from './excerpt.ts';
 import type { Fact, StaleVersionFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { isIdName, isSpreadName } from './field-role.ts';
-import { compareSightings, contrastsOf } from './sighting.ts';
 import { RESOURCE } from './values-of.ts';
 import type { VersionSight } from './version-log.ts';
 import { type TracedSight, versionStream } from './version-streams.ts';
@@ -17,7 +17,7 @@ const MIN_SHARE = 0.1;
 /** Before the first old version a kind of record hardly ever holds one. */
 const CALM = 0.02;
 
-type Sight = VersionSight & { speaker: string };
+type Sight = VersionSight & { stream: string };
 
 interface Judged {
   sight: TracedSight;
@@ -26,7 +26,7 @@ interface Judged {
 }
 
 /**
- * What the versions of things show over all speakers: old ones that are read, versions made twice or out of order. Of the
+ * What the versions of things show over all streams: old ones that are read, versions made twice or out of order. Of the
  * values that may name the things, it is the one under which versions least often go back.
  */
 export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
@@ -43,8 +43,8 @@ export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
 }
 
 function factsUnder({ field, things, all }: { field: string; things: Sight[][]; all: Judged[] }): Fact[] {
-  all.sort((a, b) => compareSightings(a.sight.seen, b.sight.seen));
-  const kinds = groupBy(all, ({ sight }) => `${sight.speaker} ${sight.templateId}`);
+  all.sort((a, b) => compareExcerpts(a.sight.seen, b.sight.seen));
+  const kinds = groupBy(all, ({ sight }) => `${sight.stream} ${sight.templateId}`);
   return [...kinds.values()].flatMap<Fact>(
     (judged) =>
       versionStream(
@@ -69,12 +69,12 @@ function fitOf(all: readonly Judged[]): number {
 function changingThings(field: string, collectors: readonly FactCollector[]): Sight[][] {
   const mask = collectors.reduce((all, { versions }) => all | versions.mask, 0);
   const things = new Map<number, Sight[]>();
-  for (const { speaker, versions } of collectors) {
+  for (const { stream, versions } of collectors) {
     for (const sight of versions.sights.get(field) ?? []) {
       if ((sight.hash & mask) !== 0) continue;
       const known = things.get(sight.hash);
-      if (known === undefined) things.set(sight.hash, [{ ...sight, speaker }]);
-      else known.push({ ...sight, speaker });
+      if (known === undefined) things.set(sight.hash, [{ ...sight, stream }]);
+      else known.push({ ...sight, stream });
     }
   }
   return [...things.values()]
@@ -112,11 +112,11 @@ function staleOf(field: string, judged: readonly Judged[]): StaleVersionFact | u
     return undefined;
   return {
     kind: 'stale-version',
-    speaker: first.speaker,
+    stream: first.stream,
     templateId: first.templateId,
     startMs: first.timeMs,
     endMs: last.timeMs,
-    sightings: old.slice(0, 8).map(({ sight }) => sight.seen),
+    excerpts: old.slice(0, 8).map(({ sight }) => sight.seen),
     contrasts: contrastsOf(old.flatMap(({ sight, newer }) => (newer ? [[newer, sight] as const] : []))),
     field,
     stale: old.length,

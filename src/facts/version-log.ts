@@ -1,9 +1,9 @@
 import type { LogEvent } from '../logs/event.ts';
 import { memberOf } from '../logs/glimpsed-event.ts';
+import type { Excerpt } from './excerpt.ts';
+import { excerptOf } from './excerpt.ts';
 import { isIdName, isSpreadName, roleOfField } from './field-role.ts';
 import { hashOfId } from './id-set.ts';
-import type { Sighting } from './sighting.ts';
-import { sightingOf } from './sighting.ts';
 import { RESOURCE, valuesOf } from './values-of.ts';
 
 /** A record that names something in one of its versions: `{ "orderId": "o-7", "version": 3 }`. */
@@ -13,7 +13,7 @@ export interface VersionSight {
   version: number;
   timeMs: number;
   templateId: number;
-  seen: Sighting;
+  seen: Excerpt;
 }
 
 /** The members of a kind of record that hold the version, and what may be in that version. */
@@ -36,8 +36,8 @@ const MAX_NAMES = 5;
 const MAX_SIGHTS = 4_096;
 
 /**
- * The versions in which one speaker's records name things, by the member that names them. Beyond 4,096 records
- * half of the things is let go, chosen by their hash: speakers keep the same ones, each with all of its versions.
+ * The versions in which one stream's records name things, by the member that names them. Beyond 4,096 records
+ * half of the things is let go, chosen by their hash: streams keep the same ones, each with all of its versions.
  */
 export class VersionLog {
   readonly sights = new Map<string, VersionSight[]>();
@@ -52,13 +52,13 @@ export class VersionLog {
     const read = (name: string): unknown => (values ? values.get(name) : memberOf(event, name));
     const version = Number(read(members.version) ?? Number.NaN);
     if (!Number.isSafeInteger(version)) return;
-    let seen: Sighting | undefined;
+    let seen: Excerpt | undefined;
     for (const name of members.names) {
       const value = read(name);
       if (typeof value !== 'string' && typeof value !== 'number') continue;
       const hash = hashOfId(String(value));
       if ((hash & this.mask) !== 0) continue;
-      seen ??= sightingOf(file, event);
+      seen ??= excerptOf(file, event);
       this.#keep(name, [{ hash, version, timeMs, templateId, seen }]);
     }
   }

@@ -1,12 +1,12 @@
 import { median } from '../statistics/quantile.ts';
+import { contrastsOf } from './excerpt.ts';
 import type { OutOfOrderFact, SameBeforeFact } from './fact.ts';
-import { contrastsOf } from './sighting.ts';
 import type { VersionSight } from './version-log.ts';
 
-/** A version that a speaker names, and the record of any speaker that named it first. */
+/** A version that a stream names, and the record of any stream that named it first. */
 export interface TracedSight extends VersionSight {
-  speaker: string;
-  origin: { speaker: string; templateId: number };
+  stream: string;
+  origin: { stream: string; templateId: number };
 }
 
 /** So many records in a row each name the next version of their thing. */
@@ -47,9 +47,9 @@ type Pair = readonly [TracedSight, TracedSight];
 
 function isWrittenAgain(
   last: TracedSight,
-  { version, timeMs, origin, speaker, templateId }: TracedSight,
+  { version, timeMs, origin, stream, templateId }: TracedSight,
 ): boolean {
-  const isWriter = origin.speaker === speaker && origin.templateId === templateId;
+  const isWriter = origin.stream === stream && origin.templateId === templateId;
   return isWriter && version === last.version && timeMs - last.timeMs <= TOGETHER_MS;
 }
 
@@ -65,7 +65,7 @@ function overwritten(keyField: string, pairs: readonly Pair[]): SameBeforeFact[]
 }
 
 function overtaken(field: string, pairs: readonly Pair[], all: readonly TracedSight[]): OutOfOrderFact[] {
-  const [sender, ...others] = new Set(pairs.map(([, { origin }]) => origin.speaker));
+  const [sender, ...others] = new Set(pairs.map(([, { origin }]) => origin.stream));
   return baseOf(pairs).map((base) => ({
     kind: 'out-of-order',
     ...base,
@@ -73,7 +73,7 @@ function overtaken(field: string, pairs: readonly Pair[], all: readonly TracedSi
     late: pairs.length,
     among: all.filter(({ timeMs }) => timeMs >= base.startMs && timeMs <= base.endMs).length,
     places: median(pairs.map(([newer, older]) => newer.version - older.version)),
-    ...(sender !== undefined && sender !== base.speaker && others.length === 0 && { sentBy: sender }),
+    ...(sender !== undefined && sender !== base.stream && others.length === 0 && { sentBy: sender }),
   }));
 }
 
@@ -82,14 +82,14 @@ function baseOf(pairs: readonly Pair[]) {
   const sights = [...new Set(pairs.flat())];
   const [first] = sights;
   if (first === undefined || pairs.length < AT_LEAST) return [];
-  const { speaker, templateId, timeMs: startMs } = first;
+  const { stream, templateId, timeMs: startMs } = first;
   return [
     {
-      speaker,
+      stream,
       templateId,
       startMs,
       endMs: sights.at(-1)?.timeMs ?? startMs,
-      sightings: sights.slice(0, 8).map(({ seen }) => seen),
+      excerpts: sights.slice(0, 8).map(({ seen }) => seen),
       contrasts: contrastsOf(pairs),
     },
   ];

@@ -10,7 +10,7 @@ export interface LineHead {
 }
 
 /**
- * A record of which no more was read than time, speaker and process; its line is decoded when somebody asks for it.
+ * A record of which no more was read than time, stream and process; its line is decoded when somebody asks for it.
  * One object serves all records of a file: what is to be kept of it must be copied, its text by a `HeldText`.
  */
 export class GlimpsedEvent implements LogEvent {

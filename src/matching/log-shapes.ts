@@ -89,13 +89,13 @@ function repetition(all: readonly Statement[], on: readonly string[], off: reado
   return ends >= REPEATED ? changes : [];
 }
 
-/** Two speakers that took the leading role while neither was seen to give it up. */
+/** Two streams that took the leading role while neither was seen to give it up. */
 function rivals(all: readonly Statement[]): Statement[] {
   const holders = new Map<string, Statement>();
   for (const statement of all) {
-    const { signal, speaker } = statement;
-    if (speaker === '') continue;
-    if (signal === 'role-primary') holders.set(speaker, statement);
+    const { signal, stream } = statement;
+    if (stream === '') continue;
+    if (signal === 'role-primary') holders.set(stream, statement);
     else if (
       signal === 'leader-stepped-down' ||
       signal === 'leader-lost' ||

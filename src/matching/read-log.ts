@@ -11,7 +11,7 @@ export interface Statement {
   /** The whole line. */
   text: string;
   /** Who speaks, as far as the record says. */
-  speaker: string;
+  stream: string;
 }
 
 /** An excerpt of a log, read. */
@@ -44,7 +44,7 @@ export function readLog(
         signal,
         line: event.line + lineOffset,
         text: lineOf(event, lineOffset),
-        speaker: event.node ?? '',
+        stream: event.node ?? '',
       });
     }
   }
@@ -65,6 +65,6 @@ export function statementsOfText(
     const sentence = text.slice(start, end);
     return matcher
       .match({ raw: sentence, rest: undefined, message: sentence })
-      .map(({ signal }) => ({ signal, line: index + 1, text: sentence, speaker: '' }));
+      .map(({ signal }) => ({ signal, line: index + 1, text: sentence, stream: '' }));
   });
 }

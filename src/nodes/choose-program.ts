@@ -6,7 +6,7 @@ const EPHEMERAL = 32_768;
 
 /**
  * Which of the programs of one machine is meant: the one that serves the port, or its proxy where an outsider names a port
- * that none is known to serve; else the one that the speaker (`near`) calls, or its fellow; else the first.
+ * that none is known to serve; else the one that the stream (`near`) calls, or its fellow; else the first.
  */
 export function chooseProgram(
   nodes: readonly Node[],
@@ -17,10 +17,11 @@ export function chooseProgram(
   const isUntold = port !== undefined && nodes.some(({ ports }) => ports.size === 0);
   const likely = isUntold ? byUsualPort(nodes, port) : nodes;
   const isCalled = ({ server }: Node): boolean => server !== undefined && server === near?.calls;
-  const isFellow = ({ family, server }: Node): boolean => family === near?.family && server?.role !== 'proxy';
+  const isFellow = ({ cluster: family, server }: Node): boolean =>
+    family === near?.cluster && server?.role !== 'proxy';
   // A proxy takes whatever ports it is told.
   const isOfProxy = ({ server }: Node): boolean =>
-    server?.role === 'proxy' && isUntold && near?.housed === undefined && port < EPHEMERAL;
+    server?.role === 'proxy' && isUntold && near?.colocated === undefined && port < EPHEMERAL;
   return byPort ?? nodes.find(isOfProxy) ?? likely.find(isCalled) ?? likely.find(isFellow) ?? likely[0];
 }
 
@@ -29,7 +30,7 @@ const PORT = /^(?:(?:\/[\d.]{7,15})?:|['"]?(?: \([\d.]{7,15}\))?,? port[= ])(\d{
 
 /** The server that is meant where a line calls its machine by name; `after`: what follows the name there. */
 export function serverMeant(named: Node, after: string, near: Node | undefined): Node {
-  if (named.housed === undefined) return named;
+  if (named.colocated === undefined) return named;
   const port = PORT.exec(after)?.[1];
-  return chooseProgram(named.housed.servers, port === undefined ? undefined : Number(port), near) ?? named;
+  return chooseProgram(named.colocated.servers, port === undefined ? undefined : Number(port), near) ?? named;
 }

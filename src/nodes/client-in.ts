@@ -22,7 +22,7 @@ const OF_HADOOP = / src: \/([\d.]{7,15}):\d{1,5} dst: \//;
 
 const CLIENTS = [ACCESS, CLIENT, OF_HAPROXY, OF_PYTHON, OF_PINO, OF_UVICORN, OF_HADOOP];
 
-/** Who asked, where a record is of a request that its speaker served; an address or a host name. */
+/** Who asked, where a record is of a request that its stream served; an address or a host name. */
 export function clientIn(text: string): string | undefined {
   for (const form of CLIENTS) {
     const client = form.exec(text)?.[1];

@@ -5,12 +5,12 @@ import { sharedNames } from './shared-names.ts';
 import { folderOf, isOfProgram, stemOf, stemsOf } from './stems-of.ts';
 
 /** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
-export interface Speaker {
+export interface Stream {
   /** Opaque key. */
   key: string;
   /** The file's name relative to the root, without rotation suffix. */
   source: string;
-  /** What its records call their speaker, if they do. */
+  /** What its records call their stream, if they do. */
   rawNode: string | undefined;
   records: number;
   /** Whether its records are what Kubernetes or Docker says of it: its name is sure, however few they are and whatever file holds them. */
@@ -28,49 +28,49 @@ const OF_LOG = /(?:[a-z]Log|_log)(?:\.|$)/;
 const ROTATED = /(?:\d|\.gz)$/;
 
 /**
- * One name a speaker, as a person would call it: the name its records give where several share a file, else the
+ * One name a stream, as a person would call it: the name its records give where several share a file, else the
  * distinctive part of the path, else what its records say. Empty files (`unwritten`) show as well as any what the folders are:
  * `db1/repmgrd.log` is db1's, though `db2/repmgrd.log` has no line.
  */
 export function displayNames(
-  speakers: readonly Speaker[],
+  streams: readonly Stream[],
   unwritten: readonly string[] = [],
 ): Map<string, string> {
-  const perSource = new Map<string, Speaker[]>();
-  for (const speaker of speakers) push(perSource, speaker.source, speaker);
+  const perSource = new Map<string, Stream[]>();
+  for (const stream of streams) push(perSource, stream.source, stream);
   const rawSources = new Map<string, Set<string>>();
-  for (const speaker of speakers) {
-    if (speaker.rawNode === undefined) continue;
-    const sources = rawSources.get(speaker.rawNode) ?? new Set();
-    rawSources.set(speaker.rawNode, sources.add(speaker.source));
+  for (const stream of streams) {
+    if (stream.rawNode === undefined) continue;
+    const sources = rawSources.get(stream.rawNode) ?? new Set();
+    rawSources.set(stream.rawNode, sources.add(stream.source));
   }
   const sources = [...perSource.keys()];
   const pathNames = withUnwritten(
     sources.filter((source) => worksOf(source) === undefined),
     unwritten,
-    hostFolders(speakers),
+    hostFolders(streams),
   );
   for (const source of sources) {
     const works = worksOf(source);
     if (works !== undefined) pathNames.set(source, works);
   }
-  const shared = new Set([...sharedNames(speakers).values()].flat());
+  const shared = new Set([...sharedNames(streams).values()].flat());
   const names = new Map<string, string>();
   for (const [source, group] of perSource) {
-    for (const speaker of group) {
-      const raw = speaker.rawNode;
+    for (const stream of group) {
+      const raw = stream.rawNode;
       const ownRaw = raw !== undefined && rawSources.get(raw)?.size === 1 ? raw : undefined;
       const pathName = pathNames.get(source) ?? source;
-      if ((speaker.isSpokenFor === true || shared.has(speaker)) && raw !== undefined)
-        names.set(speaker.key, raw);
-      else if (group.length > 1 && raw !== undefined) names.set(speaker.key, ownRaw ?? `${raw}@${pathName}`);
+      if ((stream.isSpokenFor === true || shared.has(stream)) && raw !== undefined)
+        names.set(stream.key, raw);
+      else if (group.length > 1 && raw !== undefined) names.set(stream.key, ownRaw ?? `${raw}@${pathName}`);
       else if (
         (GENERIC.test(pathName) || JOINED.test(pathName)) &&
         raw !== undefined &&
         (ownRaw !== undefined || perSource.size === 1)
       )
-        names.set(speaker.key, raw);
-      else names.set(speaker.key, pathName);
+        names.set(stream.key, raw);
+      else names.set(stream.key, pathName);
     }
   }
   return names;
@@ -94,9 +94,9 @@ function withUnwritten(
   return names;
 }
 
-/** Folders that are called as a log in them calls its speaker. Not by a machine's syslog: what lies beside that may be any number of services. */
-function hostFolders(speakers: readonly Speaker[]): Set<string> {
-  const own = speakers.filter(
+/** Folders that are called as a log in them calls its stream. Not by a machine's syslog: what lies beside that may be any number of services. */
+function hostFolders(streams: readonly Stream[]): Set<string> {
+  const own = streams.filter(
     ({ source, rawNode }) => folderOf(source).split('/').at(-1) === rawNode && !GENERIC.test(stemOf(source)),
   );
   return new Set(own.map(({ source }) => folderOf(source)));

@@ -1,7 +1,7 @@
 import type { Node } from './node-directory.ts';
 
-/** The templates of the records of a speaker, by its key; in the order in which they first came. */
-export type KindsOf = (speaker: string) => readonly number[];
+/** The templates of the records of a stream, by its key; in the order in which they first came. */
+export type KindsOf = (stream: string) => readonly number[];
 
 const ALIKE = 0.5;
 const ENOUGH_KINDS = 6;
@@ -12,7 +12,7 @@ const MAX_COMPARED = 300;
 export function findFamilies(nodes: readonly Node[], kindsOf: KindsOf): void {
   const kinds = nodes
     .slice(0, MAX_COMPARED)
-    .map((node) => ({ node, stem: node.family, ids: new Set(node.speakers.flatMap(kindsOf)) }));
+    .map((node) => ({ node, stem: node.cluster, ids: new Set(node.streams.flatMap(kindsOf)) }));
   kinds.forEach(({ node, stem, ids }, i) => {
     const like = kinds.slice(0, i).find((other) => areAlike(ids, other.ids));
     if (like === undefined) return;
@@ -21,16 +21,16 @@ export function findFamilies(nodes: readonly Node[], kindsOf: KindsOf): void {
       other.stem === stem &&
       !areAlike(other.ids, like.ids) &&
       likeness(ids, other.ids) > likeness(ids, like.ids);
-    if (!kinds.some((other) => other.node !== node && holds(other))) node.family = like.node.family;
+    if (!kinds.some((other) => other.node !== node && holds(other))) node.cluster = like.node.cluster;
   });
   for (const { node, stem, ids } of kinds) {
     const others = kinds.filter((other) => other.node !== node);
-    if (others.some((other) => other.node.family === node.family)) continue;
+    if (others.some((other) => other.node.cluster === node.cluster)) continue;
     // One in trouble says other things than its namesakes, and goes where they have gone.
     const like =
       others.find((other) => beginAlike([...ids], [...other.ids])) ??
       others.find((other) => other.stem === stem);
-    node.family = like?.node.family ?? node.family;
+    node.cluster = like?.node.cluster ?? node.cluster;
   }
 }
 

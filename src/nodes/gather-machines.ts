@@ -1,9 +1,9 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { familyOf } from './family-of.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import { type KnownServer, serverCalled } from './known-servers.ts';
 import type { Node } from './node-directory.ts';
-import type { Speakers } from './part-machines.ts';
+import type { Streams } from './part-machines.ts';
 
 const PROGRAM = '[a-z]{3,20}(?:[-_](?:server|sentinel|keeper|access|error))?';
 /** `db1-etcd`; `etcd-db1` and `etcd/db1`. */
@@ -16,20 +16,20 @@ const OF_MACHINE = /^(?:syslog|journal|messages|kern|kernel|auth|cron)$/i;
 /** The logs of a node whose name may be that of a host and one of its programs. */
 interface Logs {
   node: Node;
-  speakers: readonly HintedSpeaker[];
+  streams: readonly HintedStream[];
   host: string;
   program: string;
 }
 
 /**
- * The speakers by machine, where logs are called after a host and one of its programs (`db1-etcd.log`, `etcd/db1.log`);
+ * The streams by machine, where logs are called after a host and one of its programs (`db1-etcd.log`, `etcd/db1.log`);
  * undefined where no host is known to have several.
  */
-export function gatherMachines(members: ReadonlyMap<Node, readonly HintedSpeaker[]>): Speakers | undefined {
+export function gatherMachines(members: ReadonlyMap<Node, readonly HintedStream[]>): Streams | undefined {
   for (const shape of SHAPES) {
-    const all = [...members].map(([node, speakers]): Logs => {
+    const all = [...members].map(([node, streams]): Logs => {
       const { host = node.name, program = '' } = shape.exec(node.name)?.groups ?? {};
-      return { node, speakers, host, program };
+      return { node, streams, host, program };
     });
     const machines = [...groupBy(all, ({ host }) => host).values()].filter(hasSeveral);
     if (areMachines(machines)) return byMachine(all, machines.flat());
@@ -52,7 +52,7 @@ function areMachines(machines: readonly Logs[][]): boolean {
     const [first, ...others] = logs.filter(({ node }) => node.hosts.size > 0);
     return others.map(({ node }) => [...node.hosts].some((host) => first?.node.hosts.has(host)));
   });
-  const isCalledSo = ({ speakers, host }: Logs): boolean => speakers.some(({ rawNode }) => rawNode === host);
+  const isCalledSo = ({ streams, host }: Logs): boolean => streams.some(({ rawNode }) => rawNode === host);
   const families = machines.map(([first]) => familyOf(first?.host ?? '')).filter((family) => family !== '');
   return (
     !agree.includes(false) &&
@@ -60,17 +60,17 @@ function areMachines(machines: readonly Logs[][]): boolean {
   );
 }
 
-function byMachine(all: readonly Logs[], housed: readonly Logs[]): Speakers {
+function byMachine(all: readonly Logs[], housed: readonly Logs[]): Streams {
   const servers = new Map<string, KnownServer>();
   for (const { program } of housed)
     if (program !== '' && !OF_MACHINE.test(program))
       servers.set(program, serverCalled(program) ?? ownServer(program));
-  const gathered = new Map<string, HintedSpeaker[]>();
+  const gathered = new Map<string, HintedStream[]>();
   for (const logs of all) {
-    const { node, speakers, host, program } = logs;
+    const { node, streams, host, program } = logs;
     const server = servers.get(program);
     const name = server || housed.includes(logs) ? host : node.name;
-    const own = server ? speakers.map((one) => ({ ...one, server, calledAs: node.name })) : speakers;
+    const own = server ? streams.map((one) => ({ ...one, server, calledAs: node.name })) : streams;
     gathered.set(name, [...(gathered.get(name) ?? []), ...own]);
   }
   return gathered;

@@ -5,15 +5,15 @@ import { ownAddressesIn } from './own-addresses.ts';
 import { servedPortsIn } from './served-ports.ts';
 import { peerToldTwice } from './told-endpoints.ts';
 
-/** What the lines of one speaker say of its own names and of which names belong together at other nodes. */
+/** What the lines of one stream say of its own names and of which names belong together at other nodes. */
 export interface IdentityHints {
-  /** Keys under which a speaker names itself → value → how often. */
+  /** Keys under which a stream names itself → value → how often. */
   self: Map<string, Map<string, number>>;
   /** `a\0b` → how often a line put two names of one other node side by side. */
   pairs: Map<string, number>;
   /** `word\0address` → how often a word stood before an address: a name only where a node that speaks bears it. */
   before: Map<string, number>;
-  /** Ports that the speaker says it serves. */
+  /** Ports that the stream says it serves. */
   ports: Set<number>;
   /** The leaders, masters or primaries that it says it follows, and when. */
   upstreams: { address: string; timeMs: number }[];
@@ -31,12 +31,12 @@ const MAX_UPSTREAMS = 200;
 /** Keys that systems use for their own id, name or address. Group 1: the key, group 2: the value. */
 const SELF =
   /(?<![a-z0-9-])((?:local|my)[-_ .]?(?:member[-_]?id|node[-_]?id|peer[-_]?id|server[-_]?id|address|addr|id|name|host)|laddr|myid|(?:sentinel|node|server|member) id is|pnn is|(?:instance|[a-z]{1,4}node) uuid|(?:initial[-_])?advertise(?:[-_](?:peer|client|rpc|http|sql))?[-_](?:urls?|addr(?:ess)?|host)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|node[-_. ]?(?:name|id)|broker[-_. ]?id|member[-_]name|raft[-_]?id)"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80})/gi;
-/** `I'm 2b13d8312ca4`, `this node is db-2`: what a speaker calls itself in a sentence; a name with a digit in it. */
+/** `I'm 2b13d8312ca4`, `this node is db-2`: what a stream calls itself in a sentence; a name with a digit in it. */
 const CALLS_ITSELF =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
 /** `sessionid = 0x10001830d9b0002`: how a client of ZooKeeper tells its session, by which the server knows it. */
 const SESSION = / session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i;
-/** Key of `self` for the sessions that a speaker has had; all of them are its own. */
+/** Key of `self` for the sessions that a stream has had; all of them are its own. */
 export const SESSIONS = 'sessions';
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`, `elm[10.0.0.2]` (mail), `elm[user@10.0.0.2]` (IRC): a word directly before an address. */
 const WORD_ADDRESS =
@@ -219,7 +219,7 @@ function count(counts: Map<string, number>, key: string, limit: number): void {
   else if (counts.size < limit) counts.set(key, 1);
 }
 
-/** Adds what another part of the same speaker's log said; `named`: what each of its names stands for. */
+/** Adds what another part of the same stream's log said; `named`: what each of its names stands for. */
 export function mergeIdentityHints(
   into: IdentityHints,
   from: IdentityHints,

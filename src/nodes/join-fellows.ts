@@ -4,7 +4,7 @@ import type { Node } from './node-directory.ts';
 interface Statement {
   signal: string;
   observer: Node;
-  /** All nodes that it names, the speaker included. */
+  /** All nodes that it names, the stream included. */
   named: readonly Node[];
 }
 
@@ -17,16 +17,16 @@ const VOTES = ['vote-granted', 'vote-refused', 'higher-term-seen'];
  */
 export function joinFellows(nodes: readonly Node[], statements: readonly Statement[]): void {
   const isAlone = (node: Node): boolean =>
-    !nodes.some((other) => other !== node && other.family === node.family);
+    !nodes.some((other) => other !== node && other.cluster === node.cluster);
   for (const { signal, observer, named } of statements) {
     const isList = signal === 'members-listed' && named.length >= FELLOWS && named.includes(observer);
     const isVote =
       VOTES.includes(signal) &&
-      named.every(({ speakers }) => speakers.length > 0) &&
+      named.every(({ streams }) => streams.length > 0) &&
       [observer, ...named].some(isAlone);
     if (!isList && !isVote) continue;
-    const families = new Set([observer, ...named].map(({ family }) => family));
+    const families = new Set([observer, ...named].map(({ cluster: family }) => family));
     if (families.size < 2) continue;
-    for (const node of nodes) if (families.has(node.family)) node.family = observer.family;
+    for (const node of nodes) if (families.has(node.cluster)) node.cluster = observer.cluster;
   }
 }

@@ -1,5 +1,5 @@
 import { isAddress } from './address.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 import { ownNames } from './own-names.ts';
 
@@ -11,10 +11,10 @@ const ID = /^#|^(?:0x)?[0-9a-f-]{8,}$/;
 /** Calls the nodes whose logs share a file by what they call themselves: a name, else an address. */
 export function nameJoinedLogs(
   directory: NodeDirectory,
-  members: ReadonlyMap<Node, readonly HintedSpeaker[]>,
+  members: ReadonlyMap<Node, readonly HintedStream[]>,
 ): void {
   const joined = [...members].filter(([{ name }]) => JOINED.test(name));
-  const own = joined.map(([node, speakers]) => [node, ownNames(speakers, node.name)] as const);
+  const own = joined.map(([node, streams]) => [node, ownNames(streams, node.name)] as const);
   for (const [node, names] of own) {
     const isFree = (name: string): boolean =>
       !ID.test(name) &&

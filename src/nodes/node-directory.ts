@@ -14,10 +14,10 @@ export interface Node {
   name: string;
   /** What others call it, where its name tells it from other instances of a service and there are none. */
   service?: string;
-  /** Keys of the speakers whose records are its own; none for a node that is only spoken of. */
-  speakers: string[];
+  /** Keys of the streams whose records are its own; none for a node that is only spoken of. */
+  streams: string[];
   /** Those of them whose records are what Kubernetes or Docker says of it. */
-  reports?: string[];
+  statusStreams?: string[];
   /** Addresses of its machine. */
   hosts: Set<string>;
   /** The ids that its software has made up for it. */
@@ -25,7 +25,7 @@ export interface Node {
   /** Ports it serves, where it says so. */
   ports: Set<number>;
   /** Members of one software share it: by their kinds of records, else by their names (`redis` of `redis3`). */
-  family: string;
+  cluster: string;
   /** Where several clusters run that software, each is a family, and this is the one that they had in common. */
   software?: string;
   /** When each of its pods began, where it is a workload that ran one after the other. */
@@ -37,7 +37,7 @@ export interface Node {
   /** Whether it writes a record when a request ends and dates it when it began: its times are out of order. */
   datesByRequest?: boolean;
   /** Where it is one of several servers on a machine: that machine, which is no node of the directory, and all of them. */
-  housed?: { machine: Node; servers: readonly Node[] };
+  colocated?: { machine: Node; servers: readonly Node[] };
   /** Its software, where that is one of those that share machines here. */
   server?: KnownServer;
   /** Which of these it calls, where it is none of them or a proxy. */
@@ -45,8 +45,8 @@ export interface Node {
 }
 
 /** Whether any record is a node's own. */
-export function hasOwnLog({ speakers, reports = [] }: Node): boolean {
-  return speakers.length > reports.length;
+export function hasOwnLog({ streams, statusStreams: reports = [] }: Node): boolean {
+  return streams.length > reports.length;
 }
 
 /** Which names are one node: the answer of identity resolution. */
@@ -54,7 +54,7 @@ export class NodeDirectory {
   readonly nodes: Node[] = [];
   /** The node that each absorbed one has turned out to be. */
   readonly owners = new Map<Node, Node>();
-  private readonly bySpeaker = new Map<string, Node>();
+  private readonly byStream = new Map<string, Node>();
   /** Lower-case names, ids and host names → node. */
   private readonly byAlias = new Map<string, Node>();
   /** The same → all nodes that go by it: every cluster has its server 1. */
@@ -70,16 +70,16 @@ export class NodeDirectory {
   }
 
   /** Adds a node that speaks. */
-  add(name: string, speakers: readonly string[]): Node {
+  add(name: string, streams: readonly string[]): Node {
     const node: Node = {
       name,
-      speakers: [...speakers],
+      streams: [...streams],
       hosts: new Set(),
       ports: new Set(),
-      family: familyOf(name),
+      cluster: familyOf(name),
     };
     this.nodes.push(node);
-    for (const speaker of speakers) this.bySpeaker.set(speaker, node);
+    for (const stream of streams) this.byStream.set(stream, node);
     this.byAlias.set(name.toLowerCase(), node);
     this.claim(name.toLowerCase(), node);
     const address = addressSpeltBy(name);
@@ -105,9 +105,9 @@ export class NodeDirectory {
   /** The node of a name; where several clusters have a member of that name, the one beside `near`. */
   private named(alias: string, near: Node | undefined): Node | undefined {
     const owner = this.byAlias.get(alias);
-    if (owner === undefined || near === undefined || owner.family === near.family) return owner;
+    if (owner === undefined || near === undefined || owner.cluster === near.cluster) return owner;
     const isStranger = owner.software !== undefined && owner.software === near.software;
-    const fellow = this.namesakes.get(alias)?.find(({ family }) => family === near.family);
+    const fellow = this.namesakes.get(alias)?.find(({ cluster: family }) => family === near.cluster);
     return fellow ?? (isStranger ? undefined : owner);
   }
 
@@ -116,8 +116,8 @@ export class NodeDirectory {
     this.addresses.set(name, address);
   }
 
-  ofSpeaker(key: string): Node | undefined {
-    return this.bySpeaker.get(key);
+  ofStream(key: string): Node | undefined {
+    return this.byStream.get(key);
   }
 
   /** The node that a name, id, `host:port` or `#number` stands for. */
@@ -144,7 +144,7 @@ export class NodeDirectory {
     const host = name.includes('#') ? name.replace('#', ':') : hostOf(name);
     const known = this.byAlias.get(host) ?? this.firstLabel(host) ?? this.besideName(host);
     if (known) return known;
-    const ghost: Node = { name: host, speakers: [], hosts: new Set(), ports: new Set(), family: host };
+    const ghost: Node = { name: host, streams: [], hosts: new Set(), ports: new Set(), cluster: host };
     this.nodes.push(ghost);
     this.byAlias.set(host, ghost);
     return ghost;
@@ -155,7 +155,7 @@ export class NodeDirectory {
     const address = this.addresses.get(name);
     if (address === undefined) return undefined;
     const node = this.atAddress(address, undefined);
-    if (node.speakers.length === 0 && node.hosts.has(node.name)) node.name = name;
+    if (node.streams.length === 0 && node.hosts.has(node.name)) node.name = name;
     this.byAlias.set(name, node);
     return node;
   }
@@ -169,7 +169,7 @@ export class NodeDirectory {
     if (chosen) return chosen;
     const local = host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined;
     if (local) return local;
-    const ghost: Node = { name: host, speakers: [], hosts: new Set([host]), ports: new Set(), family: host };
+    const ghost: Node = { name: host, streams: [], hosts: new Set([host]), ports: new Set(), cluster: host };
     this.nodes.push(ghost);
     this.byHost.set(host, [ghost]);
     this.byAlias.set(host, ghost);
@@ -178,7 +178,7 @@ export class NodeDirectory {
 
   /** The one node that serves a port on the machine of another: several nodes may run on one, as on a developer's. */
   private atLocalPort(port: number, near: Node | undefined): Node | undefined {
-    const beside = near?.housed?.servers.find(({ ports }) => ports.has(port));
+    const beside = near?.colocated?.servers.find(({ ports }) => ports.has(port));
     if (beside) return beside;
     const [node, ...others] = this.nodes.filter(({ ports }) => ports.has(port));
     if (node === undefined || others.length > 0) return undefined;

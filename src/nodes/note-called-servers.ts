@@ -7,10 +7,11 @@ const PORT = /(?:[\w\]]:|port[= ])(\d{4,5})(?!\d)/g;
 
 /** Notes of each client and proxy which of the servers that share machines it calls: the one whose ports it names most. */
 export function noteCalledServers(nodes: readonly Node[], lines: Iterable<NamingLine>): void {
-  const housed = nodes.filter((node) => node.housed && node.server?.role !== 'proxy');
+  const housed = nodes.filter((node) => node.colocated && node.server?.role !== 'proxy');
   if (housed.length === 0) return;
   const callers = [...lines].filter(
-    ({ observer: { server, housed } }) => server?.role === 'proxy' || (server ?? housed) === undefined,
+    ({ observer: { server, colocated: housed } }) =>
+      server?.role === 'proxy' || (server ?? housed) === undefined,
   );
   for (const [caller, own] of groupBy(callers, ({ observer }) => observer)) {
     const called = own

@@ -1,29 +1,29 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { isAddress, networkOf } from './address.ts';
 import { familyOf } from './family-of.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 
 /**
  * Members numbered 1..n whose own address no line gives, and n addresses that lines name and nobody claims: numbered
  * in the same order. An inference, made only where the counts agree exactly.
  */
-export function addNumberedAddresses(directory: NodeDirectory, speakers: readonly HintedSpeaker[]): void {
+export function addNumberedAddresses(directory: NodeDirectory, streams: readonly HintedStream[]): void {
   const addresses = new Map<string, number>();
-  for (const speaker of speakers) {
-    for (const pair of speaker.hints.pairs.keys()) for (const name of pair.split('\0')) note(addresses, name);
-    for (const values of speaker.hints.self.values()) for (const name of values.keys()) note(addresses, name);
-    for (const host of speaker.hints.addresses.keys()) note(addresses, host);
+  for (const stream of streams) {
+    for (const pair of stream.hints.pairs.keys()) for (const name of pair.split('\0')) note(addresses, name);
+    for (const values of stream.hints.self.values()) for (const name of values.keys()) note(addresses, name);
+    for (const host of stream.hints.addresses.keys()) note(addresses, host);
   }
   const families = groupBy(
     directory.nodes.filter((node) => /\d$/.test(calledOf(node))),
     (node) => familyOf(calledOf(node)),
   );
-  const mute = directory.nodes.filter(({ speakers }) => speakers.length === 0);
+  const mute = directory.nodes.filter(({ streams }) => streams.length === 0);
   const free = [...addresses.keys()].filter((address) => !mute.some(({ hosts }) => hosts.has(address)));
   const claimed = new Set(directory.nodes.flatMap(({ hosts }) => [...hosts]));
   for (const family of families.values())
-    alignByNumber(directory, family, withinReach(free, networksNamedBy(family, speakers), claimed));
+    alignByNumber(directory, family, withinReach(free, networksNamedBy(family, streams), claimed));
 }
 
 /** The addresses that may be a family's: in the networks that it names itself; where it names none, those that are nobody's yet. */
@@ -37,9 +37,9 @@ function withinReach(
   );
 }
 
-function networksNamedBy(family: readonly Node[], speakers: readonly HintedSpeaker[]): Set<string> {
-  const keys = new Set(family.flatMap((node) => node.speakers));
-  const own = speakers.filter(({ key }) => keys.has(key));
+function networksNamedBy(family: readonly Node[], streams: readonly HintedStream[]): Set<string> {
+  const keys = new Set(family.flatMap((node) => node.streams));
+  const own = streams.filter(({ key }) => keys.has(key));
   return new Set(own.flatMap(({ hints }) => [...hints.addresses.keys()].map(networkOf)));
 }
 
@@ -102,7 +102,7 @@ function hasTwin({ nodes }: NodeDirectory, node: Node): boolean {
   return nodes.some(
     (other) =>
       other !== node &&
-      other.family === node.family &&
+      other.cluster === node.cluster &&
       numberOf(other) === numberOf(node) &&
       stemOf(other) === stemOf(node),
   );

@@ -1,5 +1,5 @@
 import { isAddress } from './address.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import { SESSIONS } from './identity-hints.ts';
 
 const OFTEN = 0.4;
@@ -11,11 +11,11 @@ const NEARLY_ALL = 0.8;
  * What a node calls itself: what it says most often under one key, and each of its sessions. Where one of these values is its name with something
  * added (`orders-10` of `orders`), the others are those of whom it speaks.
  */
-export function ownNames(speakers: readonly HintedSpeaker[], nodeName: string): Set<string> {
+export function ownNames(streams: readonly HintedStream[], nodeName: string): Set<string> {
   const names = new Set<string>();
-  for (const speaker of speakers) {
-    if (speaker.rawNode !== undefined) names.add(speaker.rawNode.toLowerCase());
-    for (const [key, values] of speaker.hints.self) {
+  for (const stream of streams) {
+    if (stream.rawNode !== undefined) names.add(stream.rawNode.toLowerCase());
+    for (const [key, values] of stream.hints.self) {
       const extended = [...values.keys()].filter((value) => extendsName(value, nodeName.toLowerCase()));
       if (extended.length > 0) {
         for (const value of extended) names.add(value);

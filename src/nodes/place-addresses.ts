@@ -2,7 +2,7 @@ import { hostOf, isAddress } from './address.ts';
 import { clientIn, withoutWord } from './client-in.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 
-/** A line of one speaker that may name others. */
+/** A line of one stream that may name others. */
 export interface NamingLine {
   observer: Node;
   text: string;
@@ -41,6 +41,6 @@ export function placeAddresses(directory: NodeDirectory, lines: Iterable<NamingL
   }
 }
 
-function isMereAddress({ name, speakers }: Node): boolean {
-  return speakers.length === 0 && isAddress(hostOf(name));
+function isMereAddress({ name, streams }: Node): boolean {
+  return streams.length === 0 && isAddress(hostOf(name));
 }

@@ -27,7 +27,7 @@ export function placeUpstreams(
     const ids = new Set(lines.flatMap((line) => line.match(REQUEST_ID) ?? []));
     return { node, at: [...ids].flatMap((id) => sentTo.get(id) ?? []) };
   });
-  for (const ghost of [...upstreams].filter(({ speakers }) => speakers.length === 0)) {
+  for (const ghost of [...upstreams].filter(({ streams }) => streams.length === 0)) {
     const [only, ...more] = served.filter(
       ({ at }) => at.filter((each) => each === ghost).length >= Math.max(AT_LEAST, at.length * CLEAR_SHARE),
     );

@@ -15,10 +15,10 @@ export function addQuietNodes(
     const family = familyOf(owner);
     const isServer = serverCalled(file) !== undefined;
     if (family === owner.toLowerCase() && !isServer) return [];
-    if (directory.resolve(owner)?.speakers.length) return [];
+    if (directory.resolve(owner)?.streams.length) return [];
     const fellow = directory.nodes.find(({ name }) => familyOf(name) === family);
     const node = directory.byHostName(owner);
-    node.family = fellow?.family ?? family;
+    node.cluster = fellow?.cluster ?? family;
     return isServer ? { node, signs: file.split('/') } : [];
   });
 }

@@ -49,13 +49,13 @@ function neighbourOf(
 
 /** Whether each of its fellows says that it serves other ports: the port tells them apart, and it may call itself as it does them. */
 function isOwnPort({ nodes }: NodeDirectory, node: Node, port: number): boolean {
-  const fellows = nodes.filter((other) => other !== node && other.family === node.family);
+  const fellows = nodes.filter((other) => other !== node && other.cluster === node.cluster);
   return fellows.length > 0 && fellows.every(({ ports }) => ports.size > 0 && !ports.has(port));
 }
 
 /** Whether one of its kind has neither a log nor an address: that one serves the same port. */
-function hasUnheardFellow({ nodes }: NodeDirectory, { family }: Node): boolean {
-  return nodes.some((node) => node.family === family && node.speakers.length === 0 && node.hosts.size === 0);
+function hasUnheardFellow({ nodes }: NodeDirectory, { cluster: family }: Node): boolean {
+  return nodes.some((node) => node.cluster === family && node.streams.length === 0 && node.hosts.size === 0);
 }
 
 /** So many servers of one port are seldom anything else than a family of as many members. */
@@ -67,19 +67,19 @@ const FAMILY = 3;
  * do are a whole family.
  */
 function isCommon(members: ReadonlyMap<Node, unknown>, servers: readonly Node[]): boolean {
-  const families = new Set(servers.map(({ family }) => family));
+  const families = new Set(servers.map(({ cluster: family }) => family));
   if (families.size === 1 && servers.length >= FAMILY) return false;
   const others = [...members.keys()].filter(
-    ({ hosts, ports, family }) => hosts.size === 0 && ports.size === 0 && !families.has(family),
+    ({ hosts, ports, cluster: family }) => hosts.size === 0 && ports.size === 0 && !families.has(family),
   );
-  return new Set(others.map(({ family }) => family)).size > 1;
+  return new Set(others.map(({ cluster: family }) => family)).size > 1;
 }
 
 /** The members without an address of the only family that has so many of them; none where there is no such family or several. */
 function onlyFamilyOf(nodes: Iterable<Node>, size: number): Node[] {
   if (size < FAMILY) return [];
   const lacking = [...nodes].filter(({ hosts }) => hosts.size === 0);
-  const families = groupBy(lacking, ({ family }) => family);
+  const families = groupBy(lacking, ({ cluster: family }) => family);
   const [only, ...others] = [...families.values()].filter((family) => family.length === size);
   return only !== undefined && others.length === 0 ? only : [];
 }
@@ -105,8 +105,8 @@ function endpointsOf(
   members: ReadonlyMap<Node, readonly { hints: IdentityHints }[]>,
 ): Map<number, Set<string>> {
   const endpoints = new Map<number, Set<string>>();
-  for (const speakers of members.values()) {
-    for (const { hints } of speakers) {
+  for (const streams of members.values()) {
+    for (const { hints } of streams) {
       for (const endpoint of hints.endpoints) {
         const [host, port] = [hostOf(endpoint), endpoint.slice(endpoint.lastIndexOf(':') + 1)];
         endpoints.set(Number(port), (endpoints.get(Number(port)) ?? new Set<string>()).add(host));
@@ -116,6 +116,6 @@ function endpointsOf(
   return endpoints;
 }
 
-function namesAddress(speakers: readonly { hints: IdentityHints }[], host: string): boolean {
-  return speakers.some(({ hints }) => hints.addresses.has(host));
+function namesAddress(streams: readonly { hints: IdentityHints }[], host: string): boolean {
+  return streams.some(({ hints }) => hints.addresses.has(host));
 }

@@ -6,7 +6,7 @@ const BEGINS = /(?<![a-z])(?:running|listen(?:ing|s)?|serv(?:ing|es)|bound|bindi
 
 /**
  * `started on port 8080`, `listen on *:9422`, `listening at http://127.0.0.1:3000`, `msg="server up" addr=:8080`: the
- * port that the speaker itself serves.
+ * port that the stream itself serves.
  */
 const SERVED = [
   /(?<![a-z])listen[-_]?port"?[=: ] ?"?(\d{4,5})(?!\d)/gi,
@@ -22,15 +22,15 @@ const SERVED = [
   ),
 ];
 
-/** The ports that a line says its speaker serves. */
+/** The ports that a line says its stream serves. */
 export function servedPortsIn(line: string): number[] {
   return SERVED.flatMap((pattern) => matchesIn(line, pattern).map(([, port]) => Number(port)));
 }
 
-/** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the speaker's own machine. */
+/** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the stream's own machine. */
 const LOCAL = /(?<![\w.-])(?:localhost|127\.0\.0\.1|\[::1\]):(\d{2,5})(?!\d)/gi;
 
-/** The ports of the speaker's own machine that a text names. */
+/** The ports of the stream's own machine that a text names. */
 export function localPortsIn(text: string): number[] {
   return matchesIn(text, LOCAL).map(([, port]) => Number(port));
 }

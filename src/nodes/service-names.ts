@@ -19,6 +19,6 @@ export function addServiceNames(directory: NodeDirectory): void {
     if (instances.get(service) !== 1) continue;
     directory.addAlias(node, service);
     node.service = service;
-    node.family = familyOf(service);
+    node.cluster = familyOf(service);
   }
 }

@@ -1,5 +1,5 @@
 import { groupBy } from '../statistics/group-by.ts';
-import type { Speaker } from './display-names.ts';
+import type { Stream } from './display-names.ts';
 import { isPod } from './family-of.ts';
 
 /** Names that any machine may have before it is configured. */
@@ -13,7 +13,7 @@ const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|u
  * the pod's streams in multi-node files, or else files of its series (`08_44.csv`, `08_45.csv`) that cover other times.
  * @param streams one for each node of a file
  */
-export function sharedNames<T extends Speaker>(streams: readonly T[]): Map<string, T[]> {
+export function sharedNames<T extends Stream>(streams: readonly T[]): Map<string, T[]> {
   const written = streams.filter(({ isSpokenFor }) => isSpokenFor !== true);
   const bySource = groupBy(written, ({ source }) => source);
   const isInMultiNodeFile = ({ source }: T): boolean => (bySource.get(source)?.length ?? 0) > 1;
@@ -29,7 +29,7 @@ export function sharedNames<T extends Speaker>(streams: readonly T[]): Map<strin
 }
 
 /** The streams that start only after another of them has ended. */
-export function continuations<T extends Speaker>(streams: readonly T[]): T[] {
+export function continuations<T extends Stream>(streams: readonly T[]): T[] {
   const firstEndMs = Math.min(...streams.map(({ facts }) => facts?.activity.lastMs ?? Infinity));
   const firstMs = Math.min(...streams.map(({ facts }) => facts?.activity.firstMs ?? Infinity));
   return streams.filter(({ facts }) => {
@@ -39,7 +39,7 @@ export function continuations<T extends Speaker>(streams: readonly T[]): T[] {
 }
 
 /** Whether the files' names differ only in their numbers, and the first file ends before the others start. */
-function isSeries(streams: readonly Speaker[]): boolean {
+function isSeries(streams: readonly Stream[]): boolean {
   const patterns = new Set(streams.map(({ source }) => source.replace(/\d+/g, '0')));
   return patterns.size === 1 && continuations(streams).length === streams.length - 1;
 }

@@ -1,7 +1,7 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { isAddress } from './address.ts';
 import { familyOf } from './family-of.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import { serverCalled } from './known-servers.ts';
 import { ownNames } from './own-names.ts';
 
@@ -19,12 +19,12 @@ interface Folder {
 }
 
 /**
- * The speakers of each installation, where the top folders hold one system several times under the same names (`eu/db-0.log`,
- * `us/db-0.log`) and none speaks of the hosts of another: a name then means the node of the speaker's own folder. None where
+ * The streams of each installation, where the top folders hold one system several times under the same names (`eu/db-0.log`,
+ * `us/db-0.log`) and none speaks of the hosts of another: a name then means the node of the stream's own folder. None where
  * the folders may be the machines of one system.
  */
-export function sitesOf<T extends HintedSpeaker>(speakers: readonly T[]): T[][] {
-  const byFolder = groupBy(speakers, ({ source }) => siteOf(source));
+export function sitesOf<T extends HintedStream>(streams: readonly T[]): T[][] {
+  const byFolder = groupBy(streams, ({ source }) => siteOf(source));
   if (byFolder.size < SEVERAL || byFolder.has('')) return [];
   // `etcd/db1.log`, `kafka/db1.log`: the servers of the same machines.
   if (new Set([...byFolder.keys()].flatMap((site) => serverCalled(site) ?? [])).size >= SEVERAL) return [];
@@ -43,16 +43,16 @@ export function siteOf(source: string): string {
   return source.slice(0, source.indexOf('/') + 1);
 }
 
-/** A speaker as it would be if its site were all that was given. */
-export function withinSite(speaker: HintedSpeaker): HintedSpeaker {
-  return { ...speaker, source: speaker.source.slice(siteOf(speaker.source).length), isSpokenFor: false };
+/** A stream as it would be if its site were all that was given. */
+export function withinSite(stream: HintedStream): HintedStream {
+  return { ...stream, source: stream.source.slice(siteOf(stream.source).length), isSpokenFor: false };
 }
 
-function folderOf(speakers: readonly HintedSpeaker[]): Folder {
+function folderOf(streams: readonly HintedStream[]): Folder {
   return {
-    paths: new Set(speakers.map((speaker) => withinSite(speaker).source)),
-    own: new Set(speakers.flatMap((speaker) => [...ownNames([speaker], '')].filter(isAddress))),
-    named: new Set(speakers.flatMap(({ hints }) => [...hints.addresses.keys()])),
+    paths: new Set(streams.map((stream) => withinSite(stream).source)),
+    own: new Set(streams.flatMap((stream) => [...ownNames([stream], '')].filter(isAddress))),
+    named: new Set(streams.flatMap(({ hints }) => [...hints.addresses.keys()])),
   };
 }
 

@@ -1,6 +1,6 @@
 import { groupBy } from '../statistics/group-by.ts';
 import { isPod, workloadOf } from './family-of.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 
 /** A pod, and when it wrote its first and its last record. */
 interface Pod {
@@ -14,18 +14,16 @@ const OVERLAP_MS = 1_000;
 
 /**
  * The pods of workloads that ran one pod at a time: each took the place of the one before it, and all are lives of one node.
- * @param speakersOf the speakers of each name
+ * @param streamsOf the streams of each name
  * @returns name of a workload → its pods, in order
  */
-export function successivePods(
-  speakersOf: ReadonlyMap<string, readonly HintedSpeaker[]>,
-): Map<string, Pod[]> {
-  const pods = [...speakersOf]
-    .filter(([name]) => isPod(name) && !speakersOf.has(workloadOf(name)))
-    .map(([name, speakers]) => ({
+export function successivePods(streamsOf: ReadonlyMap<string, readonly HintedStream[]>): Map<string, Pod[]> {
+  const pods = [...streamsOf]
+    .filter(([name]) => isPod(name) && !streamsOf.has(workloadOf(name)))
+    .map(([name, streams]) => ({
       name,
-      firstMs: Math.min(...speakers.map(({ facts }) => facts?.activity.firstMs ?? Number.POSITIVE_INFINITY)),
-      lastMs: Math.max(...speakers.map(({ facts }) => facts?.activity.lastMs ?? Number.NEGATIVE_INFINITY)),
+      firstMs: Math.min(...streams.map(({ facts }) => facts?.activity.firstMs ?? Number.POSITIVE_INFINITY)),
+      lastMs: Math.max(...streams.map(({ facts }) => facts?.activity.lastMs ?? Number.NEGATIVE_INFINITY)),
     }))
     .sort((a, b) => a.firstMs - b.firstMs);
   const followEachOther = (own: readonly Pod[]): boolean =>

@@ -1,21 +1,21 @@
-import type { Speaker } from './display-names.ts';
+import type { Stream } from './display-names.ts';
 import { serverCalled } from './known-servers.ts';
 
 /**
- * Names by speaker key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`): it is
+ * Names by stream key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`): it is
  * one that has a log whose records call it as the folder does (`lb1/syslog`).
  */
 export function underMachines(
-  speakers: readonly Speaker[],
+  streams: readonly Stream[],
   names: ReadonlyMap<string, string>,
 ): Map<string, string> {
-  const machines = speakers.flatMap(({ key, source, rawNode }) => {
+  const machines = streams.flatMap(({ key, source, rawNode }) => {
     const folders = source.split('/').slice(0, -1);
     const isOfMachine = rawNode !== undefined && folders.at(-1) === rawNode && names.get(key) === rawNode;
     return isOfMachine ? { folder: `${folders.join('/')}/`, name: rawNode } : [];
   });
   return new Map(
-    speakers.map(({ key, source, isSpokenFor }) => {
+    streams.map(({ key, source, isSpokenFor }) => {
       const own = names.get(key) ?? key;
       const machine = machines.find(
         ({ folder, name }) =>

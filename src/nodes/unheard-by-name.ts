@@ -5,7 +5,7 @@ import type { NamingLine } from './place-addresses.ts';
 
 /** A word with a number or a last letter of its own, perhaps with a domain: `db3`, `etcd-c`, `db-0.db.svc`. */
 const MEMBER = /(?<![\w.-])[a-z][\w-]{0,60}(?:\d|-[a-z])(?:\.[a-z][\w-]{0,60}){0,8}(?![\w-])/gi;
-/** The member of a record that names whom its speaker calls. Group 1: its key, group 2: the name. */
+/** The member of a record that names whom its stream calls. Group 1: its key, group 2: the name. */
 const CALLEE =
   /(?<![a-z])(host|peer|target|upstream|shard|callee|dependency)"?[:=] ?["']?([a-z][\w-]{1,40})(?![\w.-]|::)/gi;
 /** One namesake is enough for a name with its domain, or one that is called: in a URL, with a port, or as the other end. */
@@ -43,7 +43,7 @@ export function addUnheardByName(
     const goByNumber = fellows.every((each) => directory.resolve(numberOf(each.name)) === each);
     for (const { name, word } of namesakes) {
       const node = directory.byHostName(name);
-      node.family = fellow.family;
+      node.cluster = fellow.cluster;
       fellowOf.set(node, fellow);
       for (const alias of [word, firstLabelOf(word)]) directory.addAlias(node, alias);
       if (goByNumber) directory.addAlias(node, `#${numberOf(name)}`);
@@ -54,7 +54,7 @@ export function addUnheardByName(
 }
 
 function namesakesIn(directory: NodeDirectory, texts: readonly string[]): Namesake[] {
-  const speaking = directory.nodes.filter(({ speakers }) => speakers.length > 0);
+  const speaking = directory.nodes.filter(({ streams }) => streams.length > 0);
   const byShape = groupBy(speaking, ({ name }) => shapeOf(name.toLowerCase()));
   const isHeard = heardTest(directory);
   const found = new Map<string, Namesake>();
@@ -74,11 +74,11 @@ function namesakesIn(directory: NodeDirectory, texts: readonly string[]): Namesa
 /** Whether a log speaks for a name. A host that speaks in several shared files is a node in each: `db1@app`, `db1@syslog`. */
 function heardTest(directory: NodeDirectory): (name: string) => boolean {
   const hosts = new Set(
-    directory.nodes.flatMap(({ name, speakers }) =>
-      speakers.length > 0 ? name.toLowerCase().split('@', 1) : [],
+    directory.nodes.flatMap(({ name, streams }) =>
+      streams.length > 0 ? name.toLowerCase().split('@', 1) : [],
     ),
   );
-  return (name) => hosts.has(name) || Boolean(directory.resolve(name)?.speakers.length);
+  return (name) => hosts.has(name) || Boolean(directory.resolve(name)?.streams.length);
 }
 
 function firstLabelOf(host: string): string {

@@ -1,5 +1,5 @@
 import { isAddress } from './address.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 import { ownNames } from './own-names.ts';
 
@@ -12,19 +12,19 @@ const ID = /^(?:(?=.*\d)[0-9a-f]{8,64}|#\d{1,4})$/;
  */
 export function addUnheardMembers(
   directory: NodeDirectory,
-  members: ReadonlyMap<Node, readonly HintedSpeaker[]>,
+  members: ReadonlyMap<Node, readonly HintedStream[]>,
   pairs: readonly (readonly [id: string, address: string])[],
 ): void {
   const families = new Map<number, string>();
-  for (const [node, speakers] of members)
-    for (const name of ownNames(speakers, node.name))
-      if (ID.test(name)) families.set(name.length, node.family);
+  for (const [node, streams] of members)
+    for (const name of ownNames(streams, node.name))
+      if (ID.test(name)) families.set(name.length, node.cluster);
   for (const [id, address] of pairs) {
     const family = families.get(id.length);
     if (family === undefined || !ID.test(id) || directory.resolve(id) !== undefined) continue;
     if (!isAddress(address) || directory.nodes.some(({ hosts }) => hosts.has(address))) continue;
     const node = directory.atAddress(address, undefined);
-    node.family = family;
+    node.cluster = family;
     directory.addAlias(node, id);
   }
 }

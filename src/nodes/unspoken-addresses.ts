@@ -1,5 +1,5 @@
 import { groupBy } from '../statistics/group-by.ts';
-import type { HintedSpeaker } from './group-speakers.ts';
+import type { HintedStream } from './group-streams.ts';
 import type { Node, NodeDirectory } from './node-directory.ts';
 import { ACCEPTING } from './own-addresses.ts';
 
@@ -9,14 +9,14 @@ import { ACCEPTING } from './own-addresses.ts';
  */
 export function addUnspokenAddresses(
   directory: NodeDirectory,
-  members: ReadonlyMap<Node, HintedSpeaker[]>,
+  members: ReadonlyMap<Node, HintedStream[]>,
 ): void {
   const named = new Map<Node, Set<string>>();
-  for (const [node, speakers] of members)
-    named.set(node, new Set(speakers.flatMap((speaker) => [...speaker.hints.addresses.keys()])));
+  for (const [node, streams] of members)
+    named.set(node, new Set(streams.flatMap((stream) => [...stream.hints.addresses.keys()])));
   const claimed = new Set(directory.nodes.flatMap((node) => [...node.hosts]));
   for (const [node, own] of named) {
-    const others = [...named].filter(([other]) => other !== node && other.family === node.family);
+    const others = [...named].filter(([other]) => other !== node && other.cluster === node.cluster);
     if (node.hosts.size > 0 || others.length < 2) continue;
     // Servers that tell of the connections they accept name their clients; one that has no client names none.
     if (others.some(([other]) => members.get(other)?.some(({ hints }) => hints.self.has(ACCEPTING))))

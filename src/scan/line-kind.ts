@@ -2,11 +2,11 @@ import type { RequestReader } from '../logs/requests/served-request.ts';
 import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import type { Template } from '../templates/template-miner.ts';
-import type { SpeakerScan } from './speaker-scan.ts';
+import type { StreamScan } from './stream-scan.ts';
 import type { Tally } from './tally.ts';
 import type { Variant } from './variants.ts';
 
-/** What is known of a kind of line after its first sighting. */
+/** What is known of a kind of line after its first excerpt. */
 export interface LineKind {
   template: Template;
   signals: readonly string[];
@@ -14,8 +14,8 @@ export interface LineKind {
   capturing: readonly Rule[];
   /** The others, as the first record of the kind states them. */
   plain: readonly SignalMatch[];
-  /** How many more lines of it are read for names, by speaker; all of them where a speaker is missing. */
-  hintsLeft: Map<SpeakerScan, number>;
+  /** How many more lines of it are read for names, by stream; all of them where a stream is missing. */
+  hintsLeft: Map<StreamScan, number>;
   /** Whether it says that the process ends. */
   ends: boolean;
   tally: Tally;

@@ -10,6 +10,7 @@ import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import { Beginnings } from './beginnings.ts';
+import type { SignalExcerpt } from './excerpt-log.ts';
 import { Glimpses } from './glimpses/glimpses.ts';
 import { KindTable } from './kind-table.ts';
 import { kindText } from './kind-text.ts';
@@ -17,17 +18,16 @@ import type { LineKind } from './line-kind.ts';
 import type { Companies } from './programs.ts';
 import { readNames } from './read-names.ts';
 import { shapeOfRecord } from './record-shape.ts';
-import type { SignalSighting } from './sighting-log.ts';
 import {
   AFTER_SILENCE,
   allFactsOf,
   countSignals,
-  mergeSpeakerScans,
+  mergeStreamScans,
   previousOf,
   rememberRecord,
-  type SpeakerScan,
-} from './speaker-scan.ts';
-import { SpeakerTable } from './speaker-table.ts';
+  type StreamScan,
+} from './stream-scan.ts';
+import { StreamTable } from './stream-table.ts';
 import { isNextSighted, newTally, noteTime, type Tally } from './tally.ts';
 import { type TemplateOrigin, templateOrigin } from './template-origin.ts';
 import {
@@ -37,13 +37,13 @@ import {
   FIRST_LINES_AGAIN,
   NEW_PROCESS,
   tellEnd,
-  unwordedSighting,
-} from './unworded-sighting.ts';
+  unwordedExcerpt,
+} from './unworded-excerpt.ts';
 import { countRecord, VariantTable } from './variants.ts';
-import { wordedSighting } from './worded-sighting.ts';
+import { wordedExcerpt } from './worded-excerpt.ts';
 import { wordsBefore } from './words-before.ts';
 
-/** So many lines of a kind are read for names at each speaker, or fewer: one that names nothing new counts as several. */
+/** So many lines of a kind are read for names at each stream, or fewer: one that names nothing new counts as several. */
 const HINT_LINES = 20;
 const NOTHING_NEW = 7;
 const STABLE_PID = 20;
@@ -62,13 +62,13 @@ export function prepareVocabulary(matcher: SignalMatcher): ScanVocabulary {
 }
 
 /**
- * One pass over records: mines templates, finds signals once per kind of line, collects facts and names per speaker.
+ * One pass over records: mines templates, finds signals once per kind of line, collects facts and names per stream.
  * Memory is bounded however long the log; scans of parts merge in any order.
  */
 export class LogScan {
   readonly miner = new TemplateMiner();
-  readonly #speakers: SpeakerTable;
-  readonly speakers: ReadonlyMap<string, SpeakerScan>;
+  readonly #streams: StreamTable;
+  readonly streams: ReadonlyMap<string, StreamScan>;
   readonly variants = new VariantTable();
   readonly origins = new Map<number, TemplateOrigin>();
   /** Names of the files that stand newest first: their records come from the last line to the first. */
@@ -83,7 +83,7 @@ export class LogScan {
   #source = '';
   #clockMs: number | undefined;
   /** Who wrote the record before. */
-  #last: SpeakerScan | undefined;
+  #last: StreamScan | undefined;
   #records = 0;
   readonly #tallies = new Map<number, Tally>();
   readonly #beginnings = new Beginnings();
@@ -98,8 +98,8 @@ export class LogScan {
     this.#companies = companies;
     this.vocabulary = vocabulary;
     this.#isLong = bytes >= LONG_LOG_BYTES;
-    this.#speakers = new SpeakerTable(this.#isLong);
-    this.speakers = this.#speakers.byKey;
+    this.#streams = new StreamTable(this.#isLong);
+    this.streams = this.#streams.byKey;
   }
 
   /** Takes in the next record of a file. `source`: the file's name without rotation suffix. */
@@ -110,30 +110,30 @@ export class LogScan {
     }
     if (event.timeMs !== undefined) this.#clockMs = event.timeMs;
     const { program } = event;
-    const writer = this.#speakers.of(file, source, event.node);
+    const writer = this.#streams.of(file, source, event.node);
     const company = program === undefined ? undefined : this.#companies.get(writer.key);
     const further = company?.further.get(program ?? '');
-    const speaker = further === undefined ? writer : this.#speakers.carve(writer, further.name);
-    if (speaker.records++ === 0) speaker.isSpokenFor = event.node !== undefined && isSaidOfNode(event.format);
+    const stream = further === undefined ? writer : this.#streams.carve(writer, further.name);
+    if (stream.records++ === 0) stream.isSpokenFor = event.node !== undefined && isSaidOfNode(event.format);
     this.#records++;
-    const kind = this.#kindOf(file, speaker, event);
-    this.#countVariant(speaker, event, kind);
-    const hintsLeft = hintsLeftOf(kind, speaker);
+    const kind = this.#kindOf(file, stream, event);
+    this.#countVariant(stream, event, kind);
+    const hintsLeft = hintsLeftOf(kind, stream);
     if (hintsLeft > 0) {
-      const tellsNew = readNames(speaker.hints, event);
-      kind.hintsLeft.set(speaker, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
-      speaker.hintsLeft--;
+      const tellsNew = readNames(stream.hints, event);
+      kind.hintsLeft.set(stream, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
+      stream.hintsLeft--;
     }
-    if (program !== undefined) speaker.programs.add(program, event, kind.signals);
-    if (program !== undefined && speaker.programs.standsByIn(company, program)) {
-      speaker.bystanding ??= new FactCollector(speaker.key, file, this.#isLong);
-      speaker.bystanding.turnTo(file);
-      speaker.bystanding.add(withOwnFields(event), kind.template.id);
-      this.#state(speaker, event, kind);
-    } else this.#follow(file, speaker, event, kind);
+    if (program !== undefined) stream.programs.add(program, event, kind.signals);
+    if (program !== undefined && stream.programs.standsByIn(company, program)) {
+      stream.bystanding ??= new FactCollector(stream.key, file, this.#isLong);
+      stream.bystanding.turnTo(file);
+      stream.bystanding.add(withOwnFields(event), kind.template.id);
+      this.#state(stream, event, kind);
+    } else this.#follow(file, stream, event, kind);
   }
 
-  #countVariant(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+  #countVariant(stream: StreamScan, event: LogEvent, kind: LineKind): void {
     const { variants, template, signals } = kind;
     const key = kind.hasTraceField
       ? `${event.level} ${shapeOf(stackTraceOf(event)?.cause ?? '')}`
@@ -143,37 +143,37 @@ export class LogScan {
       variant = this.variants.of(event, template.id, template.text, signals);
       if (variants.size < MAX_VARIANTS_OF_KIND) variants.set(key, variant);
     }
-    if (variant !== undefined) countRecord(variant, speaker, event, this.#clockMs);
+    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs);
   }
 
-  /** Takes in a record as one of the speaker's life. */
-  #follow(file: string, speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
-    speaker.facts.add(withOwnFields(event), kind.template.id);
+  /** Takes in a record as one of the stream's life. */
+  #follow(file: string, stream: StreamScan, event: LogEvent, kind: LineKind): void {
+    stream.facts.add(withOwnFields(event), kind.template.id);
     const request = kind.readRequest?.(event);
-    if (request !== undefined) speaker.facts.requests.add(request, event, file);
-    this.#watchForRestart(speaker, event, kind);
-    if (endsProcess(event)) speaker.sightings.add(this.#unworded(CRASH_REPORT, speaker, event, kind));
-    if (event.pid !== undefined && event.pid !== speaker.previousPid && !speaker.numbersThreads)
-      this.#changeProcess(speaker, event, kind);
-    this.#state(speaker, event, kind);
-    rememberRecord(speaker, event, kind);
-    this.#last = speaker;
+    if (request !== undefined) stream.facts.requests.add(request, event, file);
+    this.#watchForRestart(stream, event, kind);
+    if (endsProcess(event)) stream.excerpts.add(this.#unworded(CRASH_REPORT, stream, event, kind));
+    if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.numbersThreads)
+      this.#changeProcess(stream, event, kind);
+    this.#state(stream, event, kind);
+    rememberRecord(stream, event, kind);
+    this.#last = stream;
   }
 
   /** Takes in the signals of a record. */
-  #state(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+  #state(stream: StreamScan, event: LogEvent, kind: LineKind): void {
     if (kind.signals.length === 0) return;
-    countSignals(speaker, event.timeMs, kind.signals);
+    countSignals(stream, event.timeMs, kind.signals);
     if (event.timeMs !== undefined) noteTime(kind.tally, event.timeMs);
-    if (isNextSighted(kind.tally)) this.#sight(speaker, event, kind);
+    if (isNextSighted(kind.tally)) this.#sight(stream, event, kind);
     kind.tally.sighted++;
   }
 
   /** What spares reading wholly what `add` would pass over. `file`, `source`: as `add` will be given them. */
   glimpserOf(file: string, source: string): LineGlimpser {
     this.#glimpses = new Glimpses(this.vocabulary.kept, (kind, node) => {
-      const speaker = this.#speakers.find(file, source, node);
-      return speaker?.facts.passesOverNext(kind.template.id) === true;
+      const stream = this.#streams.find(file, source, node);
+      return stream?.facts.passesOverNext(kind.template.id) === true;
     });
     return this.#glimpses;
   }
@@ -185,13 +185,13 @@ export class LogScan {
     for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
     this.variants.merge(other.variants, idOf);
     for (const file of other.turnedFiles) this.turnedFiles.add(file);
-    for (const theirs of other.speakers.values()) {
+    for (const theirs of other.streams.values()) {
       for (const facts of allFactsOf(theirs)) facts.remap(idOf);
-      this.#speakers.put(mergeSpeakerScans(this.speakers.get(theirs.key), theirs, idOf));
+      this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs, idOf));
     }
   }
 
-  #kindOf(file: string, speaker: SpeakerScan, event: LogEvent): LineKind {
+  #kindOf(file: string, stream: StreamScan, event: LogEvent): LineKind {
     const glimpses = this.#glimpses;
     let kind = glimpses?.kindOf(event);
     if (kind !== undefined) {
@@ -200,13 +200,13 @@ export class LogScan {
     }
     const shape = glimpses?.shapeOf(event) ?? shapeOfRecord(event, this.vocabulary.kept);
     kind = this.#kinds.get(shape);
-    if (kind === undefined) kind = this.#learn(shape, file, speaker, event);
+    if (kind === undefined) kind = this.#learn(shape, file, stream, event);
     else this.miner.count(kind.template);
     glimpses?.learn(event, kind);
     return kind;
   }
 
-  #learn(shape: number, file: string, speaker: SpeakerScan, event: LogEvent): LineKind {
+  #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): LineKind {
     const template = this.miner.add(kindText(event));
     const { matcher } = this.vocabulary;
     const found: Rule[] = [];
@@ -214,7 +214,7 @@ export class LogScan {
     const signals = matches.map((match) => match.signal);
     const capturing = rulesOf(found, (signal) => matcher.capturing.has(signal) && signals.includes(signal));
     const plain = matches.filter((match) => !matcher.capturing.has(match.signal));
-    speaker.formats.set(event.format, (speaker.formats.get(event.format) ?? 0) + 1);
+    stream.formats.set(event.format, (stream.formats.get(event.format) ?? 0) + 1);
     let tally = this.#tallies.get(template.id);
     if (!tally) {
       tally = newTally(this.#records, this.#isLong);
@@ -247,51 +247,51 @@ export class LogScan {
   }
 
   /** Notes the kinds of a log's first records, and where they come again. */
-  #watchForRestart(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
-    if (this.#beginnings.takeFirst(speaker, event, kind.template.id)) {
-      speaker.sightings.add(this.#unworded(FIRST_LINES, speaker, event, kind));
+  #watchForRestart(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+    if (this.#beginnings.takeFirst(stream, event, kind.template.id)) {
+      stream.excerpts.add(this.#unworded(FIRST_LINES, stream, event, kind));
       return;
     }
-    const first = this.#beginnings.takeReturn(speaker, kind.template.id);
+    const first = this.#beginnings.takeReturn(stream, kind.template.id);
     if (first === undefined) return;
-    const before = first === 0 ? wordsBefore(speaker, event.timeMs) : undefined;
-    if (first === 0) speaker.begunAnewMs = event.timeMs;
-    speaker.sightings.add({ ...this.#unworded(FIRST_LINES_AGAIN, speaker, event, kind), before });
+    const before = first === 0 ? wordsBefore(stream, event.timeMs) : undefined;
+    if (first === 0) stream.begunAnewMs = event.timeMs;
+    stream.excerpts.add({ ...this.#unworded(FIRST_LINES_AGAIN, stream, event, kind), before });
   }
 
   /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
-  #changeProcess(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
-    if (speaker.pidTurns > MAX_PID_TURNS && speaker.perhapsNew === undefined) return;
-    const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(speaker, event.pid);
-    if (speaker.perhapsNew !== undefined) {
-      const isBack = event.pid === speaker.perhapsNew.previousPid;
-      speaker.perhapsNew = undefined;
+  #changeProcess(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+    if (stream.pidTurns > MAX_PID_TURNS && stream.perhapsNew === undefined) return;
+    const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(stream, event.pid);
+    if (stream.perhapsNew !== undefined) {
+      const isBack = event.pid === stream.perhapsNew.previousPid;
+      stream.perhapsNew = undefined;
       if (isBack) return;
     }
-    if (speaker.previousPid === undefined || hasWritten) return;
-    const alone = speaker.samePid >= STABLE_PID;
-    if (!alone && !speaker.saidEnd) speaker.pidTurns++;
-    if (speaker.pidTurns > MAX_PID_TURNS) return;
+    if (stream.previousPid === undefined || hasWritten) return;
+    const alone = stream.samePid >= STABLE_PID;
+    if (!alone && !stream.saidEnd) stream.pidTurns++;
+    if (stream.pidTurns > MAX_PID_TURNS) return;
     // PostgreSQL has a process for each session, and each tells its client of the server's end.
-    if (event.format.startsWith('postgres') && (!speaker.saidEnd || kind.signals.includes('server-answer')))
+    if (event.format.startsWith('postgres') && (!stream.saidEnd || kind.signals.includes('server-answer')))
       return;
-    if (speaker.saidEnd) speaker.sightings.add(this.#unworded(NEW_PROCESS, speaker, event, kind));
-    else if (alone) speaker.perhapsNew = this.#unworded(NEW_PROCESS, speaker, event, kind);
-    speaker.saidEnd = false;
+    if (stream.saidEnd) stream.excerpts.add(this.#unworded(NEW_PROCESS, stream, event, kind));
+    else if (alone) stream.perhapsNew = this.#unworded(NEW_PROCESS, stream, event, kind);
+    stream.saidEnd = false;
   }
 
-  #unworded(signal: string, speaker: SpeakerScan, event: LogEvent, kind: LineKind): SignalSighting {
-    const previous = previousOf(speaker, this.#last);
-    return unwordedSighting(signal, speaker, event, kind.template.id, this.#clockMs, previous);
+  #unworded(signal: string, stream: StreamScan, event: LogEvent, kind: LineKind): SignalExcerpt {
+    const previous = previousOf(stream, this.#last);
+    return unwordedExcerpt(signal, stream, event, kind.template.id, this.#clockMs, previous);
   }
 
-  #sight(speaker: SpeakerScan, event: LogEvent, kind: LineKind): void {
+  #sight(stream: StreamScan, event: LogEvent, kind: LineKind): void {
     const { plain, capturing } = kind;
     const matches =
       capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
     for (const match of matches) {
-      const previous = AFTER_SILENCE.has(match.signal) ? previousOf(speaker, this.#last) : undefined;
-      speaker.sightings.add(wordedSighting(match, speaker, event, kind, this.#clockMs, previous));
+      const previous = AFTER_SILENCE.has(match.signal) ? previousOf(stream, this.#last) : undefined;
+      stream.excerpts.add(wordedExcerpt(match, stream, event, kind, this.#clockMs, previous));
     }
   }
 }
@@ -300,9 +300,9 @@ function withOwnFields(event: LogEvent): LogEvent {
   return event.own?.lacksFields ? { ...event, fields: undefined } : event;
 }
 
-/** How many more lines of a kind by a speaker are read for names. */
-function hintsLeftOf(kind: LineKind, speaker: SpeakerScan): number {
-  return speaker.hintsLeft > 0 ? (kind.hintsLeft.get(speaker) ?? HINT_LINES) : 0;
+/** How many more lines of a kind by a stream are read for names. */
+function hintsLeftOf(kind: LineKind, stream: StreamScan): number {
+  return stream.hintsLeft > 0 ? (kind.hintsLeft.get(stream) ?? HINT_LINES) : 0;
 }
 
 /** The phrases of some signals, each once. */

@@ -22,11 +22,11 @@ export interface Company {
   bystanders: ReadonlySet<string>;
   /** Whether the machine's own programs stand by, also those that have not written yet. */
   isMachineApart: boolean;
-  /** Servers beside the first: each is a speaker of its own. */
+  /** Servers beside the first: each is a stream of its own. */
   further: ReadonlyMap<string, KnownServer>;
 }
 
-/** The company of each speaker that has any, by its key. */
+/** The company of each stream that has any, by its key. */
 export type Companies = ReadonlyMap<string, Company>;
 
 interface Program extends Voice {

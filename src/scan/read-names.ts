@@ -1,8 +1,8 @@
 import { thrownIn } from '../facts/thrown-in.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { type IdentityHints, readIdentityHints } from '../nodes/identity-hints.ts';
+import { MAX_SIGNAL_TEXT } from './excerpt-log.ts';
 import { isMachineProgram } from './programs.ts';
-import { MAX_SIGNAL_TEXT } from './sighting-log.ts';
 
 const BANNER_LINES = 20;
 

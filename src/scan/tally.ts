@@ -9,7 +9,7 @@ export interface Tally {
   lastMs: number;
 }
 
-/** So many sightings of a template are all kept; fewer in a long log, and of those that first come late. */
+/** So many excerpts of a template are all kept; fewer in a long log, and of those that first come late. */
 const ALL_SIGHTED = 64;
 const FEW_SIGHTED = 24;
 const LATE = 200_000;

@@ -1,4 +1,4 @@
-import { makeSighting, type Sighting } from '../facts/sighting.ts';
+import { type Excerpt, makeExcerpt } from '../facts/excerpt.ts';
 import { isPlausibleTime } from '../facts/time-bins.ts';
 import type { Level, LogEvent } from '../logs/event.ts';
 import { isFrame, type StackTrace, stackTraceOf } from '../logs/stack-trace.ts';
@@ -14,13 +14,13 @@ export interface RecordSample
   /** Its continuation lines, where they are no stack trace. */
   continuation: readonly string[];
   /** The physical line that names its error, else its first: what a finding may quote verbatim. */
-  quote: Sighting;
+  quote: Excerpt;
 }
 
 /** Records of one variant in one log stream without a long gap between them. */
 export interface Episode {
   /** Its first record; of a JSON record only the line, which takes far less memory and can be parsed again. */
-  first: RecordSample | Sighting;
+  first: RecordSample | Excerpt;
   /** Position of the first record in its stream, from 1. */
   ordinal: number;
   /** A record without a time has that of the record before it; undefined where there is none. */
@@ -174,7 +174,7 @@ export function sampleOf(file: string, event: LogEvent): RecordSample {
     fields: event.own?.lacksFields ? undefined : event.fields,
     trace,
     continuation: trace === undefined ? continuationOf(event) : [],
-    quote: makeSighting(file, quoted.line, timeMs, quoted.text),
+    quote: makeExcerpt(file, quoted.line, timeMs, quoted.text),
   };
 }
 

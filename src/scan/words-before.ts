@@ -1,4 +1,4 @@
-import type { SpeakerScan } from './speaker-scan.ts';
+import type { StreamScan } from './stream-scan.ts';
 
 /**
  * What a log's last record before a new beginning was: everyday talk, words that it has for ends alone, or words that it
@@ -29,35 +29,35 @@ const FINISHING_MS = 3_000;
 const GAP_MS = 300;
 
 /**
- * What the latest records of a speaker were before one that comes at `timeMs` after a gap, whatever their words. A process that is killed falls silent amid what it
+ * What the latest records of a stream were before one that comes at `timeMs` after a gap, whatever their words. A process that is killed falls silent amid what it
  * says all day; one that is stopped mostly says something that it never says else. Undefined without a gap (what comes
- * before is of the same start), where the last record tells of trouble, or where a speaker repeats itself too little.
+ * before is of the same start), where the last record tells of trouble, or where a stream repeats itself too little.
  */
-export function wordsBefore(speaker: SpeakerScan, timeMs = 0): WordsBefore | undefined {
-  const { previousPlain, previousMs = Number.POSITIVE_INFINITY, lastRare, facts, returnsOfFirst } = speaker;
+export function wordsBefore(stream: StreamScan, timeMs = 0): WordsBefore | undefined {
+  const { previousPlain, previousMs = Number.POSITIVE_INFINITY, lastRare, facts, returnsOfFirst } = stream;
   const quietMs = timeMs - previousMs;
   // Threads of one process write out of order: the first record of a new one may stand after others of it.
   const isOvertaken = quietMs < 0 && lastRare !== undefined && timeMs - lastRare.timeMs >= GAP_MS;
   if (quietMs < GAP_MS && !isOvertaken) return undefined;
-  if (saidGoodbye(speaker, Math.min(previousMs, timeMs))) return 'farewell';
+  if (saidGoodbye(stream, Math.min(previousMs, timeMs))) return 'farewell';
   if (isOvertaken || previousPlain === undefined) return undefined;
   const times = facts.kinds.get(previousPlain)?.count ?? 0;
   if (times > Math.max(EVERYDAY, returnsOfFirst[0] ?? 0)) return 'talk';
-  return speaker.firstTemplates.includes(previousPlain) ? undefined : 'rare';
+  return stream.firstTemplates.includes(previousPlain) ? undefined : 'rare';
 }
 
 /**
  * Whether one of its last records is of a kind that came as often as the log began anew, among talk that repeats itself.
  * Where trouble came after it, it must have come before another end as well.
  */
-function saidGoodbye(speaker: SpeakerScan, endMs: number): boolean {
-  const { facts, records, returnsOfFirst, lastRare, previousLine = 0, previousPlain } = speaker;
+function saidGoodbye(stream: StreamScan, endMs: number): boolean {
+  const { facts, records, returnsOfFirst, lastRare, previousLine = 0, previousPlain } = stream;
   if (lastRare === undefined || records < TALKATIVE || facts.kinds.size * RECORDS_A_KIND > records)
     return false;
   const isLast =
     Math.abs(previousLine - lastRare.line) <= FINISHING && endMs - lastRare.timeMs <= FINISHING_MS;
   // A start that fails says its rare words as often as the log begins anew, too.
-  const { begunAnewMs = Number.NEGATIVE_INFINITY } = speaker;
+  const { begunAnewMs = Number.NEGATIVE_INFINITY } = stream;
   if (previousPlain === undefined && begunAnewMs <= endMs && endMs - begunAnewMs <= LONGEST_TRY_MS)
     return false;
   const begins = returnsOfFirst[0] ?? 0;

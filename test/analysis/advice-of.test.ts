@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { adviceOf } from '../../src/analysis/advice-of.ts';
 import { type Hypothesis, proofOf } from '../../src/diagnosis/hypothesis.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { says, speaker } from '../diagnosis/observe.ts';
+import { says, stream } from '../diagnosis/observe.ts';
 import { atSecond } from '../diagnosis/write-log.ts';
 
-const node = speaker('db2');
+const node = stream('db2');
 const { patterns } = loadCatalogue();
 
 function advice(more: Partial<Hypothesis> = {}): string[] {
@@ -63,7 +63,7 @@ describe('advice', () => {
     expect(usual).toContain('between 10:00:02 and 10:00:10');
   });
   it('takes a name as it is', () => {
-    expect(advice({ culprits: [speaker('a$&<time>')] })[0]).toContain('a$&<time>');
+    expect(advice({ culprits: [stream('a$&<time>')] })[0]).toContain('a$&<time>');
   });
 });
 

@@ -6,10 +6,10 @@ import type { Ranked } from '../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../src/nodes/node-directory.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { REQUEST } from '../diagnosis/diagnose-logs.ts';
-import { speaker } from '../diagnosis/observe.ts';
+import { stream } from '../diagnosis/observe.ts';
 import { atSecond } from '../diagnosis/write-log.ts';
 
-const [a, b] = ['n1', 'n2'].map(speaker) as [Node, Node];
+const [a, b] = ['n1', 'n2'].map(stream) as [Node, Node];
 
 const proof = (line: number, weight: number, text = `line ${line}`): Proof => ({
   file: 'n1.log',

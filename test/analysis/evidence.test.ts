@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { chooseProofs } from '../../src/analysis/choose-proofs.ts';
 import { withoutHeader } from '../../src/analysis/render/without-header.ts';
 import { diagnoseLogs } from '../diagnosis/diagnose-logs.ts';
-import { speaker } from '../diagnosis/observe.ts';
+import { stream } from '../diagnosis/observe.ts';
 import { every, service } from '../diagnosis/write-log.ts';
 
 describe('the lines that are shown first', () => {
-  const node = speaker('ash');
-  const witness = { file: 'b', line: 9, timeMs: 0, text: 'lost ash', node: speaker('birch'), weight: 3 };
+  const node = stream('ash');
+  const witness = { file: 'b', line: 9, timeMs: 0, text: 'lost ash', node: stream('birch'), weight: 3 };
   function order(texts: string[], apartMs: number): number[] {
     const own = texts.map((text, i) => ({
       file: 'a',

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { finalOrigins } from '../../src/analysis/final-origins.ts';
 import { read } from '../scan/read-glimpsing.ts';
 
-it('names all speakers of a file that wrote a template, and no other', () => {
+it('names all streams of a file that wrote a template, and no other', () => {
   const lines = ['db1 db: session opened', 'db2 db: session opened', 'db3 db: checkpoint is complete'];
   const { scan } = read(
     lines.map((line) => `Mar  1 10:00:00 ${line}`),
     false,
   );
-  const nodes = [...finalOrigins(scan).values()].map(({ speakers }) =>
-    [...speakers].map((key) => key.slice(-3)),
+  const nodes = [...finalOrigins(scan).values()].map(({ streams }) =>
+    [...streams].map((key) => key.slice(-3)),
   );
   expect(nodes).toEqual([['db1', 'db2'], ['db3']]);
 });

@@ -126,7 +126,7 @@ describe('services that write alike', () => {
     ];
     const log = log4j(`0 INFO ${banner}`, ...steps.map((step, i) => `${i + 1} INFO ${step}`));
     const input = caseOf(Object.fromEntries(names.map((name) => [`${name}.log`, log])));
-    return new Set(names.map((name) => nodeNamed(input, name).family)).size;
+    return new Set(names.map((name) => nodeNamed(input, name).cluster)).size;
   };
   const FRAMEWORK = 'Application started. Press Ctrl+C to shut down.';
 

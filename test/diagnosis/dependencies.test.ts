@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../src/diagnosis/case.ts';
 import { dependenciesOf } from '../../src/diagnosis/dependencies.ts';
 import type { Node } from '../../src/nodes/node-directory.ts';
-import { says, speaker } from './observe.ts';
+import { says, stream } from './observe.ts';
 
-const [edge, orders, stock] = ['edge', 'orders', 'stock'].map(speaker) as [Node, Node, Node];
-const [peer1, peer2] = ['member1', 'member2'].map(speaker) as [Node, Node];
+const [edge, orders, stock] = ['edge', 'orders', 'stock'].map(stream) as [Node, Node, Node];
+const [peer1, peer2] = ['member1', 'member2'].map(stream) as [Node, Node];
 const calls = (caller: Node, callee: Node, times = 3, signal = 'request-timeout'): Observation[] =>
   Array.from({ length: times }, (_, i) => says(10 + i, caller, signal, [callee]));
 const given = (...observations: Observation[][]) => dependenciesOf({ observations: observations.flat() });

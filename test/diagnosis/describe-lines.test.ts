@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { describeLines, quoteMessage } from '../../src/diagnosis/describe-lines.ts';
-import { says, speaker } from './observe.ts';
+import { says, stream } from './observe.ts';
 
 const HEADER = '2026-11-20 10:00:00,000 ERROR ';
 
 describe('describeLines', () => {
-  const db = speaker('db');
+  const db = stream('db');
   const full = (second: number) => says(second, db, 'no-space', [], { text: `${HEADER}No space left.` });
 
   it('quotes a single line with its time', () =>

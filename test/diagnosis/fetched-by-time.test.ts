@@ -83,7 +83,7 @@ describe('an address that no log claims', () => {
 
 describe('members that say too little to be compared', () => {
   const familiesOf = (lines: Record<string, string[]>): number =>
-    new Set(caseOf(logsOf(lines)).nodes.map(({ family }) => family)).size;
+    new Set(caseOf(logsOf(lines)).nodes.map(({ cluster: family }) => family)).size;
   const little = [works(0, 5)];
 
   it.each([

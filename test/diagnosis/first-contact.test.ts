@@ -4,7 +4,7 @@ import type { Observation } from '../../src/diagnosis/case.ts';
 import { waitCircles } from '../../src/diagnosis/services/wait-circles.ts';
 import { describeRule } from './describe-rule.ts';
 import { modelOf } from './diagnose-logs.ts';
-import { says, speaker } from './observe.ts';
+import { says, stream } from './observe.ts';
 import { every, mysql, service, zookeeper } from './write-log.ts';
 
 const start = '0 info "service starting"\n0.3 info "listening"';
@@ -230,7 +230,7 @@ describeRule('first contact', {
 });
 
 describe('lock waits', () => {
-  const node = speaker('db');
+  const node = stream('db');
   const waiting = (...texts: string[]): string[] =>
     waitCircles(texts.map((text, i) => ({ ...says(50 + i, node, 'lock-wait', []), text }))).map(
       ({ text }) => text,

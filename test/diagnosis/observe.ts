@@ -4,7 +4,7 @@ import { type Node, NodeDirectory } from '../../src/nodes/node-directory.ts';
 import { atSecond } from './write-log.ts';
 
 /** A node that speaks. */
-export function speaker(name: string): Node {
+export function stream(name: string): Node {
   return new NodeDirectory().add(name, [`${name}.log`]);
 }
 
@@ -22,7 +22,7 @@ export function says(
     pid: undefined,
     previousPid: undefined,
     signal,
-    speaker: observer.speakers[0] ?? '',
+    stream: observer.streams[0] ?? '',
     file: `${observer.name}.log`,
     line,
     timeMs: atSecond(second),

@@ -4,11 +4,11 @@ import type { Hypothesis } from '../../src/diagnosis/hypothesis.ts';
 import { rank } from '../../src/diagnosis/ranking/rank.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { diagnoseLogs, modelOf } from './diagnose-logs.ts';
-import { speaker } from './observe.ts';
+import { stream } from './observe.ts';
 import { guess as guessOf } from './ranking/guess.ts';
 import { etcd, every } from './write-log.ts';
 
-const b = speaker('n2');
+const b = stream('n2');
 const guess = (pattern: string, startS: number, endS: number, strength: number): Hypothesis =>
   guessOf(pattern, [b], startS, endS, { strength });
 const told = (...guesses: Hypothesis[]): string[] =>

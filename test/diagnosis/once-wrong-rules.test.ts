@@ -187,7 +187,7 @@ describeRule('once wrong', {
       },
     },
     {
-      // `systemd[1]: Started ...` is a start of some unit, not of the speaker: a host's syslog becomes a crash loop (0.93).
+      // `systemd[1]: Started ...` is a start of some unit, not of the stream: a host's syslog becomes a crash loop (0.93).
       name: 'a syslog in which systemd starts sessions and timers',
       healthy: true,
       logs: {

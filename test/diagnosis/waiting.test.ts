@@ -100,10 +100,10 @@ describe('a full disk in a record that names an address', () => {
       ),
     })[0]?.culprits;
 
-  it('is that of the speaker where it has accepted a connection from there', () => {
+  it('is that of the stream where it has accepted a connection from there', () => {
     expect(culpritsWith('[::ffff:10.0.0.6]')).toEqual(['store']);
   });
-  it('is that of the address where the speaker is a client of it', () => {
+  it('is that of the address where the stream is a client of it', () => {
     expect(culpritsWith('10.0.0.6:9000')).toEqual(['10.0.0.6']);
   });
 });

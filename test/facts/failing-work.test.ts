@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { crossSpeakerFacts } from '../../src/facts/compare-speakers.ts';
+import { crossStreamFacts } from '../../src/facts/compare-streams.ts';
 import type { RepeatedErrorFact } from '../../src/facts/fact.ts';
 import { collect, every, ofKind, record } from './record.ts';
 
@@ -12,15 +12,15 @@ function worker(failing: (i: number) => string, done = (i: number) => `w-${i}`):
       level: 'error' as const,
     })),
   ].sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0));
-  return ofKind('repeated-error', crossSpeakerFacts([collect(events, 'worker')]));
+  return ofKind('repeated-error', crossStreamFacts([collect(events, 'worker')]));
 }
 
 describe('pieces of work that fail again and again', () => {
   it('are told where others of their kind go through', () => {
     const [fact, ...more] = worker((i) => `bad-${i % 3}`);
     expect(more).toEqual([]);
-    expect(fact).toMatchObject({ speaker: 'worker', what: 'jobId', things: 3, times: 100 });
-    expect(fact?.sightings).toHaveLength(3);
+    expect(fact).toMatchObject({ stream: 'worker', what: 'jobId', things: 3, times: 100 });
+    expect(fact?.excerpts).toHaveLength(3);
   });
   it('are told where it is a single one', () => {
     expect(worker(() => 'bad-7')).toMatchObject([{ things: 1, times: 100 }]);

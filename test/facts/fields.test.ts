@@ -20,7 +20,7 @@ describe('latency shifts', () => {
     expect(fact?.field).toBe('durationMs');
     expect(fact?.usualMs).toBeCloseTo(30, -1);
     expect(fact?.shiftedMs).toBeGreaterThan(600);
-    expect(fact?.sightings.length).toBeGreaterThan(0);
+    expect(fact?.excerpts.length).toBeGreaterThan(0);
   });
 
   it('reads durations with their unit out of text', () => {
@@ -248,7 +248,7 @@ describe('duplicates', () => {
     const [fact, ...others] = factsOf('duplicate', events);
     expect(others).toEqual([]);
     expect(fact).toMatchObject({ field: 'eventId', ids: 10, extra: 20 });
-    expect(fact?.sightings.length).toBeGreaterThanOrEqual(2);
+    expect(fact?.excerpts.length).toBeGreaterThanOrEqual(2);
   });
 
   it('stays quiet about connections that a process counts anew', () => {

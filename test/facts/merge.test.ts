@@ -28,7 +28,7 @@ function story(collector: FactCollector): string[] {
   return (
     collector
       .facts(span)
-      // Which sighting of a repeated id counts as the surplus one depends on the order of chunks: no time for those.
+      // Which excerpt of a repeated id counts as the surplus one depends on the order of chunks: no time for those.
       .map((fact) =>
         fact.kind === 'duplicate'
           ? fact.kind

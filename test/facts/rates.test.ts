@@ -15,7 +15,7 @@ describe('bursts', () => {
     expect(others).toEqual([]);
     expect(fact?.count).toBe(500);
     expect(fact?.peakPerMinute).toBeGreaterThan(2000);
-    expect(fact?.sightings.length).toBeGreaterThan(0);
+    expect(fact?.excerpts.length).toBeGreaterThan(0);
   });
 
   it('reports a usual kind at many times its rate', () => {
@@ -41,7 +41,7 @@ describe('bursts', () => {
 describe('rate drops', () => {
   const heartbeat = (seconds: number, i: number) => record(seconds, `still alive ${i}`);
 
-  it('reports a steady kind that stops while its speaker writes on', () => {
+  it('reports a steady kind that stops while its stream writes on', () => {
     const events = inOrder([
       ...every(0.25, 0, 50, work),
       ...every(0.25, 70, 100, work),
@@ -53,7 +53,7 @@ describe('rate drops', () => {
     expect(fact?.expected).toBeCloseTo(80, -1);
   });
 
-  it('stays quiet where the whole speaker is silent (a silence tells it)', () => {
+  it('stays quiet where the whole stream is silent (a silence tells it)', () => {
     expect(factsOf('rate-drop', [...every(0.25, 0, 50, work), ...every(0.25, 70, 100, work)])).toEqual([]);
   });
 

@@ -30,11 +30,11 @@ const kinds = new Map<string, number>();
 
 export function collect(
   events: readonly LogEvent[],
-  speaker = 'a',
+  stream = 'a',
   file = 'a.log',
   isLong = false,
 ): FactCollector {
-  const collector = new FactCollector(speaker, file, isLong);
+  const collector = new FactCollector(stream, file, isLong);
   for (const event of events) {
     const shape = event.message.replace(/\S*\d\S*/g, '*');
     const id = kinds.get(shape) ?? kinds.size;

@@ -19,7 +19,7 @@ describe('errors that say the same of the same things again and again', () => {
     expect(facts).toMatchObject([
       { things: 4, times: 80, many: true, what: 'PatternError: no thread for pattern #' },
     ]);
-    expect(facts[0]?.sightings.filter(({ text }) => text.includes('PatternError'))).toHaveLength(4);
+    expect(facts[0]?.excerpts.filter(({ text }) => text.includes('PatternError'))).toHaveLength(4);
   });
   it.each([
     ['other things each time', (i: number) => `PatternError: no thread for pattern ${700 + i}`],

@@ -16,7 +16,7 @@ describe('a count that goes up by one with each thing', () => {
   it('tells lost updates where for a time it stands still over another thing', () => {
     const [fact] = factsOf('same-before', shelf(lossy));
     expect(fact).toMatchObject({ afterField: 'on_shelf', clashes: 10 });
-    expect(fact?.sightings[0]?.timeMs).toBe(record(31.5, '').timeMs);
+    expect(fact?.excerpts[0]?.timeMs).toBe(record(31.5, '').timeMs);
   });
   it('stays quiet where it goes on, or begins anew', () => {
     expect(

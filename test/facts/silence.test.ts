@@ -5,7 +5,7 @@ import { collect, every, factsOf, ofKind, record, START_MS } from './record.ts';
 const beat = (seconds: number, i: number): LogEvent => record(seconds, `beat ${i}`);
 
 describe('silence', () => {
-  it('reports a pause of a steady speaker with the lines around it', () => {
+  it('reports a pause of a steady stream with the lines around it', () => {
     const events = [...every(0.2, 0, 40, beat), ...every(0.2, 52, 80, beat)];
     const [fact, ...others] = factsOf('silence', events);
     expect(others).toEqual([]);
@@ -16,22 +16,22 @@ describe('silence', () => {
     expect(fact?.after?.timeMs).toBe(START_MS + 52_000);
   });
 
-  it('reports missed beats of a periodic speaker', () => {
+  it('reports missed beats of a periodic stream', () => {
     const events = [...every(5, 0, 100, beat), ...every(5, 120, 200, beat)];
     expect(factsOf('silence', events)[0]?.surprise).toBeGreaterThan(1.5);
   });
 
-  it('reports a speaker that stops before the others', () => {
+  it('reports a stream that stops before the others', () => {
     const [fact] = factsOf('silence', every(0.2, 0, 60, beat), 90);
     expect(fact?.after).toBeUndefined();
     expect(fact?.gapMs).toBeGreaterThan(29_000);
   });
 
-  it('stays quiet about a steady speaker', () => {
+  it('stays quiet about a steady stream', () => {
     expect(factsOf('silence', every(0.2, 0, 100, beat))).toEqual([]);
   });
 
-  it('stays quiet about a speaker that seldom writes', () => {
+  it('stays quiet about a stream that seldom writes', () => {
     const times = [0, 0.1, 0.2, 0.5, 14, 31, 40, 62, 70, 91, 97, 120];
     expect(factsOf('silence', times.map(beat))).toEqual([]);
   });
@@ -41,14 +41,14 @@ describe('silence', () => {
     expect(factsOf('silence', [...chatter, record(30, 'elected'), record(42, 'joined')])).toEqual([]);
   });
 
-  it('reports a pause of a steady speaker that now and then writes into another file', () => {
+  it('reports a pause of a steady stream that now and then writes into another file', () => {
     const collector = collect([...every(0.2, 0, 40, beat), ...every(0.2, 52, 80, beat)], 'a', 'a.log');
     collector.merge(collect([1, 2, 70, 71].map(beat), 'a', 'a.err'));
     const facts = ofKind('silence', collector.facts({ startMs: START_MS, endMs: START_MS + 80_000 }));
     expect(facts[0]?.surprise).toBeGreaterThan(2);
   });
 
-  it('stays quiet where another file of the speaker fills the gap', () => {
+  it('stays quiet where another file of the stream fills the gap', () => {
     const steady = [...every(0.2, 0, 40, beat), ...every(0.2, 52, 80, beat)];
     const other = every(0.2, 38, 54, (s, i) => record(s, `error output ${i}`));
     const span = { startMs: START_MS, endMs: START_MS + 80_000 };

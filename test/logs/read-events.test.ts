@@ -62,7 +62,7 @@ describe('readEvents', () => {
     expect(nodesOf(record('service=orders'), record('service=stock'))).toEqual(['orders', 'stock']);
   });
 
-  it('takes a key that may name another for the speaker only where the first record bears it', async () => {
+  it('takes a key that may name another for the stream only where the first record bears it', async () => {
     const nodesOf = async (lines: string[]) => {
       const nodes: (string | undefined)[] = [];
       await readEvents(fileOf('desk.log', `${lines.join('\n')}\n`), ({ node }) => {

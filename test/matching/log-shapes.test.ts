@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { shapeEvidence } from '../../src/matching/log-shapes.ts';
 import type { Statement } from '../../src/matching/read-log.ts';
 
-/** One statement a line: `speaker signal`. */
+/** One statement a line: `stream signal`. */
 const statements = (...lines: string[]): Statement[] =>
   lines.map((text, index) => {
-    const [speaker = '', signal = ''] = text.split(' ');
-    return { signal, speaker, line: index + 1, text };
+    const [stream = '', signal = ''] = text.split(' ');
+    return { signal, stream, line: index + 1, text };
   });
 const shapesOf = (...lines: string[]) =>
   shapeEvidence(statements(...lines), ({ line }) => `logs:${line}`).map(({ pattern, where }) => [
@@ -46,7 +46,7 @@ describe('shapeEvidence', () => {
     expect(shapesOf('a process-started', 'b process-started', 'b panic', 'b process-started')).toEqual([]);
   });
 
-  it('reports two speakers that hold the leading role', () => {
+  it('reports two streams that hold the leading role', () => {
     expect(shapesOf('a role-primary', 'b role-primary')).toEqual([['split-brain', 'logs:2']]);
   });
 

@@ -44,7 +44,7 @@ describe('signals', () => {
   const weights = weighSignals(catalogue);
   const speak = (...signals: string[]) =>
     signalEvidence(
-      signals.map((signal, index) => ({ signal, line: index + 1, text: signal, speaker: '' })),
+      signals.map((signal, index) => ({ signal, line: index + 1, text: signal, stream: '' })),
       weights,
       catalogue.signals,
       ({ line }) => `logs:${line}`,

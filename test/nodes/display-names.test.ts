@@ -12,7 +12,7 @@ describe('names of nodes by their files', () => {
   it('are the machine for the error log of a program that only one of them has', () => {
     expect(namesOf('app1/fpm.log', 'app1/php-error.log', 'app2/fpm.log')).toEqual(['app1', 'app1', 'app2']);
   });
-  it('are the folder for all its logs where one of them calls its speaker so, beside the folders of other machines', () => {
+  it('are the folder for all its logs where one of them calls its stream so, beside the folders of other machines', () => {
     const namedWith = (rawNode: string): (string | undefined)[] => {
       const sources = ['app1/uwsgi.log', 'app2/uwsgi.log', 'www/backends.log', 'www/varnishd.log'];
       const names = displayNames(

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { findFamilies } from '../../src/nodes/find-families.ts';
-import { speaker } from '../diagnosis/observe.ts';
+import { stream } from '../diagnosis/observe.ts';
 
 /** The family of each node, given the kinds of its records. */
 function familiesOf(kinds: Record<string, number[]>): string[] {
-  const nodes = Object.keys(kinds).map(speaker);
+  const nodes = Object.keys(kinds).map(stream);
   findFamilies(nodes, (log) => kinds[log.replace('.log', '')] ?? []);
-  return nodes.map(({ family }) => family);
+  return nodes.map(({ cluster: family }) => family);
 }
 
 describe('nodes that write the same kinds of records', () => {

@@ -9,7 +9,7 @@ function families(signal: string, observer: string, named: readonly string[]): s
   );
   const node = (name: string): Node => nodes.get(name) ?? directory.byHostName(name);
   joinFellows(directory.nodes, [{ signal, observer: node(observer), named: named.map(node) }]);
-  return directory.nodes.map(({ family }) => family);
+  return directory.nodes.map(({ cluster: family }) => family);
 }
 
 describe('members that list each other', () => {

@@ -70,10 +70,9 @@ describe('an id that is made of a name and a UUID', () => {
 
 describe('a name at localhost', () => {
   const directory = new NodeDirectory();
-  const speaker = directory.add('power1', ['power1.log']);
+  const stream = directory.add('power1', ['power1.log']);
 
-  it('is of the machine that says it', () =>
-    expect(directory.resolve('ups@localhost', speaker)).toBe(speaker));
+  it('is of the machine that says it', () => expect(directory.resolve('ups@localhost', stream)).toBe(stream));
   it('is not where the host is another', () =>
-    expect(directory.resolve('ups@cellar', speaker)).toBeUndefined());
+    expect(directory.resolve('ups@cellar', stream)).toBeUndefined());
 });

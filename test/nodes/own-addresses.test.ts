@@ -12,13 +12,13 @@ it('takes neither end of one that anybody may tell of', () =>
   expect(ownAddressesIn(`closing AMQP connection ${ENDS}`)).toEqual([]));
 
 it('does not give the address of their client to the one server that has accepted nothing', () => {
-  const speakers = [1, 2, 3].map((n) => {
+  const streams = [1, 2, 3].map((n) => {
     const hints = newIdentityHints();
     if (n < 3)
       readIdentityHints(hints, `accepting AMQP connection <0.1.0> (10.0.0.9:40116 -> 10.0.0.${n}:5672)`);
     return { key: `mq${n}.log`, source: `mq${n}.log`, rawNode: undefined, records: 100, hints };
   });
-  const { nodes } = resolveNodes(speakers);
+  const { nodes } = resolveNodes(streams);
   expect(nodes.map(({ hosts }) => [...hosts].join())).toEqual(['10.0.0.1', '10.0.0.2', '']);
 });
 

@@ -7,12 +7,12 @@ function placed(
   logs: Record<string, readonly string[]>,
   addresses: readonly string[],
 ): (string | undefined)[] {
-  const speakers = Object.entries(logs).map(([name, lines]) => {
+  const streams = Object.entries(logs).map(([name, lines]) => {
     const hints = newIdentityHints();
     for (const line of lines) readIdentityHints(hints, line);
     return { key: `${name}.log`, source: `${name}.log`, rawNode: undefined, records: 100, hints };
   });
-  const directory = resolveNodes(speakers);
+  const directory = resolveNodes(streams);
   return addresses.map((address) => directory.nodes.find(({ hosts }) => hosts.has(address))?.name);
 }
 

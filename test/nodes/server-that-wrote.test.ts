@@ -65,5 +65,5 @@ describe('logs without a start', () => {
     expect(pair.nodes.map(({ kind }) => kind)).toEqual(['database', 'database']);
   });
   it('tell which run one software', () =>
-    expect(nodes.map(({ family }) => family)).toEqual(['hekla', 'hekla', 'shop']));
+    expect(nodes.map(({ cluster: family }) => family)).toEqual(['hekla', 'hekla', 'shop']));
 });

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { selectNodes } from '../../src/analysis/select-nodes.ts';
-import type { HintedSpeaker } from '../../src/nodes/group-speakers.ts';
+import type { HintedStream } from '../../src/nodes/group-streams.ts';
 import { newIdentityHints, readIdentityHints } from '../../src/nodes/identity-hints.ts';
 import { resolveNodes } from '../../src/nodes/resolve-nodes.ts';
 import { sitesOf } from '../../src/nodes/sites-of.ts';
 import { diagnoseLogs, type Logs } from '../diagnosis/diagnose-logs.ts';
 import { every, service } from '../diagnosis/write-log.ts';
 
-function speaker(source: string, ...lines: string[]): HintedSpeaker {
+function stream(source: string, ...lines: string[]): HintedStream {
   const hints = newIdentityHints();
   for (const line of lines) readIdentityHints(hints, line);
   return { key: source, source, rawNode: undefined, records: 100, hints };
 }
 
-const cluster = (folder: string, subnet: number, ...more: string[]): HintedSpeaker[] =>
+const cluster = (folder: string, subnet: number, ...more: string[]): HintedStream[] =>
   ['oak', 'elm', 'ash'].map((name, i) =>
-    speaker(`${folder}/${name}.log`, `listening on 10.0.${subnet}.${i + 1}:8300`, ...more),
+    stream(`${folder}/${name}.log`, `listening on 10.0.${subnet}.${i + 1}:8300`, ...more),
   );
-const folder = (name: string, stems: readonly string[], ...lines: string[]): HintedSpeaker[] =>
-  stems.map((stem) => speaker(`${name}/${stem}.log`, ...lines));
+const folder = (name: string, stems: readonly string[], ...lines: string[]): HintedStream[] =>
+  stems.map((stem) => stream(`${name}/${stem}.log`, ...lines));
 const WORKERS = ['worker-1', 'worker-2', 'api'];
 
 describe('folders with logs of the same names', () => {
@@ -29,7 +29,7 @@ describe('folders with logs of the same names', () => {
       'each holds numbered members and names no address',
       [...folder('eu', WORKERS), ...folder('us', WORKERS)],
     ],
-  ])('are sites where %s', (_, speakers) => expect(sitesOf(speakers)).toHaveLength(2));
+  ])('are sites where %s', (_, streams) => expect(sitesOf(streams)).toHaveLength(2));
 
   it.each([
     ['one speaks of a host of the other', [...cluster('eu', 1, 'dial 10.0.2.1:8300'), ...cluster('us', 2)]],
@@ -41,8 +41,8 @@ describe('folders with logs of the same names', () => {
       'they hold the programs of a machine',
       ['m1', 'm2'].flatMap((name) => folder(name, ['agent', 'db', 'proxy'])),
     ],
-    ['a log lies beside them', [...cluster('eu', 1), ...cluster('us', 2), speaker('gateway.log')]],
-  ])('are no sites where %s', (_, speakers) => expect(sitesOf(speakers)).toEqual([]));
+    ['a log lies beside them', [...cluster('eu', 1), ...cluster('us', 2), stream('gateway.log')]],
+  ])('are no sites where %s', (_, streams) => expect(sitesOf(streams)).toEqual([]));
 });
 
 describe('one system at two sites', () => {

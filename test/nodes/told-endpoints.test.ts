@@ -28,13 +28,13 @@ describe('a peer that a line names by its host name and by its address', () => {
 
 /** Whom a line of `caller` names, where the others' logs are given by their first lines. */
 function named(logs: Record<string, readonly string[]>, line: string): string[] {
-  const speakers = Object.entries({ caller: [], ...logs }).map(([name, lines]) => {
+  const streams = Object.entries({ caller: [], ...logs }).map(([name, lines]) => {
     const hints = newIdentityHints();
     for (const each of lines) readIdentityHints(hints, each);
     return { key: `${name}.log`, source: `${name}.log`, rawNode: undefined, records: 100, hints };
   });
-  const directory = resolveNodes(speakers);
-  const caller = directory.ofSpeaker('caller.log');
+  const directory = resolveNodes(streams);
+  const caller = directory.ofStream('caller.log');
   return directory.mentionedIn(line, caller).map(({ name }) => name);
 }
 

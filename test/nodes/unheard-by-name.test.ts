@@ -10,7 +10,7 @@ function told(logs: readonly string[], ...texts: string[]): NodeDirectory {
   return directory;
 }
 const unheard = (logs: readonly string[], ...texts: string[]): string[] =>
-  told(logs, ...texts).nodes.flatMap(({ name, speakers }) => (speakers.length === 0 ? name : []));
+  told(logs, ...texts).nodes.flatMap(({ name, streams }) => (streams.length === 0 ? name : []));
 
 describe('a node without a log', () => {
   it.each([

@@ -42,7 +42,7 @@ describe('a glimpse', () => {
     expect(short.scan.miner.templates()).toEqual(whole.scan.miner.templates());
   });
 
-  it('tells time, speaker, process, level and line as reading the record wholly does', () => {
+  it('tells time, stream, process, level and line as reading the record wholly does', () => {
     const facts = ({ line, timeMs, level, node, pid, raw, format, message }: Seen): unknown => ({
       message,
       line,

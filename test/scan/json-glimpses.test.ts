@@ -18,7 +18,7 @@ function glimpsedShare(lineOf: (i: number) => string): number {
 }
 
 const ENOUGH: Record<string, (i: number) => unknown> = {
-  'levels in digits, processes and speakers that take turns': (i) => ({
+  'levels in digits, processes and streams that take turns': (i) => ({
     level: pick(i, 30, 40, 50),
     time: Date.parse(at(i)),
     pid: i % 7,
@@ -62,7 +62,7 @@ const ENOUGH: Record<string, (i: number) => unknown> = {
 const NOT_ENOUGH: Record<string, (i: number) => unknown> = {
   'an envelope': (i) => ({ log: `${json(plain(i))}\n`, stream: 'stdout', time: at(i) }),
   'a level that the message tells': (i) => ({ time: at(i), msg: pick(i, 'ERROR: lost', 'found') }),
-  'a speaker that the message tells': (i) => ({
+  'a stream that the message tells': (i) => ({
     level: 'info',
     ts: at(i),
     logger: 'raft',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/finding.ts';
 import type { LogScan } from '../../src/scan/log-scan.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/unworded-sighting.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/unworded-excerpt.ts';
 import { findingsOf, type Logs, scanLogs } from '../diagnosis/diagnose-logs.ts';
 import { nodeCrash } from '../diagnosis/rules/node-crash.ts';
 import { overload } from '../diagnosis/rules/overload.ts';
@@ -56,13 +56,13 @@ describe('a scan', () => {
     ),
     'redis1.log': redis(7)(every(1, 0, 600, 'M * DB saved on disk, key #')),
   };
-  it('keeps exact rates beside a bounded sample of sightings', () => {
-    const speaker = [...scanLogs(logs).speakers.values()].find((each) => each.source === 'api.log');
-    const bins = speaker?.rates.get('connection-refused');
+  it('keeps exact rates beside a bounded sample of excerpts', () => {
+    const stream = [...scanLogs(logs).streams.values()].find((each) => each.source === 'api.log');
+    const bins = stream?.rates.get('connection-refused');
     let total = 0;
     for (let i = 0; i < (bins?.length ?? 0); i++) total += bins?.count(i) ?? 0;
     expect(total).toBe(6_000);
-    const kept = speaker?.sightings.all().filter((seen) => seen.signal === 'connection-refused');
+    const kept = stream?.excerpts.all().filter((seen) => seen.signal === 'connection-refused');
     expect(kept?.length).toBeLessThan(1_500);
     const stoodFor = kept?.reduce((sum, seen) => sum + seen.weight, 0) ?? 0;
     expect(stoodFor / 6_000).toBeCloseTo(1, 0);
@@ -73,9 +73,9 @@ describe('a scan', () => {
     expect(template?.count).toBe(1);
     expect(scan.origins.get(template?.id ?? -1)).toMatchObject({ file: 'api.log', line: 3_006 });
   });
-  it('has no sightings where no record states a signal', () => {
+  it('has no excerpts where no record states a signal', () => {
     const scan = scanLogs(one(logs, 'redis1.log'));
-    const seen = [...scan.speakers.values()].flatMap((each) => each.sightings.all());
+    const seen = [...scan.streams.values()].flatMap((each) => each.excerpts.all());
     expect(seen.filter(({ signal }) => signal !== FIRST_LINES && signal !== FIRST_LINES_AGAIN)).toEqual([]);
   });
 });

@@ -67,15 +67,13 @@ export function read(
 }
 
 export function kept(scan: LogScan): unknown {
-  return [...scan.speakers.values()].map(
-    ({ key, records, facts, sightings, rates, samePid, previousPid }) => ({
-      key,
-      records,
-      facts: facts.facts({ startMs: 0, endMs: Date.UTC(2026, 5, 1) }),
-      sightings: sightings.all(),
-      rates: [...rates.keys()],
-      samePid,
-      previousPid,
-    }),
-  );
+  return [...scan.streams.values()].map(({ key, records, facts, excerpts, rates, samePid, previousPid }) => ({
+    key,
+    records,
+    facts: facts.facts({ startMs: 0, endMs: Date.UTC(2026, 5, 1) }),
+    excerpts: excerpts.all(),
+    rates: [...rates.keys()],
+    samePid,
+    previousPid,
+  }));
 }

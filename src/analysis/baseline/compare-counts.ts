@@ -92,7 +92,7 @@ function countsOf(run: Run, baseline: Run, templates: SharedTemplates): Map<numb
 
 function levelsOf({ scan }: Run): Map<number, Level> {
   const levels = new Map<number, Level>();
-  for (const { facts } of scan.speakers.values()) {
+  for (const { facts } of scan.streams.values()) {
     for (const [id, { level }] of facts.kinds)
       if (level !== undefined) levels.set(scan.miner.resolve(id), level);
   }
@@ -127,7 +127,7 @@ function rowOf(
 ): TemplateChange {
   const { run, here, there } = count;
   const { directory } = run.built.input;
-  const nodes = [...(origin?.speakers ?? [])].flatMap((key) => directory.ofSpeaker(key)?.name ?? []);
+  const nodes = [...(origin?.streams ?? [])].flatMap((key) => directory.ofStream(key)?.name ?? []);
   return {
     template,
     count: here,

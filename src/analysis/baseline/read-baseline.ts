@@ -37,7 +37,7 @@ export async function readBaseline(
     return undefined;
   }
   notes.warnings.push(...found.warnings, ...pass.warnings);
-  if (pass.scan.speakers.size === 0) {
+  if (pass.scan.streams.size === 0) {
     throw new UserError(
       `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );

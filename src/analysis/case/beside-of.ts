@@ -1,11 +1,11 @@
 import { serverCalled } from '../../nodes/known-servers.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 
 /** The other servers of a node's machine. */
 export interface Beside {
   /** Their logs: what systemd and the kernel say of the node may stand in any. */
-  logs: readonly SpeakerScan[];
+  logs: readonly StreamScan[];
   /** Whose a unit or a process is by its name; undefined where that tells nothing. */
   whose(name: string): 'own' | 'other' | undefined;
 }
@@ -13,11 +13,11 @@ export interface Beside {
 export const ALONE: Beside = { logs: [], whose: () => undefined };
 
 /** What runs beside a node on its machine. */
-export function besideOf(node: Node, speakersOf: ReadonlyMap<Node, readonly SpeakerScan[]>): Beside {
-  const others = node.housed?.servers.filter((other) => other !== node);
+export function besideOf(node: Node, streamsOf: ReadonlyMap<Node, readonly StreamScan[]>): Beside {
+  const others = node.colocated?.servers.filter((other) => other !== node);
   if (others === undefined) return ALONE;
   return {
-    logs: others.flatMap((other) => speakersOf.get(other) ?? []),
+    logs: others.flatMap((other) => streamsOf.get(other) ?? []),
     whose: (name) => {
       const known = serverCalled(name);
       const isIt = ({ server }: Node): boolean =>

@@ -5,7 +5,7 @@ import { FactCollector } from '../../facts/fact-collector.ts';
 import { taskLedger } from '../../facts/tasks/task-ledger.ts';
 import type { TimeBins } from '../../facts/time-bins.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { HintedSpeaker } from '../../nodes/group-speakers.ts';
+import type { HintedStream } from '../../nodes/group-streams.ts';
 import { joinFellows } from '../../nodes/join-fellows.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import { kindResolver } from '../../nodes/node-kinds.ts';
@@ -17,7 +17,7 @@ import { resolveNodes } from '../../nodes/resolve-nodes.ts';
 import { sitesOf, withinSite } from '../../nodes/sites-of.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
-import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
+import { allFactsOf, type StreamScan } from '../../scan/stream-scan.ts';
 import { emptyLogs } from '../empty-logs.ts';
 import { besideOf } from './beside-of.ts';
 import { callGraph } from './call-graph.ts';
@@ -27,11 +27,11 @@ import { joinServers } from './join-servers.ts';
 import { keptFrom } from './kept-from.ts';
 import { kindSigns } from './kind-signs.ts';
 import { activityOf } from './node-activity.ts';
-import { type NodeSightings, observe, type Telling, upstreamResolver } from './observe.ts';
+import { type NodeExcerpts, observe, type Telling, upstreamResolver } from './observe.ts';
 import { partFamilies } from './part-families.ts';
 import { partServices } from './part-services.ts';
 import { partSystems } from './part-systems.ts';
-import { serviceLogs, serviceSightings } from './service-sightings.ts';
+import { serviceExcerpts, serviceLogs } from './service-excerpts.ts';
 import { stateFacts } from './state-facts.ts';
 import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
 import { unwordedRecords } from './unworded-records.ts';
@@ -42,7 +42,7 @@ export interface BuiltCase {
   input: Case;
   /** The same, a case for each system that has nothing to do with the others. */
   systems: readonly Case[];
-  speakersOf: ReadonlyMap<Node, SpeakerScan[]>;
+  streamsOf: ReadonlyMap<Node, StreamScan[]>;
   /** What the records of each node show by their times and numbers. */
   collectors: ReadonlyMap<Node, FactCollector>;
   tailed: TailedLogs | undefined;
@@ -52,97 +52,97 @@ export interface BuiltCase {
 type Files = readonly Pick<LogFile, 'name' | 'bytes'>[];
 
 /** What was read of each node, before it is placed on a time line. */
-interface Reading extends Pick<BuiltCase, 'speakersOf' | 'collectors' | 'tailed'> {
+interface Reading extends Pick<BuiltCase, 'streamsOf' | 'collectors' | 'tailed'> {
   scan: LogScan;
   catalogue: Catalogue;
   directory: NodeDirectory;
   files: Files;
 }
 
-/** Resolves who is who, places every sighting on one time line and states the facts of each node. */
+/** Resolves who is who, places every excerpt on one time line and states the facts of each node. */
 export function buildCase(scan: LogScan, catalogue: Catalogue, files: Files = []): BuiltCase {
-  const speakers = [...scan.speakers.values()];
+  const streams = [...scan.streams.values()];
   const tailed = tailedLogs(scan);
   const whole = readNodes(
     { scan, catalogue, tailed, files },
-    resolve({ scan, catalogue, files }, speakers),
-    speakers,
+    resolve({ scan, catalogue, files }, streams),
+    streams,
   );
-  const { speakersOf, collectors } = whole;
+  const { streamsOf, collectors } = whole;
   const input = tell(whole);
-  const sites = sitesOf(speakers);
-  const partOf = (own: readonly SpeakerScan[]): Reading => readPart(whole, own, sites.length > 0);
+  const sites = sitesOf(streams);
+  const partOf = (own: readonly StreamScan[]): Reading => readPart(whole, own, sites.length > 0);
   const systemsOf = (reading: Reading, told = tell(reading)): Case[] => {
-    const parts = partSystems(told, reading.speakersOf);
+    const parts = partSystems(told, reading.streamsOf);
     if (parts.length < 2) return [told];
-    return parts.map((nodes) => tell(partOf(nodes.flatMap((node) => reading.speakersOf.get(node) ?? []))));
+    return parts.map((nodes) => tell(partOf(nodes.flatMap((node) => reading.streamsOf.get(node) ?? []))));
   };
   const systems = sites.length > 0 ? sites.flatMap((own) => systemsOf(partOf(own))) : systemsOf(whole, input);
-  return { input, systems, speakersOf, collectors, tailed };
+  return { input, systems, streamsOf, collectors, tailed };
 }
 
-/** Finds out who is who among some speakers. */
+/** Finds out who is who among some streams. */
 function resolve(
   { scan, catalogue: { signals }, files }: Pick<Reading, 'scan' | 'catalogue' | 'files'>,
-  speakers: readonly HintedSpeaker[],
+  streams: readonly HintedStream[],
 ): NodeDirectory {
   const kindsOf = (key: string): number[] => {
-    const speaker = scan.speakers.get(key);
+    const stream = scan.streams.get(key);
     // The machines of a database and of its callers write the same.
-    if (speaker === undefined || speaker.programs.areOfMachine) return [];
-    return [...speaker.facts.kinds.keys()].map((id) => scan.miner.resolve(id));
+    if (stream === undefined || stream.programs.areOfMachine) return [];
+    return [...stream.facts.kinds.keys()].map((id) => scan.miner.resolve(id));
   };
   const troublesOf = (key: string): string[] =>
-    (scan.speakers.get(key)?.sightings.all() ?? []).flatMap(({ signal, text }) =>
+    (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
       signals.get(signal)?.tone === 'bad' ? text : [],
     );
   const unwritten = files.flatMap(({ name, bytes }) => (bytes === 0 ? name : []));
-  return resolveNodes(speakers, kindsOf, troublesOf, unwritten);
+  return resolveNodes(streams, kindsOf, troublesOf, unwritten);
 }
 
 /** Gathers what each node wrote. */
 function readNodes(
   read: Pick<Reading, 'scan' | 'catalogue' | 'tailed' | 'files'>,
   directory: NodeDirectory,
-  speakers: readonly SpeakerScan[],
+  streams: readonly StreamScan[],
 ): Reading {
-  const speakersOf = new Map<Node, SpeakerScan[]>();
+  const streamsOf = new Map<Node, StreamScan[]>();
   const collectors = new Map<Node, FactCollector>();
-  for (const node of directory.nodes.filter((each) => each.speakers.length > 0)) {
-    const own = speakers.filter((speaker) => node.speakers.includes(speaker.key));
-    speakersOf.set(node, own);
+  for (const node of directory.nodes.filter((each) => each.streams.length > 0)) {
+    const own = streams.filter((stream) => node.streams.includes(stream.key));
+    streamsOf.set(node, own);
     collectors.set(node, collect(node, own));
-    if (own.some((speaker) => speaker.formats.has('access-log'))) node.datesByRequest = true;
+    if (own.some((stream) => stream.formats.has('access-log'))) node.datesByRequest = true;
   }
-  return { ...read, directory, speakersOf, collectors };
+  return { ...read, directory, streamsOf, collectors };
 }
 
 /** One system read as if there were no other, its nodes under the names that they have among all. */
-function readPart(whole: Reading, speakers: readonly SpeakerScan[], isInSite: boolean): Reading {
+function readPart(whole: Reading, streams: readonly StreamScan[], isInSite: boolean): Reading {
   const directory = isInSite
-    ? resolve({ ...whole, files: [] }, speakers.map(withinSite))
-    : resolve(whole, speakers);
+    ? resolve({ ...whole, files: [] }, streams.map(withinSite))
+    : resolve(whole, streams);
   for (const node of directory.nodes)
-    node.name = whole.directory.ofSpeaker(node.speakers[0] ?? '')?.name ?? node.name;
-  return readNodes(whole, directory, speakers);
+    node.name = whole.directory.ofStream(node.streams[0] ?? '')?.name ?? node.name;
+  return readNodes(whole, directory, streams);
 }
 
 /** What the nodes of a reading say, on one time line. */
-function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, files }: Reading): Case {
+function tell({ scan, catalogue, directory, streamsOf, collectors, tailed, files }: Reading): Case {
   const activities = [...collectors].map(([node, collector]) => [node, collector.activity] as const);
   const startMs = least(activities.map(([, activity]) => activity.firstMs)) ?? 0;
   const endMs = -(
     least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
   );
   // That Kubernetes says something of a node is no sign of life, and that it says nothing no silence.
-  const written = ofServices({ speakersOf, collectors }, endMs, ({ isSpokenFor }) => !isSpokenFor);
+  const written = ofServices({ streamsOf, collectors }, endMs, ({ isSpokenFor }) => !isSpokenFor);
   const activity = new Map(
     [...written].flatMap(([node, { activity: own }]) =>
-      activityOf(node, own, startMs, keptFrom(own, speakersOf.get(node) ?? [], startMs, tailed)),
+      activityOf(node, own, startMs, keptFrom(own, streamsOf.get(node) ?? [], startMs, tailed)),
     ),
   );
   // Logs are fetched at different times: what is always there is so until its own log ends.
-  const told = tellApart(speakersOf, catalogue, endMs, (node) => ({
+  const told = tellApart(streamsOf, catalogue, endMs, (node) => ({
     startMs: activity.get(node)?.keptFromMs ?? startMs,
     endMs: activity.get(node)?.lastMs ?? endMs,
   }));
@@ -153,21 +153,21 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, file
   noteCalledServers(directory.nodes, namingLines(told.standing));
   placeAddresses(directory, namingLines(told.standing));
   const empty = emptyLogs(files);
-  const ofKind = kindResolver([...kindSigns(speakersOf), ...addQuietNodes(directory, empty)]);
+  const ofKind = kindResolver([...kindSigns(streamsOf), ...addQuietNodes(directory, empty)]);
   const context: Telling = {
     directory,
     catalogue,
     ofKind,
-    upstreamOf: upstreamResolver(directory, speakersOf),
+    upstreamOf: upstreamResolver(directory, streamsOf),
     startMs,
     turnedFiles: scan.turnedFiles,
     finalId: (id) => scan.miner.resolve(id),
   };
-  joinServers(directory.nodes, speakersOf);
+  joinServers(directory.nodes, streamsOf);
   const heard = observe(context, told.standing);
   joinFellows(directory.nodes, heard);
   // Who is meant by a name or a number that two clusters have is known once they are told apart.
-  const testimony = { speakersOf, observations: heard };
+  const testimony = { streamsOf, observations: heard };
   const isParted = [partServices(testimony), partFamilies(directory.nodes, testimony)].includes(true);
   const observations = isParted ? observe(context, told.standing) : heard;
   let steady: Observation[] | undefined;
@@ -176,7 +176,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, file
   return {
     catalogue,
     directory,
-    nodes: [...speakersOf.keys()],
+    nodes: [...streamsOf.keys()],
     startMs,
     endMs,
     onlyTrouble: isOnlyTrouble([...written.values()]),
@@ -189,7 +189,7 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, file
     unworded: () => {
       unworded ??= observe(
         context,
-        unwordedRecords(ofServices({ speakersOf, collectors }, endMs), observations, catalogue, scan),
+        unwordedRecords(ofServices({ streamsOf, collectors }, endMs), observations, catalogue, scan),
       );
       return unworded;
     },
@@ -212,57 +212,57 @@ function tell({ scan, catalogue, directory, speakersOf, collectors, tailed, file
 const LEADERSHIP = new Set(['leader-elected', 'role-primary', 'role-replica']);
 
 function tellApart(
-  speakersOf: ReadonlyMap<Node, SpeakerScan[]>,
+  streamsOf: ReadonlyMap<Node, StreamScan[]>,
   catalogue: Catalogue,
   endMs: number,
   spanOf: (node: Node) => { startMs: number; endMs: number },
-): { steady: NodeSightings[]; standing: NodeSightings[] } {
+): { steady: NodeExcerpts[]; standing: NodeExcerpts[] } {
   const canBeSteady = (signal: string): boolean =>
     catalogue.signals.get(signal)?.tone === 'bad' || LEADERSHIP.has(signal);
-  const steady: NodeSightings[] = [];
-  const standing: NodeSightings[] = [];
-  for (const [observer, speakers] of speakersOf) {
+  const steady: NodeExcerpts[] = [];
+  const standing: NodeExcerpts[] = [];
+  for (const [observer, streams] of streamsOf) {
     const parts = partSteady(
-      serviceSightings(speakers, endMs, besideOf(observer, speakersOf)),
-      ratesOf(speakers),
+      serviceExcerpts(streams, endMs, besideOf(observer, streamsOf)),
+      ratesOf(streams),
       canBeSteady,
       spanOf(observer),
     );
     const firstMs = least(
-      speakers.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
+      streams.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
     );
-    steady.push({ observer, firstMs, sightings: parts.steady });
-    standing.push({ observer, firstMs, sightings: parts.standing });
+    steady.push({ observer, firstMs, excerpts: parts.steady });
+    standing.push({ observer, firstMs, excerpts: parts.standing });
   }
   return { steady, standing };
 }
 
-function ratesOf(speakers: readonly SpeakerScan[]): Map<string, TimeBins[]> {
+function ratesOf(streams: readonly StreamScan[]): Map<string, TimeBins[]> {
   const rates = new Map<string, TimeBins[]>();
-  for (const speaker of speakers) {
-    for (const [signal, bins] of speaker.rates) rates.set(signal, [...(rates.get(signal) ?? []), bins]);
+  for (const stream of streams) {
+    for (const [signal, bins] of stream.rates) rates.set(signal, [...(rates.get(signal) ?? []), bins]);
   }
   return rates;
 }
 
 /** What some of the logs of each node show, without the other programs of its machine. */
 function ofServices(
-  { speakersOf, collectors }: Pick<Reading, 'speakersOf' | 'collectors'>,
+  { streamsOf, collectors }: Pick<Reading, 'streamsOf' | 'collectors'>,
   endMs: number,
-  counts: (speaker: SpeakerScan) => boolean = () => true,
+  counts: (stream: StreamScan) => boolean = () => true,
 ): Map<Node, FactCollector> {
   return new Map(
     [...collectors].map(([node, all]) => {
-      const own = serviceLogs(speakersOf.get(node) ?? [], endMs).filter(counts);
-      const isAll = own.length === node.speakers.length && own.every(({ bystanding }) => !bystanding);
+      const own = serviceLogs(streamsOf.get(node) ?? [], endMs).filter(counts);
+      const isAll = own.length === node.streams.length && own.every(({ bystanding }) => !bystanding);
       return [node, isAll ? all : collect(node, own, ({ facts }) => [facts])];
     }),
   );
 }
 
-function collect(node: Node, speakers: readonly SpeakerScan[], factsOf = allFactsOf): FactCollector {
-  const all = new FactCollector(node.name, speakers[0]?.source ?? node.name);
-  for (const part of speakers.flatMap(factsOf)) all.merge(part);
+function collect(node: Node, streams: readonly StreamScan[], factsOf = allFactsOf): FactCollector {
+  const all = new FactCollector(node.name, streams[0]?.source ?? node.name);
+  for (const part of streams.flatMap(factsOf)) all.merge(part);
   return all;
 }
 
@@ -273,9 +273,9 @@ function firstLinesOf({ kinds }: FactCollector): string[] {
   );
 }
 
-function* namingLines(told: readonly NodeSightings[]): Generator<NamingLine> {
-  for (const { observer, sightings } of told)
-    for (const { text, isOfNeighbour } of sightings) if (!isOfNeighbour) yield { observer, text };
+function* namingLines(told: readonly NodeExcerpts[]): Generator<NamingLine> {
+  for (const { observer, excerpts } of told)
+    for (const { text, isOfNeighbour } of excerpts) if (!isOfNeighbour) yield { observer, text };
 }
 
 function least(values: readonly (number | undefined)[]): number | undefined {

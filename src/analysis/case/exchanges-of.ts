@@ -1,8 +1,8 @@
 import { type Exchange, type Observation, placeOf, placesOf } from '../../diagnosis/case.ts';
+import { excerptOf } from '../../facts/excerpt.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { Kind } from '../../facts/kind.ts';
-import { lapsesIn, type TimedSighting } from '../../facts/lapses-in.ts';
-import { sightingOf } from '../../facts/sighting.ts';
+import { lapsesIn, type TimedExcerpt } from '../../facts/lapses-in.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 
@@ -52,14 +52,14 @@ function namesOthers(directory: NodeDirectory, observer: Node, { kept }: Kind): 
   return kept
     .slice(0, PROBED)
     .some(({ file, event }) =>
-      directory.mentionedIn(sightingOf(file, event).text, observer).some((node) => node !== observer),
+      directory.mentionedIn(excerptOf(file, event).text, observer).some((node) => node !== observer),
     );
 }
 
-function timedRecordsOf({ kept }: Kind): TimedSighting[] {
+function timedRecordsOf({ kept }: Kind): TimedExcerpt[] {
   return kept
     .flatMap(({ file, event }) =>
-      event.timeMs === undefined ? [] : { ...sightingOf(file, event), timeMs: event.timeMs },
+      event.timeMs === undefined ? [] : { ...excerptOf(file, event), timeMs: event.timeMs },
     )
     .sort((a, b) => a.timeMs - b.timeMs);
 }
@@ -67,9 +67,9 @@ function timedRecordsOf({ kept }: Kind): TimedSighting[] {
 function bySubject(
   directory: NodeDirectory,
   observer: Node,
-  records: readonly TimedSighting[],
-): Map<Node, TimedSighting[]> {
-  const found = new Map<Node, TimedSighting[]>();
+  records: readonly TimedExcerpt[],
+): Map<Node, TimedExcerpt[]> {
+  const found = new Map<Node, TimedExcerpt[]>();
   for (const record of records) {
     for (const subject of directory.mentionedIn(record.text, observer)) {
       const own = found.get(subject);

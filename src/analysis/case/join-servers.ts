@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { serverOf } from './kind-signs.ts';
 
@@ -9,14 +9,14 @@ import { serverOf } from './kind-signs.ts';
  */
 export function joinServers(
   nodes: readonly Node[],
-  speakersOf: ReadonlyMap<Node, readonly SpeakerScan[]>,
+  streamsOf: ReadonlyMap<Node, readonly StreamScan[]>,
 ): void {
-  const alone = [...speakersOf].filter(([{ housed }]) => housed === undefined);
+  const alone = [...streamsOf].filter(([{ colocated: housed }]) => housed === undefined);
   const runs = groupBy(alone, ([, own]) => serverOf(own));
   for (const [server, fellows] of runs) {
     // Most of Consul's agents are clients, and have no vote.
     if (server === undefined || server === 'consul') continue;
-    const families = fellows.map(([{ family }]) => family);
-    for (const node of nodes) if (families.includes(node.family)) node.family = families[0] ?? node.family;
+    const families = fellows.map(([{ cluster: family }]) => family);
+    for (const node of nodes) if (families.includes(node.cluster)) node.cluster = families[0] ?? node.cluster;
   }
 }

@@ -1,7 +1,7 @@
 import { STARTING_MS } from '../../diagnosis/background/old-complaints.ts';
 import type { NodeActivity } from '../../diagnosis/case.ts';
 import type { Activity } from '../../facts/activity.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { STARTS } from '../../signals/starts.ts';
 import type { TailedLogs } from './tailed-logs.ts';
 
@@ -13,26 +13,26 @@ const EVERYDAY_SHARE = 0.1;
 /** From when on what a node wrote is at hand, and whether that is sure. Of several logs that were cut, the shortest counts. */
 export function keptFrom(
   activity: Activity,
-  speakers: readonly SpeakerScan[],
+  streams: readonly StreamScan[],
   startMs: number,
   tailed: TailedLogs | undefined,
 ): Kept {
-  const cuts = speakers.flatMap((speaker) => tailed?.fromMs.get(speaker) ?? []);
+  const cuts = streams.flatMap((stream) => tailed?.fromMs.get(stream) ?? []);
   return cuts.length > 0
     ? { keptFromMs: Math.max(...cuts), isTailed: true }
-    : { keptFromMs: rotatedAtMs(activity, speakers, startMs) };
+    : { keptFromMs: rotatedAtMs(activity, streams, startMs) };
 }
 
 /**
  * `startMs`, when all logs begin, unless a log opens later, amid a life and with everyday records: then the older part was
  * rotated away, and what it says from its first line on is no news. A log of errors alone may well begin with the trouble.
  */
-function rotatedAtMs(activity: Activity, speakers: readonly SpeakerScan[], startMs: number): number {
+function rotatedAtMs(activity: Activity, streams: readonly StreamScan[], startMs: number): number {
   const { firstMs, total, warnings, errors } = activity;
   const everyday = total - warnings - errors;
   if (firstMs === undefined || everyday < Math.max(EVERYDAY_RECORDS, total * EVERYDAY_SHARE)) return startMs;
-  const opensWithStart = speakers.some(({ sightings }) =>
-    sightings
+  const opensWithStart = streams.some(({ excerpts }) =>
+    excerpts
       .all()
       .some(({ signal, placedMs = firstMs }) => STARTS.includes(signal) && placedMs <= firstMs + STARTING_MS),
   );

@@ -1,12 +1,12 @@
+import { type Excerpt, excerptOf } from '../../facts/excerpt.ts';
 import type { FurtherLine } from '../../facts/further-lines.ts';
 import type { Kind } from '../../facts/kind.ts';
 import type { Row } from '../../facts/pending-record.ts';
-import { type Sighting, sightingOf } from '../../facts/sighting.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 
 /** A line, and what of it is to be read as words. */
 export interface Words {
-  spot: Sighting | FurtherLine;
+  spot: Excerpt | FurtherLine;
   words: string;
 }
 
@@ -34,7 +34,7 @@ function recordsOf({ kept, count, openings }: Kind, template: string): Words[] {
     const error = thrown[i] ?? '';
     const isRepeated = error !== '' && (alike.get(shapeOf(error))?.length ?? 0) >= REPEATED;
     return {
-      spot: sightingOf(file, event),
+      spot: excerptOf(file, event),
       words: isRepeated ? `${wordsOf(event)} ${error}` : wordsOf(event),
     };
   });

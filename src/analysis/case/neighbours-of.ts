@@ -1,20 +1,20 @@
+import type { SignalExcerpt } from '../../scan/excerpt-log.ts';
 import { isNeighbour, isUsualNeighbour, type Voice } from '../../scan/is-neighbour.ts';
-import type { SignalSighting } from '../../scan/sighting-log.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { serviceWords } from './service-words.ts';
 
 /** The programs of a node's machine that are not its service, in whichever of its logs they write. */
 export interface Neighbours {
   /** Whether nobody else writes in a log, but the machine's own programs. */
-  fill(log: SpeakerScan): boolean;
+  fill(log: StreamScan): boolean;
   /** The name of the neighbour that wrote a record; undefined where it is none's. */
-  writerOf(seen: SignalSighting): string | undefined;
+  writerOf(seen: SignalExcerpt): string | undefined;
 }
 
 const NONE: Neighbours = { fill: () => false, writerOf: () => undefined };
 
 /** The neighbours among the logs of a node; unless one of these is of a whole machine, only those that are known by name. */
-export function neighboursOf(logs: readonly SpeakerScan[]): Neighbours {
+export function neighboursOf(logs: readonly StreamScan[]): Neighbours {
   const isWhole = logs.some(({ programs }) => programs.areOfWholeMachine);
   if (!isWhole && logs.length < 2) return NONE;
   const folder = sharedFolder(logs);
@@ -36,15 +36,15 @@ export function neighboursOf(logs: readonly SpeakerScan[]): Neighbours {
         own.every((voice) => (log.programs.areOfWholeMachine ? lesser.has(voice) : isOther(voice)))
       );
     },
-    writerOf: ({ speaker, program }) => {
-      const log = logs.find(({ key }) => key === speaker);
+    writerOf: ({ stream, program }) => {
+      const log = logs.find(({ key }) => key === stream);
       const voice = log?.programs.areTagged ? log.programs.voiceOf(program) : log && voices.get(log)?.[0];
       return isOther(voice) ? voice.name : undefined;
     },
   };
 }
 
-function voicesIn({ programs, source, records, rates, isSpokenFor }: SpeakerScan, folder: string): Voice[] {
+function voicesIn({ programs, source, records, rates, isSpokenFor }: StreamScan, folder: string): Voice[] {
   if (isSpokenFor) return [];
   return programs.areTagged
     ? programs.residents
@@ -52,7 +52,7 @@ function voicesIn({ programs, source, records, rates, isSpokenFor }: SpeakerScan
 }
 
 /** The folder that holds all logs of a node, with its slash: it names the machine (`kafka1/`), and none of its programs. */
-function sharedFolder(logs: readonly SpeakerScan[]): string {
+function sharedFolder(logs: readonly StreamScan[]): string {
   const parts = logs[0]?.source.split('/').slice(0, -1) ?? [];
   const folders = parts.map((_, i) => `${parts.slice(0, i + 1).join('/')}/`);
   return folders.findLast((folder) => logs.every(({ source }) => source.startsWith(folder))) ?? '';

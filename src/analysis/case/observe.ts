@@ -10,14 +10,14 @@ import type { Node, NodeDirectory } from '../../nodes/node-directory.ts';
 import { isOpaqueId, OPAQUE_IDS } from '../../nodes/opaque-ids.ts';
 import { withoutBystanders } from '../../nodes/without-bystanders.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
-import { MAX_SIGNAL_TEXT, type SignalSighting } from '../../scan/sighting-log.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import { MAX_SIGNAL_TEXT, type SignalExcerpt } from '../../scan/excerpt-log.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 
-/** Sightings with the node that made them, and when it first spoke. */
-export interface NodeSightings {
+/** Excerpts with the node that made them, and when it first spoke. */
+export interface NodeExcerpts {
   observer: Node;
   firstMs: number | undefined;
-  sightings: SignalSighting[];
+  excerpts: SignalExcerpt[];
 }
 /** What naming the nodes of a record needs. */
 export interface Telling {
@@ -33,26 +33,26 @@ export interface Telling {
   finalId: (templateId: number) => number;
 }
 
-/** Makes observations of sightings: who says what of whom, in order of time. */
-export function observe(context: Telling, told: readonly NodeSightings[]): Observation[] {
+/** Makes observations of excerpts: who says what of whom, in order of time. */
+export function observe(context: Telling, told: readonly NodeExcerpts[]): Observation[] {
   const observations: Observation[] = [];
-  for (const { observer, firstMs, sightings } of told) {
-    for (const sighting of sightings) {
-      if (sighting.signal === 'upstream-failed' && isOwnAnswer(sighting.text)) continue;
-      const client = clientIn(sighting.text);
-      const named = namesIn(context, sighting, observer, client);
-      if (sighting.isOfNeighbour && !named.some((node) => node !== observer && isCalledIn(sighting, node)))
+  for (const { observer, firstMs, excerpts } of told) {
+    for (const excerpt of excerpts) {
+      if (excerpt.signal === 'upstream-failed' && isOwnAnswer(excerpt.text)) continue;
+      const client = clientIn(excerpt.text);
+      const named = namesIn(context, excerpt, observer, client);
+      if (excerpt.isOfNeighbour && !named.some((node) => node !== observer && isCalledIn(excerpt, node)))
         continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
       // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
       observations.push({
         observer,
-        ...sighting,
-        templateId: context.finalId(sighting.templateId),
-        timeMs: sighting.placedMs ?? firstMs ?? context.startMs,
-        position: context.turnedFiles.has(sighting.file) ? -sighting.line : sighting.line,
-        untimed: sighting.timeMs === undefined,
-        tone: context.catalogue.signals.get(sighting.signal)?.tone ?? 'neutral',
+        ...excerpt,
+        templateId: context.finalId(excerpt.templateId),
+        timeMs: excerpt.placedMs ?? firstMs ?? context.startMs,
+        position: context.turnedFiles.has(excerpt.file) ? -excerpt.line : excerpt.line,
+        untimed: excerpt.timeMs === undefined,
+        tone: context.catalogue.signals.get(excerpt.signal)?.tone ?? 'neutral',
         subjects: named.filter((node) => node !== observer),
         named,
         ...(caller && { caller }),
@@ -63,8 +63,8 @@ export function observe(context: Telling, told: readonly NodeSightings[]): Obser
 }
 
 /** Whether a record calls a node that has a log by its name: whose an address is, is often a guess. */
-function isCalledIn({ text }: SignalSighting, { name, speakers }: Node): boolean {
-  return speakers.length > 0 && text.includes(name);
+function isCalledIn({ text }: SignalExcerpt, { name, streams }: Node): boolean {
+  return streams.length > 0 && text.includes(name);
 }
 
 /** `nats3:4222`: a host name with a port is a node, if only by name. */
@@ -80,59 +80,59 @@ const NO_NODE =
  */
 function namesIn(
   context: Telling,
-  sighting: SignalSighting,
+  excerpt: SignalExcerpt,
   observer: Node,
   client: string | undefined,
 ): Node[] {
   // An access log names callers, hosts and its own addresses too.
-  const tried = layoutOf(sighting.text)?.(sighting.text)?.upstream;
+  const tried = layoutOf(excerpt.text)?.(excerpt.text)?.upstream;
   const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
   if (server !== undefined) return [server];
   // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
-  const { head = '{}' } = sighting;
+  const { head = '{}' } = excerpt;
   const isApart =
     (head.startsWith('{') && (head.endsWith('}') || head.length >= MAX_SIGNAL_TEXT)) ||
     layoutOf(head) !== undefined ||
     (isRequest({ text: head }) && clientIn(head) !== undefined);
-  const whole = isApart ? sighting.text : `${head} ${sighting.text}`;
+  const whole = isApart ? excerpt.text : `${head} ${excerpt.text}`;
   const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
-  const text = unescaped(withoutLabel(others, sighting.speaker, observer));
-  const { peer } = sighting.attrs;
+  const text = unescaped(withoutLabel(others, excerpt.stream, observer));
+  const { peer } = excerpt.attrs;
   if (peer !== undefined) {
     const port = addressesIn(text).find((mention) => mention.host === peer)?.port;
     const address = port === undefined ? peer : `${peer.includes(':') ? `[${peer}]` : peer}:${port}`;
     const named = context.directory.resolve(address, observer);
-    const upstream = named?.speakers.length === 0 ? context.directory.upstreamIn(text, observer) : undefined;
+    const upstream = named?.streams.length === 0 ? context.directory.upstreamIn(text, observer) : undefined;
     if (upstream?.hosts.size === 0) return [upstream];
     // `a: connected to b`, written by a, speaks of b.
     if (named && (named !== observer || !text.includes(`${address}: `))) return [named];
     if (
       HOST_PORT.test(peer) ||
       hostInWords(text) === peer.toLowerCase() ||
-      (isAboutPeer(context, sighting) && NODE_NAME.test(peer) && !NO_NODE.test(peer))
+      (isAboutPeer(context, excerpt) && NODE_NAME.test(peer) && !NO_NODE.test(peer))
     )
       return [serverMeant(context.directory.byHostName(peer), peer.replace(/^[^:]*/, ''), observer)];
-    const id = isAboutPeer(context, sighting) ? idOf(peer, text) : undefined;
-    if (id !== undefined && isLoneSpeaker(context.directory)) return [context.directory.byHostName(id)];
+    const id = isAboutPeer(context, excerpt) ? idOf(peer, text) : undefined;
+    if (id !== undefined && isLoneStream(context.directory)) return [context.directory.byHostName(id)];
   }
   // Where the wording tells the id of the peer, no other id stands in for it.
   const isUnknownId = peer !== undefined && isOpaqueId(peer);
   const named = context.directory.mentionedIn(isUnknownId ? text.replace(OPAQUE_IDS, '') : text, observer);
   const callee =
-    named.length > 1 && isAboutPeer(context, sighting) ? calleeIn(context, text, observer) : undefined;
+    named.length > 1 && isAboutPeer(context, excerpt) ? calleeIn(context, text, observer) : undefined;
   if (callee !== undefined) return named.filter((node) => node === callee || node === observer);
   if (
     named.some((node) => node !== observer) ||
-    context.catalogue.signals.get(sighting.signal)?.tone !== 'bad'
+    context.catalogue.signals.get(excerpt.signal)?.tone !== 'bad'
   )
     return named;
   const spokenOf =
     (LEADER_WORD.test(text) && !NO_LEADER.test(text)
-      ? context.upstreamOf(observer, sighting.timeMs)
+      ? context.upstreamOf(observer, excerpt.timeMs)
       : undefined) ??
-    context.ofKind(sighting.signal === 'out-of-memory' ? text.replace(SOURCE_FILE, '') : text);
+    context.ofKind(excerpt.signal === 'out-of-memory' ? text.replace(SOURCE_FILE, '') : text);
   if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
-  const called = calledIn(context, sighting, text);
+  const called = calledIn(context, excerpt, text);
   return called === undefined
     ? named
     : [...named, serverMeant(context.directory.byHostName(called), '', observer)];
@@ -142,11 +142,11 @@ function namesIn(
 const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 
 /** The host that a complaint tells of, where it is none of the nodes. */
-function calledIn(context: Telling, sighting: SignalSighting, text: string): string | undefined {
+function calledIn(context: Telling, excerpt: SignalExcerpt, text: string): string | undefined {
   const { directory } = context;
-  const isOfPeer = isAboutPeer(context, sighting);
+  const isOfPeer = isAboutPeer(context, excerpt);
   const told = serverSpokenOf(text) ?? (isOfPeer ? hostInField(text) : undefined);
-  if (told !== undefined || !(isOfPeer || sighting.signal === 'request-timeout')) return told;
+  if (told !== undefined || !(isOfPeer || excerpt.signal === 'request-timeout')) return told;
   // The name of a site is one of its proxy's.
   const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
   return mayBeProxy ? undefined : hostInWords(text);
@@ -158,7 +158,7 @@ const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;
 /** Of several that a record names, the one to which something was sent: `a: message to b failed`. */
 function calleeIn({ directory }: Telling, text: string, observer: Node): Node | undefined {
   const [callee, ...more] = directory.mentionedIn(SENT_TO.exec(text)?.[1] ?? '', observer);
-  return more.length === 0 && callee !== observer && callee?.speakers.length ? callee : undefined;
+  return more.length === 0 && callee !== observer && callee?.streams.length ? callee : undefined;
 }
 
 /** `broker 2` of `Fencing broker 2`; undefined for a bare id, which may be that of a node known by its address. */
@@ -170,17 +170,17 @@ function idOf(peer: string, text: string): string | undefined {
 }
 
 /** Whether all logs are one node's: an id in them that is not its own stands for another. */
-function isLoneSpeaker({ nodes }: NodeDirectory): boolean {
-  return nodes.filter(({ speakers }) => speakers.length > 0).length === 1;
+function isLoneStream({ nodes }: NodeDirectory): boolean {
+  return nodes.filter(({ streams }) => streams.length > 0).length === 1;
 }
 
 /**
  * A record without the name that says who writes it (`web-1  | ...`, `Jan 15 10:30:45 web-1 ...`): it speaks of nobody by
  * that. Beside the name of an instance often stands that of its service: `[pod/web-7f9c8d6b5-x2k4q/web] ...`.
  */
-function withoutLabel(text: string, speaker: string, { service }: Node): string {
-  const label = speaker.slice(speaker.indexOf('\0') + 1);
-  if (label === speaker) return text;
+function withoutLabel(text: string, stream: string, { service }: Node): string {
+  const label = stream.slice(stream.indexOf('\0') + 1);
+  if (label === stream) return text;
   const rest = withoutWord(text, label);
   return service === undefined ? rest : withoutWord(rest, service);
 }
@@ -197,12 +197,12 @@ const NO_LEADER = /(?:master|primary|leader)(?:=|":\s?)(?:""|null|nil|none)?(?=[
 /** Whom a node follows at a time: the leader that it named last before it (one that is lost is named no later than its successor), or, before the first, the one it names first. */
 export function upstreamResolver(
   directory: NodeDirectory,
-  speakersOf: ReadonlyMap<Node, SpeakerScan[]>,
+  streamsOf: ReadonlyMap<Node, StreamScan[]>,
 ): Telling['upstreamOf'] {
   const followed = new Map<Node, { timeMs: number; leader: Node }[]>();
-  for (const [node, speakers] of speakersOf) {
-    const leaders = speakers
-      .flatMap((speaker) => speaker.hints.upstreams)
+  for (const [node, streams] of streamsOf) {
+    const leaders = streams
+      .flatMap((stream) => stream.hints.upstreams)
       .flatMap(({ address, timeMs }) => {
         const leader = directory.resolve(address, node);
         return leader && leader !== node ? [{ timeMs, leader }] : [];
@@ -218,6 +218,6 @@ export function upstreamResolver(
   };
 }
 
-function isAboutPeer(context: Telling, sighting: SignalSighting): boolean {
-  return context.catalogue.signals.get(sighting.signal)?.about === 'peer';
+function isAboutPeer(context: Telling, excerpt: SignalExcerpt): boolean {
+  return context.catalogue.signals.get(excerpt.signal)?.about === 'peer';
 }

@@ -1,9 +1,9 @@
 import { readUnitMessage, type UnitEvent } from '../../logs/formats/unit-message.ts';
+import type { SignalExcerpt } from '../../scan/excerpt-log.ts';
 import { SYSTEMD } from '../../scan/programs.ts';
-import type { SignalSighting } from '../../scan/sighting-log.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import type { Units } from '../../scan/units.ts';
-import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { NEW_PROCESS } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Beside } from './beside-of.ts';
 import { serviceWords } from './service-words.ts';
@@ -24,20 +24,20 @@ const RESTART_MS = 5_000;
  * `all`: the logs of the node; `logs`: those that are the service's; `stated`: what all of its logs state; `endMs`: when they end.
  */
 export function ofServiceUnit(
-  all: readonly SpeakerScan[],
-  logs: readonly SpeakerScan[],
-  stated: readonly SignalSighting[],
+  all: readonly StreamScan[],
+  logs: readonly StreamScan[],
+  stated: readonly SignalExcerpt[],
   endMs: number,
   beside: Beside,
-): (seen: SignalSighting) => boolean {
+): (seen: SignalExcerpt) => boolean {
   const words = logs.flatMap(({ source, programs }) => [source, ...programs.services]).flatMap(serviceWords);
   const ofOneUnit = new Set(logs.flatMap(({ key, programs }) => (programs.areOfOneUnit ? key : [])));
   const hasService = logs.some(
     ({ programs, bystanding }) => bystanding !== undefined || !programs.areOfMachine,
   );
-  const unitsOf = ({ speaker }: SignalSighting): Units | undefined =>
-    all.find(({ key }) => key === speaker)?.programs.units;
-  const unitOf = (seen: SignalSighting): string => {
+  const unitsOf = ({ stream }: SignalExcerpt): Units | undefined =>
+    all.find(({ key }) => key === stream)?.programs.units;
+  const unitOf = (seen: SignalExcerpt): string => {
     const unit = readUnitMessage(messageOf(seen))?.unit ?? '';
     return unitsOf(seen)?.nameOf(unit) ?? unit;
   };
@@ -54,7 +54,7 @@ export function ofServiceUnit(
     const event = readUnitMessage(messageOf(seen))?.event;
     // Some workers end after so many jobs, and systemd counts their restarts like those after a crash.
     if (event === 'restarting' && units?.endsWell(unit)) return false;
-    if (ofOneUnit.has(seen.speaker)) return true;
+    if (ofOneUnit.has(seen.stream)) return true;
     const onlyFails = units?.onlyFails(unit) === true;
     const isJob = units?.isJob(unit) === true;
     // A daemon is called like its unit, with a letter more.
@@ -69,15 +69,15 @@ export function ofServiceUnit(
 
 /** The units of which most ends are those of the service, whatever they are called. */
 function unitsEndingWith(
-  logs: readonly SpeakerScan[],
-  stated: readonly SignalSighting[],
+  logs: readonly StreamScan[],
+  stated: readonly SignalExcerpt[],
   endMs: number,
-  unitOf: (seen: SignalSighting) => string,
+  unitOf: (seen: SignalExcerpt) => string,
 ): Set<string> {
   const starts = stated.filter(({ signal, program }) => BEGINNINGS.has(signal) && program !== SYSTEMD);
   const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
   // The service would have written again.
-  const isStartedAfter = (end: SignalSighting): boolean =>
+  const isStartedAfter = (end: SignalExcerpt): boolean =>
     stated.some(
       (seen) =>
         seen.signal === 'unit-started' &&
@@ -85,11 +85,11 @@ function unitsEndingWith(
         unitOf(seen) === unitOf(end),
     );
   // Logs that are fetched end at one time, too.
-  const isLastWord = (seen: SignalSighting): boolean => {
+  const isLastWord = (seen: SignalExcerpt): boolean => {
     const { timeMs = 0 } = seen;
     return Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS && !isStartedAfter(seen);
   };
-  const endsIt = (seen: SignalSighting): boolean =>
+  const endsIt = (seen: SignalExcerpt): boolean =>
     isLastWord(seen) || starts.some((start) => isJustBefore(seen, start));
   const told = stated.filter(
     (seen) => seen.program === SYSTEMD && seen.signal !== 'unit-started' && unitOf(seen) !== '',
@@ -102,12 +102,12 @@ function unitsEndingWith(
 }
 
 /** Without the header of syslog, which names the machine. */
-function messageOf({ text }: SignalSighting): string {
+function messageOf({ text }: SignalExcerpt): string {
   return text.split(/ systemd(?:\[\d{1,8}\])?: /).at(-1) ?? text;
 }
 
 /** Whether the service wrote nothing from a record on until it started anew, and either came close to it. */
-function isJustBefore({ timeMs = 0 }: SignalSighting, start: SignalSighting): boolean {
+function isJustBefore({ timeMs = 0 }: SignalExcerpt, start: SignalExcerpt): boolean {
   const sinceLastMs = timeMs - (start.previous?.timeMs ?? Number.POSITIVE_INFINITY);
   const untilStartMs = (start.timeMs ?? 0) - timeMs;
   return (

@@ -1,13 +1,13 @@
 import { dirname } from 'node:path/posix';
 import { type Observation, observationsBy, observationsOf } from '../../diagnosis/case.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { componentsOf } from '../../statistics/components-of.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 
 /** Who wrote which logs, and what these state. */
 export interface Testimony {
-  speakersOf: ReadonlyMap<Node, readonly SpeakerScan[]>;
+  streamsOf: ReadonlyMap<Node, readonly StreamScan[]>;
   observations: readonly Observation[];
 }
 
@@ -24,29 +24,29 @@ const UNIQUE_ID = /^[\da-f-]{16,}$/i;
  * @returns whether any family was parted
  */
 export function partFamilies(nodes: readonly Node[], testimony: Testimony): boolean {
-  const parted = [...groupBy(nodes, ({ family }) => family).values()]
+  const parted = [...groupBy(nodes, ({ cluster: family }) => family).values()]
     .map((members) => clustersAmong(members, testimony))
     .filter((clusters) => clusters.length > 1 && !loseQuorumTogether(clusters, testimony));
   for (const clusters of parted)
     clusters.forEach((cluster, i) => {
       for (const node of cluster) {
-        node.software = node.family;
-        node.family += `#${i + 1}`;
+        node.software = node.cluster;
+        node.cluster += `#${i + 1}`;
       }
     });
   return parted.length > 0;
 }
 
 function clustersAmong(members: readonly Node[], testimony: Testimony): Node[][] {
-  const { speakersOf } = testimony;
+  const { streamsOf } = testimony;
   const isCluster = (nodes: readonly Node[], least = MEMBERS): boolean =>
-    nodes.filter((node) => speakersOf.has(node)).length >= least;
+    nodes.filter((node) => streamsOf.has(node)).length >= least;
   if (!isCluster(members, 2 * MEMBERS) || !speakOfEachOther(members, testimony)) return [];
   const links = [
     ...members.map((node) => [node, ...knownTo(node, members, testimony)]),
     ...sharersOfIds(members, testimony),
   ];
-  const folderOf = (node: Node): unknown => dirname(speakersOf.get(node)?.[0]?.source ?? `${node.name}/`);
+  const folderOf = (node: Node): unknown => dirname(streamsOf.get(node)?.[0]?.source ?? `${node.name}/`);
   const housed = componentsOf(members, [...links, ...groupBy(members, folderOf).values()]);
   const speaking = housed.filter((nodes) => isCluster(nodes, 1));
   if (speaking.length > 1 && speaking.every((nodes) => isCluster(nodes))) return speaking;
@@ -55,7 +55,7 @@ function clustersAmong(members: readonly Node[], testimony: Testimony): Node[][]
 
 /** Whether any of some nodes speaks of another that runs the same software: the replicas of a service do not. */
 export function speakOfEachOther(nodes: readonly Node[], testimony: Testimony): boolean {
-  return [...groupBy(nodes, ({ family }) => family).values()].some((fellows) =>
+  return [...groupBy(nodes, ({ cluster: family }) => family).values()].some((fellows) =>
     fellows.some(
       (node) =>
         knownTo(node, fellows, testimony).length > 0 ||
@@ -66,8 +66,8 @@ export function speakOfEachOther(nodes: readonly Node[], testimony: Testimony): 
 
 /** The others of whom a node speaks by name or address. A mere number may be that of a member of any cluster. */
 function knownTo(node: Node, others: readonly Node[], testimony: Testimony): Node[] {
-  const speakers = testimony.speakersOf.get(node) ?? [];
-  const addresses = new Set(speakers.flatMap(({ hints }) => [...hints.addresses.keys()]));
+  const streams = testimony.streamsOf.get(node) ?? [];
+  const addresses = new Set(streams.flatMap(({ hints }) => [...hints.addresses.keys()]));
   const named = new Set(
     observationsBy(testimony, node).flatMap(({ subjects, text }) =>
       subjects.filter(({ name }) => text.includes(name)),

@@ -23,10 +23,10 @@ export function partServices(testimony: Pick<Testimony, 'observations'>): boolea
         nodes.includes(callee) &&
         familyOf(callee.name) !== familyOf(observer.name),
     );
-  const mixed = [...groupBy([...applications], ({ family }) => family).values()].filter(
+  const mixed = [...groupBy([...applications], ({ cluster: family }) => family).values()].filter(
     (nodes) => areNamedApart(nodes) || callEachOther(nodes),
   );
-  for (const node of mixed.flat()) node.family = familyOf(node.name);
+  for (const node of mixed.flat()) node.cluster = familyOf(node.name);
   return mixed.length > 0;
 }
 

@@ -2,7 +2,7 @@ import { basename, dirname } from 'node:path/posix';
 import type { Case } from '../../diagnosis/case.ts';
 import { protocolCalledIn } from '../../nodes/client-libraries.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { componentsOf } from '../../statistics/components-of.ts';
 import { strangerClusters } from './stranger-clusters.ts';
 
@@ -24,7 +24,7 @@ interface Group {
   endMs: number;
 }
 
-type SpeakersOf = ReadonlyMap<Node, readonly SpeakerScan[]>;
+type StreamsOf = ReadonlyMap<Node, readonly StreamScan[]>;
 
 /**
  * Parts the nodes of a case into systems that have nothing to do with each other: nobody in one names anybody in another,
@@ -32,16 +32,16 @@ type SpeakersOf = ReadonlyMap<Node, readonly SpeakerScan[]>;
  * logs of one system end, no node of it fell silent, though another system's go on. Who hardly writes, or knows nobody,
  * stays with those whose logs lie beside its own, or began with it.
  */
-export function partSystems(input: Case, speakersOf: SpeakersOf): (readonly Node[])[] {
-  const all = acquainted(input, speakersOf);
-  const clusters = strangerClusters(input, speakersOf, all);
+export function partSystems(input: Case, streamsOf: StreamsOf): (readonly Node[])[] {
+  const all = acquainted(input, streamsOf);
+  const clusters = strangerClusters(input, streamsOf, all);
   // That a whole cluster falls silent shows only beside those who go on.
   const strangers = clusters.some((nodes) => endsEarly(input, nodes)) ? [] : clusters;
   const apart = new Set(strangers.flat());
   const groups = all
     .filter((nodes) => !nodes.some((node) => apart.has(node)))
     .map((nodes) => groupOf(input, nodes));
-  const lively = begunTogether(speakersOf, takenTogether(groups.filter((group) => isLively(input, group))));
+  const lively = begunTogether(streamsOf, takenTogether(groups.filter((group) => isLively(input, group))));
   const systems = lively.filter(({ nodes }) => nodes.length > 1);
   const others = [
     ...lively.filter(({ nodes }) => nodes.length === 1),
@@ -49,7 +49,7 @@ export function partSystems(input: Case, speakersOf: SpeakersOf): (readonly Node
   ];
   for (const other of others) {
     const possible = systems.filter((system) => overlap(system, other));
-    const beside = possible.filter((system) => shareFolder(speakersOf, system, other));
+    const beside = possible.filter((system) => shareFolder(streamsOf, system, other));
     const fellows = nearest(beside.length > 0 ? beside : possible, other);
     if (fellows) systems[systems.indexOf(fellows)] = joined(fellows, other);
     else systems.push(other);
@@ -58,9 +58,9 @@ export function partSystems(input: Case, speakersOf: SpeakersOf): (readonly Node
 }
 
 /** Nodes that know each other, over others where need be: one names the other, both name a third, or they run one software. */
-function acquainted(input: Case, speakersOf: SpeakersOf): Node[][] {
+function acquainted(input: Case, streamsOf: StreamsOf): Node[][] {
   const links: Node[][] = [];
-  for (const sharers of sharersOf(input, speakersOf).values()) {
+  for (const sharers of sharersOf(input, streamsOf).values()) {
     let before: Group | undefined;
     for (const one of [...sharers]
       .map((node) => groupOf(input, [node]))
@@ -76,16 +76,16 @@ function acquainted(input: Case, speakersOf: SpeakersOf): Node[][] {
 }
 
 /** What nodes have in common (a kind of software, an address, one whom they name) → those that do. */
-function sharersOf({ nodes, observations }: Case, speakersOf: SpeakersOf): Map<unknown, Set<Node>> {
+function sharersOf({ nodes, observations }: Case, streamsOf: StreamsOf): Map<unknown, Set<Node>> {
   const sharers = new Map<unknown, Set<Node>>();
   const share = (sign: unknown, node: Node): void => {
-    if (speakersOf.has(node)) sharers.set(sign, (sharers.get(sign) ?? new Set<Node>()).add(node));
+    if (streamsOf.has(node)) sharers.set(sign, (sharers.get(sign) ?? new Set<Node>()).add(node));
   };
   for (const node of nodes) {
-    share(node.family, node);
-    if (node.housed) share(node.housed.machine, node);
+    share(node.cluster, node);
+    if (node.colocated) share(node.colocated.machine, node);
     for (const host of node.hosts) share(host, node);
-    for (const { hints } of speakersOf.get(node) ?? [])
+    for (const { hints } of streamsOf.get(node) ?? [])
       for (const address of hints.addresses.keys()) share(address, node);
   }
   for (const { observer, named } of observations)
@@ -139,12 +139,12 @@ function takenTogether(groups: readonly Group[]): Group[] {
 }
 
 /** Logs of one folder that begin together are of one system, even if a part of it stops early: that may be the incident. */
-function begunTogether(speakersOf: SpeakersOf, groups: readonly Group[]): Group[] {
+function begunTogether(streamsOf: StreamsOf, groups: readonly Group[]): Group[] {
   const begun: Group[] = [];
   for (const group of groups) {
     const fellows = begun.find(
       (other) =>
-        Math.abs(other.startMs - group.startMs) <= STARTING_MS && shareFolder(speakersOf, other, group),
+        Math.abs(other.startMs - group.startMs) <= STARTING_MS && shareFolder(streamsOf, other, group),
     );
     if (fellows) begun[begun.indexOf(fellows)] = joined(fellows, group);
     else begun.push(group);
@@ -164,21 +164,19 @@ function overlap(a: Group, b: Group): boolean {
   return a.startMs <= b.endMs + APART_MS && b.startMs <= a.endMs + APART_MS;
 }
 
-function shareFolder(speakersOf: SpeakersOf, a: Group, b: Group): boolean {
+function shareFolder(streamsOf: StreamsOf, a: Group, b: Group): boolean {
   // Two that know nobody are no system for lying side by side.
   const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
   const foldersOf = ({ nodes }: Group): string[] =>
     nodes.flatMap((node) =>
-      (speakersOf.get(node) ?? []).map(({ source }) =>
-        areSingle ? dirname(source) : folderOf(source, node),
-      ),
+      (streamsOf.get(node) ?? []).map(({ source }) => (areSingle ? dirname(source) : folderOf(source, node))),
     );
   const folders = new Set(foldersOf(a));
   return foldersOf(b).some((folder) => folders.has(folder));
 }
 
 /** Where each node has a folder of its own, its logs lie beside those in the folders next to it. */
-function folderOf(source: string, { name, housed }: Node): string {
+function folderOf(source: string, { name, colocated: housed }: Node): string {
   const folder = dirname(source);
   return basename(folder) === (housed?.machine.name ?? name) ? dirname(folder) : folder;
 }

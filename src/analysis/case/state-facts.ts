@@ -1,5 +1,5 @@
 import type { NodeFact } from '../../diagnosis/case.ts';
-import { crossSpeakerFacts } from '../../facts/compare-speakers.ts';
+import { crossStreamFacts } from '../../facts/compare-streams.ts';
 import { dropSharedCounts } from '../../facts/drop-shared-counts.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import { isSharedCounter } from '../../facts/is-shared-counter.ts';
@@ -21,8 +21,8 @@ export function stateFacts(
       .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
       .map((fact) => ({ ...fact, node })),
   );
-  const crossed = crossSpeakerFacts(all, familyOf).flatMap((fact) => {
-    const node = byName.get(fact.speaker);
+  const crossed = crossStreamFacts(all, familyOf).flatMap((fact) => {
+    const node = byName.get(fact.stream);
     return node ? [{ ...fact, node }] : [];
   });
   return [...single, ...crossed];

@@ -1,10 +1,10 @@
 import { type Case, type Observation, observationsBy } from '../../diagnosis/case.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { speakOfEachOther } from './part-families.ts';
 
 type Nodes = readonly Node[];
-type SpeakersOf = ReadonlyMap<Node, readonly SpeakerScan[]>;
+type StreamsOf = ReadonlyMap<Node, readonly StreamScan[]>;
 
 /** Troubles are compared in slots of this length, and with those beside them. */
 const SLOT_MS = 2_000;
@@ -20,13 +20,13 @@ const NO_CHANCE = 3;
  * else logs then is likely to use it.
  * @param groups nodes that know each other, and nobody in another group
  */
-export function strangerClusters(input: Case, speakersOf: SpeakersOf, groups: readonly Nodes[]): Nodes[] {
-  const clusters = groups.filter((nodes) => speakOfEachOther(nodes, { ...input, speakersOf }));
+export function strangerClusters(input: Case, streamsOf: StreamsOf, groups: readonly Nodes[]): Nodes[] {
+  const clusters = groups.filter((nodes) => speakOfEachOther(nodes, { ...input, streamsOf }));
   if (clusters.length < 2) return [];
   const loose = groups.filter((nodes) => !clusters.includes(nodes));
   const housed = clusters.map((nodes) => {
-    const folder = folderOf(speakersOf, nodes);
-    const isIn = (other: Nodes): boolean => folderOf(speakersOf, other).startsWith(folder);
+    const folder = folderOf(streamsOf, nodes);
+    const isIn = (other: Nodes): boolean => folderOf(streamsOf, other).startsWith(folder);
     return clusters.filter(isIn).length > 1 ? nodes : [...nodes, ...loose.filter(isIn).flat()];
   });
   const others = loose.filter((other) => !housed.some((nodes) => other.some((node) => nodes.includes(node))));
@@ -34,8 +34,8 @@ export function strangerClusters(input: Case, speakersOf: SpeakersOf, groups: re
 }
 
 /** The deepest folder that holds all logs of some nodes, with a closing slash; empty for the top. */
-function folderOf(speakersOf: SpeakersOf, nodes: Nodes): string {
-  const sources = nodes.flatMap((node) => (speakersOf.get(node) ?? []).map(({ source }) => source));
+function folderOf(streamsOf: StreamsOf, nodes: Nodes): string {
+  const sources = nodes.flatMap((node) => (streamsOf.get(node) ?? []).map(({ source }) => source));
   const above = (path: string): string => path.slice(0, path.slice(0, -1).lastIndexOf('/') + 1);
   let folder = above(sources[0] ?? '');
   while (!sources.every((source) => source.startsWith(folder))) folder = above(folder);

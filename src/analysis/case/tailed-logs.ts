@@ -1,5 +1,5 @@
 import type { LogScan } from '../../scan/log-scan.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 
@@ -8,7 +8,7 @@ export interface TailedLogs {
   /** How many of each. */
   lines: number;
   /** From when on each who speaks in them is at hand, ms since the epoch. */
-  fromMs: ReadonlyMap<SpeakerScan, number>;
+  fromMs: ReadonlyMap<StreamScan, number>;
 }
 
 /** What people ask for is a multiple of this; of one log alone, where chance is greater, of the second. */
@@ -18,7 +18,7 @@ const ROUND_ALONE = 100;
 const OPENING_LINES = 10;
 
 interface Log {
-  speakers: SpeakerScan[];
+  streams: StreamScan[];
   lines: number;
   /** Whether its first line lies in the time asked for: else nothing of that time was cut off. */
   isFromTop: boolean;
@@ -33,25 +33,25 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
   const lines = logs.reduce((most, log) => Math.max(most, log.lines), 0);
   const longest = logs.filter((log) => log.lines === lines);
   if (!isRound(lines, longest.length > 1 ? ROUND : ROUND_ALONE)) return undefined;
-  const fromMs = new Map<SpeakerScan, number>();
-  for (const { speakers, isFromTop } of longest) {
-    const times = speakers.flatMap(({ facts }) => facts.activity.firstMs ?? []);
-    if (!isFromTop || times.length === 0 || speakers.some(opensWithStart)) continue;
-    for (const speaker of speakers) fromMs.set(speaker, Math.min(...times));
+  const fromMs = new Map<StreamScan, number>();
+  for (const { streams, isFromTop } of longest) {
+    const times = streams.flatMap(({ facts }) => facts.activity.firstMs ?? []);
+    if (!isFromTop || times.length === 0 || streams.some(opensWithStart)) continue;
+    for (const stream of streams) fromMs.set(stream, Math.min(...times));
   }
   return fromMs.size > 0 ? { lines, fromMs } : undefined;
 }
 
 /** A file is one log, unless it holds as many lines of each of several: `docker compose logs --tail` gives that. */
-function logsOf({ speakers: all, lengths }: LogScan): Log[] {
-  return [...groupBy(all.values(), ({ file }) => file)].flatMap(([file, speakers]): Log | Log[] => {
+function logsOf({ streams: all, lengths }: LogScan): Log[] {
+  return [...groupBy(all.values(), ({ file }) => file)].flatMap(([file, streams]): Log | Log[] => {
     const { lines = 0, events } = lengths.get(file) ?? {};
-    const isFromTop = speakers.reduce((sum, { records }) => sum + records, 0) === events;
-    const most = speakers.reduce((known, { records }) => Math.max(known, records), 0);
-    const isEach = most % ROUND === 0 && speakers.filter(({ records }) => records === most).length > 1;
+    const isFromTop = streams.reduce((sum, { records }) => sum + records, 0) === events;
+    const most = streams.reduce((known, { records }) => Math.max(known, records), 0);
+    const isEach = most % ROUND === 0 && streams.filter(({ records }) => records === most).length > 1;
     return isEach
-      ? speakers.map((speaker) => ({ speakers: [speaker], lines: speaker.records, isFromTop }))
-      : { speakers, lines, isFromTop };
+      ? streams.map((stream) => ({ streams: [stream], lines: stream.records, isFromTop }))
+      : { streams, lines, isFromTop };
   });
 }
 
@@ -60,6 +60,6 @@ function isRound(lines: number, multiple: number): boolean {
   return lines > 0 && lines % multiple === 0 && lines === Number(lines.toPrecision(2));
 }
 
-function opensWithStart({ sightings }: SpeakerScan): boolean {
-  return sightings.all().some(({ signal, line }) => line <= OPENING_LINES && STARTS.includes(signal));
+function opensWithStart({ excerpts }: StreamScan): boolean {
+  return excerpts.all().some(({ signal, line }) => line <= OPENING_LINES && STARTS.includes(signal));
 }

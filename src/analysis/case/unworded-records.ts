@@ -7,10 +7,10 @@ import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import { withoutThrown } from '../../scan/kind-text.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
-import { PROBLEM } from '../../scan/unworded-sighting.ts';
+import { PROBLEM } from '../../scan/unworded-excerpt.ts';
 import { quotedFrom } from '../../signals/is-quoted-data.ts';
 import { keptWords, MAX_OF_A_KIND, type Words } from './kept-words.ts';
-import type { NodeSightings } from './observe.ts';
+import type { NodeExcerpts } from './observe.ts';
 import { type Meaning, wordReader } from './word-reader.ts';
 
 const HARMLESS = ['connection-probe', 'not-ready-yet'];
@@ -26,7 +26,7 @@ const OF_ANY_CAUSE = [
 const MAX_RECORDS = 2_000;
 
 /**
- * The records of each node that no phrase knows, as sightings of what their single words hint at; warnings and errors
+ * The records of each node that no phrase knows, as excerpts of what their single words hint at; warnings and errors
  * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`; words of a start as `START_TOLD` and `START_LIKE`.
  * The rarest kinds first, up to a limit.
  */
@@ -35,19 +35,19 @@ export function unwordedRecords(
   worded: readonly Observation[],
   { hints, signals }: Catalogue,
   { miner, vocabulary }: Pick<LogScan, 'miner' | 'vocabulary'>,
-): NodeSightings[] {
+): NodeExcerpts[] {
   const meaningsOf = wordReader(hints, vocabulary.matcher);
   const texts = new Map(miner.templates().map(({ id, text }) => [id, withoutThrown(text)]));
   const isNews = newsTest(worded, signals);
   return [...collectors].map(([observer, { kinds, activity }]) => ({
     observer,
     firstMs: activity.firstMs,
-    sightings: rarestOf(kinds).flatMap(([templateId, kind]) =>
+    excerpts: rarestOf(kinds).flatMap(([templateId, kind]) =>
       keptWords(kind, texts.get(templateId) ?? '').flatMap(({ spot, words }) => {
         const meanings = meaningsOf(words, spot.text, kind).filter((meaning) => isNews(spot, meaning));
         if (meanings.length === 0 || spot.timeMs === undefined || quotedFrom(spot.text) >= 0) return [];
-        const speaker = observer.speakers[0] ?? '';
-        const said = { speaker, ...BARE, ...spot, placedMs: spot.timeMs, level: kind.level, templateId };
+        const stream = observer.streams[0] ?? '';
+        const said = { stream, ...BARE, ...spot, placedMs: spot.timeMs, level: kind.level, templateId };
         return meanings.map((meaning) => ({ ...said, ...meaning, text: toldIn(spot.text, meaning) }));
       }),
     ),

@@ -2,13 +2,13 @@ import { longestDurationMs } from '../../diagnosis/absences/told-duration.ts';
 import type { Kind } from '../../facts/kind.ts';
 import { isProblem } from '../../logs/is-problem.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
-import type { SignalSighting } from '../../scan/sighting-log.ts';
-import { PROBLEM, START_LIKE, START_TOLD, TIME_TOLD } from '../../scan/unworded-sighting.ts';
+import type { SignalExcerpt } from '../../scan/excerpt-log.ts';
+import { PROBLEM, START_LIKE, START_TOLD, TIME_TOLD } from '../../scan/unworded-excerpt.ts';
 import { hintFinder } from '../../signals/hint-finder.ts';
 import type { SignalMatcher } from '../../signals/signal-matcher.ts';
 
 /** What the single words of a line may state. */
-export type Meaning = Pick<SignalSighting, 'signal' | 'attrs' | 'step'>;
+export type Meaning = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
 
 /** Shorter times are those of everyday work. */
 const LONG_MS = 5_000;

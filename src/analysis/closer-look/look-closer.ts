@@ -123,7 +123,7 @@ function sharpened(input: Case, closeUps: readonly CloseUp[]): Case {
       (fact) =>
         BLURRED.has(fact.kind) &&
         (fact.kind === 'growth' || fact.startMs >= fromMs + CALM_MS) &&
-        !lasting.some((other) => other.sightings.length > 0 && areAlike(fact, other)),
+        !lasting.some((other) => other.excerpts.length > 0 && areAlike(fact, other)),
     );
     facts = [...facts.filter((fact) => !sharp.some((other) => areAlike(fact, other))), ...sharp];
   }

@@ -1,10 +1,10 @@
 import type { FileTiming } from '../../logs/event.ts';
-import { groupSpeakers } from '../../nodes/group-speakers.ts';
+import { groupStreams } from '../../nodes/group-streams.ts';
 import { continuations, sharedNames } from '../../nodes/shared-names.ts';
+import { ExcerptLog } from '../../scan/excerpt-log.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
-import { SightingLog } from '../../scan/sighting-log.ts';
-import type { SpeakerScan } from '../../scan/speaker-scan.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import type { StreamScan } from '../../scan/stream-scan.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 
 /** Files that are closer in time than this follow each other directly. */
@@ -15,12 +15,12 @@ const MIN_UNCOVERED_MS = 1_000;
  * @param timings by file name
  */
 export function bridgeFileBorders(scan: LogScan, timings: ReadonlyMap<string, FileTiming>): void {
-  const streams = [...scan.speakers.values()].filter(({ carvedFrom }) => carvedFrom === undefined);
-  const nodes = [...sharedNames(groupSpeakers(streams).map(({ lead }) => lead)).values()];
+  const streams = [...scan.streams.values()].filter(({ carvedFrom }) => carvedFrom === undefined);
+  const nodes = [...sharedNames(groupStreams(streams).map(({ lead }) => lead)).values()];
   if (nodes.length === 0) return;
   for (const node of nodes)
     dropFalseStarts(
-      node.flatMap(({ key }) => scan.speakers.get(key) ?? []),
+      node.flatMap(({ key }) => scan.streams.get(key) ?? []),
       scan,
     );
   const sources = new Set(nodes.flat().map(({ source }) => source));
@@ -39,7 +39,7 @@ export function bridgeFileBorders(scan: LogScan, timings: ReadonlyMap<string, Fi
  * later file are only where the export was cut, and a line that recurs in a later file is not known to be rare.
  * @param streams those of one node
  */
-function dropFalseStarts(streams: readonly SpeakerScan[], { miner }: LogScan): void {
+function dropFalseStarts(streams: readonly StreamScan[], { miner }: LogScan): void {
   const later = continuations(streams);
   if (later.length === 0) return;
   const recurring = new Set(
@@ -47,15 +47,15 @@ function dropFalseStarts(streams: readonly SpeakerScan[], { miner }: LogScan): v
   );
   for (const stream of streams) {
     const isLater = later.includes(stream);
-    const kept = new SightingLog();
-    for (const sighting of stream.sightings.all()) {
+    const kept = new ExcerptLog();
+    for (const excerpt of stream.excerpts.all()) {
       const isFalse =
-        sighting.signal === FIRST_LINES
+        excerpt.signal === FIRST_LINES
           ? isLater
-          : sighting.signal === FIRST_LINES_AGAIN && recurring.has(miner.resolve(sighting.templateId));
-      if (!isFalse) kept.add(sighting);
+          : excerpt.signal === FIRST_LINES_AGAIN && recurring.has(miner.resolve(excerpt.templateId));
+      if (!isFalse) kept.add(excerpt);
     }
-    stream.sightings = kept;
+    stream.excerpts = kept;
   }
 }
 
@@ -66,7 +66,7 @@ interface Span {
 }
 
 /** The time that the streams of one log cover, and the file that it starts in; none if they have no times. */
-function spanOf(streams: readonly SpeakerScan[]): Span[] {
+function spanOf(streams: readonly StreamScan[]): Span[] {
   const spans = streams.flatMap(({ files: [file = ''], facts: { activity } }) =>
     activity.firstMs === undefined ? [] : { file, fromMs: activity.firstMs, toMs: activity.lastMs ?? 0 },
   );

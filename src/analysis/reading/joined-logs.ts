@@ -25,7 +25,7 @@ interface Step {
   toMs: number;
   /** The longest step forward before the next step back, or one of its size before it, ms. */
   forwardMs: number;
-  /** Whether the records before and after it name one speaker. */
+  /** Whether the records before and after it name one stream. */
   ofOne: boolean;
 }
 
@@ -37,7 +37,7 @@ interface Step {
 export class JoinedLogs {
   readonly #steps: Step[] = [];
   /** Who speaks → how many steps back came before its first record. */
-  readonly #speakers = new Map<string, number>();
+  readonly #streams = new Map<string, number>();
   readonly #recurring = new Set<string>();
   #firstMs: number | undefined;
   #lastMs = 0;
@@ -75,8 +75,8 @@ export class JoinedLogs {
   }
 
   #meet(node: string): void {
-    const steps = this.#speakers.get(node);
-    if (steps === undefined) this.#speakers.set(node, this.#steps.length);
+    const steps = this.#streams.get(node);
+    if (steps === undefined) this.#streams.set(node, this.#steps.length);
     else if (steps < this.#steps.length) this.#recurring.add(node);
   }
 

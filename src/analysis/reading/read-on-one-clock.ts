@@ -70,9 +70,9 @@ function withWrongClocks(built: BuiltCase, wrong: readonly WrongClock[]): BuiltC
   return { ...built, input: knowing(built.input), systems: built.systems.map(knowing) };
 }
 
-function filesOf({ speakersOf }: BuiltCase, isMeant: (name: string) => boolean): string[] {
-  return [...speakersOf].flatMap(([{ name }, speakers]) =>
-    isMeant(name) ? speakers.flatMap(({ files }) => [...files]) : [],
+function filesOf({ streamsOf }: BuiltCase, isMeant: (name: string) => boolean): string[] {
+  return [...streamsOf].flatMap(([{ name }, streams]) =>
+    isMeant(name) ? streams.flatMap(({ files }) => [...files]) : [],
   );
 }
 

@@ -12,10 +12,10 @@ export function reportsLast(logs: readonly LogFile[][]): LogFile[][] {
 }
 
 /** A status keeps the last end of a container for months: beside logs, only what is of their time counts. */
-export function sinceLogsBegin(pieces: readonly LogFile[], { speakers }: LogScan): LogFile[] {
+export function sinceLogsBegin(pieces: readonly LogFile[], { streams }: LogScan): LogFile[] {
   return pieces.map((file) => {
     if (!isStatusReport(file)) return file;
-    const firstMs = [...speakers.values()].reduce(
+    const firstMs = [...streams.values()].reduce(
       (least, { isSpokenFor, facts }) =>
         isSpokenFor ? least : Math.min(least, facts.activity.firstMs ?? least),
       Number.POSITIVE_INFINITY,

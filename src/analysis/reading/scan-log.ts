@@ -27,7 +27,7 @@ export async function scanLog(
     const arranged = reads.map(({ file, again }) => ({ ...file, ...again }));
     return scanLog(arranged, request, untold, newScan);
   }
-  if ([...scan.speakers].every(([key, { programs }]) => programs.areIn(guess?.get(key)))) return reads;
+  if ([...scan.streams].every(([key, { programs }]) => programs.areIn(guess?.get(key)))) return reads;
   const again = await scanPieces(pieces, request, untold, newScan(companiesIn(scan)));
   // All of a log with its bystanders says more than a part without them.
   return isLate(context) ? reads : again;
@@ -79,9 +79,9 @@ function guessedIn(scan: LogScan): Companies {
   return [...companies.values()].some(({ further }) => further.size > 0) ? new Map() : companies;
 }
 
-function companiesIn({ speakers }: LogScan): Companies {
+function companiesIn({ streams }: LogScan): Companies {
   const companies = new Map<string, Company>();
-  for (const [key, { programs }] of speakers) {
+  for (const [key, { programs }] of streams) {
     const company = programs.company();
     if (company) companies.set(key, company);
   }

@@ -52,9 +52,9 @@ function errorBefore(
 /** The last line of a crashed node's log, where it speaks of a failure and the node did not log on after the crash. */
 function lastLineOf(
   { culprits: [culprit], startMs }: Hypothesis,
-  { speakersOf }: BuiltCase,
+  { streamsOf }: BuiltCase,
 ): Proof | undefined {
-  const [, streams = []] = [...speakersOf].find(([{ name }]) => name === culprit?.name) ?? [];
+  const [, streams = []] = [...streamsOf].find(([{ name }]) => name === culprit?.name) ?? [];
   const last = lastRecordOf(streams);
   if (culprit === undefined || last === undefined) return undefined;
   // A log with times may end in an everyday warning just before the process is killed.

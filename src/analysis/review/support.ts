@@ -101,7 +101,7 @@ function evidenceOf(
   const samples = lines
     .map(sampleOfLine)
     .map((sample) => ({ ...sample, level: levels.get(placeOf(sample)) ?? sample.level }));
-  const writers = [...proofs.map(({ node }) => node.name), ...contrasts.flat().map(({ speaker }) => speaker)];
+  const writers = [...proofs.map(({ node }) => node.name), ...contrasts.flat().map(({ stream }) => stream)];
   return { samples, stated, observers: new Set(writers).size };
 }
 

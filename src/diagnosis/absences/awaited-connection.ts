@@ -13,9 +13,9 @@ export function awaitedConnection(input: Case, observer: Node, { fromMs, toMs }:
   const gaveUp = { observer, fromMs: toMs - AT_ONCE_MS, toMs: toMs + AT_ONCE_MS };
   const met = observationsOf(input, MET, tried);
   const attempts = observationsOf(input, ATTEMPTS, tried).filter(
-    (attempt) => !met.some((seen) => seen.speaker === attempt.speaker && isAfter(seen, attempt)),
+    (attempt) => !met.some((seen) => seen.stream === attempt.stream && isAfter(seen, attempt)),
   );
-  return observationsOf(input, ['connection-timeout'], gaveUp).some(({ speaker }) =>
-    attempts.some((attempt) => attempt.speaker === speaker),
+  return observationsOf(input, ['connection-timeout'], gaveUp).some(({ stream }) =>
+    attempts.some((attempt) => attempt.stream === stream),
   );
 }

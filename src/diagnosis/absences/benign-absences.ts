@@ -73,7 +73,7 @@ function isDrivenToStop(input: Pick<Case, 'observations'>, stop: Observation): b
     ({ signal, subjects }) =>
       OWN_TROUBLE.includes(signal) ||
       !earlier.some(({ observer }) =>
-        subjects.length > 0 ? subjects.includes(observer) : observer.family === stop.observer.family,
+        subjects.length > 0 ? subjects.includes(observer) : observer.cluster === stop.observer.cluster,
       ),
   );
 }

@@ -27,7 +27,7 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
     const isAlone = signal === 'quorum-lost';
     if (!(isAlone ? isBackAtOnce(input, node, toMs) : wasLeading(input, node, silentMs, signal))) return [];
     const successor = observationsOf(input, LEADS, { fromMs: silentMs, toMs: toMs - LATE_MS }).findLast(
-      ({ observer }) => observer !== node && observer.family === node.family,
+      ({ observer }) => observer !== node && observer.cluster === node.cluster,
     );
     const isTold = observationsAbout(input, node).some(
       ({ tone, observer, timeMs }) =>
@@ -43,7 +43,7 @@ export function deposedAtWaking(input: Case, node: Node): Span[] {
 /** Whether its fellows take part in an election, or it learns who leads them, in the moment in which it says that it is alone. */
 function isBackAtOnce(input: Case, node: Node, timeMs: number): boolean {
   const moment = { fromMs: timeMs - AT_ONCE_MS, toMs: timeMs + AT_ONCE_MS };
-  const isFellow = (other: Node): boolean => other !== node && other.family === node.family;
+  const isFellow = (other: Node): boolean => other !== node && other.cluster === node.cluster;
   return observationsOf(input, [...LEADS, 'higher-term-seen', 'leader-lost'], moment).some(
     ({ observer, subjects, signal }) =>
       observer === node ? signal !== 'leader-lost' && subjects.some(isFellow) : isFellow(observer),

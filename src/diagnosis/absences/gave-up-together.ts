@@ -46,7 +46,7 @@ export function gaveUpWithFellow(input: Case, node: Node, { fromMs, toMs }: Span
   return given.some(
     ({ observer, subjects }) =>
       observer !== node &&
-      observer.family === node.family &&
+      observer.cluster === node.cluster &&
       !wakesWithIt(observer) &&
       subjects.some((other) => other !== node && own.includes(other)),
   );

@@ -11,7 +11,7 @@ export const MISSING: ReadonlySet<string> = new Set([...UNREACHABLE, 'leader-los
 export const LEAST_PAUSE_MS = 1_000;
 const LEAST_UNSAID_PAUSE_MS = 3_000;
 
-/** Silences that are surprising for this speaker. */
+/** Silences that are surprising for this stream. */
 export function silentSpans(input: Case, node: Node): Span[] {
   return factsOf(input, 'silence')
     .filter((fact) => fact.node === node && fact.after !== undefined && fact.gapMs >= LEAST_PAUSE_MS)
@@ -51,7 +51,7 @@ export function wordedSpans(input: Case, node: Node): Span[] {
     if (lost < LEAST_PAUSE_MS) continue;
     const isOneOfSeveral =
       seen.signal === 'pause-noted' &&
-      node.speakers.length > 1 &&
+      node.streams.length > 1 &&
       observationsOf(input, UNREACHABLE, span).some(({ subjects }) => subjects.includes(node));
     if (lost <= 2 * WORDED_MS || wrote === 0 || isOneOfSeveral) spans.push(span);
   }

@@ -24,6 +24,6 @@ export function lostOthersBefore(input: Case, node: Node, { fromMs }: Span): boo
   );
   if (mutual.some(({ signal }) => signal === 'connection-timeout')) return true;
   // One without a log cannot say so.
-  const unheard = mutual.length > 0 ? [...lost].filter(({ speakers }) => speakers.length === 0) : [];
+  const unheard = mutual.length > 0 ? [...lost].filter(({ streams }) => streams.length === 0) : [];
   return new Set([...mutual.map(({ observer }) => observer), ...unheard]).size >= AT_LEAST;
 }

@@ -48,7 +48,7 @@ export function timedOutEachOther(
     (other) =>
       other !== node &&
       other !== fellow &&
-      other.family === node.family &&
+      other.cluster === node.cluster &&
       between(LINKED, other).some(({ timeMs }) => timeMs <= fromMs),
   );
   const isTroubled = (other: Node): boolean =>
@@ -59,7 +59,7 @@ export function timedOutEachOther(
 /** The one that misses a node, where nobody else does and both are of one software. */
 function onlyFellow(node: Node, missed: readonly Observation[]): Node | undefined {
   const [fellow, ...more] = new Set(missed.map(({ observer }) => observer));
-  return more.length === 0 && fellow?.family === node.family ? fellow : undefined;
+  return more.length === 0 && fellow?.cluster === node.cluster ? fellow : undefined;
 }
 
 /** Whether the only fellow that misses a node is itself missed by another just then: then the trouble is that fellow's. */

@@ -23,11 +23,11 @@ export function isMissedByOne(
   const fromMs = missed[0]?.timeMs ?? toMs;
   const [caller, ...others] = distinct(missed.map(({ observer }) => observer));
   if (caller === undefined || others.length > 0 || toMs - fromMs < LASTING_MS) return false;
-  if (node.family === caller.family) return false;
+  if (node.cluster === caller.cluster) return false;
   if (isGivenUp(input, caller, node, { fromMs, toMs })) return true;
   if (hadNoWork(input, node, toMs)) return false;
   const fellows = input.nodes.filter(
-    (other) => other !== caller && other !== node && other.family === caller.family,
+    (other) => other !== caller && other !== node && other.cluster === caller.cluster,
   );
   return (
     fellows.length >= (isUnanswered(input, caller, node, { fromMs, toMs }) ? 1 : FELLOWS) &&

@@ -33,8 +33,8 @@ export function missedToEnd(input: Case, life: Life | undefined): Observation[] 
 }
 
 /** How many of its own software have missed a node by a time. */
-function fellowsAmong(missed: readonly Observation[], { family }: Node, byMs: number): number {
-  const said = missed.filter(({ observer, timeMs }) => observer.family === family && timeMs <= byMs);
+function fellowsAmong(missed: readonly Observation[], { cluster: family }: Node, byMs: number): number {
+  const said = missed.filter(({ observer, timeMs }) => observer.cluster === family && timeMs <= byMs);
   return new Set(said.map(({ observer }) => observer)).size;
 }
 

@@ -35,7 +35,7 @@ const OUTDATED = 'message-dropped';
 export function muteSpans(input: Case, node: Node): Span[] {
   const told = observationsAbout(input, node).filter(({ observer }) => observer !== node);
   const isFellow = ({ observer }: Observation): boolean =>
-    observer !== node && observer.family === node.family;
+    observer !== node && observer.cluster === node.cluster;
   const missed = told.filter((seen) => isFellow(seen) && UNANSWERED.has(seen.signal));
   if (missed.length === 0) return [];
   const areEnough = new Set(missed.map(({ observer }) => observer)).size >= WITNESSES;

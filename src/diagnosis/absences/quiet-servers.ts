@@ -27,7 +27,7 @@ const ALL_THEY_WRITE = 0.5;
  */
 export function standstillsOf(input: Case, server: Node): Span[] {
   const told = observationsAbout(input, server).filter(
-    ({ observer }) => observer !== server && observer.family !== server.family,
+    ({ observer }) => observer !== server && observer.cluster !== server.cluster,
   );
   const waits = told.filter(({ signal }) => signal === 'request-timeout');
   return episodesOf(waits, SAME_TROUBLE_MS).flatMap((episode) => {

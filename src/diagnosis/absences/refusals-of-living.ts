@@ -37,7 +37,10 @@ export function refusalsOfLiving(input: Case, life: Life): Observation[] {
     const callers = [...groupBy(spell, ({ observer }) => observer)].filter(([, own]) => isLong(own));
     if (startBy === undefined && !runsThrough(input, life, spell)) return false;
     const isLifelong = (spell[0]?.timeMs ?? 0) < readyMs + LEAST_MS && ending === 'orderly';
-    return callers.length > (isLifelong ? 0 : 1) || callers.some(([{ family }]) => family === node.family);
+    return (
+      callers.length > (isLifelong ? 0 : 1) ||
+      callers.some(([{ cluster: family }]) => family === node.cluster)
+    );
   };
   return splitAtCalm(refusals, CALM_MS, (seen) => seen).find(isTelling) ?? [];
 }

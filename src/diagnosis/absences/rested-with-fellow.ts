@@ -15,14 +15,14 @@ export function restedWithFellow(
   missed: readonly Observation[],
 ): boolean {
   // Members look after each other whether or not there is work.
-  if (missed.some(({ observer }) => observer.family === node.family)) return false;
+  if (missed.some(({ observer }) => observer.cluster === node.cluster)) return false;
   const aloneMs = (toMs - fromMs) * ALONE;
   return input.nodes.some((fellow) => {
     const activity = input.activity.get(fellow);
     return (
       activity !== undefined &&
       fellow !== node &&
-      fellow.family === node.family &&
+      fellow.cluster === node.cluster &&
       activity.count(fromMs + aloneMs, toMs - aloneMs) === 0 &&
       wasAtWork(activity, 2 * fromMs - toMs, fromMs)
     );

@@ -16,7 +16,7 @@ export function settledWithFellows(
 ): boolean {
   const life = lives.get(node)?.findLast(({ startMs }) => startMs <= silentMs);
   if (life?.startBy === undefined || silentMs - life.startMs > FORMED_MS) return false;
-  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  const fellows = input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
   return (
     fellows.length > 0 &&
     fellows.every(

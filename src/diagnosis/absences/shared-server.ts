@@ -14,7 +14,7 @@ export function sharedServerOf(
   const [server, ...others] = input.nodes.filter(
     (node) =>
       node.kind !== undefined &&
-      !clients.some((client) => client === node || client.family === node.family) &&
+      !clients.some((client) => client === node || client.cluster === node.cluster) &&
       (input.activity.get(node)?.count(fromMs, toMs) ?? 1) === 0,
   );
   return others.length === 0 ? server : undefined;

@@ -171,7 +171,7 @@ export function isStillAlone(input: Case, node: Node, toMs: number): boolean {
   if (alone === undefined) return false;
   const since = { observer: node, fromMs: toMs - AT_ONCE_MS, toMs: alone.timeMs };
   const reachedFellow = observationsOf(input, ['connection-established'], since).some(({ subjects }) =>
-    subjects.some(({ family }) => family === node.family),
+    subjects.some(({ cluster: family }) => family === node.cluster),
   );
   return !reachedFellow && observationsOf(input, ['leader-elected', 'quorum-regained'], since).length === 0;
 }

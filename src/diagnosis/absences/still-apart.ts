@@ -49,7 +49,7 @@ export function isGivenUpLater(
       signal === 'connection-timeout' &&
       timeMs >= toMs + MOMENT_MS &&
       timeMs <= toMs + LATER_MS &&
-      observer.family === node.family &&
+      observer.cluster === node.cluster &&
       !missed.some((seen) => seen.observer === observer),
   );
   return new Set(late.map(({ observer }) => observer)).size > 1;
@@ -66,7 +66,7 @@ export function isBackOnlyLater(
   missed: readonly Observation[],
 ): boolean {
   const [fellow, ...more] = new Set(missed.map(({ observer }) => observer));
-  if (fellow === undefined || more.length > 0 || fellow.family !== node.family) return false;
+  if (fellow === undefined || more.length > 0 || fellow.cluster !== node.cluster) return false;
   const own = observationsOf(input, UNREACHABLE, { observer: node, fromMs: toMs, toMs: toMs + MOMENT_MS });
   if (own.length === 0 || own.some(({ subjects }) => subjects.length !== 1 || subjects[0] !== fellow))
     return false;

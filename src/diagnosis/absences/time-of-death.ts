@@ -97,7 +97,7 @@ function tellsMoment(first: readonly Observation[]): boolean {
 function missingRecordMs(model: ClusterModel, { node, fromMs }: Absence, lostMs: number): number | undefined {
   const wereIdle = factsOf(model.input, 'silence').some(
     ({ node: fellow, startMs, gapMs }) =>
-      fellow.family === node.family &&
+      fellow.cluster === node.cluster &&
       Math.abs(startMs - fromMs) <= OPEN_MS &&
       gapMs > OPEN_MS &&
       !isDead(model, fellow, startMs + gapMs / 2),

@@ -15,7 +15,7 @@ export function withLostMachine(
   if (life?.ending !== 'unclean' || boot === undefined || fromMs < (input.activity.get(node)?.firstMs ?? 0))
     return death;
   if (observationsOf(input, ['planned-maintenance'], { ...away, toMs: boot.timeMs }).length > 0) return death;
-  const machine = node.housed?.machine ?? node;
+  const machine = node.colocated?.machine ?? node;
   const move = `find why the host of ${machine.name} went down (hypervisor or BMC events, the last kernel messages: journalctl -k -b -1)`;
   return {
     ...death,

@@ -116,7 +116,7 @@ export function bereaved(model: ClusterModel, absence: Absence): Observation[] {
     ({ observer, timeMs, signal, subjects }) =>
       observer !== absence.node &&
       (subjects.length === 0 || HEADLESS.includes(signal)) &&
-      observer.family === absence.node.family &&
+      observer.cluster === absence.node.cluster &&
       !model.isExcused(observer, timeMs) &&
       !model.isForming(observer, timeMs),
   );

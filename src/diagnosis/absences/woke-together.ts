@@ -25,7 +25,7 @@ export function wokeTogether(input: Case, known: readonly Absence[]): Absence[] 
     ![...known, ...found].some(
       (one) => one.node === node && one.fromMs < toMs && (one.toMs ?? toMs) > fromMs,
     );
-  const families = [...groupBy(input.nodes, ({ family }) => family).values()];
+  const families = [...groupBy(input.nodes, ({ cluster: family }) => family).values()];
   for (const pause of [
     ...known.flatMap((one) => withOneThatTells(input, one)),
     ...families.flatMap((members) => ofWholeCluster(input, members)),
@@ -92,7 +92,7 @@ function heldUpOthers(input: Case, pauses: readonly Absence[]): boolean {
     factsOf(input, 'silence').some(({ node, endMs, gapMs }) =>
       pauses.every(
         (one) =>
-          one.node.family !== node.family &&
+          one.node.cluster !== node.cluster &&
           gapMs >= LEAST_MS &&
           Math.abs(endMs - (one.toMs ?? 0)) <= GOES_ON_MS,
       ),

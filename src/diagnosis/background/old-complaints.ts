@@ -56,9 +56,9 @@ export function oldComplaints(input: Case): Set<Observation> {
   const ofMembers = observationsOf(input, OF_MEMBERS);
   const members = new Set(ofMembers.flatMap(({ subjects }) => subjects));
   const amongMembers = placesOf(ofMembers);
-  const families = new Set(input.nodes.map(({ family }) => family));
+  const families = new Set(input.nodes.map(({ cluster: family }) => family));
   const isStranger = (node: Node): boolean =>
-    node.speakers.length === 0 && !members.has(node) && !families.has(node.family);
+    node.streams.length === 0 && !members.has(node) && !families.has(node.cluster);
   // A failed lookup is put on the name server, whoever was sought.
   const isOutward = ({ signal, subjects }: Observation): boolean =>
     subjects.every((node) => isStranger(node) || (signal === 'dns-failure' && node.kind === 'nameserver'));
@@ -66,7 +66,7 @@ export function oldComplaints(input: Case): Set<Observation> {
     (seen) => !seen.untimed && isOutward(seen) && !amongMembers.has(placeOf(seen)),
   );
   const series = groupBy(outward, ({ signal, templateId, observer, subjects: [stranger] }) =>
-    stranger ? `${signal} of ${stranger.name}` : `${signal} ${templateId} ${observer.family}`,
+    stranger ? `${signal} of ${stranger.name}` : `${signal} ${templateId} ${observer.cluster}`,
   );
   const fromMsOf = (told: readonly Observation[]): number => {
     const tellers = distinct(told.map(({ observer }) => observer));

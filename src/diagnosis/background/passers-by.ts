@@ -12,7 +12,7 @@ const BY_CHANCE = 0.1;
 
 /** Those without a log who only call and hang up, from another port each time: a balancer's checks, a scanner. */
 export function passersBy(input: Case): Set<Node> {
-  const unheard = input.directory.nodes.filter(({ speakers }) => speakers.length === 0);
+  const unheard = input.directory.nodes.filter(({ streams }) => streams.length === 0);
   return new Set(unheard.filter((node) => onlyCalls(input, node)));
 }
 

@@ -1,5 +1,5 @@
 import type { TimeBins } from '../../facts/time-bins.ts';
-import type { SignalSighting } from '../../scan/sighting-log.ts';
+import type { SignalExcerpt } from '../../scan/excerpt-log.ts';
 
 const BINS = 24;
 /** Fewer records say nothing of a rate. */
@@ -21,29 +21,29 @@ interface Span {
 }
 
 /**
- * Parts one node's sightings of signals into what belongs to the calm of this very system, stated all the time at
+ * Parts one node's excerpts of signals into what belongs to the calm of this very system, stated all the time at
  * an even rate (failed logins from the internet, a probe that is always refused), and what stands out. `rates`: all
- * records of each signal over time, of which the sightings are a sample.
+ * records of each signal over time, of which the excerpts are a sample.
  */
 export function partSteady(
-  sightings: readonly SignalSighting[],
+  excerpts: readonly SignalExcerpt[],
   rates: ReadonlyMap<string, readonly TimeBins[]>,
   canBeSteady: (signal: string) => boolean,
   span: Span,
-): { steady: SignalSighting[]; standing: SignalSighting[] } {
-  const steady: SignalSighting[] = [];
-  const standing: SignalSighting[] = [];
+): { steady: SignalExcerpt[]; standing: SignalExcerpt[] } {
+  const steady: SignalExcerpt[] = [];
+  const standing: SignalExcerpt[] = [];
   const calm = new Map<string, boolean[] | undefined>();
-  for (const sighting of sightings) {
-    if (!calm.has(sighting.signal)) {
+  for (const excerpt of excerpts) {
+    if (!calm.has(excerpt.signal)) {
       calm.set(
-        sighting.signal,
-        canBeSteady(sighting.signal) && !beginsLate(sightings, sighting.signal, span)
-          ? calmBins(rates.get(sighting.signal) ?? [], span)
+        excerpt.signal,
+        canBeSteady(excerpt.signal) && !beginsLate(excerpts, excerpt.signal, span)
+          ? calmBins(rates.get(excerpt.signal) ?? [], span)
           : undefined,
       );
     }
-    (calm.get(sighting.signal)?.[binOf(sighting.timeMs, span)] ? steady : standing).push(sighting);
+    (calm.get(excerpt.signal)?.[binOf(excerpt.timeMs, span)] ? steady : standing).push(excerpt);
   }
   return { steady, standing };
 }
@@ -53,8 +53,8 @@ const STARTED_MS = 90_000;
 const LONGER = 3;
 
 /** Whether a signal comes only after a calm far longer than any later one: an incident may fill most of a log. */
-function beginsLate(sightings: readonly SignalSighting[], signal: string, { startMs }: Span): boolean {
-  const times = sightings
+function beginsLate(excerpts: readonly SignalExcerpt[], signal: string, { startMs }: Span): boolean {
+  const times = excerpts
     .flatMap((seen) => (seen.signal === signal ? (seen.timeMs ?? []) : []))
     .sort((a, b) => a - b);
   const longestMs = times.reduce((most, timeMs, i) => Math.max(most, timeMs - (times[i - 1] ?? timeMs)), 0);

@@ -15,7 +15,7 @@ const SURGE = { times: 3, more: 3 };
 export function withoutEverydayFailures(input: Case, failures: readonly Observation[]): Observation[] {
   const series = groupBy(
     failures,
-    ({ observer, signal, subjects: [callee] }) => `${observer.family} ${signal} ${callee?.family}`,
+    ({ observer, signal, subjects: [callee] }) => `${observer.cluster} ${signal} ${callee?.cluster}`,
   );
   const everyday = new Set([...series.values()].flatMap((told) => everydayOf(input, told)));
   return failures.filter((seen) => !everyday.has(seen));

@@ -11,11 +11,11 @@ const LEAST_MS = 2_000;
 export function toldSteps(input: Case): (NodeFact & { kind: 'time-backwards' })[] {
   const known = new Set(factsOf(input, 'time-backwards').map(({ node }) => node));
   return observationsOf(input, ['pause-noted', 'time-jump', 'clock-set-back']).flatMap((seen) => {
-    const { observer: node, speaker, previous, writtenMs = seen.timeMs } = seen;
+    const { observer: node, stream, previous, writtenMs = seen.timeMs } = seen;
     if (previous?.timeMs === undefined || seen.untimed || known.has(node)) return [];
     const jumpMs = writtenMs - previous.timeMs;
     if (jumpMs > -LEAST_MS || toldMs(seen) !== undefined) return [];
     const span = { startMs: previous.timeMs, endMs: previous.timeMs };
-    return [{ kind: 'time-backwards', node, speaker, jumpMs, ...span, sightings: [previous, proofOf(seen)] }];
+    return [{ kind: 'time-backwards', node, stream, jumpMs, ...span, excerpts: [previous, proofOf(seen)] }];
   });
 }

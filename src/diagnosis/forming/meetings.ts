@@ -20,15 +20,16 @@ export function toldUntilEnd(input: Case, told: readonly Observation[]): number 
 /** What the members of a cluster say of having reached each other. */
 export function meetingsIn(input: Case, family: string, words = MET): Observation[] {
   return observationsOf(input, words).filter(
-    ({ observer, subjects }) => observer.family === family && subjects.some((node) => node.family === family),
+    ({ observer, subjects }) =>
+      observer.cluster === family && subjects.some((node) => node.cluster === family),
   );
 }
 
 /** Whether others of its cluster say that they have met, and nobody says so of a member, nor it of anybody. */
 export function isLeftOut(input: Case, node: Node): boolean {
-  const met = meetingsIn(input, node.family);
+  const met = meetingsIn(input, node.cluster);
   // Members that gossip have no other words for it.
-  const told = met.length > 0 ? met : meetingsIn(input, node.family, ['member-joined']);
+  const told = met.length > 0 ? met : meetingsIn(input, node.cluster, ['member-joined']);
   return (
     told.length > 0 && !told.some(({ observer, subjects }) => observer === node || subjects.includes(node))
   );

@@ -97,7 +97,7 @@ function isDeaf(input: Case, lives: Lives, link: readonly Edge[]): boolean {
   );
   if (isAnswered) return false;
   return (
-    observer.family === subject.family ||
+    observer.cluster === subject.cluster ||
     complains(input, subject) ||
     (input.activity.get(subject)?.count(fromMs, input.endMs) ?? 0) < link.length
   );
@@ -113,7 +113,7 @@ function withoutQueued(edges: readonly Edge[]): Edge[] {
   const links = new Set(edges.map(linkOf));
   return edges.filter(
     (edge) =>
-      edge.observer.family === edge.subject.family ||
+      edge.observer.cluster === edge.subject.cluster ||
       !waiters.has(edge.subject) ||
       links.has(linkOf({ ...edge, observer: edge.subject, subject: edge.observer })),
   );

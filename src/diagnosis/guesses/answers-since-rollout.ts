@@ -81,7 +81,7 @@ function rolloutWith({ input, lives }: ClusterModel, { node, startMs, endMs }: B
   if (!first || first.timeMs < startMs - BEGINS.afterMs || first.timeMs > startMs + BEGINS.beforeMs)
     return [];
   // The first to be changed may be a worker, and a service's own log is of its own requests.
-  const own = changes.filter(({ observer }) => observer.family === node.family);
+  const own = changes.filter(({ observer }) => observer.cluster === node.cluster);
   return own.length > 0 ? own : changes;
 }
 
@@ -90,7 +90,7 @@ function hypothesisOf(
   answers: BadAnswers,
   changes: readonly Observation[],
 ): Hypothesis | undefined {
-  const { node, trouble, endMs, usualShare, sightings } = answers;
+  const { node, trouble, endMs, usualShare, excerpts } = answers;
   const [first] = changes;
   const [pattern, befalls] = MEANINGS[trouble] ?? [];
   if (!first || !pattern || usualShare === undefined) return undefined;
@@ -113,7 +113,7 @@ function hypothesisOf(
     proofs: [
       proofOf(first, 4.5),
       ...errors.flatMap(proofsOfErrors),
-      ...sightings
+      ...excerpts
         .filter(({ timeMs = 0 }) => timeMs >= first.timeMs)
         .map((seen) => ({ ...seen, node, weight: 4 })),
     ],

@@ -60,14 +60,14 @@ function isBriefAbsence(one: Hypothesis): one is Absence {
 }
 
 /** A node's own log says who was away better than an address does. */
-const logsOf = ({ culprits }: Hypothesis): number => Math.sign(culprits[0]?.speakers.length ?? 0);
+const logsOf = ({ culprits }: Hypothesis): number => Math.sign(culprits[0]?.streams.length ?? 0);
 
 function failuresOf(input: Case): Failures[] {
   const requests = [...factsOf(input, 'bad-requests'), ...factsOf(input, 'bad-route')]
     .filter(({ trouble }) => trouble === 'error')
     .map((fact) => ({
       ...fact,
-      proofs: fact.sightings.slice(-1).map((seen) => ({ ...seen, node: fact.node, weight: 3 })),
+      proofs: fact.excerpts.slice(-1).map((seen) => ({ ...seen, node: fact.node, weight: 3 })),
     }));
   return [...newErrors(input).map((errors) => ({ ...errors, proofs: proofsOfErrors(errors) })), ...requests];
 }

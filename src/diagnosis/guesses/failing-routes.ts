@@ -48,7 +48,7 @@ function isMuch({ count, among, due, startMs, endMs, wellRoutes }: Route): boole
 
 /** `same`: that route at all who log it. */
 function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypothesis | undefined {
-  const { route, node, trouble, sightings } = worst;
+  const { route, node, trouble, excerpts } = worst;
   const [pattern, does] = MEANINGS[trouble] ?? [];
   if (pattern === undefined) return undefined;
   const servers = same.flatMap((fact) => (fact.service === undefined ? fact.node : calleesOf(input, fact)));
@@ -71,7 +71,7 @@ function hypothesisOf(input: Case, worst: Route, same: readonly Route[]): Hypoth
     title: `${route} ${does} on ${node.name}`,
     summary: `${numbersOf(worst)} ${why}`,
     firstMove: { lasting: move, over: move },
-    proofs: [...sightings.map((seen) => ({ ...seen, node, weight: 4 })), ...told.flatMap(proofsOfErrors)],
+    proofs: [...excerpts.map((seen) => ({ ...seen, node, weight: 4 })), ...told.flatMap(proofsOfErrors)],
     support: worst.count,
     guessed: true,
     unspecific: true,

@@ -30,7 +30,7 @@ export function guessedEnds(model: ClusterModel, unworded: readonly Observation[
     .filter(({ timeMs }) => !pauses.some(({ fromMs, toMs = timeMs }) => timeMs >= fromMs && timeMs <= toMs))
     .filter(unplannedTest(model, unworded))
     .sort((a, b) => a.timeMs - b.timeMs);
-  return [...groupBy(rare, ({ observer }) => observer.family).values()]
+  return [...groupBy(rare, ({ observer }) => observer.cluster).values()]
     .flatMap((own) => episodesOf(own, WAKES_WITHIN_MS))
     .flatMap((episode) => withEnds(input, episode));
 }
@@ -38,22 +38,22 @@ export function guessedEnds(model: ClusterModel, unworded: readonly Observation[
 function withEnds(input: Case, episode: readonly Observation[]): Observation[] {
   const [one, other] = [episode[0], episode.find(({ observer }) => observer !== episode[0]?.observer)];
   if (one === undefined || other === undefined) return [];
-  const speakers = distinct(episode.map(({ observer }) => observer));
-  const [rest, ...more] = fellowsOf(input, one.observer).filter((node) => !speakers.includes(node));
+  const streams = distinct(episode.map(({ observer }) => observer));
+  const [rest, ...more] = fellowsOf(input, one.observer).filter((node) => !streams.includes(node));
   const isAtOnce = other.timeMs - one.timeMs <= TOGETHER_MS;
   const areAlike = one.templateId === other.templateId;
   if (areAlike && rest) return isAtOnce && more.length === 0 ? episode.map((seen) => about(seen, rest)) : [];
   const hasWoken =
     !areAlike && input.activity.get(other.observer)?.count(one.timeMs, other.timeMs - TOGETHER_MS) === 0;
-  if (speakers.length > 2 || !(isAtOnce || hasWoken)) return [];
+  if (streams.length > 2 || !(isAtOnce || hasWoken)) return [];
   return [about(one, other.observer), about(other, one.observer)];
 }
 
 /** The members of a node's cluster. Fetched by time, the log of one that stood still may be empty. */
-function fellowsOf({ nodes, directory, emptyLogs = [] }: Case, { name, family }: Node): Node[] {
+function fellowsOf({ nodes, directory, emptyLogs = [] }: Case, { name, cluster: family }: Node): Node[] {
   const mute = emptyLogs.filter(({ owner }) => familyOf(owner) === familyOf(name));
   return distinct(
-    nodes.filter((node) => node.family === family),
+    nodes.filter((node) => node.cluster === family),
     mute.map(({ owner }) => Object.assign(directory.byHostName(owner), { family })),
   );
 }

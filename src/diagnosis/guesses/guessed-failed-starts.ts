@@ -32,7 +32,7 @@ function isOfStart(input: Case, spell: Spell): boolean {
   return isAway(input, spell) && (isLasting(spell) || spell.records.some((seen) => isLastWord(input, seen)));
 }
 
-/** Whether its speaker has just taken leave, or others miss it. */
+/** Whether its stream has just taken leave, or others miss it. */
 function isAway(input: Case, spell: Spell): boolean {
   const span = { fromMs: spell.fromMs - TOGETHER_MS, toMs: spell.toMs + TOGETHER_MS };
   const told = { observations: observationsAbout(input, spell.first.observer) };

@@ -1,6 +1,6 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { isRequest } from '../../logs/is-request.ts';
-import { PROBLEM } from '../../scan/unworded-sighting.ts';
+import { PROBLEM } from '../../scan/unworded-excerpt.ts';
 import { type Case, factsOf, type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';
 import type { ClusterModel } from '../hypothesis.ts';
@@ -81,15 +81,13 @@ const FEW_STRANGERS = 3;
 
 /** Whether like records are of one stranger after the other: callers come and go, and none is missed. */
 function isOfCrowd(records: readonly Observation[]): boolean {
-  const strangers = records.flatMap(({ subjects }) =>
-    subjects.filter(({ speakers }) => speakers.length === 0),
-  );
+  const strangers = records.flatMap(({ subjects }) => subjects.filter(({ streams }) => streams.length === 0));
   return new Set(strangers).size > FEW_STRANGERS;
 }
 
 /** An address that no log claims, beside a node that has a log, is most likely that node's. */
 function withoutUnheard(seen: Observation): Observation {
-  const heard = seen.subjects.filter(({ speakers }) => speakers.length > 0);
+  const heard = seen.subjects.filter(({ streams }) => streams.length > 0);
   return heard.length > 0 ? { ...seen, subjects: heard } : seen;
 }
 
@@ -121,7 +119,7 @@ function isBeside(one: Observation, other: Observation): boolean {
     return false;
   if (subject === otherSubject) return true;
   // That a node loses two callers at one time says nothing of either.
-  const areHeard = [subject, otherSubject].every((node) => node?.speakers.length);
+  const areHeard = [subject, otherSubject].every((node) => node?.streams.length);
   return areHeard && [one.observer, subject].some((end) => end === other.observer || end === otherSubject);
 }
 
@@ -163,12 +161,12 @@ function isLastingLoss(input: Case, spell: Spell): boolean {
   const { first, records, fromMs, toMs } = spell;
   const [subject] = first.subjects;
   if (subject === undefined || !isLasting(spell)) return false;
-  const { family } = first.observer;
-  const isFellow = subject.family === family;
+  const { cluster: family } = first.observer;
+  const isFellow = subject.cluster === family;
   const isRestless = observationsOf(input, UNREST, { fromMs: fromMs - LASTING_MS, toMs }).some(
-    ({ observer }) => observer.family === family,
+    ({ observer }) => observer.cluster === family,
   );
-  if (isRestless && (isFellow || subject.speakers.length === 0)) return true;
+  if (isRestless && (isFellow || subject.streams.length === 0)) return true;
   // A mere warning may be of anything.
   const hasFailed = records.some(({ signal, level }) => signal !== PROBLEM || level !== 'warn');
   return hasFailed && (isFellow || input.activity.get(subject)?.count(fromMs, toMs - 1_000) === 0);

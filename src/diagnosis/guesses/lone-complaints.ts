@@ -82,7 +82,7 @@ export function loneComplaints(
 /** The records of a spell, and of those in which other instances say the same of the same meanwhile; in order of time. */
 function withFellows({ first, fromMs, toMs }: Spell, all: readonly Spell[]): Observation[] {
   const isAlike = (other: Spell): boolean =>
-    other.first.observer.family === first.observer.family &&
+    other.first.observer.cluster === first.observer.cluster &&
     other.first.templateId === first.templateId &&
     other.first.subjects[0] === first.subjects[0] &&
     other.fromMs <= toMs &&
@@ -121,8 +121,8 @@ function fillsOnlyLog({ activity, startMs, endMs }: Case, records: readonly Obse
 
 function complaintOf(records: readonly Observation[], [pattern, title, moveOf]: Meaning): Hypothesis {
   const [fromMs, toMs] = [records[0]?.timeMs ?? 0, records.at(-1)?.timeMs ?? 0];
-  const speakers = distinct(records.map(({ observer }) => observer));
-  const who = listNames(speakers);
+  const streams = distinct(records.map(({ observer }) => observer));
+  const who = listNames(streams);
   const named = distinct(records.flatMap(({ subjects }) => subjects));
   const { size } = placesOf(records);
   const whom = listNames(named) || 'a server';
@@ -130,7 +130,7 @@ function complaintOf(records: readonly Observation[], [pattern, title, moveOf]: 
   return {
     pattern,
     culprits: named,
-    nodes: distinct(named, speakers),
+    nodes: distinct(named, streams),
     startMs: fromMs,
     endMs: toMs,
     title: title(who, whom),

@@ -9,7 +9,7 @@ export function mayBeGuessed({ nodes }: Case, { pattern, culprits, proofs }: Hyp
   const isLoneWitness = culprits.some(
     (culprit) =>
       proofs.every(({ node }) => node === culprit) &&
-      !nodes.some((other) => other !== culprit && other.family === culprit.family),
+      !nodes.some((other) => other !== culprit && other.cluster === culprit.cluster),
   );
   return pattern !== 'quorum-loss' && !(pattern === 'network-partition' && isLoneWitness);
 }

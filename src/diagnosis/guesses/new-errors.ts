@@ -13,6 +13,6 @@ export function newErrors(input: Case, levels: readonly string[] = ['error', 'fa
 }
 
 /** Their first two records; of a stack trace the line that names the error. */
-export function proofsOfErrors({ node, sightings }: NewErrors): Proof[] {
-  return sightings.slice(0, 2).map((seen, i) => ({ ...(seen.errorLine ?? seen), node, weight: 4.2 - i }));
+export function proofsOfErrors({ node, excerpts }: NewErrors): Proof[] {
+  return excerpts.slice(0, 2).map((seen, i) => ({ ...(seen.errorLine ?? seen), node, weight: 4.2 - i }));
 }

@@ -101,10 +101,10 @@ function complaintOf(
   meaning: Meaning,
   lasts: boolean,
 ): Hypothesis | undefined {
-  const speakers = distinct(records.map(({ observer }) => observer));
-  const who = listNames(speakers);
+  const streams = distinct(records.map(({ observer }) => observer));
+  const who = listNames(streams);
   const startMs = records[0]?.timeMs ?? 0;
-  const share = shareOfMembers(input, speakers);
+  const share = shareOfMembers(input, streams);
   // Of a member without its fellows `statedQuorumLoss` has judged.
   if (meaning === NO_MAJORITY && share === undefined) return undefined;
   const isSure = meaning === NO_MAJORITY && (share ?? 0) >= 0.5;
@@ -114,8 +114,8 @@ function complaintOf(
   const quoted = distinct(firstOfEach(records), records.slice(0, 3), records.slice(-1));
   return {
     pattern,
-    culprits: speakers,
-    nodes: speakers,
+    culprits: streams,
+    nodes: streams,
     startMs,
     endMs: endOfTrouble(input, records),
     title: title(who),
@@ -130,7 +130,7 @@ function complaintOf(
 const CLUSTER = 3;
 
 /** Which share of their cluster some nodes are; undefined where they are of none whose logs are here. */
-function shareOfMembers({ nodes }: Case, speakers: readonly Node[]): number | undefined {
-  const members = nodes.filter(({ family }) => speakers.some((node) => node.family === family));
-  return members.length < CLUSTER ? undefined : speakers.length / members.length;
+function shareOfMembers({ nodes }: Case, streams: readonly Node[]): number | undefined {
+  const members = nodes.filter(({ cluster: family }) => streams.some((node) => node.cluster === family));
+  return members.length < CLUSTER ? undefined : streams.length / members.length;
 }

@@ -30,7 +30,7 @@ const EXPLAINS = 0.45;
 export function rejectedRequests({ input }: ClusterModel, known: readonly Hypothesis[]): Hypothesis[] {
   const found: Hypothesis[] = [];
   for (const fact of factsOf(input, 'bad-requests').filter(({ trouble }) => trouble === 'rejected')) {
-    const { node, status, count, among, startMs, endMs, sightings } = fact;
+    const { node, status, count, among, startMs, endMs, excerpts } = fact;
     const [pattern, as, move] = MEANINGS[status] ?? [];
     const lastsMs = endMs - startMs;
     if (!pattern || !move || count < Math.max(LEAST.records, among * LEAST.share) || lastsMs < LEAST.lastsMs)
@@ -48,7 +48,7 @@ export function rejectedRequests({ input }: ClusterModel, known: readonly Hypoth
       title: `${listNames(servers)} ${plural(servers.length, 'rejects', 'reject')} requests as ${as} (${status})`,
       summary: numbersOf(fact),
       firstMove: { lasting: move, over: move },
-      proofs: sightings.map((seen) => ({ ...seen, node, weight: 4 })),
+      proofs: excerpts.map((seen) => ({ ...seen, node, weight: 4 })),
       support: count,
       guessed: true,
       strength: STRENGTH,

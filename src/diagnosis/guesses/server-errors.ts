@@ -103,8 +103,8 @@ function withCallers(input: Case, facts: readonly Errors[]): Hypothesis {
     summary: `${one.summary} ${source.why}`,
     proofs: [
       ...one.proofs,
-      ...others.flatMap(({ node, sightings }) =>
-        sightings.slice(0, 1).map((seen) => ({ ...seen, node, weight: 3.2 })),
+      ...others.flatMap(({ node, excerpts }) =>
+        excerpts.slice(0, 1).map((seen) => ({ ...seen, node, weight: 3.2 })),
       ),
     ],
   };
@@ -118,7 +118,7 @@ function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {
   const spared = input.nodes.filter(
     (other) =>
       !nodes.includes(other) &&
-      nodes.some(({ family }) => family === other.family) &&
+      nodes.some(({ cluster: family }) => family === other.cluster) &&
       (input.activity.get(other)?.count(startMs, lastMs) ?? 0) >= LEAST.records,
   );
   const who = listNames(nodes);
@@ -141,8 +141,8 @@ function hypothesisOf(input: Case, facts: readonly Errors[]): Hypothesis {
     title: `requests to ${who} fail with server errors`,
     summary: `${countedOf(sum('count'), sum('among'), 'request')} failed ${during(startMs, lastMs)}${spared.length > 0 ? `; ${listNames(spared)} showed no such rise` : ''}. ${why}${behind}`,
     firstMove: { lasting: move, over: move },
-    proofs: facts.flatMap(({ node, sightings }) =>
-      sightings.map((seen, i) => ({ ...seen, node, weight: 4 - i / 2 })),
+    proofs: facts.flatMap(({ node, excerpts }) =>
+      excerpts.map((seen, i) => ({ ...seen, node, weight: 4 - i / 2 })),
     ),
     support: sum('count'),
     guessed: true,

@@ -1,6 +1,6 @@
 import type { UsualRequest } from '../../facts/requests/request-track.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { PROBLEM } from '../../scan/unworded-sighting.ts';
+import { PROBLEM } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, observationsOf } from '../case.ts';
 import { firstOfEach } from '../complaints.ts';
@@ -106,8 +106,8 @@ function slowness({ usualRequests }: Case, { workload, pods, older }: PodRelease
     title: `the new release of ${workload} is slower`,
     summary: `A typical request takes ${duration(now.durationMs)} or more on its pods, compared with at most ${duration(before.durationMs)} on the previous release.`,
     proofs: [
-      { ...before.sighting, node: before.node, weight: 4, note: 'typical before' },
-      { ...now.sighting, node: now.node, weight: 4, note: 'typical after' },
+      { ...before.excerpt, node: before.node, weight: 4, note: 'typical before' },
+      { ...now.excerpt, node: now.node, weight: 4, note: 'typical after' },
     ],
     support: now.count,
     structural: true,

@@ -9,7 +9,7 @@ export const VOTING = [...BALLOTS, 'role-primary', 'role-replica'];
 
 /** Members of one software; where only some of them vote (servers among their agents), those, and who could not by `untilMs`. */
 export function electoratesOf({ input, crashes, pauses }: ClusterModel, untilMs = input.endMs): Node[][] {
-  const families = groupBy(input.nodes, ({ family }) => family);
+  const families = groupBy(input.nodes, ({ cluster: family }) => family);
   const voting = new Set(observationsOf(input, VOTING).map(({ observer }) => observer));
   const ballots = observationsOf(input, BALLOTS);
   const away = new Set(

@@ -22,7 +22,7 @@ export function goesOn(
   [voter]: readonly Node[],
   gone: readonly Node[],
 ): boolean {
-  const left = input.nodes.filter((node) => node.family === voter?.family && !gone.includes(node));
+  const left = input.nodes.filter((node) => node.cluster === voter?.cluster && !gone.includes(node));
   const span = { fromMs: (first?.startMs ?? 0) - TOGETHER_MS, toMs: first?.endMs ?? input.endMs };
   const saidBy = (signals: readonly string[], when: Span): Observation[] =>
     observationsOf(input, signals, when).filter(({ observer }) => left.includes(observer));
@@ -36,9 +36,10 @@ export function goesOn(
     signal !== 'connection-established' ||
     met.some(
       (seen) =>
-        seen.templateId === templateId && seen.subjects.some(({ family }) => family === voter?.family),
+        seen.templateId === templateId &&
+        seen.subjects.some(({ cluster: family }) => family === voter?.cluster),
     );
-  return met.some((seen) => seen.subjects.some(({ speakers }) => speakers.length === 0) && isOfMembers(seen));
+  return met.some((seen) => seen.subjects.some(({ streams }) => streams.length === 0) && isOfMembers(seen));
 }
 
 /** Whether those who are left say that the quorum is lost, for longer than a failover takes: not every member need have a vote. */

@@ -21,7 +21,7 @@ export function handoversOf(input: Pick<Case, 'observations'>, leadership: Leade
   leadership.reigns.forEach((reign, i) => {
     const earlier = leadership.reigns
       .slice(0, i)
-      .findLast(({ leader }) => leader.family === reign.leader.family);
+      .findLast(({ leader }) => leader.cluster === reign.leader.cluster);
     const before = earlier?.leader ?? whoGaveWay(input, reign);
     if (!before || before === reign.leader) return;
     const missed = observationsOf(input, UNREACHABLE, {
@@ -61,7 +61,7 @@ function isPartedSince(input: Pick<Case, 'observations'>, before: Node, { startM
     .flatMap(({ subjects }) => subjects)
     .some(
       (fellow) =>
-        fellow.family === before.family &&
+        fellow.cluster === before.cluster &&
         says(['peer-unreachable'], fellow, before) &&
         !says(BACK, fellow, before) &&
         !says(BACK, before, fellow),
@@ -72,7 +72,7 @@ function isPartedSince(input: Pick<Case, 'observations'>, before: Node, { startM
 function whoGaveWay(input: Pick<Case, 'observations'>, { leader, startMs }: Reign): Node | undefined {
   const after = { fromMs: startMs - 500, toMs: startMs + SETTLED_AFTER_MS };
   return observationsOf(input, ['role-replica', 'leader-stepped-down'], after).find(
-    (seen) => seen.observer !== leader && seen.observer.family === leader.family,
+    (seen) => seen.observer !== leader && seen.observer.cluster === leader.cluster,
   )?.observer;
 }
 

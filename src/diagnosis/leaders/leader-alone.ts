@@ -17,7 +17,7 @@ export function leadersAlone(model: ClusterModel): Hypothesis[] {
   return reigns.flatMap((reign, i) => {
     const other = reigns
       .slice(0, i)
-      .findLast(({ leader }) => leader !== reign.leader && leader.family === reign.leader.family);
+      .findLast(({ leader }) => leader !== reign.leader && leader.cluster === reign.leader.cluster);
     return other ? besideOther(model, reign, other) : [];
   });
 }

@@ -38,7 +38,7 @@ export function leadershipOf(input: Pick<Case, 'observations' | 'directory'>): L
 function addClaim(reigns: Reign[], leader: Node, seen: Observation): void {
   const { signal, timeMs, attrs } = seen;
   const own = reigns.findLast((reign) => reign.leader === leader);
-  const latest = reigns.findLast((reign) => reign.leader.family === leader.family);
+  const latest = reigns.findLast((reign) => reign.leader.cluster === leader.cluster);
   const isIncumbent = signal === 'leader-replaced';
   const reign = { leader, startMs: timeMs, isIncumbent, term: attrs.term, seen: [seen] };
   const isJustBegun = ({ startMs }: Reign): boolean => timeMs - startMs < SAME_ELECTION_MS;
@@ -58,7 +58,7 @@ function isOfItsTerm({ attrs, timeMs }: Observation, { term, startMs }: Reign): 
 const OWN_ROLE_MS = 2_000;
 
 /**
- * Whom a record declares leader: the one that its wording puts in that place; the speaker where it speaks of its own role,
+ * Whom a record declares leader: the one that its wording puts in that place; the stream where it speaks of its own role,
  * then or just before or after; else the last one it names. A record that names nobody says only that an election is over.
  */
 export function leaderIn(

@@ -12,7 +12,7 @@ const SEVERAL = 2;
 export function lostFellows(input: Pick<Case, 'observations'>, { leader, startMs }: Reign): Observation[] {
   const then = { observer: leader, fromMs: startMs - JUST_BEFORE_MS, toMs: startMs };
   const losses = observationsOf(input, ['peer-unreachable'], then).filter(
-    ({ subjects: [subject] }) => subject?.family === leader.family,
+    ({ subjects: [subject] }) => subject?.cluster === leader.cluster,
   );
   return distinct(losses.map(({ subjects }) => subjects[0])).length >= SEVERAL ? losses : [];
 }

@@ -22,7 +22,7 @@ export function lostLeader(model: ClusterModel, before: Reign | undefined, next:
   return model.input.nodes.find(
     (node) =>
       node !== next.leader &&
-      node.family === next.leader.family &&
+      node.cluster === next.leader.cluster &&
       !model.isExcused(node, next.startMs - SOON_MS) &&
       isLost(model, node, sinceMs, next),
   );
@@ -31,7 +31,7 @@ export function lostLeader(model: ClusterModel, before: Reign | undefined, next:
 function isLost({ input, pauses }: ClusterModel, leader: Node, sinceMs: number, next: Reign): boolean {
   const span = { fromMs: sinceMs, toMs: next.startMs + SOON_MS };
   const missed = observationsOf(input, UNREACHABLE, span).filter(
-    ({ subjects, observer }) => subjects.includes(leader) && observer.family === leader.family,
+    ({ subjects, observer }) => subjects.includes(leader) && observer.cluster === leader.cluster,
   );
   return (
     distinct(missed.map(({ observer }) => observer)).length > 1 ||

@@ -6,7 +6,7 @@ import { clock, duration } from '../wording.ts';
 /** A handover may be seen late by one who asks; two leaders for longer than this are no handover. */
 const HANDOVER_MS = 8_000;
 /** So often each of the two must be seen to lead beside the other. */
-const LEAST_SIGHTINGS = 2;
+const LEAST_EXCERPTS = 2;
 
 /**
  * Two leaders at once as somebody sees it who asks the members for their roles (a health check, a monitor, a client): a
@@ -40,7 +40,7 @@ function followers(input: Case, observer: Node, fromMs: number, toMs: number): O
 /** When a node was last seen to lead; never, where that was seen too rarely. */
 function lastOf(told: readonly Observation[], node: Node): number {
   const own = told.filter(({ subjects }) => subjects[0] === node);
-  return own.length < LEAST_SIGHTINGS ? Number.NEGATIVE_INFINITY : (own.at(-1)?.timeMs ?? 0);
+  return own.length < LEAST_EXCERPTS ? Number.NEGATIVE_INFINITY : (own.at(-1)?.timeMs ?? 0);
 }
 
 function hypothesisOf(

@@ -23,7 +23,7 @@ export function unseatedLeaders(model: ClusterModel): Hypothesis[] {
   return reigns.flatMap((reign, i) => {
     const isFirst = !reigns
       .slice(0, i)
-      .some(({ leader }) => leader !== reign.leader && leader.family === reign.leader.family);
+      .some(({ leader }) => leader !== reign.leader && leader.cluster === reign.leader.cluster);
     const promoted = reign.seen.find(({ signal }) => signal === 'role-primary');
     // Who wins a term was elected, and has unseated all before it.
     if (!isFirst || promoted === undefined || reign.term !== undefined) return [];
@@ -103,7 +103,7 @@ function soleUnfollowing({ input }: ClusterModel, leader: Node): Node | undefine
   const [only, ...more] = input.nodes.filter(
     (node) =>
       node !== leader &&
-      node.family === leader.family &&
+      node.cluster === leader.cluster &&
       observationsOf(input, FOLLOWS, { observer: node }).length === 0,
   );
   return more.length === 0 ? only : undefined;
@@ -131,7 +131,7 @@ function tellsRoleFirst({ input }: ClusterModel, old: Node): boolean {
   return observationsOf(input, FOLLOWS).some(
     ({ observer, timeMs }) =>
       observer !== old &&
-      observer.family === old.family &&
+      observer.cluster === old.cluster &&
       observationsOf(input, ['process-ready'], { observer, fromMs: timeMs, toMs: timeMs + SETTLED_MS })
         .length > 0,
   );

@@ -16,7 +16,8 @@ const TAKEN_OVER_MS = 120_000;
 export function withLead({ leadership, isForming }: ClusterModel, fault: Hypothesis): Hypothesis {
   if (OF_LEADERS.has(fault.pattern) || fault.background) return fault;
   const reigns = leadership.reigns.filter(
-    ({ leader, seen }) => fault.culprits.some(({ family }) => family === leader.family) && !seen[0]?.untimed,
+    ({ leader, seen }) =>
+      fault.culprits.some(({ cluster: family }) => family === leader.cluster) && !seen[0]?.untimed,
   );
   const fromMs = fault.startMs - ELECTED_BEFORE_MS;
   const toMs = Math.min(fault.endMs ?? Number.POSITIVE_INFINITY, fault.startMs + TAKEN_OVER_MS);

@@ -15,7 +15,7 @@ export function withoutShards(claims: readonly Observation[]): Observation[] {
   for (const kindOf of [({ templateId }: Observation) => `${templateId}`, endingOf]) {
     for (const kind of groupBy(
       claims,
-      (seen) => `${seen.observer.family} ${seen.signal} ${kindOf(seen)}`,
+      (seen) => `${seen.observer.cluster} ${seen.signal} ${kindOf(seen)}`,
     ).values()) {
       if ([...groupBy(kind, ({ observer }) => observer).values()].some(areAtOnce))
         for (const seen of kind) sharded.add(seen);
@@ -44,7 +44,7 @@ function ofSeveralGroups(claims: readonly Observation[]): Observation[] {
     if (group !== undefined) groups.set(placeOf(seen), group);
   }
   const grouped = claims.filter((seen) => groups.has(placeOf(seen)));
-  return [...groupBy(grouped, ({ observer }) => observer.family).values()]
+  return [...groupBy(grouped, ({ observer }) => observer.cluster).values()]
     .filter((own) => new Set(own.map((seen) => groups.get(placeOf(seen)))).size > 1)
     .flat();
 }

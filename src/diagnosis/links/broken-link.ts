@@ -28,7 +28,7 @@ export function narrowToLink(model: ClusterModel, partition: Hypothesis, edges: 
     // Clients wait in vain for a member that waits for its fellow.
     cutPair(
       model,
-      links.filter(({ observer, subject }) => observer.family === subject.family),
+      links.filter(({ observer, subject }) => observer.cluster === subject.cluster),
       partition,
     );
   if (found === undefined) return partition;

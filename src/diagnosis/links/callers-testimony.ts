@@ -24,10 +24,10 @@ export function callersTestimony(model: ClusterModel, edges: readonly Edge[], cu
   const complain = new Set(edges.map(({ observer }) => observer));
   const byCallers = edges.every(
     ({ observer, subject, seen }) =>
-      (observer.family !== subject.family || !complain.has(subject)) && WAITED.includes(seen.signal),
+      (observer.cluster !== subject.cluster || !complain.has(subject)) && WAITED.includes(seen.signal),
   );
   if (!byCallers || called.length === 0 || haveLostEachOther(edges)) return 0;
-  if (called.every(({ speakers }) => speakers.length === 0)) {
+  if (called.every(({ streams }) => streams.length === 0)) {
     const areMembers = called.every((node) => isUnheardMember(model.input, node));
     const isGone = (areMembers || complain.size > 1) && isLasting(edges, fromMs, toMs);
     return isGone || takeNoConnection(model, called, fromMs, toMs) ? 0.2 : 0;

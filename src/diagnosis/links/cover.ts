@@ -47,7 +47,7 @@ export function coverOf({ edges }: Outage): Node[] {
 /** Those without a log that several have lost. An address that one alone misses may be of any caller. */
 function unheardIn(losses: ReadonlyMap<Node, ReadonlySet<Node>>): Set<Node> {
   const lost = [...losses.values()].flatMap((nodes) => [...nodes]);
-  return new Set(lost.filter((node, i) => node.speakers.length === 0 && lost.indexOf(node) < i));
+  return new Set(lost.filter((node, i) => node.streams.length === 0 && lost.indexOf(node) < i));
 }
 
 /** Whom each node lost. */

@@ -48,7 +48,7 @@ export function cutOffCaller(model: ClusterModel, lost: Outage, cover: readonly 
 
 /** Whether another node with a log runs the same software in the same cluster. */
 export function isFellow(node: Node, other: Node): boolean {
-  return node !== other && node.family === other.family && node.speakers.length > 0;
+  return node !== other && node.cluster === other.cluster && node.streams.length > 0;
 }
 
 function othersHaveServer(reading: Reading): boolean {
@@ -60,7 +60,7 @@ function othersHaveServer(reading: Reading): boolean {
 /** The caller's fellows were linked with the server, or it is the only one of its kind and serves them though no line says so. */
 function isHubOfFellows(reading: Reading): boolean {
   const { model, outage, caller, server } = reading;
-  if (caller.family === server.family || caller.speakers.length === 0 || server.speakers.length === 0)
+  if (caller.cluster === server.cluster || caller.streams.length === 0 || server.streams.length === 0)
     return false;
   const wereLinked = observationsOf(model.input, LINKED, { toMs: outage.startMs }).some(
     ({ observer, subjects }) =>
@@ -74,7 +74,7 @@ function isHubOfFellows(reading: Reading): boolean {
 /** For long all the caller's fellows work on without a word, and the server says nothing of a loss. */
 function fellowsWorkOn(reading: Reading): boolean {
   const { model, outage, caller, server } = reading;
-  if (server.kind === undefined && !(server.speakers.length === 0 && findsNoRoute(outage))) return false;
+  if (server.kind === undefined && !(server.streams.length === 0 && findsNoRoute(outage))) return false;
   const hinted = { observations: model.input.unworded?.() ?? [] };
   const since = { observer: server, fromMs: outage.startMs - GIVES_UP_SOONER_MS, toMs: outage.endMs };
   if (isFellow(server, caller) && observationsOf(hinted, UNREACHABLE, since).length > 0) return false;
@@ -88,7 +88,7 @@ function serverWorksOn({ model, outage, caller, server }: Reading): boolean {
   const { input } = model;
   const fromMs = outage.edges[0]?.timeMs ?? 0;
   const toMs = outage.edges.at(-1)?.timeMs ?? 0;
-  if (caller.family === server.family || toMs - fromMs < LASTING_MS) return false;
+  if (caller.cluster === server.cluster || toMs - fromMs < LASTING_MS) return false;
   const isUnanswered = observationsOf(input, UNANSWERED, { observer: caller, fromMs, toMs }).some(
     ({ subjects }) => subjects.includes(server),
   );
@@ -102,7 +102,7 @@ function serverWorksOn({ model, outage, caller, server }: Reading): boolean {
 function hasLostOthers(reading: Reading): boolean {
   const { outage, caller, server } = reading;
   if (outage.edges.some(({ observer }) => observer !== caller) || !findsNoRoute(outage)) return false;
-  return caller.family === server.family ? missesOthers(reading) : isWaitedFor(reading);
+  return caller.cluster === server.cluster ? missesOthers(reading) : isWaitedFor(reading);
 }
 
 /** A third member, which could miss the same one, goes on without a complaint. */

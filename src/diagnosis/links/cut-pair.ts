@@ -49,7 +49,7 @@ export function cutPair(
   const seers = model.input.nodes.filter((third) => {
     if ([here, there].includes(machineOf(third)) || isTroubled(model, third, around)) return false;
     if (isDead(model, third, startMs)) return false;
-    if (following.some(({ family }) => family === third.family)) return false;
+    if (following.some(({ cluster: family }) => family === third.cluster)) return false;
     const kept = [here, there].flatMap((machine) => {
       const own = ends.filter((end) => machineOf(end) === machine);
       return linkOf(model, third, own) ?? [];
@@ -86,9 +86,9 @@ function isMissedInOtherWords({ input }: ClusterModel, ends: readonly Node[], ar
 
 /** Several fellows who miss neither of two, and whom these do not miss: who had lost more than one would say so. */
 function contentFellows(model: ClusterModel, ends: readonly Node[], around: Span): Node[] {
-  const family = ends[0]?.family;
-  if (ends.some((end) => end.family !== family)) return [];
-  const fellows = model.input.nodes.filter((node) => node.family === family && !ends.includes(node));
+  const family = ends[0]?.cluster;
+  if (ends.some((end) => end.cluster !== family)) return [];
+  const fellows = model.input.nodes.filter((node) => node.cluster === family && !ends.includes(node));
   const isMissed = (node: Node): boolean =>
     ends.some((end) =>
       observationsBy(model.input, end).some(

@@ -90,7 +90,7 @@ function stoppedWork({ input, isExcused }: ClusterModel, cut: Hypothesis): Sign[
     .filter(({ endMs }) => endMs >= Math.max(cut.startMs, toldUntilMs - SAME_TROUBLE_MS))
     .filter(({ endMs }) => endMs <= (cut.endMs ?? endMs) + SAME_TROUBLE_MS)
     .filter(({ startMs }) => !input.nodes.some((any) => isExcused(any, startMs)))
-    .flatMap(({ node, startMs, sightings: [last] }) =>
+    .flatMap(({ node, startMs, excerpts: [last] }) =>
       last === undefined
         ? []
         : {
@@ -111,7 +111,10 @@ const ELECTED = ['leader-elected', 'role-primary'];
 function elections({ input, isForming, isExcused }: ClusterModel, { culprits, startMs }: Hypothesis): Sign[] {
   const told = observationsOf(input, [...ELECTED, 'leadership-transferred'], {
     toMs: startMs - SOONER_MS,
-  }).filter(({ observer, untimed }) => !untimed && culprits.some(({ family }) => family === observer.family));
+  }).filter(
+    ({ observer, untimed }) =>
+      !untimed && culprits.some(({ cluster: family }) => family === observer.cluster),
+  );
   const [, ...later] = episodesOf(told, SAME_TROUBLE_MS);
   const last = later.at(-1) ?? [];
   const [first] = last;

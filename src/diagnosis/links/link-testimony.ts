@@ -31,7 +31,7 @@ export function amongMembers(edges: readonly Edge[]): Edge[] {
 
 /** Whether one whom a node names has a log here, or is of its kind. */
 export function isMember(subject: Node, observer: Node): boolean {
-  return subject.speakers.length > 0 || subject.family === observer.family;
+  return subject.streams.length > 0 || subject.cluster === observer.cluster;
 }
 
 /** Who lost somebody or was lost. */

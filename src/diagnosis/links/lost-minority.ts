@@ -18,11 +18,11 @@ export const OUTCAST_WORDS = [
  * a leader: where all follow one, its links are the only ones, and it is they who are gone. Else none.
  */
 export function lostMinority(input: Case, hub: Node, span: Span): Node[] {
-  const members = input.nodes.filter(({ family }) => family === hub.family);
+  const members = input.nodes.filter(({ cluster: family }) => family === hub.cluster);
   const missed = distinct(
     observationsOf(input, UNREACHABLE, { ...span, observer: hub }).flatMap(({ subjects }) => subjects),
   );
-  const unheard = missed.filter(({ speakers }) => speakers.length === 0);
+  const unheard = missed.filter(({ streams }) => streams.length === 0);
   const leads = observationsOf(input, ['role-primary'], { observer: hub, toMs: span.fromMs }).length > 0;
   // An address that no log claims may be of a member that tells none.
   const areOthers = leads && unheard.length === missed.length && members.every(({ hosts }) => hosts.size > 0);

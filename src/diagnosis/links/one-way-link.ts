@@ -34,7 +34,7 @@ export function heardByLost(model: ClusterModel, links: readonly Edge[]): Broken
     const lost = distinct(links.filter(({ observer }) => observer === centre).map(({ subject }) => subject));
     const heardBy = (signal: string, span: Span) =>
       observationsOf(model.input, [signal], span).filter(
-        // Behind the one who called, a record may name the leader that its speaker still follows.
+        // Behind the one who called, a record may name the leader that its stream still follows.
         ({ observer, subjects }) => lost.includes(observer) && subjects[0] === centre,
       );
     const called = heardBy('vote-refused', { fromMs: fromMs - SOONER_MS, toMs: fromMs + SOON_MS }).filter(
@@ -82,7 +82,7 @@ export function heardByThird(model: ClusterModel, links: readonly Edge[]): Broke
     const toMs = (backAt(model, centre, lastMs) ?? lastMs) - WITHIN_MS;
     const told = observationsOf(model.input, HEARD, { fromMs, toMs }).filter(
       ({ observer, subjects }) =>
-        observer !== centre && observer.family === centre.family && subjects.includes(centre),
+        observer !== centre && observer.cluster === centre.cluster && subjects.includes(centre),
     );
     // Once those it lost hear it as well, the link is whole again.
     const wholeAt = told.findIndex(({ observer }) => lost.includes(observer));
@@ -116,7 +116,7 @@ export function leftOutOfLists(
   );
   if (!runs || lists.length < TIMES) return undefined;
   const calls = observationsOf(model.input, ['election-started'], span).filter(
-    ({ observer }) => observer !== gone && observer !== teller && observer.family === gone.family,
+    ({ observer }) => observer !== gone && observer !== teller && observer.cluster === gone.cluster,
   );
   const between = lists.filter((list, i) => {
     const beforeMs = lists[i - 1]?.timeMs ?? span.fromMs;

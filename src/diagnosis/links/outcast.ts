@@ -24,7 +24,7 @@ export function outcastOf(model: ClusterModel, outage: Outage, cover: Node[]): N
       return [partner];
     // One without a log cannot say that it lost the cluster: the partner's fellows tell whether it is alone in that.
     const rest =
-      node.speakers.length > 0 ? [node] : model.input.nodes.filter((each) => isFellow(each, partner));
+      node.streams.length > 0 ? [node] : model.input.nodes.filter((each) => isFellow(each, partner));
     return rest.length > 0 && rest.every((each) => losses(partner) > FAR_MORE * losses(each))
       ? [partner]
       : cover;

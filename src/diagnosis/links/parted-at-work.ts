@@ -31,15 +31,15 @@ export function partedAtWork(model: ClusterModel, edges: readonly Edge[]): Broke
   const toMs = edges.at(-1)?.timeMs ?? 0;
   if (caller === undefined || ends.length !== 2 || edges.length < AT_LEAST || toMs - fromMs < LEAST_MS)
     return undefined;
-  const arePeers = ends.every(({ family }) => family === caller.family);
+  const arePeers = ends.every(({ cluster: family }) => family === caller.cluster);
   const isMutual = otherCallers.length > 0;
   if (isMutual ? !arePeers : !edges.every(({ seen }) => NO_CONNECTION.includes(seen.signal)))
     return undefined;
   const shares = new Map<Node, number>();
   // A server without a log of its own may be any node that stops working.
-  const isAnybody = isMutual || ends.some(({ speakers }) => speakers.length === 0);
+  const isAnybody = isMutual || ends.some(({ streams }) => streams.length === 0);
   const concerned = model.input.nodes.filter(
-    (node) => isAnybody || ends.includes(node) || node.family === caller.family,
+    (node) => isAnybody || ends.includes(node) || node.cluster === caller.cluster,
   );
   for (const node of concerned) {
     const isCalled = node === caller && !isMutual && isHeardOf(model, caller, edges);
@@ -47,7 +47,7 @@ export function partedAtWork(model: ClusterModel, edges: readonly Edge[]): Broke
     if (share !== undefined) shares.set(node, share);
   }
   const areHeard = ends.every(
-    (end) => shares.has(end) || (!arePeers && (end === caller || end.speakers.length === 0)),
+    (end) => shares.has(end) || (!arePeers && (end === caller || end.streams.length === 0)),
   );
   const workOn = [...shares].every(
     ([node, share]) => share >= (ends.includes(node) ? ENDS_WORK_ON : WORKS_ON),
@@ -60,7 +60,7 @@ export function partedAtWork(model: ClusterModel, edges: readonly Edge[]): Broke
   if (!areHeard || !workOn || isOtherwise) return undefined;
   if (isMutual && unroutedEnd(model.input, ends, { fromMs, toMs })) return undefined;
   const rest = [...shares.keys()].filter((node) => !ends.includes(node));
-  const seers = isMutual ? rest : rest.filter(({ family }) => family === caller.family);
+  const seers = isMutual ? rest : rest.filter(({ cluster: family }) => family === caller.cluster);
   return seers.length > 0 ? { ends, seers, kept: 'had no errors', shown: [], strength: SURE } : undefined;
 }
 

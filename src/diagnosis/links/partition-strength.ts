@@ -72,7 +72,7 @@ function isOneSlowCall([first, ...later]: readonly Edge[]): boolean {
   return (
     first !== undefined &&
     WAITED.includes(first.seen.signal) &&
-    first.observer.family !== first.subject.family &&
+    first.observer.cluster !== first.subject.cluster &&
     later.length > 0 &&
     later.every(
       ({ seen, observer, timeMs }) =>

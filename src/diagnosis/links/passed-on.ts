@@ -15,7 +15,7 @@ export function passedOn(edges: readonly Edge[]): Edge[] {
         Math.abs(source.timeMs - timeMs) <= AT_ONCE_MS &&
         source.subject === subject &&
         source.seen.signal === seen.signal &&
-        source.observer.family !== observer.family,
+        source.observer.cluster !== observer.cluster,
     ),
   );
 }

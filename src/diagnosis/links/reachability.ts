@@ -40,7 +40,7 @@ export function edgesOf(
     for (const subject of seen.subjects.slice(0, 3)) {
       if (isExplained(subject, seen.timeMs)) continue;
       // No link lies between the servers of one machine.
-      if (subject.housed?.servers.includes(seen.observer)) continue;
+      if (subject.colocated?.servers.includes(seen.observer)) continue;
       if (isReadySoon(input, seen, subject) || hasLeft(leavers, seen, subject)) continue;
       if (isOfStoppedClient(input, seen, subject)) continue;
       if (isBetween(input, ['process-stopping'], seen, subject, STOPPED_NEAR_MS)) continue;
@@ -168,7 +168,7 @@ function isDropped(input: Case, seen: Observation, subject: Node): boolean {
   const moment = { fromMs: seen.timeMs - DROPPED_NEAR_MS, toMs: seen.timeMs + DROPPED_NEAR_MS };
   const dropsUnknown = observationsOf(input, ['replication-lag'], moment).some(
     ({ observer, subjects: [replica] }) =>
-      (observer === seen.observer || observer === subject) && replica?.speakers.length === 0,
+      (observer === seen.observer || observer === subject) && replica?.streams.length === 0,
   );
   return (
     (dropsUnknown || isBetween(input, ['replication-lag'], seen, subject, DROPPED_NEAR_MS)) &&

@@ -15,8 +15,8 @@ const MOST_PAIRS = 0.75;
  * not each other. Empty where the losses show no such groups, or single members against the rest.
  */
 export function sidesOf(edges: readonly Edge[]): Node[][] {
-  const among = edges.filter(({ observer, subject }) => observer.family === subject.family);
-  const [links = []] = [...groupBy(among, ({ observer }) => observer.family).values()].sort(
+  const among = edges.filter(({ observer, subject }) => observer.cluster === subject.cluster);
+  const [links = []] = [...groupBy(among, ({ observer }) => observer.cluster).values()].sort(
     (a, b) => b.length - a.length,
   );
   const partners = partnersIn(links);

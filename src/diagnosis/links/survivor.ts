@@ -10,7 +10,7 @@ export function isSurvivor(
   node: Node,
   { startMs, endMs }: Pick<Outage, 'startMs' | 'endMs'>,
 ): boolean {
-  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  const fellows = input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
   const dead = fellows.filter((fellow) =>
     crashes.some(
       ({ node: gone, fromMs, toMs = input.endMs }) =>

@@ -35,7 +35,7 @@ export function listSides(sides: readonly Node[][]): string {
 function bridgeOf(model: ClusterModel, parted: readonly Node[], timeMs: number): Node[] {
   return model.input.nodes.filter(
     (node) =>
-      node.family === parted[0]?.family &&
+      node.cluster === parted[0]?.cluster &&
       !parted.includes(node) &&
       !model.isExcused(node, timeMs) &&
       !isDead(model, node, timeMs) &&

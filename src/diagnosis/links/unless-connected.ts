@@ -25,7 +25,7 @@ export function unlessConnected(
   const [node, ...more] = partition.culprits;
   const span = { fromMs: edges[0]?.timeMs ?? 0, toMs: edges.at(-1)?.timeMs ?? 0 };
   if (node === undefined || more.length > 0) return partition;
-  if (edges.some(({ observer, subject }) => observer.family === subject.family)) return partition;
+  if (edges.some(({ observer, subject }) => observer.cluster === subject.cluster)) return partition;
   const reads = readsAmong(input, edges, span);
   if (reads.length < READS) return partition;
   if (partition.undecided && edges.every(({ subject }) => subject === node))

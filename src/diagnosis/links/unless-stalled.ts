@@ -16,7 +16,11 @@ export function unlessStalled(partition: Hypothesis, edges: readonly Edge[]): Hy
   const partners = partnersIn(edges.filter(({ seen }) => seen.signal === 'connection-timeout'));
   const members = [...partners.keys()];
   const isEachFromAll = [...partners.values()].every(({ size }) => size === members.length - 1);
-  if (members.length < MEMBERS || !isEachFromAll || distinct(members.map(({ family }) => family)).length > 1)
+  if (
+    members.length < MEMBERS ||
+    !isEachFromAll ||
+    distinct(members.map(({ cluster: family }) => family)).length > 1
+  )
     return partition;
   return {
     ...partition,

@@ -14,5 +14,5 @@ export function unroutedEnd(input: Case, ends: readonly Node[], { fromMs, toMs }
   const end = told[0]?.observer;
   if (end === undefined || !ends.includes(end) || told.some(({ observer }) => observer !== end))
     return undefined;
-  return input.nodes.some((node) => node.family === end.family && !ends.includes(node)) ? end : undefined;
+  return input.nodes.some((node) => node.cluster === end.cluster && !ends.includes(node)) ? end : undefined;
 }

@@ -20,6 +20,6 @@ export function withoutAnswered(model: ClusterModel, outage: Outage): Outage {
   );
   // A firewall that rejects answers for all members; a client that leaves meanwhile is not what is left of the trouble.
   const isOfClient = ({ subject, seen }: Edge): boolean =>
-    subject.speakers.length === 0 && seen.signal === 'connection-reset';
+    subject.streams.length === 0 && seen.signal === 'connection-reset';
   return !edges.every(isOfClient) ? { ...outage, edges } : outage;
 }

@@ -21,7 +21,8 @@ export function withoutRefused(model: ClusterModel, outage: Outage, cover: reado
   if (others.some((node) => recordsOf(model, outage, node) >= AT_WORK)) return cover;
   const areGone = lost.every(
     (node) =>
-      cover.some(({ family }) => family === node.family) && isGoneSince(model.input, node, outage.startMs),
+      cover.some(({ cluster: family }) => family === node.cluster) &&
+      isGoneSince(model.input, node, outage.startMs),
   );
   return areGone || lost.some((node) => looksDead(model, outage, node)) ? lost : cover;
 }
@@ -32,7 +33,7 @@ export const DEAD_MS = 20_000;
 /** Refused or reset by its machine, and not a word from itself meanwhile, or for long. */
 export function looksDead(model: ClusterModel, outage: Outage, node: Node): boolean {
   const about = outage.edges.filter((edge) => edge.subject === node);
-  if (node.speakers.length === 0 && wasClosedForAll(about)) return true;
+  if (node.streams.length === 0 && wasClosedForAll(about)) return true;
   const refused = about.filter((edge) => edge.seen.signal === 'connection-refused').length;
   // A log that is hardly timed has no count of its records.
   const { startMs } = outage;
@@ -47,7 +48,7 @@ export function looksDead(model: ClusterModel, outage: Outage, node: Node): bool
 /** Whether its fellows, and not mere callers, found their connections closed at one blow. */
 function wasClosedForAll(about: readonly Edge[]): boolean {
   const isMember = about.some(
-    ({ observer, subject, seen }) => observer.family === subject.family || GIVEN_UP.includes(seen.signal),
+    ({ observer, subject, seen }) => observer.cluster === subject.cluster || GIVEN_UP.includes(seen.signal),
   );
   return isMember && isClosedAtOneBlow(about.map(({ seen }) => seen));
 }

@@ -6,7 +6,7 @@ const AT_ONCE_MS = 1_500;
 
 /**
  * Without the node from which news comes: a record names two, one of which says just then that it has lost the other, and its
- * speaker, who misses that other too, has no complaint of the first alone.
+ * stream, who misses that other too, has no complaint of the first alone.
  */
 export function withoutRelays(outage: Outage): Outage {
   const records = groupBy(outage.edges, ({ seen }) => placeOf(seen));

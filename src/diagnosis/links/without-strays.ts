@@ -14,7 +14,7 @@ export function withoutStrays(input: Case, edges: readonly Edge[]): Edge[] {
   const strays = [...groupBy(edges, ({ subject }) => subject)].flatMap(([subject, told]) =>
     told.length === 1 &&
     told[0]?.seen.signal === 'connection-reset' &&
-    subject.speakers.length === 0 &&
+    subject.streams.length === 0 &&
     !isUnheardMember(input, subject)
       ? told
       : [],

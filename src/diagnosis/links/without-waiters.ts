@@ -7,9 +7,9 @@ import type { Edge, Outage } from './reachability.ts';
  */
 export function withoutWaiters(outage: Outage): Outage {
   const broken = outage.edges.filter((edge) => isOfFellow(edge) && edge.seen.signal !== 'request-timeout');
-  const families = new Set(broken.map(({ subject }) => subject.family));
+  const families = new Set(broken.map(({ subject }) => subject.cluster));
   const waits = outage.edges.filter(
-    (edge) => !isOfFellow(edge) && families.has(edge.subject.family) && WAITED.includes(edge.seen.signal),
+    (edge) => !isOfFellow(edge) && families.has(edge.subject.cluster) && WAITED.includes(edge.seen.signal),
   );
   const idle = waits.filter(({ observer, subject }) =>
     waits.some((other) => other.observer === observer && other.subject !== subject),
@@ -18,5 +18,5 @@ export function withoutWaiters(outage: Outage): Outage {
 }
 
 function isOfFellow({ observer, subject }: Edge): boolean {
-  return observer.family === subject.family;
+  return observer.cluster === subject.cluster;
 }

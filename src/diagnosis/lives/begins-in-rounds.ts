@@ -1,4 +1,4 @@
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { LONGEST_TRY_MS } from '../../scan/words-before.ts';
 import type { Observation } from '../case.ts';
 import { GAP_MS, SURE_FIRST } from './first-lines-again.ts';

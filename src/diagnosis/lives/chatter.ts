@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf } from '../case.ts';
 
 // Lines that a log began with and that come again before a banner: the beginning of that start, or mere talk.

@@ -1,4 +1,4 @@
-import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
 import type { Span } from '../span.ts';
 

@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { GAP_MS } from './first-lines-again.ts';
 

@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-excerpt.ts';
 import { isAfter, type Observation, observationsOf } from '../case.ts';
 import { CLOSED, UNREACHABLE } from '../signal-groups.ts';
 import type { Span } from '../span.ts';

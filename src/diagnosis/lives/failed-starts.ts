@@ -1,4 +1,4 @@
-import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
 import { type NodeActivity, type Observation, observationsOf, placeOf } from '../case.ts';
 import type { Life } from './lives.ts';
 

@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
 import type { Observation } from '../case.ts';

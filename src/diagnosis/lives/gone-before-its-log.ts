@@ -31,7 +31,7 @@ export function goneBeforeItsLog(input: Case, { node, startBy }: Life, firstMs: 
   const hadRun = wasRunning(input, Math.min(firstMs, first.timeMs + 1))
     ? isUnclean || hadIt(input, absence)
     : isUnclean &&
-      input.nodes.some((other) => other.family === node.family && !mayOpenWithStart(input, other));
+      input.nodes.some((other) => other.cluster === node.cluster && !mayOpenWithStart(input, other));
   return hadRun && !isNew ? Math.min(first.timeMs, firstMs - 1) : undefined;
 }
 
@@ -48,8 +48,8 @@ function lossesOf(input: Case, node: Node, firstMs: number, isUnclean: boolean):
   const endsWithStart = Math.abs((nameless.at(-1)?.timeMs ?? 0) - firstMs) <= AT_WORK_MS;
   const isOfStranger = ({ observer, subjects }: Observation): boolean =>
     subjects.length > 0 &&
-    subjects.every(({ speakers }) => speakers.length === 0) &&
-    (isUnclean || observer.family === node.family);
+    subjects.every(({ streams }) => streams.length === 0) &&
+    (isUnclean || observer.cluster === node.cluster);
   const surestFirst = [
     ...[worded, hinted].map((told) => told.filter(({ subjects }) => subjects.includes(node))),
     worded.filter(isOfStranger),

@@ -96,7 +96,7 @@ function tookFullLeave(input: Case, { node, fromMs, toMs }: Resumption): boolean
 /** What others say of missing it meanwhile, in whatever words; of an address that is nobody's too, where its own is not known. */
 function lossesOf(input: Case, { node, fromMs, toMs }: Resumption): Observation[] {
   const mayBeIt = (subject: Node): boolean =>
-    subject === node || (subject.speakers.length === 0 && node.hosts.size === 0);
+    subject === node || (subject.streams.length === 0 && node.hosts.size === 0);
   return [input, { observations: input.unworded?.() ?? [] }]
     .flatMap((said) => observationsOf(said, UNREACHABLE, { fromMs: fromMs - NOTICED_MS, toMs }))
     .filter(({ observer, subjects }) => observer !== node && subjects.some(mayBeIt));
@@ -111,7 +111,7 @@ function hasOtherReason(input: Case, { node, fromMs, toMs }: Resumption): boolea
   if (toMs - fromMs < AWAY_MS || (isOpening ? !opensLate(input, node) : mayOpenWithStart(input, node)))
     return true;
   const banners = observationsOf(input, ['process-started']).filter(
-    ({ observer }) => observer.family === node.family,
+    ({ observer }) => observer.cluster === node.cluster,
   );
   const starting = { observer: node, fromMs: toMs, toMs: toMs + STARTING_MS };
   if (observationsOf(input, ['process-started'], starting).length > 0) return false;

@@ -1,9 +1,9 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf } from '../case.ts';
 
 /**
  * Whether first lines come again only in a log that a process writes beside the one with its start banner: that of one of its
- * parts, which starts and stops while the process runs. Both logs name the same speaker.
+ * parts, which starts and stops while the process runs. Both logs name the same stream.
  */
 export function isOfSideLog(own: readonly Observation[], cluster: readonly Observation[]): boolean {
   const [first] = cluster;
@@ -21,7 +21,7 @@ export function isOfSideLog(own: readonly Observation[], cluster: readonly Obser
   );
 }
 
-/** What a record calls its speaker, beside the log that it stands in. */
-function nameIn({ speaker }: Observation): string | undefined {
-  return speaker.split('\0')[1] || undefined;
+/** What a record calls its stream, beside the log that it stands in. */
+function nameIn({ stream }: Observation): string | undefined {
+  return stream.split('\0')[1] || undefined;
 }

@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 

@@ -1,5 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { firstKindsIn, SURE_FIRST } from './first-lines-again.ts';
 

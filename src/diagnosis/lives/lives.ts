@@ -1,6 +1,6 @@
-import type { Sighting } from '../../facts/sighting.ts';
+import type { Excerpt } from '../../facts/excerpt.ts';
 import type { Node } from '../../nodes/node-directory.ts';
-import { NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { NEW_PROCESS } from '../../scan/unworded-excerpt.ts';
 import {
   type Case,
   isAfter,
@@ -52,7 +52,7 @@ export interface Life {
   /** The line that says why it ends. */
   endBy: Observation | undefined;
   /** The last line before the next start. */
-  lastLine: Sighting | undefined;
+  lastLine: Excerpt | undefined;
   /** What its banner names in place of the version of the life, or of the pods, before it. */
   newVersion?: { from: string; to: string } | undefined;
   /** The first life of another node that took its place. */

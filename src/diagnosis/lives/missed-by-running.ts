@@ -40,7 +40,7 @@ export function missedByRunning(input: Case, { node, startBy }: Life, firstMs: n
       observationsOf(input, HAS_RUN, { observer: node, toMs: firstMs }).length === 0;
   const wasAtWork =
     signal !== 'connection-refused' ||
-    observer.family === node.family ||
+    observer.cluster === node.cluster ||
     timeMs - (input.activity.get(observer)?.firstMs ?? timeMs) >= AT_WORK_MS;
   return isNew && wasAtWork ? timeMs : undefined;
 }

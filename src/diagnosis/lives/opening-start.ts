@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { type Case, type Observation, observationsBy, observationsOf } from '../case.ts';
 import { SURE_FIRST } from './first-lines-again.ts';
@@ -81,6 +81,6 @@ export function beginsAmid(input: Case, node: Node): boolean {
   if (node.protocol !== undefined && !mayOpenWithStart(input, node)) return true;
   return (
     observationsOf(input, STARTS, { observer: node, toMs: firstMs + STARTING_MS }).length === 0 &&
-    observationsOf(input, ['process-started']).some(({ observer }) => observer.family === node.family)
+    observationsOf(input, ['process-started']).some(({ observer }) => observer.cluster === node.cluster)
   );
 }

@@ -1,7 +1,7 @@
-import type { Sighting } from '../../facts/sighting.ts';
+import type { Excerpt } from '../../facts/excerpt.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import { isOverseer } from '../../scan/programs.ts';
-import { CRASH_REPORT, FIRST_LINES } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT, FIRST_LINES } from '../../scan/unworded-excerpt.ts';
 import { isReported, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, overlap } from '../hypothesis.ts';
 import type { Life } from './lives.ts';
@@ -10,7 +10,7 @@ import type { Life } from './lives.ts';
 export interface OwnEnd {
   node: Node;
   /** A record of that moment. */
-  last: Sighting;
+  last: Excerpt;
   fromMs: number;
   toMs: number;
   /** Whether systemd tells that it exited then, and was not killed. */

@@ -24,7 +24,7 @@ const AT_ONCE_MS = 2_500;
 export function rollingRestarts(input: Case, lives: ReadonlyMap<Node, readonly Life[]>): Set<Life> {
   const families = new Map<string, Restart[][]>();
   for (const [node, own] of lives) {
-    const { family } = node;
+    const { cluster: family } = node;
     families.set(family, [...(families.get(family) ?? []), restartsOf(input, node, own)]);
   }
   const ended = new Set<Life>();

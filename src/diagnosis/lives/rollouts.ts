@@ -30,8 +30,8 @@ export function rolloutBefore(lives: ClusterModel['lives'], timeMs: number): Rol
   const restarts = restartsBefore(lives, timeMs);
   const [first] = restarts;
   if (first === undefined) return pods.length === 1 ? rolloutOf(pods[0]?.pods ?? []) : undefined;
-  const { family } = first.node;
-  const isClear = pods.length === 0 && restarts.every(({ node }) => node.family === family);
+  const { cluster: family } = first.node;
+  const isClear = pods.length === 0 && restarts.every(({ node }) => node.cluster === family);
   if (!isClear || !mayBeChange(lives, first)) return undefined;
   const apartMs = ({ startMs }: Life): number => Math.abs(startMs - first.startMs);
   const nearest = (node: Node): Life[] =>
@@ -39,7 +39,7 @@ export function rolloutBefore(lives: ClusterModel['lives'], timeMs: number): Rol
       .filter((life) => apartMs(life) <= STEPS_MS)
       .sort((a, b) => apartMs(a) - apartMs(b))
       .slice(0, 1);
-  return rolloutOf([...lives.keys()].filter((node) => node.family === family).flatMap(nearest));
+  return rolloutOf([...lives.keys()].filter((node) => node.cluster === family).flatMap(nearest));
 }
 
 function rolloutOf(lives: readonly Life[]): Rollout {

@@ -1,5 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import type { Observation } from '../case.ts';

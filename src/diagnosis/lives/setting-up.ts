@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { isAfter, type NodeActivity, type Observation, observationsOf } from '../case.ts';
 import { deathCryIn } from './death-cry.ts';
 import { HAS_RUN } from './has-run.ts';

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { START_LIKE, START_TOLD } from '../../scan/unworded-sighting.ts';
+import { START_LIKE, START_TOLD } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { byTime, type Case, type Observation, observationsOf } from '../case.ts';
 

@@ -1,4 +1,4 @@
-import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-excerpt.ts';
 import { isKnown } from '../../scan/words-before.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { type Observation, observationsOf, placeOf, placesOf } from '../case.ts';
@@ -24,8 +24,8 @@ import { isStillStarting } from './is-still-starting.ts';
 import { lacksBanner } from './lacks-banner.ts';
 import { routineKinds } from './routine-kinds.ts';
 import { firstBannerTest } from './setting-up.ts';
-import { speakersAmid } from './speakers-amid.ts';
 import { stoppingKinds } from './stopping-kinds.ts';
+import { streamsAmid } from './streams-amid.ts';
 
 const SAME_START_MS = 3_000;
 /** A pause within start-up lines that makes the next line a new start. */
@@ -82,7 +82,7 @@ export function startsOf(
   wasAway: (cluster: readonly Observation[]) => boolean,
   opensWithStart = false,
 ): Observation[] {
-  if (new Set(own.map(({ speaker }) => speaker.split('\0', 1)[0])).size >= PROGRAMS) return [];
+  if (new Set(own.map(({ stream }) => stream.split('\0', 1)[0])).size >= PROGRAMS) return [];
   const starts = oneANode(own, clustersOf(own, firstMs, complaints, wasAway, opensWithStart));
   return [...starts, ...earlierTries(own, starts, complaints)].sort((a, b) => a.timeMs - b.timeMs);
 }
@@ -111,7 +111,7 @@ function clustersOf(
   for (const seen of lines)
     if (seen.signal === FIRST_LINES_AGAIN)
       again.set(seen.templateId, (again.get(seen.templateId) ?? 0) + seen.weight);
-  const amid = speakersAmid(own);
+  const amid = streamsAmid(own);
   // Nothing of a start comes before the line with which the first one began.
   const opening = observationsOf({ observations: own }, STARTS, {
     toMs: firstMs + OPENING_MS,
@@ -123,7 +123,7 @@ function clustersOf(
       seen.signal !== FIRST_LINES_AGAIN ||
       ((again.get(seen.templateId) ?? 0) <= MAX_RESTARTS &&
         !others.has(seen.templateId) &&
-        !amid.has(seen.speaker) &&
+        !amid.has(seen.stream) &&
         !elections.has(placeOf(seen)) &&
         !troubles.has(placeOf(seen))),
   );
@@ -274,12 +274,12 @@ function endsSince({ timeMs, previous }: Observation): number {
 
 /** Whether what ended before is of the same log, or that log begins here: one process of a node ends, another goes on. */
 function endedHere(own: readonly Observation[], first: Observation): boolean {
-  const { file, line, timeMs, speaker } = first;
+  const { file, line, timeMs, stream } = first;
   const before = { fromMs: endsSince(first), toMs: timeMs };
   const ends = observationsOf({ observations: own }, ['process-stopping', 'panic', 'startup-failed'], before);
   return (
     line <= 1 ||
-    ends.some((end) => end.file === file || end.speaker === speaker) ||
+    ends.some((end) => end.file === file || end.stream === stream) ||
     !own.some((seen) => seen.file === file && seen.timeMs < timeMs)
   );
 }

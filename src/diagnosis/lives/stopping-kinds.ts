@@ -1,5 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { FIRST_LINES } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { type Observation, observationsOf } from '../case.ts';
 import { GAP_MS, SURE_FIRST } from './first-lines-again.ts';

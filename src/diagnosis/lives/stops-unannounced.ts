@@ -8,5 +8,5 @@ import type { ClusterModel } from '../hypothesis.ts';
  */
 export function stopsUnannounced({ input }: ClusterModel, node: Node): boolean {
   const mute = observationsOf(input, ['stops-unannounced']).map(({ observer }) => observer);
-  return mute.includes(node) && input.nodes.some((other) => other !== node && other.family === node.family);
+  return mute.includes(node) && input.nodes.some((other) => other !== node && other.cluster === node.cluster);
 }

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { FIRST_LINES } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf } from '../case.ts';
 
 const STARTING_MS = 15_000;

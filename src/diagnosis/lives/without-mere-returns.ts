@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT, FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import {
@@ -78,9 +78,9 @@ function everydayOf(input: Case, node: Node, returns: readonly Observation[]): O
   const opened = new Set(
     observationsOf(input, [FIRST_LINES], { observer: node })
       .filter((first) => opensStart(input, first, telling))
-      .map(({ speaker }) => speaker),
+      .map(({ stream }) => stream),
   );
-  const doubtful = returns.filter(({ speaker }) => !opened.has(speaker));
+  const doubtful = returns.filter(({ stream }) => !opened.has(stream));
   const borneOut = doubtful.filter(
     (seen) =>
       followsEnd(input, seen) ||

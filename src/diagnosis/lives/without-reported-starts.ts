@@ -1,4 +1,4 @@
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { isReported, type Observation } from '../case.ts';
 
@@ -9,7 +9,7 @@ const OF_STARTS = new Set([...STARTS, FIRST_LINES, FIRST_LINES_AGAIN]);
  * and a program's first line may come long after: beside its own log each would be one start more.
  */
 export function withoutReportedStarts(own: readonly Observation[]): readonly Observation[] {
-  return own[0]?.observer.reports?.length
+  return own[0]?.observer.statusStreams?.length
     ? own.filter((seen) => !isReported(seen) || !OF_STARTS.has(seen.signal))
     : own;
 }

@@ -3,7 +3,7 @@ import { UNREACHABLE } from '../signal-groups.ts';
 
 const BESIDE_MS = 100;
 
-/** Whether a record beside one that names nobody says whom its speaker just lost: then there is nothing to guess. */
+/** Whether a record beside one that names nobody says whom its stream just lost: then there is nothing to guess. */
 export function isNamedBeside(input: Case, { observer, timeMs }: Observation): boolean {
   const beside = { observer, fromMs: timeMs - BESIDE_MS, toMs: timeMs + BESIDE_MS };
   return observationsOf(input, UNREACHABLE, beside).some(({ subjects }) => subjects.length > 0);

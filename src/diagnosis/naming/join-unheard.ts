@@ -30,7 +30,7 @@ export function joinUnheard(input: Case): Case {
 }
 
 function unheardIn({ subjects }: Observation): Node[] {
-  return subjects.filter(({ speakers }) => speakers.length === 0);
+  return subjects.filter(({ streams }) => streams.length === 0);
 }
 
 function pairIn(spell: readonly Observation[]): { name: Node; address: Node } | undefined {
@@ -40,14 +40,14 @@ function pairIn(spell: readonly Observation[]): { name: Node; address: Node } | 
   if (unheard.length !== 2 || name === undefined || address === undefined) return undefined;
   // The address may be that of a fellow with a log that tells none.
   const mayOwnIt = (node: Node): boolean =>
-    node !== name && node.family === name.family && node.hosts.size === 0;
+    node !== name && node.cluster === name.cluster && node.hosts.size === 0;
   if (spell.some(({ subjects }) => subjects.some(mayOwnIt))) return undefined;
   const witnessesOf = (node: Node): Node[] =>
     spell.flatMap(({ observer, subjects }) => (subjects.includes(node) ? observer : []));
   const ofAddress = new Set(witnessesOf(address));
   // Its fellows miss the address, or one that misses the name does.
   const isSame =
-    [...ofAddress].some(({ family }) => family === name.family) ||
+    [...ofAddress].some(({ cluster: family }) => family === name.cluster) ||
     witnessesOf(name).some((node) => ofAddress.has(node));
   return isSame ? { name, address } : undefined;
 }

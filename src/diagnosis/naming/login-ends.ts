@@ -14,10 +14,10 @@ function hasSiblingLetIn({ input }: ClusterModel, node: Node, episode: readonly 
   return input.nodes.some((other) => {
     const activity = input.activity.get(other);
     return (
-      other.family === node.family &&
+      other.cluster === node.cluster &&
       !involved.has(other) &&
       (activity === undefined
-        ? other.speakers.length > 0
+        ? other.streams.length > 0
         : activity.firstMs < fromMs && activity.lastMs > fromMs)
     );
   });
@@ -68,7 +68,7 @@ function isFromFurtherDown(refusals: readonly Observation[], seen: Observation):
   const before = { fromMs: seen.timeMs - CLIMBS_MS, toMs: seen.timeMs };
   return observationsOf({ observations: refusals }, [seen.signal], before).some(
     (source) =>
-      source.observer.family !== seen.observer.family &&
+      source.observer.cluster !== seen.observer.cluster &&
       !quotesStatus(source) &&
       source.subjects.some((server) => seen.subjects.includes(server)),
   );
@@ -79,7 +79,7 @@ function isFromFurtherDown(refusals: readonly Observation[], seen: Observation):
  * the same server.
  */
 function whoCame(server: Node, caller: Node, episode: readonly Observation[]): Node {
-  if (caller.speakers.length > 0) return caller;
+  if (caller.streams.length > 0) return caller;
   const tellers = episode.filter(
     ({ observer, subjects }) => observer !== server && subjects.includes(server),
   );
@@ -109,13 +109,13 @@ export function restartedEnd(
 ): Node | undefined {
   const node = loneRestart(lives, episode[0]?.timeMs ?? 0)?.node;
   if (node === undefined) return undefined;
-  const mayBeIt = (other: Node): boolean => other.speakers.length === 0 && node.hosts.size === 0;
+  const mayBeIt = (other: Node): boolean => other.streams.length === 0 && node.hosts.size === 0;
   const isOfIt = ({ observer, subjects }: Observation): boolean =>
     observer === node || subjects.includes(node) || subjects.every(mayBeIt);
   const quoted = placesOf(observationsOf(input, ['server-answer', 'server-quoted']));
   // A fellow of it that is refused by a server is the other end itself.
   const isOfFellow = (seen: Observation): boolean =>
-    seen.observer !== node && seen.observer.family === node.family && quoted.has(placeOf(seen));
+    seen.observer !== node && seen.observer.cluster === node.cluster && quoted.has(placeOf(seen));
   return episode.every(isOfIt) && !episode.some(isOfFellow) ? node : undefined;
 }
 
@@ -136,7 +136,7 @@ export function restartedHolder(model: ClusterModel, episode: readonly Observati
 
 /** A database logs in at no application. */
 function isClientOf(server: Node, other: Node): boolean {
-  return server.kind === 'database' && other.kind === undefined && other.speakers.length > 0;
+  return server.kind === 'database' && other.kind === undefined && other.streams.length > 0;
 }
 
 const MANY = 50;

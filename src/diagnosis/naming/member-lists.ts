@@ -25,10 +25,10 @@ export function tellListedChanges(input: Case): Case {
   const lines = new Set<string>();
   for (const seen of input.observations) {
     const line = placeOf(seen);
-    const now = new Set(seen.named.filter((node) => node.speakers.length > 0));
+    const now = new Set(seen.named.filter((node) => node.streams.length > 0));
     if (seen.signal !== LISTED || now.size === 0 || lines.has(line)) continue;
     lines.add(line);
-    const { family } = seen.observer;
+    const { cluster: family } = seen.observer;
     const known = memberships.get(family) ?? {
       byTeller: new Map(),
       last: runningMembers(input, seen),
@@ -48,7 +48,7 @@ function runningMembers(input: Case, { observer, timeMs }: Observation): Set<Nod
   const listed = observationsOf(input, [LISTED]).flatMap(({ named }) => named);
   return new Set(
     listed.filter(
-      (node) => node.family === observer.family && (input.activity.get(node)?.firstMs ?? timeMs) < timeMs,
+      (node) => node.cluster === observer.cluster && (input.activity.get(node)?.firstMs ?? timeMs) < timeMs,
     ),
   );
 }

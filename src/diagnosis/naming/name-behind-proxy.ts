@@ -35,7 +35,7 @@ function isProxy({ kind }: Node): boolean {
   return kind === 'proxy';
 }
 
-/** Whether work with a proxy is done before and after a complaint: by its speaker, or by anybody where it names a server too. */
+/** Whether work with a proxy is done before and after a complaint: by its stream, or by anybody where it names a server too. */
 function serves(
   exchanges: readonly Exchange[],
   proxy: Node,

@@ -16,7 +16,7 @@ export function nameCandidates(input: Case): Case {
     if (seen.signal !== 'vote-refused' || seen.subjects.length > 0) return seen;
     const near = calls.filter(
       ({ observer, timeMs }) =>
-        observer.family === seen.observer.family && Math.abs(timeMs - seen.timeMs) <= JUST_BEFORE_MS,
+        observer.cluster === seen.observer.cluster && Math.abs(timeMs - seen.timeMs) <= JUST_BEFORE_MS,
     );
     const [candidate, ...others] = new Set(near.map(({ observer }) => observer));
     if (candidate === undefined || candidate === seen.observer || others.length > 0) return seen;

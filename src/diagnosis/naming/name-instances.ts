@@ -71,7 +71,7 @@ function isAbout(
   return (
     text.includes(workload) &&
     !pods.includes(observer) &&
-    subjects.every(({ speakers }) => speakers.length === 0) &&
+    subjects.every(({ streams }) => streams.length === 0) &&
     text.split(/[^\w-]+/).includes(workload)
   );
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../statistics/group-by.ts';
 import { type Case, type Observation, placeOf } from '../case.ts';
 import { distinct } from '../hypothesis.ts';
 
-/** What a source says of a replica as well as a replica of itself: without a name it is taken for the speaker's own. */
+/** What a source says of a replica as well as a replica of itself: without a name it is taken for the stream's own. */
 const OF_COPIES = new Set(['replication-lag', 'replication-broken']);
 
 /** A record that tells of trouble with a copy means the one other node that another of its phrases names. */

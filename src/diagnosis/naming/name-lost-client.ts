@@ -26,7 +26,7 @@ function clientsAway(input: Case, { observer: server, timeMs }: Observation): No
   return factsOf(input, 'silence')
     .filter(
       ({ node, startMs, endMs, surprise }) =>
-        node.family !== server.family &&
+        node.cluster !== server.cluster &&
         surprise >= SURPRISING &&
         startMs <= timeMs - WAITED_MS &&
         endMs > timeMs &&

@@ -34,7 +34,7 @@ function isDialled(input: Case, address: Node): boolean {
 
 function mirroredIn(spell: readonly Observation[]): [Node, Node][] {
   const [address, ...more] = distinct(spell.flatMap(({ subjects }) => subjects)).filter(
-    ({ name, speakers }) => speakers.length === 0 && isAddress(name),
+    ({ name, streams }) => streams.length === 0 && isAddress(name),
   );
   if (address === undefined || more.length > 0) return [];
   const servers = distinct(

@@ -11,7 +11,7 @@ export function nameOnlyFellow(input: Case): Case {
   const name = (seen: Observation): Observation => {
     if (seen.named.length > 0 || !places.has(placeOf(seen))) return seen;
     const fellows = input.directory.nodes.filter(
-      (node) => node !== seen.observer && node.family === seen.observer.family,
+      (node) => node !== seen.observer && node.cluster === seen.observer.cluster,
     );
     return fellows.length === 1 && !missesUnheard(input, seen)
       ? { ...takenToMean(seen, fellows[0]), named: fellows }
@@ -22,10 +22,10 @@ export function nameOnlyFellow(input: Case): Case {
 
 const SAME_LOSS_MS = 10_000;
 
-/** Whether its speaker misses one without a log just then: the two are no pair, but what is left of more. */
+/** Whether its stream misses one without a log just then: the two are no pair, but what is left of more. */
 function missesUnheard(input: Case, { observer, timeMs }: Observation): boolean {
   const near = { observer, fromMs: timeMs - SAME_LOSS_MS, toMs: timeMs + SAME_LOSS_MS };
   return observationsOf(input, ['peer-unreachable', 'member-removed'], near).some(({ subjects }) =>
-    subjects.some(({ speakers }) => speakers.length === 0),
+    subjects.some(({ streams }) => streams.length === 0),
   );
 }

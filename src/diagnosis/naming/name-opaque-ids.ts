@@ -33,16 +33,16 @@ export function nameOpaqueIds(input: Case): Case {
     : { ...input, observations: input.observations.map((seen) => named.get(seen) ?? seen) };
 }
 
-/** Without records whose only id is one that their speaker writes beside that of a peer too: its own, or that of its view. */
+/** Without records whose only id is one that their stream writes beside that of a peer too: its own, or that of its view. */
 function withoutOwnIds(told: readonly Observation[]): Observation[] {
   const own = new Set(
-    told.flatMap(({ attrs: { peer }, text, speaker }) =>
+    told.flatMap(({ attrs: { peer }, text, stream }) =>
       (peer?.match(OPAQUE_IDS) ? (text.match(OPAQUE_IDS) ?? []) : []).flatMap((id) =>
-        peer?.includes(id) ? [] : `${speaker} ${id}`,
+        peer?.includes(id) ? [] : `${stream} ${id}`,
       ),
     ),
   );
-  return told.filter((seen) => seen.attrs.peer !== undefined || !own.has(`${seen.speaker} ${idIn(seen)}`));
+  return told.filter((seen) => seen.attrs.peer !== undefined || !own.has(`${seen.stream} ${idIn(seen)}`));
 }
 
 function ownersOf(input: Case, losses: readonly Observation[]): Map<string | undefined, Node> {
@@ -60,10 +60,10 @@ function ownersOf(input: Case, losses: readonly Observation[]): Map<string | und
   for (const [id, { observer }] of ofNone.length === 1 ? ofNone : []) {
     // The other servers of its machine may have told its name.
     const [housed, ...more] = input.directory.nodes.filter(
-      (node) => node.housed && node.family === observer.family && node.speakers.length === 0,
+      (node) => node.colocated && node.cluster === observer.cluster && node.streams.length === 0,
     );
     const unheard = housed && more.length === 0 ? housed : input.directory.byHostName(id);
-    unheard.family = observer.family;
+    unheard.cluster = observer.cluster;
     owners.set(id, unheard);
   }
   return owners;
@@ -82,7 +82,7 @@ function othersThan({ nodes }: Case, records: readonly Observation[]): Node[] | 
     records.some(({ attrs }) => attrs.peer !== undefined) ||
     (records.at(-1)?.timeMs ?? 0) - (records[0]?.timeMs ?? 0) >= OUTLASTS_REQUEST_MS;
   if (!isMember) return undefined;
-  const families = new Set([...witnesses].map(({ family }) => family));
+  const families = new Set([...witnesses].map(({ cluster: family }) => family));
   if (families.size === witnesses.size) return undefined;
-  return nodes.filter((node) => families.has(node.family) && !witnesses.has(node));
+  return nodes.filter((node) => families.has(node.cluster) && !witnesses.has(node));
 }

@@ -18,7 +18,7 @@ export function nameOtherEnd(input: Case): Case {
     );
     const [other, ...more] = distinct(told.map(({ observer }) => observer));
     // A caller that gives up a service tells nothing of whom that service waits for.
-    if (other?.family !== seen.observer.family || more.length > 0) return seen;
+    if (other?.cluster !== seen.observer.cluster || more.length > 0) return seen;
     return takenToMean(seen, other);
   };
   return { ...input, observations: input.observations.map(named) };

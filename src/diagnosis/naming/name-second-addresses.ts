@@ -13,7 +13,7 @@ const MOSTLY = 0.5;
  */
 export function nameSecondAddresses(input: Case): Case {
   const unheard = distinct(observationsOf(input, UNREACHABLE).flatMap(({ subjects }) => subjects)).filter(
-    ({ name, speakers }) => speakers.length === 0 && isAddress(name),
+    ({ name, streams }) => streams.length === 0 && isAddress(name),
   );
   const owners = new Map<Node, Node>();
   for (const address of unheard) {
@@ -32,7 +32,7 @@ export function nameSecondAddresses(input: Case): Case {
 
 function ownerIn(records: readonly Observation[]): Node | undefined {
   const [owner, ...others] = distinct(
-    records.flatMap(({ subjects }) => subjects.filter(({ speakers }) => speakers.length > 0)),
+    records.flatMap(({ subjects }) => subjects.filter(({ streams }) => streams.length > 0)),
   );
   if (owner === undefined || others.length > 0) return undefined;
   const beside = records.filter(({ subjects }) => subjects.includes(owner));
@@ -53,7 +53,7 @@ function awaitedMeanwhile(input: Case, records: readonly Observation[]): Node | 
   const span = { fromMs: (first?.timeMs ?? 0) - SAME_TROUBLE_MS, toMs: records.at(-1)?.timeMs ?? 0 };
   const awaited = distinct(records.map(({ observer }) => observer)).map((observer) =>
     distinct(observationsOf(input, WAITED, { ...span, observer }).flatMap(({ subjects }) => subjects)).filter(
-      ({ speakers }) => speakers.length > 0,
+      ({ streams }) => streams.length > 0,
     ),
   );
   const [node, ...others] = distinct(...awaited);

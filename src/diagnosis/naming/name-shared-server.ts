@@ -21,7 +21,7 @@ const MEMBERS_ALONE = 4;
 export function nameSharedServer(input: Case): Case {
   const losses = observationsOf(input, UNREACHABLE).filter(
     ({ observer, subjects: [subject] }) =>
-      subject !== undefined && subject !== observer && subject.family === observer.family,
+      subject !== undefined && subject !== observer && subject.cluster === observer.cluster,
   );
   const servers = new Map<Observation, Node | undefined>();
   for (const episode of episodesOf(losses, SAME_TROUBLE_MS)) {

@@ -108,14 +108,14 @@ function isMissedAtOnce(
   const [firstMs, lastMs] = [during[0]?.timeMs ?? startMs, during.at(-1)?.timeMs ?? startMs];
   return (
     firstMs - startMs <= PATIENCE_MS &&
-    during.every(({ observer }) => observer.family !== node.family) &&
-    nodes.some((other) => other.family === node.family && activity.get(other)?.count(firstMs, lastMs))
+    during.every(({ observer }) => observer.cluster !== node.cluster) &&
+    nodes.some((other) => other.cluster === node.cluster && activity.get(other)?.count(firstMs, lastMs))
   );
 }
 
 /** A database does not wait for an application: that is silent because it waits itself. */
-function isClientOf(node: Node, { kind, family }: Node): boolean {
-  return kind === 'database' && node.kind === undefined && node.family !== family;
+function isClientOf(node: Node, { kind, cluster: family }: Node): boolean {
+  return kind === 'database' && node.kind === undefined && node.cluster !== family;
 }
 
 /** Whether what was sent to a node in its silence never came there. */

@@ -26,7 +26,7 @@ const MOMENT_MS = 1_500;
 export function nameSleeper(input: Case): Case {
   const missed = distinct(observationsOf(input, UNREACHABLE).flatMap(({ subjects }) => subjects));
   const pairs = missed
-    .filter(({ speakers, name }) => speakers.length === 0 && isAddress(name))
+    .filter(({ streams, name }) => streams.length === 0 && isAddress(name))
     .flatMap((address) => {
       const [node, ...more] = sleepersOf(input, address);
       return node && more.length === 0 ? [[address, node] as const] : [];

@@ -16,7 +16,7 @@ export function nameSource(input: Case): Case {
     ({ subjects }) => subjects.length === 0,
   );
   const sources = new Map<string, Node>();
-  for (const [family, told] of groupBy(unnamed, ({ observer }) => observer.family)) {
+  for (const [family, told] of groupBy(unnamed, ({ observer }) => observer.cluster)) {
     const source = sourceOf(input, family, told);
     if (source) for (const seen of told) sources.set(placeOf(seen), source);
   }
@@ -27,7 +27,7 @@ export function nameSource(input: Case): Case {
 }
 
 function sourceOf(input: Case, family: string, told: readonly Observation[]): Node | undefined {
-  if (observationsOf(input, ['role-primary']).some(({ observer }) => observer.family === family))
+  if (observationsOf(input, ['role-primary']).some(({ observer }) => observer.cluster === family))
     return undefined;
   const losses = told.filter(({ signal }) => signal === 'replication-broken');
   const [first] = losses;
@@ -36,7 +36,7 @@ function sourceOf(input: Case, family: string, told: readonly Observation[]): No
     ({ timeMs, templateId }) => templateId === first?.templateId && timeMs <= first.timeMs + TOGETHER_MS,
   );
   const [source, ...others] = input.directory.nodes.filter(
-    (node) => node.family === family && !told.some(({ observer }) => observer === node),
+    (node) => node.cluster === family && !told.some(({ observer }) => observer === node),
   );
   const replicas = distinct(together.map(({ observer }) => observer));
   return replicas.length >= REPLICAS && others.length === 0 ? source : undefined;

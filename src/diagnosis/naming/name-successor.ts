@@ -13,7 +13,7 @@ export function nameSuccessor(input: Case): Case {
     const lastMs = input.activity.get(old)?.lastMs ?? Number.POSITIVE_INFINITY;
     if (lastMs >= seen.timeMs) return seen;
     const heir = promotions.findLast(
-      ({ observer, timeMs }) => timeMs > lastMs && timeMs <= seen.timeMs && observer.family === old.family,
+      ({ observer, timeMs }) => timeMs > lastMs && timeMs <= seen.timeMs && observer.cluster === old.cluster,
     )?.observer;
     if (heir === undefined || input.directory.mentionedIn(seen.text, seen.observer).includes(old))
       return seen;

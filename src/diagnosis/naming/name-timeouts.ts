@@ -44,9 +44,9 @@ function sourcesOf(input: Case): Map<Node, Source> {
   const chosen = observationsOf(input, ['role-primary', 'leader-elected']);
   for (const follower of followers) {
     const [node, ...others] = input.nodes.filter(
-      (other) => other.family === follower.family && !followers.has(other),
+      (other) => other.cluster === follower.cluster && !followers.has(other),
     );
-    const next = chosen.find(({ observer }) => observer !== node && observer.family === follower.family);
+    const next = chosen.find(({ observer }) => observer !== node && observer.cluster === follower.cluster);
     if (node !== undefined && others.length === 0)
       sources.set(follower, { node, untilMs: next?.timeMs ?? Number.POSITIVE_INFINITY });
   }
@@ -81,7 +81,7 @@ export function nameTimeouts(input: Case): Case {
     ({ signal, observer, subjects: [source, ...others] }) =>
       source !== undefined &&
       others.length === 0 &&
-      (signal !== 'connection-attempt' || source.family === observer.family),
+      (signal !== 'connection-attempt' || source.cluster === observer.cluster),
   );
   if (left.length + late.length + sources.size + told.length === 0) return input;
   const streams = placesOf(observationsOf(input, STREAM));
@@ -111,7 +111,7 @@ function whoSlept(input: Case, late: readonly LateTimeout[], seen: Observation):
   const slept = late.filter(
     (other) =>
       other.node !== observer &&
-      other.node.family === observer.family &&
+      other.node.cluster === observer.cluster &&
       other.silentSinceMs < timeMs &&
       other.timeMs >= timeMs + LATE_MS &&
       other.timeMs <= timeMs + LATEST_MS,

@@ -72,7 +72,7 @@ function hasService({ podsBeganMs, name }: Node): boolean {
 
 /** Whether one without a log is named as the members of another software are: their client is restarted with them, and is none. */
 function isOfOtherSoftware({ nodes }: Case, ghost: Node, node: Node): boolean {
-  return ghost.family !== node.family && nodes.some(({ family }) => family === ghost.family);
+  return ghost.cluster !== node.cluster && nodes.some(({ cluster: family }) => family === ghost.cluster);
 }
 
 /** Whether the addresses that a node is known by are named only after a time: a pod comes back with another. */
@@ -93,7 +93,7 @@ function ghostsOf(input: Case): Map<Node, Observation[]> {
   const ghosts = new Map<Node, Observation[]>();
   for (const seen of observationsOf(input, [...UNREACHABLE, 'retry'])) {
     for (const subject of seen.subjects) {
-      if (subject.speakers.length === 0) ghosts.set(subject, [...(ghosts.get(subject) ?? []), seen]);
+      if (subject.streams.length === 0) ghosts.set(subject, [...(ghosts.get(subject) ?? []), seen]);
     }
   }
   return ghosts;

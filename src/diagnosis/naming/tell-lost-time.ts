@@ -1,4 +1,4 @@
-import { TIME_TOLD } from '../../scan/unworded-sighting.ts';
+import { TIME_TOLD } from '../../scan/unworded-excerpt.ts';
 import { MISSING } from '../absences/long-silences.ts';
 import { type Case, caseWith, factsOf, type Observation, observationsOf } from '../case.ts';
 

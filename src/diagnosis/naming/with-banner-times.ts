@@ -1,4 +1,4 @@
-import { FIRST_LINES_AGAIN } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { STARTS } from '../../signals/starts.ts';
 import { byTime, type Case, isTimeless, type Observation, observationsOf } from '../case.ts';
 import { openingWordsOf } from '../lives/openings.ts';

@@ -34,11 +34,11 @@ export function withTrueTimes(input: Case): Case {
 }
 
 function misdatedOf(input: Case): Misdated[] {
-  return factsOf(input, 'time-forwards').flatMap(({ node, jumpMs, sightings: [on] }) => {
+  return factsOf(input, 'time-forwards').flatMap(({ node, jumpMs, excerpts: [on] }) => {
     const [step, ...more] = factsOf(input, 'time-backwards').filter(
-      (fact) => fact.node === node && fact.sightings[0]?.file === on?.file,
+      (fact) => fact.node === node && fact.excerpts[0]?.file === on?.file,
     );
-    const back = step?.sightings[0];
+    const back = step?.excerpts[0];
     if (!on || !step || !back || more.length > 0 || jumpMs < FAR_OFF_MS) return [];
     const offsetMs = (Math.sign(back.line - on.line) * (jumpMs - step.jumpMs)) / 2;
     return {

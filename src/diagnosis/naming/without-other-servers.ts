@@ -6,7 +6,7 @@ import type { Case, Observation } from '../case.ts';
  * each waits for its fellows or for a coordinator, and any of the rest may be silent by chance.
  */
 export function withoutOtherServers(input: Case): Case {
-  if (!input.nodes.some(({ housed }) => housed)) return input;
+  if (!input.nodes.some(({ colocated: housed }) => housed)) return input;
   const observations = input.observations.map((seen) =>
     seen.subjects.some((node) => isGuessedStranger(seen, node))
       ? { ...seen, subjects: seen.subjects.filter((node) => !isGuessedStranger(seen, node)) }
@@ -17,7 +17,7 @@ export function withoutOtherServers(input: Case): Case {
 
 function isGuessedStranger(
   { observer, text, head = '' }: Observation,
-  { housed, server, hosts }: Node,
+  { colocated: housed, server, hosts }: Node,
 ): boolean {
   const isMember =
     observer.server !== undefined && observer.server.role !== 'proxy' && observer.server.ports.length > 0;

@@ -53,12 +53,10 @@ function damOf(input: Case, group: readonly QueueFact[]): Dam | undefined {
   return {
     queue,
     senders: named(queue.senders),
-    receivers: named(paces.map(({ speaker }) => speaker)),
+    receivers: named(paces.map(({ stream }) => stream)),
     paces,
     isShared: held.length > 1 && !queue.isFlood,
-    behind: distinct(
-      ...group.map((one) => named([...one.paces.map(({ speaker }) => speaker), ...one.behind])),
-    ),
+    behind: distinct(...group.map((one) => named([...one.paces.map(({ stream }) => stream), ...one.behind]))),
   };
 }
 
@@ -72,7 +70,7 @@ export function isTroubled(input: Case, { paces, startMs, endMs }: QueueFact): b
       tone === 'bad' &&
       timeMs >= startMs &&
       timeMs <= endMs &&
-      paces.some(({ speaker }) => speaker === observer.name),
+      paces.some(({ stream }) => stream === observer.name),
   );
   return complaints.length >= COMPLAINTS;
 }
@@ -82,7 +80,7 @@ export function slowdownAt(input: Case, queue: QueueFact): (LatencyShiftFact & {
   return factsOf(input, 'latency-shift').find(
     (fact) =>
       !isWaitName(fact.field) &&
-      queue.paces.some(({ speaker }) => speaker === fact.node.name) &&
+      queue.paces.some(({ stream }) => stream === fact.node.name) &&
       overlap(fact, queue, 0) &&
       fact.startMs < (queue.startMs + queue.endMs) / 2,
   );

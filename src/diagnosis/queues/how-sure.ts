@@ -43,6 +43,6 @@ function isMissedElsewhere(input: Case, { paces, startMs }: Dam['queue']): boole
   return factsOf(input, 'missing-answer').some(
     (lacking) =>
       Math.abs(lacking.startMs - startMs) <= TOGETHER_MS &&
-      !paces.some(({ speaker }) => speaker === lacking.node.name),
+      !paces.some(({ stream }) => stream === lacking.node.name),
   );
 }

@@ -1,4 +1,4 @@
-import type { Said } from '../../facts/sighting.ts';
+import type { Said } from '../../facts/excerpt.ts';
 import { plural } from '../../logs/plural.ts';
 import type { Node } from '../../nodes/node-directory.ts';
 import type { Case } from '../case.ts';
@@ -37,8 +37,8 @@ export function tellDam(input: Case, dam: Dam): Hypothesis {
   };
 }
 
-function proofBy(nodes: readonly Node[], { speaker, ...line }: Said): Proof[] {
-  const node = nodes.find(({ name }) => name === speaker);
+function proofBy(nodes: readonly Node[], { stream, ...line }: Said): Proof[] {
+  const node = nodes.find(({ name }) => name === stream);
   return node ? [{ ...line, node, weight: 4 }] : [];
 }
 

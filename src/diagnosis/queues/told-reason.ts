@@ -24,7 +24,7 @@ export function toldReason(input: Case, dam: Dam): Partial<Hypothesis> | undefin
 
 /** Head-of-line blocking. */
 function blockedByOne({ queue: { stuckAt }, receivers }: Dam): Partial<Hypothesis> | undefined {
-  const node = receivers.find(({ name }) => name === stuckAt?.first.speaker);
+  const node = receivers.find(({ name }) => name === stuckAt?.first.stream);
   if (stuckAt === undefined || node === undefined) return undefined;
   return {
     pattern: 'poison-message',

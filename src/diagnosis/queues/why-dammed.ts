@@ -134,7 +134,7 @@ function dead(input: Case, { queue, receivers }: Dam): Reading | undefined {
     toMs: queue.startMs + EDGE_MS,
   }).find(
     ({ observer, subjects }) =>
-      observer.kind === 'broker' && subjects.every((one) => one === node || one.speakers.length === 0),
+      observer.kind === 'broker' && subjects.every((one) => one === node || one.streams.length === 0),
   );
   if (closed === undefined) return undefined;
   return {

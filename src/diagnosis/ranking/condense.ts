@@ -54,7 +54,7 @@ export function condense(ranked: readonly Ranked[], nodes: readonly Node[]): Ran
 function earlierFirst(ranked: readonly Ranked[]): Ranked[] {
   const kindOf = (one: Ranked): string | undefined =>
     faultOf(one) && one.confidence >= SURE && !ranked.some((other) => isBeside(one, other))
-      ? `${one.hypothesis.pattern} ${one.hypothesis.culprits[0]?.family}`
+      ? `${one.hypothesis.pattern} ${one.hypothesis.culprits[0]?.cluster}`
       : undefined;
   return [faultOf, kindOf].reduce(byTime, [...ranked]);
 }
@@ -82,7 +82,7 @@ function sharedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
   const isAlike = (other: Ranked): boolean =>
     other.causedBy === undefined &&
     harmOf(other) === harmOf(one) &&
-    other.hypothesis.culprits[0]?.family === culprits[0]?.family &&
+    other.hypothesis.culprits[0]?.cluster === culprits[0]?.cluster &&
     overlap(other.hypothesis, one.hypothesis, SAME_TIME_MS) &&
     (reason === undefined || Math.abs(other.hypothesis.startMs - one.hypothesis.startMs) <= AT_ONCE_MS);
   return `with ${all.findIndex(isAlike)}`;
@@ -119,7 +119,7 @@ function stoppedWith(one: Ranked, all: readonly Ranked[]): string | undefined {
     other.hypothesis.pattern === pattern &&
     other.hypothesis.culprits.length === 1 &&
     other.hypothesis.occurrences === undefined &&
-    other.hypothesis.culprits[0]?.family === culprits[0]?.family &&
+    other.hypothesis.culprits[0]?.cluster === culprits[0]?.cluster &&
     other.hypothesis.nodes.some(
       (node) => nodes.includes(node) && ![...culprits, ...other.hypothesis.culprits].includes(node),
     ) &&

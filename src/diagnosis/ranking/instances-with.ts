@@ -21,11 +21,11 @@ export function instancesWith(
     other.causedBy === undefined &&
     !other.hypothesis.background &&
     harmOf(other) === harmOf(one) &&
-    other.hypothesis.culprits.every(({ family }) => family === node.family) &&
+    other.hypothesis.culprits.every(({ cluster: family }) => family === node.cluster) &&
     Math.abs(other.hypothesis.startMs - one.hypothesis.startMs) <= NEXT_CALL_MS &&
     overlap(other.hypothesis, one.hypothesis, NEXT_CALL_MS);
   const struck = distinct(all.filter(isAlike).flatMap(({ hypothesis }) => hypothesis.culprits));
-  const isOfAll = nodes.every((other) => other.family !== node.family || struck.includes(other));
+  const isOfAll = nodes.every((other) => other.cluster !== node.cluster || struck.includes(other));
   return isOfAll && struck.length > 1 && isAlike(one) ? `${all.findIndex(isAlike)}` : undefined;
 }
 

@@ -17,7 +17,7 @@ const SLACK_MS = 2_000;
 
 /** The machine on which all culprits run beside other servers, where the fault is of a kind that befalls whole machines. */
 export function machineOf({ pattern, culprits, background, partial }: Hypothesis): Node | undefined {
-  const [machine, ...others] = new Set(culprits.map(({ housed }) => housed?.machine));
+  const [machine, ...others] = new Set(culprits.map(({ colocated: housed }) => housed?.machine));
   return BEFELL.has(pattern) && !background && !partial && others.length === 0 ? machine : undefined;
 }
 

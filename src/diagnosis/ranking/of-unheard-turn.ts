@@ -29,7 +29,7 @@ export function ofUnheardTurn(model: ClusterModel, absence: Hypothesis): Hypothe
     return absence;
   const backMs = endMs ?? absence.lastToldMs ?? lastMissedMs(model, node);
   const isOver = endMs !== undefined || backMs <= model.input.endMs - CALM_MS;
-  if (node.speakers.length > 0) return isOver ? ifBrief(absence, backMs) : absence;
+  if (node.streams.length > 0) return isOver ? ifBrief(absence, backMs) : absence;
   const fellows = fellowsOf(model, node, absence.nodes);
   const restarted = fellows.filter((fellow) => hadItsTurn(model, fellow, startMs, backMs));
   const also = `${summary} ${listNames(restarted)} had a planned restart around then`;
@@ -80,8 +80,8 @@ function cameLate({ input, lives }: ClusterModel, node: Node, missedMs: number):
   if (observationsAbout(input, node).some(({ tone, timeMs }) => tone === 'good' && timeMs < missedMs))
     return false;
   return [...lives].some(
-    ([{ family }, [first]]) =>
-      family === node.family && first?.startBy !== undefined && missedMs <= first.startMs + FIRST_TRIES_MS,
+    ([{ cluster: family }, [first]]) =>
+      family === node.cluster && first?.startBy !== undefined && missedMs <= first.startMs + FIRST_TRIES_MS,
   );
 }
 
@@ -92,9 +92,9 @@ function lastMissedMs({ input }: ClusterModel, node: Node): number {
 
 /** Those of its software; where that is not known, of the software of those who missed it. */
 function fellowsOf({ input }: ClusterModel, node: Node, witnesses: readonly Node[]): Node[] {
-  const own = input.nodes.filter(({ family }) => family === node.family);
-  const families = distinct(witnesses.map(({ family }) => family));
-  return own.length > 0 ? own : input.nodes.filter(({ family }) => families.includes(family));
+  const own = input.nodes.filter(({ cluster: family }) => family === node.cluster);
+  const families = distinct(witnesses.map(({ cluster: family }) => family));
+  return own.length > 0 ? own : input.nodes.filter(({ cluster: family }) => families.includes(family));
 }
 
 function hadItsTurn({ lives }: ClusterModel, fellow: Node, fromMs: number, toMs: number): boolean {

@@ -43,7 +43,7 @@ function mayBeItsAddress(absence: Hypothesis, fault: Hypothesis): boolean {
   return (
     AWAY.has(fault.pattern) &&
     fault.culprits.some(({ hosts }) => hosts.size === 0) &&
-    absence.culprits.some(({ name, speakers }) => speakers.length === 0 && isAddress(name))
+    absence.culprits.some(({ name, streams }) => streams.length === 0 && isAddress(name))
   );
 }
 

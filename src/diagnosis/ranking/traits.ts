@@ -55,7 +55,7 @@ function isStructural(model: ClusterModel, hypothesis: Hypothesis): boolean {
 }
 
 function shareHeard(nodes: readonly Node[]): number {
-  const heard = nodes.filter((node) => node.speakers.length > 0).length;
+  const heard = nodes.filter((node) => node.streams.length > 0).length;
   return nodes.length === 0 ? 1 : heard / nodes.length;
 }
 

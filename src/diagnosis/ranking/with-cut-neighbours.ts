@@ -12,12 +12,12 @@ export function withCutNeighbours({ input }: ClusterModel, cut: Hypothesis): Hyp
   const isMeanwhile = ({ tone, timeMs }: { tone: string; timeMs: number }): boolean =>
     tone === 'bad' && timeMs >= cut.startMs && timeMs <= (cut.endMs ?? input.endMs);
   const isAtOdds = (node: Node): boolean => {
-    const isFellow = ({ family }: Node): boolean => family === node.family;
+    const isFellow = ({ cluster: family }: Node): boolean => family === node.cluster;
     return (
       observationsBy(input, node).some((seen) => isMeanwhile(seen) && seen.subjects.some(isFellow)) &&
       observationsAbout(input, node).some((seen) => isMeanwhile(seen) && isFellow(seen.observer))
     );
   };
-  const beside = cut.culprits[0]?.housed?.servers.filter(isAtOdds) ?? [];
+  const beside = cut.culprits[0]?.colocated?.servers.filter(isAtOdds) ?? [];
   return { ...cut, culprits: distinct(cut.culprits, beside), nodes: distinct(cut.nodes, beside) };
 }

@@ -90,7 +90,7 @@ export function refutationsOf(model: ClusterModel, cause: Hypothesis, rival: str
 
 /** What the silence of the culprits leaves open. */
 export function leftOpen(model: ClusterModel, cause: Hypothesis, rival: string): string[] {
-  if (cause.culprits.every((node) => node.speakers.length === 0))
+  if (cause.culprits.every((node) => node.streams.length === 0))
     return [`no log of ${listNames(cause.culprits)} was provided to confirm or refute it`];
   const silent = conductsOf(model, cause).filter(({ wrote }) => wrote === 0);
   if (rival === 'network-partition')

@@ -61,8 +61,8 @@ function allTheTime(startMs: number, { node, aheadMs, moments }: WrongClock): Hy
 }
 
 /** Times to the second differ by one whenever it turns between two records. */
-function isOneTick({ offsetMs, sightings }: NodeFact & { kind: 'clock-offset' }): boolean {
-  return Math.abs(offsetMs) <= 1_000 && sightings.every(({ timeMs = 0 }) => timeMs % 1_000 === 0);
+function isOneTick({ offsetMs, excerpts }: NodeFact & { kind: 'clock-offset' }): boolean {
+  return Math.abs(offsetMs) <= 1_000 && excerpts.every(({ timeMs = 0 }) => timeMs % 1_000 === 0);
 }
 
 const WAITS = [
@@ -127,7 +127,7 @@ function disorderedNodes(model: ClusterModel): Set<Node> {
 function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hypothesis {
   const starts = facts.map((fact) => fact.startMs);
   const proofs: Proof[] = facts.flatMap((fact) =>
-    fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node, weight: 5 })),
+    fact.excerpts.slice(0, 4).map((excerpt) => ({ ...excerpt, node, weight: 5 })),
   );
   const kinds = new Set(facts.map((fact) => fact.kind));
   const forwards = facts.find((fact) => fact.kind === 'time-forwards');
@@ -156,7 +156,7 @@ function fromFacts(node: Node, facts: readonly NodeFact[], worstMs: number): Hyp
     title: `the clock on ${node.name} was off by about ${duration(offMs)}`,
     summary: `${kinds.has('time-backwards') ? `Its timestamps jump ${leapt ? 'forward' : 'back'} by ${duration(offMs)}` : `Its timestamps differ from those of other nodes by ${duration(offMs)}`}${forwards && backwards ? ` and ${leapt ? 'back' : 'forward'} again later` : ''}.`,
     // What others wrote of the same ids says nothing without its counterpart.
-    proofs: backwards ? proofs.filter(({ file }) => file === backwards.sightings[0]?.file) : proofs,
+    proofs: backwards ? proofs.filter(({ file }) => file === backwards.excerpts[0]?.file) : proofs,
     contrasts: distinct([backwards ?? [], forwards ?? []].flat(), facts).flatMap(notedContrasts),
     support: proofs.length,
     strength: Math.min(0.96, 0.75 + 0.08 * kinds.size + (Math.abs(worstMs) > 10_000 ? 0.08 : 0)),
@@ -170,7 +170,7 @@ function firstStepBack(facts: readonly NodeFact[]): NodeFact | undefined {
   const steps = facts.filter(({ kind }) => kind === 'time-backwards');
   const [first] = steps;
   return steps
-    .filter((step) => step === first || step.sightings[0]?.file !== first?.sightings[0]?.file)
+    .filter((step) => step === first || step.excerpts[0]?.file !== first?.excerpts[0]?.file)
     .filter(({ endMs }) => Math.abs(endMs - (first?.endMs ?? 0)) <= SAME_STEP_MS)
     .sort((a, b) => b.startMs - a.startMs)[0];
 }
@@ -215,7 +215,7 @@ function withoutLateMessages(words: readonly Observation[]): readonly Observatio
 
 const SAME_MATTER_MS = 60_000;
 
-/** The node that a record names; else the one alone that its speaker names in such words about then; else the speaker. */
+/** The node that a record names; else the one alone that its stream names in such words about then; else the stream. */
 function whoseClock({ observer, subjects, timeMs }: Observation, words: readonly Observation[]): Node {
   const near = words.filter(
     (other) => other.observer === observer && Math.abs(other.timeMs - timeMs) <= SAME_MATTER_MS,

@@ -85,7 +85,7 @@ function isAnyRestarted({ lives, isExcused, isForming }: ClusterModel, timeMs: n
       isExcused(node, timeMs) &&
       !isForming(node, timeMs) &&
       own.at(-1)?.ending === 'running' &&
-      [...lives.keys()].some((other) => other !== node && other.family === node.family),
+      [...lives.keys()].some((other) => other !== node && other.cluster === node.cluster),
   );
 }
 
@@ -254,7 +254,7 @@ function livelocks(model: ClusterModel): Hypothesis[] {
       summary: `${first.growing} grew by ${first.grownBy} while ${first.stuck} did not change from ${clock(first.startMs)} to ${clock(first.endMs)}.`,
       contrasts: together.flatMap(notedContrasts),
       proofs: together.flatMap((fact) =>
-        fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
+        fact.excerpts.slice(0, 4).map((excerpt) => ({ ...excerpt, node: fact.node, weight: 4 })),
       ),
     },
   ];

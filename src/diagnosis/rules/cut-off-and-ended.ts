@@ -64,7 +64,7 @@ function contentFellows(
   const [first] = said;
   if (first === undefined) return [];
   const span = { fromMs: first.timeMs - AROUND_MS, toMs: endMs + AROUND_MS };
-  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  const fellows = input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
   if (said.some(({ subjects }) => subjects.some((other) => fellows.includes(other)))) return [];
   if (observationsOf(input, UNANSWERED, span).some(({ observer }) => fellows.includes(observer))) return [];
   const busy = fellows.filter((other) => input.activity.get(other)?.count(first.timeMs, span.toMs));

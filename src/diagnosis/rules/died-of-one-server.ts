@@ -42,7 +42,7 @@ function gone(model: ClusterModel, server: Node, calls: readonly Observation[]):
   const callers = distinct(calls.map(({ observer }) => observer));
   const [first, last] = [calls[0], calls.at(-1)];
   if (!first || !last || callers.length < CALLERS) return [];
-  const hasLog = server.speakers.length > 0;
+  const hasLog = server.streams.length > 0;
   if (hasLog && isAccountedFor(model, server, first.timeMs - AROUND_MS, last.timeMs)) return [];
   const isRefused = calls.some(({ signal }) => signal === 'connection-refused');
   const endMs = model.crashes.findLast(

@@ -89,14 +89,14 @@ function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
     const isMeant = (node: Node): boolean =>
       isExcused(node, fact.startMs) ||
       observationsOf(input, ['role-replica', 'role-primary']).some(
-        (seen) => seen.observer.family === node.family,
+        (seen) => seen.observer.cluster === node.cluster,
       );
     // Before its log begins, nobody knows what a worker did.
     const isUnheard = (node: Node): boolean =>
       (input.activity.get(node)?.firstMs ?? 0) > fact.startMs - LASTING_MS;
     // Both serve a fellow that has just come.
     const isNewcomer = (node: Node): boolean =>
-      node.family === other.family &&
+      node.cluster === other.cluster &&
       Math.abs((input.activity.get(node)?.firstMs ?? 0) - fact.startMs) <= LASTING_MS;
     return pair.some(isMeant) || pair.some(isUnheard) || input.nodes.some(isNewcomer) ? [] : [{ fact, pair }];
   });
@@ -112,8 +112,8 @@ function sharedTasks({ input, isExcused }: ClusterModel): Hypothesis[] {
       nodes: workers,
       title: `${listNames(workers)} processed the same tasks`,
       summary: `${opening(during(fact.startMs, fact.endMs))}, ${listNames(pair)} both logged ${counted(fact.ids, 'value')} of ${fact.field || 'an ID'}, typically ${duration(fact.apartMs)} apart; previously each appeared on only one of them.`,
-      proofs: fact.sightings.map((sighting, i) => ({
-        ...sighting,
+      proofs: fact.excerpts.map((excerpt, i) => ({
+        ...excerpt,
         node: pair[i % 2] ?? fact.node,
         weight: 4,
       })),

@@ -34,7 +34,7 @@ const WORDED = 0.15;
  * release or a setting, is at fault.
  */
 export function failingRelease(model: ClusterModel): Hypothesis[] {
-  const families = [...groupBy(model.input.nodes, ({ family }) => family).values()];
+  const families = [...groupBy(model.input.nodes, ({ cluster: family }) => family).values()];
   const restarted = families.flatMap((members) => {
     const rollout = failingRollout(model, members);
     if (rollout && rollout.culprits.length > 1) return rollout;

@@ -45,7 +45,7 @@ const LASTING_MS = 10_000;
 function crowdedNodes(model: ClusterModel): Hypothesis[] {
   return factsOf(model.input, 'latency-shift').flatMap((fact) => {
     const { node, startMs, endMs } = fact;
-    const fellows = model.input.nodes.filter((other) => other !== node && other.family === node.family);
+    const fellows = model.input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
     const workOf = (each: Node): number => shareOfUsualWork(model, each, startMs, endMs) ?? 0;
     const isAsUsual = (each: Node): boolean =>
       workOf(each) >= AS_USUAL[0] && workOf(each) <= AS_USUAL[1] && !isSlow(model, each, startMs, endMs);
@@ -141,7 +141,7 @@ function crowdAt(model: ClusterModel, group: readonly HotKey[]): Hypothesis[] {
 /** The node that a key is named after: its value is the name of one that speaks (`shard "stock2"`). */
 function shardNamed({ input }: ClusterModel, value: string): Node | undefined {
   const named = input.nodes.find((node) => node.name.toLowerCase() === value.toLowerCase());
-  return named !== undefined && named.speakers.length > 0 ? named : undefined;
+  return named !== undefined && named.streams.length > 0 ? named : undefined;
 }
 
 /** Of nodes that all see the crowd, the one that the others name: they call it. Where none does, any may be it. */

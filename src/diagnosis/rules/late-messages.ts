@@ -90,7 +90,7 @@ function delayOf(model: ClusterModel, fact: LateFact): Hypothesis {
 function deadFellows({ crashes }: ClusterModel, { node, startMs }: LateFact): Node[] {
   return crashes
     .filter(({ fromMs, toMs = startMs }) => fromMs <= startMs && toMs >= startMs)
-    .flatMap((crash) => (crash.node.family === node.family ? crash.node : []));
+    .flatMap((crash) => (crash.node.cluster === node.cluster ? crash.node : []));
 }
 
 /** Whether a sender alone is late to the same receiver meanwhile: what hangs on its messages comes late with them. */

@@ -25,7 +25,7 @@ const AT_LEAST = 4;
  * counted. Three are enough where each time the one who led was lost, or where several were that lived on.
  */
 export function leaderElectionChurn(model: ClusterModel): Hypothesis[] {
-  const byFamily = groupBy(model.leadership.reigns, ({ leader }) => leader.family);
+  const byFamily = groupBy(model.leadership.reigns, ({ leader }) => leader.cluster);
   return [...byFamily.values()].flatMap((reigns) => {
     const lost = new Map(reigns.map((reign, i) => [reign, lostLeader(model, reigns[i - 1], reign)]));
     const changes = reigns.filter((reign, i) => (i > 0 || lost.get(reign)) && !isPlanned(model, reign));
@@ -151,7 +151,7 @@ function churn(run: readonly Reign[]): Hypothesis {
 function isPlanned(model: ClusterModel, reign: Reign): boolean {
   if (model.isExcused(reign.leader, reign.startMs)) return true;
   const before = model.leadership.reigns.findLast(
-    (other) => other.startMs < reign.startMs && other.leader.family === reign.leader.family,
+    (other) => other.startMs < reign.startMs && other.leader.cluster === reign.leader.cluster,
   )?.leader;
   return before !== undefined && model.isExcused(before, reign.startMs);
 }

@@ -50,7 +50,7 @@ function looksInVain({ input }: ClusterModel, { observer, timeMs }: Observation)
 /** What the others say of a leader whom they chose meanwhile; nothing where another of them is without one or without a quorum too. */
 function choiceOf(model: ClusterModel, lost: Observation): Observation[] {
   const span = { fromMs: lost.timeMs - TOGETHER_MS, toMs: lost.timeMs + TOGETHER_MS };
-  const isFellow = (node: Node): boolean => node !== lost.observer && node.family === lost.observer.family;
+  const isFellow = (node: Node): boolean => node !== lost.observer && node.cluster === lost.observer.cluster;
   const others = observationsOf(model.input, ['quorum-lost', 'leader-lost'], span).filter(
     (seen) => isFellow(seen.observer) && (seen.signal === 'quorum-lost' || looksInVain(model, seen)),
   );
@@ -67,16 +67,16 @@ function choiceOf(model: ClusterModel, lost: Observation): Observation[] {
 
 /** Whether so many fellows are dead that the rest are no majority without it: whoever was chosen, was with its vote. */
 function isNeeded(model: ClusterModel, { observer, timeMs }: Observation): boolean {
-  const members = model.input.nodes.filter(({ family }) => family === observer.family);
+  const members = model.input.nodes.filter(({ cluster: family }) => family === observer.cluster);
   const dead = members.filter((node) => isDead(model, node, timeMs)).length;
   return dead > 0 && (members.length - dead - 1) * 2 <= members.length;
 }
 
 /** What two or more fellows said of the leader that they still have: none of them misses one, or is away, meanwhile. */
 function keptLeader(model: ClusterModel, { signal, observer, timeMs }: Observation): Observation[] {
-  const isFellow = (node: Node): boolean => node !== observer && node.family === observer.family;
+  const isFellow = (node: Node): boolean => node !== observer && node.cluster === observer.cluster;
   const reign = model.leadership.reigns.findLast(
-    ({ leader, startMs }) => startMs <= timeMs && leader.family === observer.family,
+    ({ leader, startMs }) => startMs <= timeMs && leader.cluster === observer.cluster,
   );
   if (signal !== 'leader-lost' || reign === undefined || reign.leader === observer) return [];
   const span = { fromMs: timeMs - TOO_LONG_MS, toMs: timeMs + TOO_LONG_MS };

@@ -19,7 +19,7 @@ export function leftEmptyLog(model: ClusterModel): Hypothesis[] {
   const { directory, emptyLogs = [] } = model.input;
   return emptyLogs.flatMap(({ owner, file }) => {
     const node = directory.resolve(owner);
-    return node?.speakers.length === 0 ? absent(model, node, familyOf(owner), file) : [];
+    return node?.streams.length === 0 ? absent(model, node, familyOf(owner), file) : [];
   });
 }
 

@@ -50,11 +50,11 @@ function brokenWay(model: ClusterModel, edges: readonly Edge[], passed: readonly
   if (first === undefined) return [];
   const { observer: caller, subject: server, timeMs: fromMs } = first;
   const toMs = edges.at(-1)?.timeMs ?? fromMs;
-  if (caller.family === server.family || toMs - fromMs < LEAST_MS) return [];
+  if (caller.cluster === server.cluster || toMs - fromMs < LEAST_MS) return [];
   const isContent = (observer: Node): boolean =>
     (shareOfUsualWork(model, observer, fromMs, toMs) ?? 0) >= WORKS_ON &&
     placesOf(observationsOf(input, FAILED, { observer, fromMs, toMs })).size <= edges.length * STRAY;
-  const fellows = input.nodes.filter((node) => node !== caller && node.family === caller.family);
+  const fellows = input.nodes.filter((node) => node !== caller && node.cluster === caller.cluster);
   if (fellows.length === 0 || !fellows.every(isContent) || isSlow(model, server, fromMs, toMs)) return [];
   const answers = [
     ...observationsAbout(input, caller),

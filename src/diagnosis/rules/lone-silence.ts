@@ -90,7 +90,7 @@ function heldUpBy(model: ClusterModel, silence: Silence): Node[] {
   const { node, startMs, endMs } = silence;
   const slow = factsOf(model.input, 'latency-shift').filter(
     (fact) =>
-      fact.node.family !== node.family &&
+      fact.node.cluster !== node.cluster &&
       fact.shiftedMs >= LONG_MS &&
       fact.startMs - fact.openingMs >= startMs - RESTART_MS &&
       fact.endMs >= endMs &&
@@ -123,7 +123,8 @@ function silentMeanwhile(silences: readonly Silence[], { node, startMs, endMs, g
 
 /** The timeout with which a caller breaks its own silence while that of a server goes on: it was waiting, not at rest. */
 function timeoutAtEnd({ input }: ClusterModel, caller: Silence, server: Silence): Observation | undefined {
-  if (caller.node.family === server.node.family || caller.endMs > server.endMs - AT_ONCE_MS) return undefined;
+  if (caller.node.cluster === server.node.cluster || caller.endMs > server.endMs - AT_ONCE_MS)
+    return undefined;
   const then = { observer: caller.node, fromMs: caller.endMs, toMs: caller.endMs };
   return observationsOf(input, WAITED, then).find(({ subjects }) =>
     subjects.every((node) => node === server.node),

@@ -50,7 +50,7 @@ function duplicates(model: ClusterModel): Hypothesis[] {
       title: `${fact.node.name} processed the same messages more than once`,
       summary: `${opening(during(fact.startMs, fact.endMs))}, it repeated the same step for ${counted(fact.ids, 'ID')}${fact.field && ` ("${fact.field}")`}, ${counted(fact.extra, 'extra time')} in total; normally each appears once.`,
       proofs: [
-        ...fact.sightings.map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
+        ...fact.excerpts.map((excerpt) => ({ ...excerpt, node: fact.node, weight: 4 })),
         ...redelivered.slice(0, 3).map((seen) => proofOf(seen, 3)),
       ],
       support: fact.extra + redelivered.length,
@@ -136,7 +136,7 @@ function losses(model: ClusterModel): Hypothesis[] {
     const isMoment = fact.endMs - fact.startMs < MOMENT_MS;
     const strength =
       Math.min(0.65, 0.4 + 0.01 * fact.missing) - (isOfPlannedStop(model, fact) || isMoment ? 0.25 : 0);
-    const sender = model.input.nodes.filter(({ name }) => fact.ofSender && name === fact.sent.speaker);
+    const sender = model.input.nodes.filter(({ name }) => fact.ofSender && name === fact.sent.stream);
     const base = factBase(fact, strength);
     found.push({
       ...base,
@@ -145,7 +145,7 @@ function losses(model: ClusterModel): Hypothesis[] {
       culprits: sender.length > 0 ? sender : [fact.node],
       nodes: distinct([fact.node], sender),
       title: `${fact.node.name} left requests or messages unhandled (${fact.missing} in total)`,
-      summary: `${countedOf(fact.missing, fact.sent.ids, 'value')} of ${fact.field || 'an unnamed field'} never appeared in the lines that normally follow${sender.length > 0 ? `; all came from ${fact.sent.speaker}, while those from another sender arrived` : ''}.`,
+      summary: `${countedOf(fact.missing, fact.sent.ids, 'value')} of ${fact.field || 'an unnamed field'} never appeared in the lines that normally follow${sender.length > 0 ? `; all came from ${fact.sent.stream}, while those from another sender arrived` : ''}.`,
     });
   }
   return found;
@@ -171,8 +171,8 @@ function areOfCalls({ input }: ClusterModel, lost: NodeFact & MissingAnswerFact)
   const inTree = [...(input.callGraph ?? [])].flat(2);
   return (
     isRequestName(lost.field) &&
-    lost.sent.speaker !== lost.node.name &&
-    [lost.sent.speaker, lost.node.name].every((name) => inTree.some((node) => node.name === name))
+    lost.sent.stream !== lost.node.name &&
+    [lost.sent.stream, lost.node.name].every((name) => inTree.some((node) => node.name === name))
   );
 }
 

@@ -64,16 +64,16 @@ function hypothesisOf(
     (seen) => !isNotice(seen) && (seen.observer === newcomer || isExcerpt(model.input)),
   );
   if (!culprit || !(lasts || givesUp)) return undefined;
-  const speakers = distinct(episode.map(({ observer }) => observer));
+  const streams = distinct(episode.map(({ observer }) => observer));
   const kinds = groupBy(episode, ({ observer, templateId }) => `${observer.name} ${templateId}`);
   return {
     pattern: mistake.pattern,
     culprits: [culprit],
-    nodes: distinct([culprit], speakers, fellowsOf(model, culprit)),
+    nodes: distinct([culprit], streams, fellowsOf(model, culprit)),
     startMs: first.timeMs,
     endMs: endOfTrouble(model.input, episode),
     title: `${culprit.name} has ${mistake.has}`,
-    summary: `${listNames(speakers)} reported ${during(first.timeMs, last.timeMs)} that ${mistake.said}. A restart will not help: the cause is in the data or configuration.`,
+    summary: `${listNames(streams)} reported ${during(first.timeMs, last.timeMs)} that ${mistake.said}. A restart will not help: the cause is in the data or configuration.`,
     proofs: [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).map((seen) => proofOf(seen, 5)),
     support: countOf(episode),
     strength: lasts ? 0.95 : 0.8,
@@ -81,7 +81,7 @@ function hypothesisOf(
 }
 
 function fellowsOf({ input }: ClusterModel, node: Node): Node[] {
-  return input.nodes.filter(({ family }) => family === node.family);
+  return input.nodes.filter(({ cluster: family }) => family === node.cluster);
 }
 
 /** The one member that started just before the first such record: those that ran on have not changed. */

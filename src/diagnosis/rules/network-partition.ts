@@ -122,7 +122,7 @@ function isOneSided({ input }: ClusterModel, edges: readonly Edge[], cut: readon
   return cut.every((node) => {
     const told = testimoniesOf(edges, node);
     return (
-      told.some(({ observer }) => observer.family === node.family) &&
+      told.some(({ observer }) => observer.cluster === node.cluster) &&
       isGoneSince(input, node, told[0]?.timeMs ?? 0)
     );
   });

@@ -19,10 +19,10 @@ export function neverCame(model: ClusterModel): Hypothesis[] {
     isForming(observer, timeMs),
   );
   const isOfFellow = ({ observer, subjects: [node] }: Observation): boolean =>
-    node?.family === observer.family && node.speakers.length > 0;
+    node?.cluster === observer.cluster && node.streams.length > 0;
   const ofMembers = new Set(tries.filter(isOfFellow).map(({ templateId }) => templateId));
   const ofUnheard = tries.filter(
-    ({ templateId, subjects }) => ofMembers.has(templateId) && subjects[0]?.speakers.length === 0,
+    ({ templateId, subjects }) => ofMembers.has(templateId) && subjects[0]?.streams.length === 0,
   );
   return [...groupBy(ofUnheard, ({ subjects }) => subjects[0]).values()].flatMap((missed) =>
     absent(model, missed),
@@ -34,11 +34,11 @@ function absent({ input, outages }: ClusterModel, missed: readonly Observation[]
   const node = first?.subjects[0];
   if (!first || !node || outages.some(({ edges }) => edges.some(({ subject }) => subject === node)))
     return [];
-  const [met] = meetingsIn(input, first.observer.family);
+  const [met] = meetingsIn(input, first.observer.cluster);
   if (
     met === undefined ||
     observationsAbout(input, node).some(
-      ({ tone, observer }) => tone === 'good' && observer.family === first.observer.family,
+      ({ tone, observer }) => tone === 'good' && observer.cluster === first.observer.cluster,
     )
   )
     return [];

@@ -16,7 +16,7 @@ export function neverLed(model: ClusterModel): Hypothesis[] {
   const { input } = model;
   if (observationsOf(input, LED).length > 0) return [];
   const said = observationsOf(input, LEADERLESS).filter(({ untimed }) => !untimed);
-  return [...groupBy(said, ({ observer }) => observer.family).values()].flatMap((own) =>
+  return [...groupBy(said, ({ observer }) => observer.cluster).values()].flatMap((own) =>
     unformed(model, own),
   );
 }

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { FIRST_LINES } from '../../scan/unworded-sighting.ts';
+import { FIRST_LINES } from '../../scan/unworded-excerpt.ts';
 import { type Observation, observationsOf, placesOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, listNames, proofOf } from '../hypothesis.ts';
 import { ANSWERED, NO_ANSWER } from '../signal-groups.ts';
@@ -23,7 +23,7 @@ const AT_WORK = 8;
  */
 export function offlineMember(model: ClusterModel): Hypothesis[] {
   return model.input.nodes.flatMap((node) => {
-    const fellows = model.input.nodes.filter((other) => other !== node && other.family === node.family);
+    const fellows = model.input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
     const isCompared = fellows.length >= LEAST_FELLOWS;
     const complaints = observationsOf(model.input, isCompared ? NO_ANSWER : ['no-route'], {
       observer: node,

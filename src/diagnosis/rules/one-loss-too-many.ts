@@ -77,7 +77,7 @@ function stopBesideSurvivor(
   const { node, wasStopped, seen, fromMs, toMs } = absentee;
   const untilMs = Math.min(toMs, input.endMs);
   const runsOn = (life: Life): boolean =>
-    life.node.family === node.family &&
+    life.node.cluster === node.cluster &&
     life.startMs < fromMs &&
     (life.ending === 'running' || life.endMs > toMs);
   if (!wasStopped || !isExcused(node, fromMs) || untilMs - fromMs < LEFT_ALONE_MS) return undefined;

@@ -23,9 +23,13 @@ const SAME_STEP_MS = 1_000;
 /** Tasks that a worker had in hand when its process ended, and that nobody took over for long while newer ones were done. */
 export function orphanedTasks({ input, lives }: ClusterModel): Hypothesis[] {
   return (input.tasks?.pools ?? []).flatMap((pool) => {
-    const families = workersOf(input, pool.attempts).map(({ family }) => family);
+    const families = workersOf(input, pool.attempts).map(({ cluster: family }) => family);
     // A fellow whose log is too long to follow may have taken them.
-    if (input.nodes.some(({ name, family }) => families.includes(family) && !input.tasks?.mentions.has(name)))
+    if (
+      input.nodes.some(
+        ({ name, cluster: family }) => families.includes(family) && !input.tasks?.mentions.has(name),
+      )
+    )
       return [];
     const left = leftTasks(input, pool);
     const ended = workersOf(input, pool.attempts)
@@ -78,7 +82,7 @@ function leftTasks(input: Case, pool: WorkerPool): (Attempt & { nextMs: number }
   );
 }
 
-/** When another speaker tells of a further step of a task: not of what it says again and again, as that it is the oldest. */
+/** When another stream tells of a further step of a task: not of what it says again and again, as that it is the oldest. */
 function stepsAfter(mentions: Mentions, { id, last }: Attempt): number[] {
   const later = (mentions.get(id) ?? []).filter(({ timeMs }) => timeMs > last.timeMs + SAME_STEP_MS);
   return later.flatMap((one) =>

@@ -43,7 +43,7 @@ export function programErrors(model: ClusterModel): Hypothesis[] {
     (seen) =>
       seen.placedMs !== undefined && !isNews(seen) && !isOfStart(seen) && !explained.has(recordOf(seen)),
   );
-  return [...groupBy(thrown, ({ observer, signal }) => `${observer.family} ${signal}`).values()]
+  return [...groupBy(thrown, ({ observer, signal }) => `${observer.cluster} ${signal}`).values()]
     .flatMap((own) => troublesOf(own, CALM_MS))
     .flatMap((errors) => {
       const [firstMs, lastMs] = [errors[0]?.timeMs ?? 0, errors.at(-1)?.timeMs ?? 0];

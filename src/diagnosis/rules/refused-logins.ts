@@ -57,7 +57,7 @@ function refusedAt(
 ): Hypothesis {
   const kinds = groupBy(episode, (seen) => `${seen.observer.name} ${seen.signal} ${seen.templateId}`);
   const samples = [...kinds.values()].flatMap((kind) => kind.slice(0, 1)).slice(0, 8);
-  const speakers = distinct(episode.map((seen) => seen.observer));
+  const streams = distinct(episode.map((seen) => seen.observer));
   const what = episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshake' : 'login';
   const refused = episode.every(({ signal }) => signal === first.signal) ? what : 'authentication attempt';
   const [culprit] = culprits;
@@ -66,17 +66,17 @@ function refusedAt(
     ? `between ${culprit.name} and ${othersThan(culprit, episode)}`
     : `on ${listNames(culprits)}`;
   const span = { startMs: first.timeMs, endMs: last.timeMs };
-  const answers = rejectionsOf(input, speakers, span, ({ status }) => NOT_LET_IN.includes(status));
+  const answers = rejectionsOf(input, streams, span, ({ status }) => NOT_LET_IN.includes(status));
   const otherEnd = answers?.told ?? 'No line names the other side; look for a shared key or secret.';
   const unnamed = isOne && answers === undefined ? '' : ` ${otherEnd}`;
   return {
     pattern: 'tls-auth-failure',
     culprits,
-    nodes: distinct(culprits, speakers, answers?.servers ?? []),
+    nodes: distinct(culprits, streams, answers?.servers ?? []),
     startMs: first.timeMs,
     endMs: endOfTrouble(input, episode),
     title: `${what}s ${where} are rejected`,
-    summary: `${opening(during(first.timeMs, last.timeMs))}, ${listNames(speakers)} logged ${counted(countOf(episode), `rejected ${refused}`)}.${unnamed}`,
+    summary: `${opening(during(first.timeMs, last.timeMs))}, ${listNames(streams)} logged ${counted(countOf(episode), `rejected ${refused}`)}.${unnamed}`,
     proofs: [
       ...samples.map((seen) => proofOf(seen, seen.subjects.length > 0 ? 5 : 4)),
       ...(answers?.proofs ?? []),
@@ -95,7 +95,7 @@ function turnedAway({ input }: ClusterModel): Observation[] {
   const pairs = new Map<string, Observation[]>();
   for (const seen of observationsOf(input, ['permission-denied'])) {
     const [callee] = seen.subjects;
-    if (callee === undefined || callee === seen.observer || callee.speakers.length === 0) continue;
+    if (callee === undefined || callee === seen.observer || callee.streams.length === 0) continue;
     const key = `${seen.observer.name}\n${callee.name}`;
     pairs.set(key, [...(pairs.get(key) ?? []), seen]);
   }
@@ -117,7 +117,7 @@ function turnedAway({ input }: ClusterModel): Observation[] {
 function othersThan(culprit: Node, episode: readonly Observation[]): string {
   const ends = distinct(episode.flatMap((seen) => [seen.observer, ...seen.subjects.slice(0, 1)]));
   const all = ends.filter((node) => node !== culprit);
-  const heard = all.filter(({ speakers }) => speakers.length > 0);
+  const heard = all.filter(({ streams }) => streams.length > 0);
   // An address that no log claims may be the culprit's own.
   const others = culprit.hosts.size === 0 && heard.length > 0 ? heard : all;
   return others.length > 0 && others.length <= 2 ? others.map(({ name }) => name).join(' or ') : 'others';
@@ -128,7 +128,7 @@ function othersThan(culprit: Node, episode: readonly Observation[]): string {
  * must try more often, and a server may write several kinds of record for each try.
  */
 function isSlip(input: Case, episode: readonly Observation[]): boolean {
-  if (episode.some(({ subjects }) => subjects.some((node) => node.speakers.length > 0)))
+  if (episode.some(({ subjects }) => subjects.some((node) => node.streams.length > 0)))
     return countOf(episode) < neededIn(input, AT_LEAST);
   const tries = [...groupBy(episode, ({ observer }) => observer).values()].map((own) =>
     Math.max(...[...groupBy(own, ({ templateId }) => templateId).values()].map(countOf)),
@@ -145,7 +145,7 @@ const MANY_STRANGERS = 5;
 function isGuessing(input: Case, episode: readonly Observation[]): boolean {
   const strangers = distinct(episode.flatMap((seen) => seen.subjects));
   if (episode.some(({ signal }) => signal === 'tls-failure')) return false;
-  if (strangers.some((node) => node.speakers.length > 0)) return false;
+  if (strangers.some((node) => node.streams.length > 0)) return false;
   return (
     strangers.length >= MANY_STRANGERS ||
     (strangers.length > 0 && strangers.every((node) => isOutsider(input, node)))
@@ -183,7 +183,7 @@ const FORMED_CALM_MS = 15_000;
 function sinceFormed({ input, isForming }: ClusterModel, episode: readonly Observation[]): Observation[] {
   const isStarting = ({ observer, subjects, timeMs }: Observation): boolean =>
     [observer, ...subjects].some((node) => isForming(node, timeMs)) &&
-    !subjects.some((node) => node.family === observer.family && isLeftOut(input, node));
+    !subjects.some((node) => node.cluster === observer.cluster && isLeftOut(input, node));
   const spells = episodesOf(episode, FORMED_CALM_MS);
   const first = spells.findIndex((spell) => !spell.every(isStarting));
   return first < 0 ? [] : spells.slice(first).flat();
@@ -263,7 +263,7 @@ function isOfStop(
   { input, lives }: ClusterModel,
   { observer, signal, subjects, timeMs }: Observation,
 ): boolean {
-  const fellows = input.nodes.filter(({ family }) => family === observer.family);
+  const fellows = input.nodes.filter(({ cluster: family }) => family === observer.cluster);
   // What the next process is told, however soon, is of its settings.
   const isOfNext = (node: Node, next: Life | undefined): boolean =>
     node === observer && signal === 'auth-failure' && next !== undefined && timeMs > next.startMs;

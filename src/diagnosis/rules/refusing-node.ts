@@ -93,7 +93,7 @@ function refusedByAll(
   const span = { observer, fromMs: base.startMs, toMs: base.endMs ?? model.input.endMs };
   const all = observationsOf(model.input, ['connection-refused'], span);
   const called = distinct(all.flatMap(({ subjects }) => subjects)).filter(
-    ({ speakers }) => speakers.length > 0,
+    ({ streams }) => streams.length > 0,
   );
   if (called.length < 2) return undefined;
   return {

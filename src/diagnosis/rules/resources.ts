@@ -188,7 +188,7 @@ function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypo
     .filter(({ startMs }) => startMs < fault.startMs)
     .sort((a, b) => a.startMs - b.startMs);
   if (flood === undefined) return fault;
-  const { node, startMs, count, sightings } = flood;
+  const { node, startMs, count, excerpts } = flood;
   if (startMs >= fault.startMs - BORDER_MS) return { ...fault, startMs };
   return {
     ...fault,
@@ -196,7 +196,7 @@ function sinceFlood({ input, isForming }: ClusterModel, fault: Hypothesis): Hypo
     summary: `${fault.summary} It is dated from ${clock(startMs)}, when a flood of ${counted(count, 'similar line')} began on ${node.name}.`,
     proofs: [
       ...fault.proofs,
-      ...sightings.slice(0, 1).map((one) => ({ ...one, node, weight: 4.5, note: 'from the flood' })),
+      ...excerpts.slice(0, 1).map((one) => ({ ...one, node, weight: 4.5, note: 'from the flood' })),
     ],
   };
 }

@@ -1,4 +1,4 @@
-import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { isReported, type Observation, observationsOf } from '../case.ts';
 import { type ClusterModel, type Hypothesis, overlap, proofOf } from '../hypothesis.ts';

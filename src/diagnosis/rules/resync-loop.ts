@@ -114,8 +114,12 @@ function lagsOf(model: ClusterModel, replicas: readonly Node[], { fromMs, toMs }
 }
 
 /** Each start of a replica or of its source may begin with a copy, and so may each change of the source. */
-function hadReason({ lives, leadership }: ClusterModel, { family }: Node, { fromMs, toMs }: Span): boolean {
-  const starts = [...lives.values()].flat().filter(({ node, startBy }) => startBy && node.family === family);
-  const reigns = leadership.reigns.filter(({ leader }) => leader.family === family);
+function hadReason(
+  { lives, leadership }: ClusterModel,
+  { cluster: family }: Node,
+  { fromMs, toMs }: Span,
+): boolean {
+  const starts = [...lives.values()].flat().filter(({ node, startBy }) => startBy && node.cluster === family);
+  const reigns = leadership.reigns.filter(({ leader }) => leader.cluster === family);
   return [...starts, ...reigns].some(({ startMs }) => startMs > fromMs && startMs < toMs);
 }

@@ -116,7 +116,7 @@ function isStillEverywhere(
 
 /** Whether members of one cluster had merely finished forming it, or speak again because one of them is stopped. */
 function isOwnDoing(model: ClusterModel, nodes: readonly Node[], { fromMs, toMs }: Span): boolean {
-  if (nodes.some(({ family }) => family !== nodes[0]?.family)) return false;
+  if (nodes.some(({ cluster: family }) => family !== nodes[0]?.cluster)) return false;
   return (
     nodes.every((node) => settledWithFellows(model, node, fromMs, toMs)) ||
     nodes.some((node) => model.isExcused(node, toMs + BORDER_MS))

@@ -28,7 +28,7 @@ export function splitBrain(model: ClusterModel): Hypothesis[] {
   reigns.forEach((reign, i) => {
     const before = reigns
       .slice(0, i)
-      .findLast((other) => other.leader !== reign.leader && other.leader.family === reign.leader.family);
+      .findLast((other) => other.leader !== reign.leader && other.leader.cluster === reign.leader.cluster);
     if (!before || !areOfOneGroup(before, reign)) return;
     const deposed = before.leader;
     if (!isAlive(model, deposed, reign.startMs)) return;

@@ -59,7 +59,7 @@ function isOutcast(model: ClusterModel, { observer, timeMs }: Observation): bool
   return input.nodes.some(
     (fellow) =>
       fellow !== observer &&
-      fellow.family === observer.family &&
+      fellow.cluster === observer.cluster &&
       (input.activity.get(fellow)?.count(span.fromMs, span.toMs) ?? 0) > 0 &&
       !isDead(model, fellow, timeMs) &&
       observationsOf(input, ['quorum-lost'], { ...span, observer: fellow }).length === 0,
@@ -77,14 +77,14 @@ const PASSED_ON_MS = 2_000;
 /** Whether a client only tells what it was just told by a member of a cluster whose logs are there to be counted. */
 function isPassedOn(input: Case, { signal, observer, timeMs }: Observation): boolean {
   return observationsOf(input, [signal], { fromMs: timeMs - PASSED_ON_MS, toMs: timeMs }).some(
-    ({ observer: { family } }) =>
-      family !== observer.family && input.nodes.filter((node) => node.family === family).length >= COUNTED,
+    ({ observer: { cluster: family } }) =>
+      family !== observer.cluster && input.nodes.filter((node) => node.cluster === family).length >= COUNTED,
   );
 }
 
 /** Whether the logs of most of its fellows are missing, or end before it lost them, with no death or pause known. */
 function isAlone({ input, crashes, pauses, isExcused }: ClusterModel, node: Node, timeMs: number): boolean {
-  const members = input.nodes.filter(({ family }) => family === node.family);
+  const members = input.nodes.filter(({ cluster: family }) => family === node.cluster);
   const hasEnded = (member: Node): boolean =>
     (input.activity.get(member)?.lastMs ?? timeMs) < timeMs - CLOCKS_APART_MS &&
     observationsOf(input, UNREACHABLE, { observer: node, fromMs: timeMs - BEFORE_MS }).some(({ subjects }) =>

@@ -43,7 +43,7 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
       lastMs >= input.endMs - LASTING_MS;
     const isGivenUp = missed.some(
       (seen) =>
-        seen.observer.family === node.family &&
+        seen.observer.cluster === node.cluster &&
         seen.signal === 'connection-timeout' &&
         !isTroubledItself(input, seen, node),
     );
@@ -60,7 +60,7 @@ export function stillAway(model: ClusterModel): Hypothesis[] {
 /** Whether a witness and a third member, which writes on, miss each other about then: the witness is what both losses share. */
 function isTroubledItself(input: Case, { observer, timeMs }: Observation, missed: Node): boolean {
   const isThird = (node: Node): boolean =>
-    node !== missed && node.family === missed.family && (input.activity.get(node)?.lastMs ?? 0) > timeMs;
+    node !== missed && node.cluster === missed.cluster && (input.activity.get(node)?.lastMs ?? 0) > timeMs;
   const near = { fromMs: timeMs - LASTING_MS, toMs: timeMs + LASTING_MS };
   return observationsOf(input, ['connection-timeout'], near).some((seen) =>
     seen.observer === observer
@@ -85,7 +85,7 @@ function isDropped(input: Case, node: Node, missed: readonly Observation[]): boo
     ({ signal, timeMs, observer }) =>
       signal === 'peer-unreachable' &&
       timeMs <= input.endMs - LASTING_MS &&
-      input.nodes.some((other) => other !== node && other !== observer && other.family === node.family),
+      input.nodes.some((other) => other !== node && other !== observer && other.cluster === node.cluster),
   );
 }
 
@@ -100,7 +100,7 @@ function endsEarly({ input, isExcused, lives }: ClusterModel, node: Node): Hypot
   const { startMs } = silence;
   const wasBusy = (each: Node, untilMs: number): boolean =>
     (input.activity.get(each)?.count(untilMs - EARLY_MS, untilMs) ?? 0) >= USUAL_RECORDS;
-  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  const fellows = input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
   if (fellows.length === 0 || !fellows.every((other) => wasBusy(other, input.endMs))) return [];
   if (!wasBusy(node, startMs) || isExcused(node, startMs)) return [];
   return [

@@ -66,7 +66,7 @@ export function unnamedLoss(model: ClusterModel): Hypothesis[] {
       );
     });
     // Fellows of those who complain may wait for the same server without a word.
-    const waits = (node: Node): boolean => witnesses.some(({ family }) => family === node.family);
+    const waits = (node: Node): boolean => witnesses.some(({ cluster: family }) => family === node.cluster);
     const isServed = silent.some((node) => node.kind !== undefined && !waits(node));
     const [mute, ...more] = isServed ? silent.filter((node) => !waits(node)) : silent;
     return mute === undefined || more.length > 0 || witnesses.includes(mute)
@@ -103,7 +103,9 @@ function lossOf(
   )
     return [];
   const mayServe =
-    mute.kind !== undefined || mute.ports.size > 0 || witnesses.some(({ family }) => family === mute.family);
+    mute.kind !== undefined ||
+    mute.ports.size > 0 ||
+    witnesses.some(({ cluster: family }) => family === mute.cluster);
   const startMs = episode[0]?.timeMs ?? 0;
   return [
     {

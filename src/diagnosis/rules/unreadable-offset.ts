@@ -21,7 +21,8 @@ export function unreadableOffset({ input }: ClusterModel): Hypothesis[] {
   return [...groupBy(failures, placeIn)].flatMap(([place, tries]) => {
     const consumers = distinct(tries.map(({ observer }) => observer));
     const [startMs, endMs] = [tries[0]?.timeMs ?? 0, tries.at(-1)?.timeMs ?? 0];
-    const isInTurn = consumers.length > 1 && consumers.every(({ family }) => family === consumers[0]?.family);
+    const isInTurn =
+      consumers.length > 1 && consumers.every(({ cluster: family }) => family === consumers[0]?.cluster);
     if (place === undefined || !isInTurn || tries.length < TRIES || endMs - startMs < LASTS_MS) return [];
     return {
       pattern: 'poison-message',

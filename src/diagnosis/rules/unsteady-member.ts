@@ -43,7 +43,7 @@ function isOnlyLost({ outages }: ClusterModel, node: Node): boolean {
   const edges = outages.flatMap(({ edges }) => edges);
   return (
     edges.length > 0 &&
-    edges.every(({ observer, subject }) => subject === node && observer.family !== node.family)
+    edges.every(({ observer, subject }) => subject === node && observer.cluster !== node.cluster)
   );
 }
 
@@ -97,7 +97,7 @@ function flapping(model: ClusterModel, node: Node, series: readonly Observation[
   if (!first || !last || losses.length < LOSSES) return undefined;
   if (losses.every((seen) => isMissedItself(model, seen, node))) return undefined;
   // Losses in quick turn are one outage, which others weigh from both ends.
-  const isMember = hasLog(model, node) || node.family === first.observer.family;
+  const isMember = hasLog(model, node) || node.cluster === first.observer.cluster;
   if (isMember && episodesOf(losses, CALM_MS).length < LOSSES) return undefined;
   const isBrisk = hasLog(model, node) && episodesOf(losses, BRISK_MS).length === 1;
   return {

@@ -1,5 +1,5 @@
 import type { Node } from '../../nodes/node-directory.ts';
-import { CRASH_REPORT } from '../../scan/unworded-sighting.ts';
+import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/group-by.ts';
 import { isReported, type Observation, observationsOf } from '../case.ts';
 import { onePerRecord } from '../complaints.ts';

@@ -71,7 +71,7 @@ export function calleesOf({ directory, nodes }: Case, fact: BadAnswers): Node[] 
   );
   const name = serviceCalled(fact.service);
   if (name === undefined) return fact.service === undefined ? distinct(servers) : [fact.node];
-  if (fact.spared.length > 0 || servers.some(({ speakers }) => speakers.length > 0)) return distinct(servers);
+  if (fact.spared.length > 0 || servers.some(({ streams }) => streams.length > 0)) return distinct(servers);
   const own = instancesCalled(fact.service, nodes).filter((node) => node !== fact.node);
   return own.length > 0 ? own : [directory.byHostName(name)];
 }

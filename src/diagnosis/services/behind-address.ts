@@ -7,7 +7,7 @@ import { silentCallees, toldOf } from './silent-callees.ts';
 export function behindAddress({ input }: ClusterModel, loss: Hypothesis): Hypothesis {
   const [address, ...others] = loss.culprits;
   const isLoss = AWAY.has(loss.pattern) || loss.pattern === 'node-crash';
-  if (!isLoss || address === undefined || address.speakers.length > 0 || others.length > 0) return loss;
+  if (!isLoss || address === undefined || address.streams.length > 0 || others.length > 0) return loss;
   const callers = loss.nodes.filter((node) => node !== address);
   const silent = isAddress(address.name) ? silentCallees(input, callers, loss) : undefined;
   if (silent === undefined) return loss;

@@ -16,7 +16,7 @@ export function contentFellows(
   { startMs, endMs = input.endMs }: Hypothesis,
   leastRecords = AT_WORK,
 ): Node[] {
-  const fellows = input.nodes.filter((other) => other !== node && other.family === node.family);
+  const fellows = input.nodes.filter((other) => other !== node && other.cluster === node.cluster);
   const isContent = (observer: Node): boolean =>
     (input.activity.get(observer)?.count(startMs, endMs) ?? 0) >= leastRecords &&
     observationsOf(input, NO_ANSWER, { observer, fromMs: startMs, toMs: endMs }).length === 0;
@@ -47,7 +47,7 @@ export function besideFellows(input: Case, slow: Hypothesis, node: Node): Hypoth
 /** A quiet server that is taken to stand still, as a broken link where one instance of its callers misses it and the others do not. */
 export function unlessMissedByOne(input: Case, still: Hypothesis): Hypothesis {
   const [server, caller, ...more] = still.nodes;
-  if (!still.undecided || !server || !caller || more.length > 0 || caller.family === server.family)
+  if (!still.undecided || !server || !caller || more.length > 0 || caller.cluster === server.cluster)
     return still;
   const others = instancesAmong(contentFellows(input, caller, still, 0), caller);
   if (others.length === 0) return still;

@@ -23,7 +23,7 @@ export function blameAwaited({ input }: ClusterModel, slow: Hypothesis, slowReco
     toMs: slow.endMs ?? input.endMs,
   }).filter(
     ({ subjects: [callee] }) =>
-      callee !== undefined && callee.family !== observer.family && !slow.nodes.includes(callee),
+      callee !== undefined && callee.cluster !== observer.cluster && !slow.nodes.includes(callee),
   );
   if (countOf(waits) < Math.max(AT_LEAST, slowRecords * SHARE)) return slow;
   const callees = distinct(waits.flatMap(({ subjects }) => subjects.slice(0, 1)));

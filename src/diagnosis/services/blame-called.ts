@@ -20,12 +20,12 @@ export function blameCalled(input: Case, failing: Hypothesis, errors: number): H
     ({ observer, subjects: [callee] }) =>
       culprits.includes(observer) &&
       callee !== undefined &&
-      !failing.nodes.some(({ family }) => family === callee.family),
+      !failing.nodes.some(({ cluster: family }) => family === callee.cluster),
   );
   const callee = lowestOf(calls, dependenciesOf(input));
   const told = calls.filter(({ subjects }) => subjects[0] === callee);
   if (callee === undefined || countOf(told) < Math.max(AT_LEAST, errors * SHARE)) return failing;
-  const instances = callee.speakers.length === 0 ? instancesCalled(callee.name, input.nodes) : [];
+  const instances = callee.streams.length === 0 ? instancesCalled(callee.name, input.nodes) : [];
   const blamed = instances.length > 0 ? instances : [callee];
   const callers = listNames(distinct(told.map(({ observer }) => observer)));
   return {

@@ -70,7 +70,8 @@ function cascadeIn(
   const [root, times = 0] = ends[0] ?? [];
   const errors = episode.filter((seen) => seen.signal === 'upstream-failed');
   const isChain = complaints.some(
-    ({ observer, subjects }) => blamed.has(observer) && subjects.some((node) => node.family === root?.family),
+    ({ observer, subjects }) =>
+      blamed.has(observer) && subjects.some((node) => node.cluster === root?.cluster),
   );
   if (!root || !isChain || errors.length < LEAST.ofErrors || isExcused(root, first.timeMs)) return undefined;
   const ofRoot = episode.filter(({ subjects }) => subjects.includes(root));
@@ -78,7 +79,7 @@ function cascadeIn(
   const seconds = new Set(ofRoot.map(({ timeMs }) => Math.round(timeMs / 1_000))).size;
   if (seconds < LEAST.seconds && countOf(onePerRecord(ofRoot)) < LEAST.atOnce) return undefined;
   const culprits = ends.flatMap(([node, own]) =>
-    node.family === root.family && own >= times * ALIKE ? node : [],
+    node.cluster === root.cluster && own >= times * ALIKE ? node : [],
   );
   // What failed elsewhere well before is no part of it.
   const since = episode.filter(({ timeMs }) => timeMs >= (ofRoot[0]?.timeMs ?? 0) - BEFORE_MS);

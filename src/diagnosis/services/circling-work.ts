@@ -14,7 +14,7 @@ export function circlingWork({ input }: ClusterModel): Hypothesis[] {
   const told = new Map<string, Hypothesis>();
   for (const fact of factsOf(input, 'handed-back').sort((a, b) => b.times - a.times)) {
     const [one = [], other = []] = fact.sides.map((side) =>
-      input.nodes.filter(({ name }) => side.some(({ speaker }) => speaker === name)),
+      input.nodes.filter(({ name }) => side.some(({ stream }) => stream === name)),
     );
     const both = distinct(one, other);
     if (one.length === 0 || both.length === one.length || isTriedAgain(input, fact, both)) continue;
@@ -36,16 +36,16 @@ export function circlingWork({ input }: ClusterModel): Hypothesis[] {
 function isTriedAgain(input: Case, { startMs, endMs, times }: HandedBackFact, by: readonly Node[]): boolean {
   const span = { fromMs: startMs, toMs: endMs };
   const tries = observationsOf(input, ['retry', 'retries-exhausted', 'redelivery'], span);
-  const areAlike = by.every(({ family }) => family === by[0]?.family);
+  const areAlike = by.every(({ cluster: family }) => family === by[0]?.cluster);
   return countOf(tries.filter(({ observer }) => by.includes(observer))) > (areAlike ? 0 : times * STRAY);
 }
 
 function tell(fact: HandedBackFact, one: readonly Node[], other: readonly Node[]): Hypothesis {
   const { startMs, endMs, ids, times, sides } = fact;
   const both = distinct(one, other);
-  const proofs = sides.flat().flatMap(({ speaker, sightings }): Proof[] => {
-    const node = both.find(({ name }) => name === speaker);
-    return node ? sightings.map((sighting) => ({ ...sighting, node, weight: 4 })) : [];
+  const proofs = sides.flat().flatMap(({ stream, excerpts }): Proof[] => {
+    const node = both.find(({ name }) => name === stream);
+    return node ? excerpts.map((excerpt) => ({ ...excerpt, node, weight: 4 })) : [];
   });
   return {
     pattern: 'livelock',

@@ -88,7 +88,7 @@ function livelock(facts: readonly RepeatedError[]): Hypothesis {
     title: `${listNames(nodes)} ${nodes.length === 1 ? 'fails' : 'fail'} repeatedly on the same work`,
     summary: `From ${clock(first.startMs)} on, the same work items (${first.things} or more) failed ${counted(times, 'time')} with the same error; nothing removes them from the queue.`,
     proofs: together.flatMap((fact) =>
-      fact.sightings.slice(0, 4).map((sighting) => ({ ...sighting, node: fact.node, weight: 4 })),
+      fact.excerpts.slice(0, 4).map((excerpt) => ({ ...excerpt, node: fact.node, weight: 4 })),
     ),
     support: times,
     unspecific: true,

@@ -69,9 +69,9 @@ function blamed(input: Case, plain: Hypothesis, root: BadCalls): Hypothesis {
 function mayBeEcho(input: Case, { pattern, culprits, nodes }: Hypothesis): boolean {
   return (
     pattern === 'cascading-failure' &&
-    culprits.every(({ speakers, name }) => speakers.length === 0 && !/\.[a-z]/i.test(name)) &&
+    culprits.every(({ streams, name }) => streams.length === 0 && !/\.[a-z]/i.test(name)) &&
     input.nodes.some(
-      (other) => other.kind === undefined && !nodes.some(({ family }) => family === other.family),
+      (other) => other.kind === undefined && !nodes.some(({ cluster: family }) => family === other.cluster),
     )
   );
 }
@@ -107,12 +107,12 @@ function rootsOf(calls: readonly BadCalls[]): { root: BadCalls; rest: BadCalls[]
     );
   // What one calls by a name that no log bears may be another caller here, whose own calls are over sooner.
   const mayBlameOn = (call: BadCalls): boolean =>
-    call.callees.every(({ speakers }) => speakers.length === 0) &&
+    call.callees.every(({ streams }) => streams.length === 0) &&
     calls.some(
       (other) =>
         other.trouble === call.trouble &&
-        other.node.family !== call.node.family &&
-        other.callees.some(({ speakers }) => speakers.length > 0) &&
+        other.node.cluster !== call.node.cluster &&
+        other.callees.some(({ streams }) => streams.length > 0) &&
         (other.usualMs ?? 0) < (call.usualMs ?? 0) &&
         overlap(call, other, 0),
     );
@@ -164,7 +164,7 @@ function hypothesisOf(input: Case, root: BadCalls, rest: readonly BadCalls[]): H
     title: title(listNames(culprits) || 'a server', root.node.name),
     summary: accountOf(root, rest),
     proofs: all.flatMap((call) =>
-      call.sightings
+      call.excerpts
         .slice(0, call === root ? undefined : 1)
         .map((seen) => ({ ...seen, node: call.node, weight: call === root ? 4 : 3 })),
     ),

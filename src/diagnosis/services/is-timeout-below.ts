@@ -18,7 +18,7 @@ export function isTimeoutBelow(input: Case, fact: NodeFact & LatencyShiftFact): 
   if (waits.some(({ observer, subjects }) => observer === node || subjects.includes(node))) return false;
   const asLong = waits.filter((seen) => {
     const moreMs = shiftedMs - (toldMs(seen) ?? 0);
-    return seen.observer.family !== node.family && moreMs >= 0 && moreMs <= shiftedMs * OWN_SHARE;
+    return seen.observer.cluster !== node.cluster && moreMs >= 0 && moreMs <= shiftedMs * OWN_SHARE;
   });
   return countOf(asLong) >= Math.max(AT_LEAST, fact.count / 2);
 }

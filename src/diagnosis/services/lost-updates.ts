@@ -66,8 +66,8 @@ function isToldTwice(
  * Whether each clash has one update before a restart and one after it: what a process keeps in memory begins anew with
  * the next one.
  */
-function beganAnew({ lives }: ClusterModel, { node, sightings }: NodeFact): boolean {
-  const times = sightings.flatMap(({ timeMs }) => timeMs ?? []).sort((a, b) => a - b);
+function beganAnew({ lives }: ClusterModel, { node, excerpts }: NodeFact): boolean {
+  const times = excerpts.flatMap(({ timeMs }) => timeMs ?? []).sort((a, b) => a - b);
   const before = times[times.length / 2 - 1];
   const after = times[times.length / 2];
   if (before === undefined || after === undefined) return false;

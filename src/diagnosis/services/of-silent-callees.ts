@@ -7,7 +7,7 @@ const STRENGTH = 0.68;
 
 /** Timeouts that name nobody, laid at the callees that were silent just then. Undefined where none was. */
 export function ofSilentCallees({ input }: ClusterModel, timeouts: Hypothesis): Hypothesis | undefined {
-  const callers = timeouts.nodes.filter(({ family }) => family === timeouts.culprits[0]?.family);
+  const callers = timeouts.nodes.filter(({ cluster: family }) => family === timeouts.culprits[0]?.cluster);
   const silent = silentCallees(input, callers, timeouts);
   if (silent === undefined) return undefined;
   const who = listNames(silent.nodes);

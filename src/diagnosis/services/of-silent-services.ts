@@ -32,7 +32,7 @@ export function ofSilentServices(input: Case, timeouts: Hypothesis): Hypothesis 
     .sort((a, b) => a.endMs - b.endMs);
   const [first] = silences;
   if (first === undefined) return undefined;
-  const own = silences.filter(({ node }) => node.family === first.node.family);
+  const own = silences.filter(({ node }) => node.cluster === first.node.cluster);
   const isAwaited =
     input.serving?.has(first.node) === true &&
     silences.every((other) => own.includes(other) || other.endMs >= first.endMs + FOLLOWS_MS);

@@ -78,6 +78,6 @@ function isStill({ input, crashes }: ClusterModel, node: Node, waits: readonly O
 /** Of a server without records, the number in its name tells it. */
 function hasFellows(input: Case, node: Node): boolean {
   return input.activity.has(node)
-    ? input.nodes.some((other) => other !== node && other.family === node.family)
+    ? input.nodes.some((other) => other !== node && other.cluster === node.cluster)
     : !isAddress(node.name) && familyOf(node.name) !== node.name.toLowerCase();
 }

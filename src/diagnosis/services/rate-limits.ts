@@ -58,6 +58,6 @@ export function rateLimits({ input }: ClusterModel, storms: readonly Hypothesis[
 function fallsBehind(input: Case, { observer, timeMs }: Observation): boolean {
   return factsOf(input, 'queue').some(
     ({ paces, startMs, endMs }) =>
-      timeMs >= startMs && timeMs <= endMs && paces.some(({ speaker }) => speaker === observer.name),
+      timeMs >= startMs && timeMs <= endMs && paces.some(({ stream }) => stream === observer.name),
   );
 }

@@ -34,8 +34,8 @@ export function rejectionsOf(
   return {
     servers,
     told: `Access logs show that ${listNames(servers)} responded with ${first.status} at that time.`,
-    proofs: all.flatMap(({ node, sightings }) =>
-      sightings.slice(0, 1).map((seen) => ({ ...seen, node, weight: 4 })),
+    proofs: all.flatMap(({ node, excerpts }) =>
+      excerpts.slice(0, 1).map((seen) => ({ ...seen, node, weight: 4 })),
     ),
   };
 }

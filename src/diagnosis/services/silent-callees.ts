@@ -38,7 +38,7 @@ export function silentCallees(
   const first = callers
     .flatMap((caller) => input.callGraph?.get(caller) ?? [])
     .find((callee) => silences.some(({ node }) => node === callee));
-  return silentOf(silences.filter(({ node }) => node.family === first?.family));
+  return silentOf(silences.filter(({ node }) => node.cluster === first?.cluster));
 }
 
 /** The same where nobody knows whom they call: the only service that serves requests and was silent just then. */

@@ -60,7 +60,7 @@ function usualPerSecond({ activity, startMs }: Case, node: Node, timeMs: number)
   return count < LEAST_USUAL || toMs <= fromMs ? undefined : (count * 1_000) / (toMs - fromMs);
 }
 
-/** Whether a record is the everyday one of a request that its speaker answered, with a server error. */
+/** Whether a record is the everyday one of a request that its stream answered, with a server error. */
 function isServed(served: readonly NodeFact[], seen: Observation): boolean {
   const { observer, timeMs } = seen;
   return (

@@ -70,10 +70,10 @@ export function slowNodes(model: ClusterModel): Hypothesis[] {
         endMs,
         nodes,
         title: `${first.node.name} became slow${others.length > 0 ? `, along with ${listNames(others)}` : ''}`,
-        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}logged by ${first.node.name} rose from a typical ${duration(first.usualMs)} to ${duration(first.shiftedMs)} between ${clock(first.startMs)} and ${clock(endMs)}${others.some(({ family }) => family !== first.node.family) || waiting.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
+        summary: `The duration ${/[a-z]/i.test(first.field) ? `"${first.field}" ` : ''}logged by ${first.node.name} rose from a typical ${duration(first.usualMs)} to ${duration(first.shiftedMs)} between ${clock(first.startMs)} and ${clock(endMs)}${others.some(({ cluster: family }) => family !== first.node.cluster) || waiting.length > 0 ? whyFirst(waiting, first, group) : ''}.`,
         proofs: group.flatMap((fact) =>
-          fact.sightings.slice(0, fact === first ? 5 : 1).map((sighting, i) => ({
-            ...sighting,
+          fact.excerpts.slice(0, fact === first ? 5 : 1).map((excerpt, i) => ({
+            ...excerpt,
             node: fact.node,
             weight: fact === first ? 4 : 2,
             ...(i === 0 && { note: fact === first ? 'start of the slowdown' : 'at the same time' }),
@@ -144,16 +144,16 @@ const AWAY_MS = 15_000;
 /** Nodes that were away shortly before or meanwhile, where the slow records name fellows of theirs, who had to do their part. */
 function awayFellows(
   { input, crashes, pauses }: ClusterModel,
-  { node, sightings, startMs, endMs }: NodeFact,
+  { node, excerpts, startMs, endMs }: NodeFact,
 ): Node[] {
-  const named = distinct(sightings.flatMap(({ text }) => input.directory.mentionedIn(text, node)));
+  const named = distinct(excerpts.flatMap(({ text }) => input.directory.mentionedIn(text, node)));
   return [...crashes, ...pauses]
     .filter(
       (away) =>
         away.node !== node &&
         away.fromMs >= startMs - AWAY_MS &&
         away.fromMs <= endMs &&
-        named.some(({ family }) => family === away.node.family),
+        named.some(({ cluster: family }) => family === away.node.cluster),
     )
     .map((away) => away.node);
 }
@@ -188,7 +188,7 @@ function calleeOf<F extends Slowed & LatencyShiftFact>(
   if (callee === undefined) return undefined;
   // Only complaints tell who calls whom: it may wait for one of which it has never complained.
   const others = group.filter(
-    ({ node }) => node.family !== callee.node.family && !dependsOn(node, callee.node),
+    ({ node }) => node.cluster !== callee.node.cluster && !dependsOn(node, callee.node),
   );
   return innermost(callee, others);
 }

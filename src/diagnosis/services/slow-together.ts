@@ -24,7 +24,7 @@ export function slowTogether(
   const alike = group.filter(
     (fact) =>
       fact.templateId === templateId &&
-      fact.node.family === node.family &&
+      fact.node.cluster === node.cluster &&
       // Services that merely log alike may call each other.
       familyOf(fact.node.name) === familyOf(node.name) &&
       Math.abs(fact.startMs - startMs) <= SAME_TIME_MS &&
@@ -35,7 +35,7 @@ export function slowTogether(
     alike.map((fact) => fact.node),
   );
   const { dependsOn } = dependenciesOf(input);
-  const isOfAll = input.nodes.every((other) => other.family !== node.family || culprits.includes(other));
+  const isOfAll = input.nodes.every((other) => other.cluster !== node.cluster || culprits.includes(other));
   if (
     culprits.length < 2 ||
     !isOfAll ||

@@ -33,7 +33,7 @@ type Sign = (input: Case, services: readonly Errors[][]) => SourceOfErrors | und
  */
 export function sourceOfErrors(input: Case, facts: readonly Errors[]): SourceOfErrors | undefined {
   const own = facts.filter(({ node }) => node.kind !== 'proxy');
-  const services = [...groupBy(own, ({ node }) => node.family).values()];
+  const services = [...groupBy(own, ({ node }) => node.cluster).values()];
   if (services.length < 2) return undefined;
   const [source] = [calledByAll, quotedByCallers, soonestOver].flatMap((sign) => sign(input, services) ?? []);
   if (!source || services.some((other) => countOf(other) > countOf(source.facts) * AT_MOST)) return undefined;
@@ -95,7 +95,7 @@ export function tellsOfFailedCalls(input: Case, service: readonly Errors[]): boo
 export function quotersOf(input: Case, answers: readonly Errors[]): Node[] {
   const quoters = answers.flatMap(({ node, status, count, startMs, endMs }) => {
     const words = observationsOf(input, FAILED_CALLS, { fromMs: startMs, toMs: endMs }).filter(
-      ({ observer, text }) => observer.family !== node.family && statusQuotedIn(text) === status,
+      ({ observer, text }) => observer.cluster !== node.cluster && statusQuotedIn(text) === status,
     );
     return weightOf(words) >= count * TELLS ? words.map(({ observer }) => observer) : [];
   });

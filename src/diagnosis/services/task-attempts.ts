@@ -1,4 +1,4 @@
-import { sightingOf } from '../../facts/sighting.ts';
+import { excerptOf } from '../../facts/excerpt.ts';
 import type { Mention } from '../../facts/tasks/mentions.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
 import type { Node } from '../../nodes/node-directory.ts';
@@ -37,7 +37,7 @@ export function proofsOfAttempts(input: Case, attempts: readonly Attempt[]): Pro
   return attempts.slice(0, 4).flatMap((attempt) =>
     workersOf(input, [attempt]).flatMap((node) =>
       [...new Set<Mention>([attempt.taken, attempt.last])].map(({ record }, i) => ({
-        ...sightingOf(record.file, record.event),
+        ...excerptOf(record.file, record.event),
         note: `${i === 0 ? 'takes' : LAST_WORD[attempt.outcome]} the task`,
         node,
         weight: 4,

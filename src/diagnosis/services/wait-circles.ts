@@ -21,20 +21,20 @@ interface Wait {
 
 /**
  * Records in which two or more wait for locks in a circle, each for the next: a deadlock, whether or not anybody has
- * called it one (the wait-for graph of Coffman, Elphick and Shoshani 1971). `speakerOf` names who waits where those that
+ * called it one (the wait-for graph of Coffman, Elphick and Shoshani 1971). `streamOf` names who waits where those that
  * write are the ones that hold.
  */
 export function waitCircles(
   records: readonly Observation[],
-  speakerOf?: (seen: Observation) => string,
+  streamOf?: (seen: Observation) => string,
 ): Observation[] {
   const held = records.slice(0, MAX_WAITS).flatMap((seen) => {
-    const holder = HOLDER.exec(seen.text)?.[1] ?? (speakerOf && seen.subjects[0]?.name);
+    const holder = HOLDER.exec(seen.text)?.[1] ?? (streamOf && seen.subjects[0]?.name);
     return holder === undefined ? [] : [{ holder, seen }];
   });
   const holders = new Set(held.map(({ holder }) => holder));
   const waits: Wait[] = held.map(({ holder, seen }) => {
-    const names = speakerOf ? [speakerOf(seen)] : (`${seen.head ?? ''} ${seen.text}`.match(NAMES) ?? []);
+    const names = streamOf ? [streamOf(seen)] : (`${seen.head ?? ''} ${seen.text}`.match(NAMES) ?? []);
     const waiters = new Set(names.filter((name) => name !== holder && holders.has(name)));
     return { holder, waiters, seen };
   });

@@ -18,7 +18,7 @@ export function withRoutes(input: Case, fault: Hypothesis): Hypothesis {
     .sort((a, b) => b.count - a.count);
   const [worst] = all;
   if (worst === undefined || worst.wellRoutes === 0) return fault;
-  const { node, route, count, among, wellRoutes, sightings } = worst;
+  const { node, route, count, among, wellRoutes, excerpts } = worst;
   const others = distinct(
     all.flatMap((fact) => (fact.node === node && fact.route !== route ? fact.route : [])),
   );
@@ -29,7 +29,7 @@ export function withRoutes(input: Case, fault: Hypothesis): Hypothesis {
   return {
     ...fault,
     summary: `${fault.summary} Meanwhile ${countedOf(count, among, 'request')} for ${route} on ${node.name} ${befallen(worst)}${also}. ${wellRoutesTold(wellRoutes)}`,
-    proofs: [...fault.proofs, ...sightings.slice(0, 1).map((seen) => ({ ...seen, node, weight: WEIGHT }))],
+    proofs: [...fault.proofs, ...excerpts.slice(0, 1).map((seen) => ({ ...seen, node, weight: WEIGHT }))],
   };
 }
 

@@ -96,7 +96,7 @@ function candidate(from: Step, to: Step, probes: readonly [number, Visit][]): Ca
 
 /** The probes that a step would have: its sample holds their ids, and, where enough are left, no log of it has ended. */
 function knownTo({ mask, links }: Step, probes: readonly [number, Visit][]): [number, Visit][] {
-  const untilMs = Math.min(...links.map(({ speaker }) => speaker.activity.lastMs ?? 0));
+  const untilMs = Math.min(...links.map(({ stream }) => stream.activity.lastMs ?? 0));
   const sampled = probes.filter(([hash]) => (hash & mask) === 0);
   const meanwhile = sampled.filter(([, { timeMs }]) => timeMs <= untilMs);
   return meanwhile.length >= 2 * MIN_COMMON ? meanwhile : sampled;

@@ -1,9 +1,9 @@
 import { median, quantile } from '../../statistics/quantile.ts';
+import { contrastsOf } from '../excerpt.ts';
 import type { QueueFact } from '../fact.ts';
-import { contrastsOf } from '../sighting.ts';
 import type { Hop } from './hops-of.ts';
 import { isStalled, type Pace } from './queue.ts';
-import { speakersOf, type Visit } from './steps-of.ts';
+import { streamsOf, type Visit } from './steps-of.ts';
 import type { Passage, Waits } from './waits-of.ts';
 
 const MIN_WAIT_MS = 8_000;
@@ -41,17 +41,17 @@ export function queueOf(
   const longestMs = Math.max(...late.map(({ waitMs }) => waitMs));
   return {
     kind: 'queue',
-    speaker: paces[0]?.speaker ?? '',
+    stream: paces[0]?.stream ?? '',
     startMs,
     endMs,
-    sightings: [],
+    excerpts: [],
     undone: late
-      .flatMap(({ sent: { seen, speaker }, done }) => (seen && !done ? { ...seen, speaker } : []))
+      .flatMap(({ sent: { seen, stream }, done }) => (seen && !done ? { ...seen, stream } : []))
       .slice(0, 2),
     contrasts: contrastsOf(
       came.flatMap(({ sent, done, waitMs }) => (done && waitMs >= longestMs / 2 ? [[sent, done]] : [])),
     ),
-    senders: speakersOf(from),
+    senders: streamsOf(from),
     field: to.field,
     paces: paces.map((pace) => ({ ...pace, done: pace.done * scale, expected: pace.expected * scale })),
     isFlood: paces.reduce((lacking, { done, expected }) => lacking + expected - done, 0) < depth / 2,
@@ -119,11 +119,11 @@ function drains(came: readonly Passage[]): boolean {
 
 /** `ratio`: how much longer the time meanwhile is than the time before. */
 function pacesOf(before: readonly Visit[], meanwhile: readonly Visit[], ratio: number): Pace[] {
-  const speakers = new Set([...before, ...meanwhile].map(({ speaker }) => speaker));
-  return [...speakers].sort().map((speaker) => {
+  const streams = new Set([...before, ...meanwhile].map(({ stream }) => stream));
+  return [...streams].sort().map((stream) => {
     const countOf = (some: readonly Visit[]): number =>
-      some.filter((visit) => visit.speaker === speaker).length;
-    return { speaker, done: countOf(meanwhile), expected: countOf(before) * ratio };
+      some.filter((visit) => visit.stream === stream).length;
+    return { stream, done: countOf(meanwhile), expected: countOf(before) * ratio };
   });
 }
 

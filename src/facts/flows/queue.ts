@@ -1,15 +1,15 @@
-import type { Said } from '../sighting.ts';
+import type { Said } from '../excerpt.ts';
 
 /** How many messages one instance got done while a queue grew, and how many it would have at its pace before. */
 export interface Pace {
-  speaker: string;
+  stream: string;
   done: number;
   expected: number;
 }
 
 /**
  * Messages pile up between two services. `startMs` is when the first was sent that had to wait, `endMs` when the queue was
- * longest; the speaker is an instance of the receiver.
+ * longest; the stream is an instance of the receiver.
  */
 export interface Queue {
   kind: 'queue';

@@ -1,9 +1,9 @@
-import type { IdLink } from '../compare-speakers.ts';
+import type { IdLink } from '../compare-streams.ts';
 import type { QueueFact } from '../fact.ts';
 import { pairIds } from '../id-pairs.ts';
 import { type Hop, hopsOf, reachOf } from './hops-of.ts';
 import { queueOf } from './queue-of.ts';
-import { type ServiceOf, speakersOf, stepsOf } from './steps-of.ts';
+import { type ServiceOf, stepsOf, streamsOf } from './steps-of.ts';
 import { stuckAt } from './stuck-at.ts';
 import { type Passage, waitsOf } from './waits-of.ts';
 
@@ -33,7 +33,7 @@ export function queues(
     ({ to }) => !gapped.some((link) => to.links.some((own) => pairIds(own, link))),
   );
   const endMs = steps.reduce(
-    (lastMs, step) => Math.max(lastMs, ...step.links.map(({ speaker }) => speaker.activity.lastMs ?? 0)),
+    (lastMs, step) => Math.max(lastMs, ...step.links.map(({ stream }) => stream.activity.lastMs ?? 0)),
     0,
   );
   const found = hops.flatMap((hop) => {
@@ -48,7 +48,7 @@ export function queues(
         {
           ...queue,
           stuckAt: stuckAt(hop, [...links, ...repeated], queue.startMs),
-          behind: [...new Set(later.flatMap(speakersOf))],
+          behind: [...new Set(later.flatMap(streamsOf))],
           cameFurther: late.filter(cameFurther).length >= FEW,
           flowsElsewhere: hops.some(
             (other) => other.to.service !== hop.to.service && isFlowing(other, queue),
@@ -78,13 +78,13 @@ function isFlowing({ to }: Hop, { startMs, endMs }: Pick<QueueFact, 'startMs' | 
 
 /** Whether two steps of one receiver show one queue. */
 function isSame(one: QueueFact, other: QueueFact): boolean {
-  return one.speaker === other.speaker && one.startMs <= other.endMs && other.startMs <= one.endMs;
+  return one.stream === other.stream && one.startMs <= other.endMs && other.startMs <= one.endMs;
 }
 
 function isRushFrom(before: QueueFact, queue: QueueFact): boolean {
   return (
     queue.isFlood &&
-    before.behind.includes(queue.speaker) &&
+    before.behind.includes(queue.stream) &&
     queue.startMs >= (before.isFlood ? before.startMs : before.endMs) - NEAR_MS &&
     queue.startMs <= before.untilMs + NEAR_MS
   );

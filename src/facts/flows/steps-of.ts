@@ -1,17 +1,17 @@
 import { isProblem } from '../../logs/is-problem.ts';
 import { groupBy } from '../../statistics/group-by.ts';
-import type { IdLink } from '../compare-speakers.ts';
-import type { Sighting } from '../sighting.ts';
+import type { IdLink } from '../compare-streams.ts';
+import type { Excerpt } from '../excerpt.ts';
 
-/** The service of which a speaker is an instance. */
-export type ServiceOf = (speaker: string) => string;
+/** The service of which a stream is an instance. */
+export type ServiceOf = (stream: string) => string;
 
 /** The first record of a message in one step. */
 export interface Visit {
   timeMs: number;
-  speaker: string;
+  stream: string;
   /** Kept of some messages only. */
-  seen: Sighting | undefined;
+  seen: Excerpt | undefined;
 }
 
 /** What the instances of one service log of each message in records of one kind. */
@@ -34,10 +34,7 @@ const MAX_VISITS = 16_384;
 
 /** Joins the links of the instances of each service. */
 export function stepsOf(links: readonly IdLink[], serviceOf: ServiceOf): Step[] {
-  const alike = groupBy(
-    links,
-    (link) => `${serviceOf(link.speaker.speaker)} ${link.templateId} ${link.field}`,
-  );
+  const alike = groupBy(links, (link) => `${serviceOf(link.stream.stream)} ${link.templateId} ${link.field}`);
   const totalOf = (own: readonly IdLink[]): number => own.reduce((sum, { set }) => sum + set.total, 0);
   const largest = [...alike.values()].sort((a, b) => totalOf(b) - totalOf(a)).slice(0, MAX_STEPS);
   return largest.flatMap((own) => {
@@ -45,9 +42,9 @@ export function stepsOf(links: readonly IdLink[], serviceOf: ServiceOf): Step[] 
     const [first] = own;
     if (first === undefined) return [];
     return {
-      service: serviceOf(first.speaker.speaker),
+      service: serviceOf(first.stream.stream),
       field: first.field,
-      isProblem: isProblem(first.speaker.kinds.get(first.templateId)?.level),
+      isProblem: isProblem(first.stream.kinds.get(first.templateId)?.level),
       links: own,
       mask,
       visits: visitsOf(own, mask),
@@ -61,8 +58,8 @@ export function beginOf({ visits }: Step): number {
 }
 
 /** The instances that log a step, in order of name. */
-export function speakersOf({ links }: Step): string[] {
-  return links.map(({ speaker }) => speaker.speaker).sort();
+export function streamsOf({ links }: Step): string[] {
+  return links.map(({ stream }) => stream.stream).sort();
 }
 
 /** The sample that all instances have kept, or a thinner one where they are many. */
@@ -75,9 +72,9 @@ function maskOf(links: readonly IdLink[]): number {
 
 function visitsOf(links: readonly IdLink[], mask: number): Map<number, Visit> {
   const all: [number, Visit][] = [];
-  for (const { speaker, set } of links)
+  for (const { stream, set } of links)
     for (const [hash, { firstMs, seen }] of set.ids)
-      if ((hash & mask) === 0) all.push([hash, { timeMs: firstMs, speaker: speaker.speaker, seen }]);
+      if ((hash & mask) === 0) all.push([hash, { timeMs: firstMs, stream: stream.stream, seen }]);
   const visits = new Map<number, Visit>();
   for (const [hash, visit] of all.sort((a, b) => a[1].timeMs - b[1].timeMs))
     if (!visits.has(hash)) visits.set(hash, visit);

@@ -1,7 +1,7 @@
 import type { Failure } from '../../logs/requests/served-request.ts';
 import { logLikelihoodRatio } from '../../statistics/log-likelihood-ratio.ts';
+import { compareExcerpts } from '../excerpt.ts';
 import type { BadRequestsFact } from '../fact.ts';
-import { compareSightings } from '../sighting.ts';
 import type { BadRun } from './bad-runs.ts';
 import { type RequestTrack, TROUBLES, type Trouble } from './request-track.ts';
 
@@ -35,7 +35,7 @@ const ALIKE = 0.25;
 const SLIGHT = 0.15;
 
 /** The times in which the requests for one service, or for some of its servers, went far worse than otherwise. */
-export function badRequestsOf(speaker: string, parts: readonly ServiceTracks[]): BadRequestsFact[] {
+export function badRequestsOf(stream: string, parts: readonly ServiceTracks[]): BadRequestsFact[] {
   return TROUBLES.flatMap((trouble) =>
     together(runsOf(parts, trouble)).flatMap((group) => {
       const { runs, servers, spared } = blame(group, parts);
@@ -51,16 +51,16 @@ export function badRequestsOf(speaker: string, parts: readonly ServiceTracks[]):
         among: sum(tracks, (track) => track.judgedOf(trouble)) - among,
       };
       if (!standsOut(trouble, { bad: count, among }, otherwise, runs.length)) return [];
-      const last = runs.map((run) => run.last).sort(compareSightings);
-      const first = runs.flatMap((run) => run.sightings).sort(compareSightings);
+      const last = runs.map((run) => run.last).sort(compareExcerpts);
+      const first = runs.flatMap((run) => run.excerpts).sort(compareExcerpts);
       return {
         kind: 'bad-requests',
-        speaker,
+        stream,
         startMs: Math.min(...runs.map(({ startMs }) => startMs)),
         endMs: Math.max(
           ...runs.map((run) => (trouble === 'unanswered' ? takenOutUntil(run, parts) : run.endMs)),
         ),
-        sightings: [...new Set([...first.slice(0, 3), ...last.slice(-1)])],
+        excerpts: [...new Set([...first.slice(0, 3), ...last.slice(-1)])],
         trouble: trouble === 'unanswered' ? commonestFailure(runs) : trouble,
         status: runs[0]?.status ?? 0,
         service: parts[0]?.service,

@@ -1,13 +1,13 @@
 import type { Failure } from '../../logs/requests/served-request.ts';
 
-/** Requests that a speaker served or passed on went far worse than otherwise, for a time. */
+/** Requests that a stream served or passed on went far worse than otherwise, for a time. */
 export interface BadRequests {
   kind: 'bad-requests';
   /** Why they got no answer; or that it was a server error, late, or a client error. */
   trouble: Failure | 'error' | 'slow' | 'rejected';
   /** The status of most of them, where one has the majority. */
   status: number;
-  /** As the speaker calls the group of servers, those of them that had the trouble, and those in use that had not. */
+  /** As the stream calls the group of servers, those of them that had the trouble, and those in use that had not. */
   service: string | undefined;
   servers: string[];
   spared: string[];

@@ -15,7 +15,7 @@ const UNWELL = 0.2;
  * be one request in a hundred. `parts`: the tracks by route, of each piece of the log.
  */
 export function badRoutesOf(
-  speaker: string,
+  stream: string,
   service: string | undefined,
   parts: readonly ReadonlyMap<string, RequestTrack>[],
 ): BadRouteFact[] {
@@ -30,7 +30,7 @@ export function badRoutesOf(
   }));
   return routes.flatMap(({ route, tracks }) =>
     badRequestsOf(
-      speaker,
+      stream,
       tracks.map((all) => ({ service, all, servers: new Map() })),
     ).map((fact) => ({
       ...fact,

@@ -1,6 +1,6 @@
 import type { Failure, ServedRequest } from '../../logs/requests/served-request.ts';
-import type { Sighting } from '../sighting.ts';
-import { type Spot, sightingOf } from '../sighting.ts';
+import type { Excerpt } from '../excerpt.ts';
+import { excerptOf, type Spot } from '../excerpt.ts';
 
 /** A stretch of requests of which many were bad, from its first bad one to its last. */
 export interface BadRun {
@@ -20,12 +20,12 @@ export interface BadRun {
   /** Sum of the natural logarithms of the milliseconds that the bad ones took. */
   logMs: number;
   /** The first ones; of the latest there is `last`. */
-  sightings: Sighting[];
-  last: Sighting;
+  excerpts: Excerpt[];
+  last: Excerpt;
 }
 
 const MAX_RUNS = 32;
-const SIGHTINGS = 3;
+const EXCERPTS = 3;
 /** One bad request alone is no run. */
 const LEAST_BAD = 2;
 /** A run is over when its score has fallen by so much, or after so long without a bad request. */
@@ -71,7 +71,7 @@ export class BadRuns {
     this.bad++;
     this.judged++;
     if (this.#open !== undefined && timeMs - this.#open.endMs > CALM_MS) this.#close();
-    const run = withRequest(this.#open, request, timeMs, sightingOf(file, event));
+    const run = withRequest(this.#open, request, timeMs, excerptOf(file, event));
     run.among = ++this.#among;
     this.#open = run;
     const score = run.bad - run.among * this.#share;
@@ -95,14 +95,9 @@ export class BadRuns {
   }
 }
 
-function withRequest(
-  run: BadRun | undefined,
-  request: ServedRequest,
-  timeMs: number,
-  seen: Sighting,
-): BadRun {
+function withRequest(run: BadRun | undefined, request: ServedRequest, timeMs: number, seen: Excerpt): BadRun {
   const { status, failure, durationMs = 0, isDatedAtEnd } = request;
-  const { sightings = [], failures = {}, lead = 0, status: leading = status } = run ?? {};
+  const { excerpts = [], failures = {}, lead = 0, status: leading = status } = run ?? {};
   const isAhead = lead === 0 || status === leading;
   return {
     startMs: Math.min(run?.startMs ?? timeMs, isDatedAtEnd ? timeMs - durationMs : timeMs),
@@ -114,7 +109,7 @@ function withRequest(
     status: isAhead ? status : leading,
     lead: isAhead ? lead + 1 : lead - 1,
     logMs: (run?.logMs ?? 0) + Math.log(Math.max(1, durationMs)),
-    sightings: sightings.length < SIGHTINGS ? [...sightings, seen] : sightings,
+    excerpts: excerpts.length < EXCERPTS ? [...excerpts, seen] : excerpts,
     last: seen,
   };
 }

@@ -1,7 +1,7 @@
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { groupBy } from '../../statistics/group-by.ts';
+import type { Spot } from '../excerpt.ts';
 import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
-import type { Spot } from '../sighting.ts';
 import { isPlausibleTime } from '../time-bins.ts';
 import { badRequestsOf, type ServiceTracks } from './bad-requests-of.ts';
 import { badRoutesOf } from './bad-routes-of.ts';
@@ -11,10 +11,10 @@ import { RouteTracks } from './route-tracks.ts';
 
 type Tracks = ServiceTracks & { routes: RouteTracks };
 
-/** Services and servers of one speaker beyond so many are not followed one by one; nor are its routes. */
+/** Services and servers of one stream beyond so many are not followed one by one; nor are its routes. */
 const MAX_TRACKS = 2_000;
 
-/** The requests that one speaker served or passed on, by service, by server and by route, in bounded memory. */
+/** The requests that one stream served or passed on, by service, by server and by route, in bounded memory. */
 export class RequestLog {
   /** Some of those that it served itself. */
   readonly spans = new RequestSpans();
@@ -47,19 +47,19 @@ export class RequestLog {
     tracks.servers.get(upstream)?.add(request, timeMs, event, file);
   }
 
-  /** Joins what another saw of the same speaker, in any order. */
+  /** Joins what another saw of the same stream, in any order. */
   merge(other: RequestLog): void {
     this.#merged = [...this.#merged, ...other.#all()];
     this.spans.merge(other.spans);
   }
 
   /** The times in which requests went far worse than usual. */
-  facts(speaker: string): (BadRequestsFact | BadRouteFact)[] {
+  facts(stream: string): (BadRequestsFact | BadRouteFact)[] {
     const services = groupBy(this.#all(), ({ service }) => service);
     return [...services].flatMap(([service, parts]) => [
-      ...badRequestsOf(speaker, parts),
+      ...badRequestsOf(stream, parts),
       ...badRoutesOf(
-        speaker,
+        stream,
         service,
         parts.map(({ routes }) => routes.tracks),
       ),

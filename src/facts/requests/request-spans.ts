@@ -11,7 +11,7 @@ const MOST = 256;
 /** One request may call a service several times. */
 const MOST_EACH = 4;
 
-/** A sample of the requests that one speaker served, by the hashes of their ids: all speakers keep the same ids. */
+/** A sample of the requests that one stream served, by the hashes of their ids: all streams keep the same ids. */
 export class RequestSpans {
   readonly byId = new Map<number, Span[]>();
   /** Ids whose hash has none of these bits are kept. */
@@ -27,7 +27,7 @@ export class RequestSpans {
     this.#bound();
   }
 
-  /** Joins what another saw of the same speaker, in any order. */
+  /** Joins what another saw of the same stream, in any order. */
   merge(other: RequestSpans): void {
     for (const [hash, spans] of other.byId) this.#keep(hash, spans);
     this.#thin(this.#mask | other.#mask);

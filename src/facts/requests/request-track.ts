@@ -1,6 +1,6 @@
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { quantile } from '../../statistics/quantile.ts';
-import { type Sighting, type Spot, sightingOf } from '../sighting.ts';
+import { type Excerpt, excerptOf, type Spot } from '../excerpt.ts';
 import { type BadRun, BadRuns } from './bad-runs.ts';
 
 /** What may be bad about a request: it got no answer, an error for an answer, its answer late, or it was rejected as its sender's fault. */
@@ -27,7 +27,7 @@ const SHIFTED = 3;
 export interface UsualRequest {
   durationMs: number;
   count: number;
-  sighting: Sighting;
+  excerpt: Excerpt;
 }
 
 /** A request stands for the usual ones where its duration is within this share of theirs. */
@@ -40,7 +40,7 @@ export class RequestTrack {
   lastMs = Number.NEGATIVE_INFINITY;
   /** Median of the durations; undefined until enough were seen. */
   usualMs: number | undefined;
-  #example: { durationMs: number; sighting: Sighting } | undefined;
+  #example: { durationMs: number; excerpt: Excerpt } | undefined;
   readonly #firstMs: number[] = [];
   readonly #unanswered = new BadRuns(SOME);
   readonly #someErrors = new BadRuns(SOME);
@@ -72,7 +72,7 @@ export class RequestTrack {
     if (this.#isSlow(request.durationMs)) this.#slow.addBad(request, timeMs, event, file);
     else this.#slow.addGood(timeMs);
     if (!this.#isUsual(this.#example?.durationMs) && this.#isUsual(request.durationMs))
-      this.#example = { durationMs: request.durationMs, sighting: sightingOf(file, event) };
+      this.#example = { durationMs: request.durationMs, excerpt: excerptOf(file, event) };
   }
 
   /** Undefined until enough were seen. */
@@ -80,7 +80,7 @@ export class RequestTrack {
     const { usualMs: durationMs, total: count } = this;
     return durationMs === undefined
       ? undefined
-      : this.#example && { durationMs, count, sighting: this.#example.sighting };
+      : this.#example && { durationMs, count, excerpt: this.#example.excerpt };
   }
 
   /** All requests that had a trouble. */

@@ -13,10 +13,10 @@ export interface Mention {
   record: Pending;
 }
 
-/** All that one speaker says of each id, in order of time. */
+/** All that one stream says of each id, in order of time. */
 export type Mentions = ReadonlyMap<string, readonly Mention[]>;
 
-/** What may be a task in the records of a speaker; undefined where not all of these were kept. */
+/** What may be a task in the records of a stream; undefined where not all of these were kept. */
 export function mentionsOf({ kinds }: FactCollector): Mentions | undefined {
   if ([...kinds.values()].some(({ kept, count }) => kept.length < count)) return undefined;
   const mentions = new Map<string, Mention[]>();

@@ -12,7 +12,7 @@ export interface Attempt {
   outcome: 'done' | 'failed' | 'open' | 'other';
 }
 
-/** Speakers that share tasks among them, and all their attempts in order of time. */
+/** Streams that share tasks among them, and all their attempts in order of time. */
 export interface WorkerPool {
   workers: readonly string[];
   attempts: readonly Attempt[];
@@ -31,12 +31,12 @@ const ALONE = 0.6;
 const MIN_USUAL_MS = 50;
 
 /**
- * Finds workers and their tasks without knowing their words: several speakers that each name an id in one kind of record,
+ * Finds workers and their tasks without knowing their words: several streams that each name an id in one kind of record,
  * later for the last time in another, and mostly not the ids of the others.
  */
-export function workerPools(speakers: ReadonlyMap<string, Mentions>): WorkerPool[] {
+export function workerPools(streams: ReadonlyMap<string, Mentions>): WorkerPool[] {
   const pools: WorkerPool[] = [];
-  for (const [slot, trails] of [...trailsBySlot(speakers)].sort((a, b) => b[1].length - a[1].length)) {
+  for (const [slot, trails] of [...trailsBySlot(streams)].sort((a, b) => b[1].length - a[1].length)) {
     const workers = [...new Set(trails.map(({ worker }) => worker))];
     if (workers.length < 2 || pools.some((pool) => pool.workers.some((one) => workers.includes(one))))
       continue;
@@ -46,7 +46,7 @@ export function workerPools(speakers: ReadonlyMap<string, Mentions>): WorkerPool
     if (!isRegular || new Set(once.map(({ id }) => id)).size < done.length * ALONE) continue;
     const usualMs = median(done.map(({ said }) => (said.at(-1)?.timeMs ?? 0) - (said[0]?.timeMs ?? 0)));
     if (usualMs < MIN_USUAL_MS) continue;
-    const attempts = attemptsOf(speakers, workers, courseOf(slot, done));
+    const attempts = attemptsOf(streams, workers, courseOf(slot, done));
     const ids = new Set(attempts.map(({ id }) => id));
     const open = attempts.filter(({ outcome }) => outcome === 'open');
     if (open.length <= ids.size * OPEN) pools.push({ workers, usualMs, attempts });
@@ -54,16 +54,16 @@ export function workerPools(speakers: ReadonlyMap<string, Mentions>): WorkerPool
   return pools;
 }
 
-/** All that one speaker says of one id. */
+/** All that one stream says of one id. */
 interface Trail {
   worker: string;
   id: string;
   said: readonly Mention[];
 }
 
-function trailsBySlot(speakers: ReadonlyMap<string, Mentions>): Map<string, Trail[]> {
+function trailsBySlot(streams: ReadonlyMap<string, Mentions>): Map<string, Trail[]> {
   const trails = new Map<string, Trail[]>();
-  for (const [worker, mentions] of speakers)
+  for (const [worker, mentions] of streams)
     for (const [id, said] of mentions)
       for (const slot of new Set(said.flatMap((one) => (one.isProblem ? [] : one.slot)))) {
         const known = trails.get(slot);
@@ -92,13 +92,13 @@ function courseOf(ends: string, done: readonly Trail[]): Course {
 }
 
 function attemptsOf(
-  speakers: ReadonlyMap<string, Mentions>,
+  streams: ReadonlyMap<string, Mentions>,
   workers: readonly string[],
   course: Course,
 ): Attempt[] {
   const attempts: Attempt[] = [];
   for (const worker of workers)
-    for (const [id, said] of speakers.get(worker) ?? []) {
+    for (const [id, said] of streams.get(worker) ?? []) {
       let attempt: Attempt | undefined;
       for (const mention of said) {
         if (course.begins.has(mention.slot)) {

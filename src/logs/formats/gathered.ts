@@ -75,7 +75,7 @@ export function readLabelled(text: string, context: FormatContext): ReadResult {
 }
 
 /** Who speaks in a record, as it says itself or as the name of the file that it was gathered from does. */
-export function speakerOf({ node, origin }: LogEvent): string | undefined {
+export function streamOf({ node, origin }: LogEvent): string | undefined {
   return node ?? (origin === undefined ? undefined : nodeOfPath(origin));
 }
 

@@ -59,15 +59,15 @@ function recordOfScan(text: string): LogEvent {
     }
   }
   const node = scan.node ?? (component === 'raft' ? raftMember(message) : undefined);
-  const speaker = codeAt(text, 0) === OPEN_BRACKET ? speakerOf(message) : undefined;
+  const stream = codeAt(text, 0) === OPEN_BRACKET ? streamOf(message) : undefined;
   const event = createEvent('text', message, {
     timeMs: scan.timed ? scan.timeMs : undefined,
     level:
       scan.level ??
       levelOfMessage(message) ??
       (scan.timed ? levelInside(message, WORDS_SEARCHED) : undefined),
-    node: node ?? speaker?.[3],
-    component: component ?? speaker?.[1],
+    node: node ?? stream?.[3],
+    component: component ?? stream?.[1],
     pid: scan.pid,
   });
   if (component !== undefined && mayHavePairs(component)) addPairs(event, message);
@@ -75,7 +75,7 @@ function recordOfScan(text: string): LogEvent {
 }
 
 /** Bunyan's printed form: `[time] ERROR: api/1234 on host1: message`. */
-function speakerOf(message: string): RegExpExecArray | null {
+function streamOf(message: string): RegExpExecArray | null {
   return message.includes(' on ')
     ? /^([\w.-]{1,60})\/(\d{1,7}) on ([\w.-]{1,80}): /.exec(message.slice(0, 160))
     : null;

@@ -129,7 +129,7 @@ export function takeAside(s: HeaderState, at: number, c: number): number {
     return end + 1;
   }
   if (s.level !== undefined && codeAt(text, end + 1) === COLON && s.tokens <= 2)
-    return takeSpeaker(s, at + 1, end);
+    return takeStream(s, at + 1, end);
   if (s.level === undefined || codeAt(text, at - 2) !== CLOSE_BRACKET || !isSpace(codeAt(text, end + 1)))
     return -1;
   s.ended = codeAt(text, next) !== COLON;
@@ -137,7 +137,7 @@ export function takeAside(s: HeaderState, at: number, c: number): number {
 }
 
 /** pino-pretty's `(1234):`, `(api/1234 on host1):`. */
-function takeSpeaker(s: HeaderState, start: number, end: number): number {
+function takeStream(s: HeaderState, start: number, end: number): number {
   const match = /^(?:([\w.@-]{1,60})\/)?(\d{1,10})(?: on ([\w.-]{1,80}))?$/.exec(s.text.slice(start, end));
   if (!match) return -1;
   s.component ??= match[1];

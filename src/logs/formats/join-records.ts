@@ -19,7 +19,7 @@ import {
   finishRecord,
   goesOnByItself,
   goesOnWithReport,
-  isOfSpeaker,
+  isOfStream,
   isSaidAgain,
   isWhole,
   takesLine,
@@ -164,7 +164,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
 
   /** Whether a line in an envelope goes on with the open record, as it would without one; `laterMs`: than its last line. */
   function continues(open: LogEvent, found: LogEvent, laterMs: number): boolean {
-    if (!isOfSpeaker(found, open)) return false;
+    if (!isOfStream(found, open)) return false;
     const text = found.own?.raw;
     if (text === undefined) return context.continues;
     if (readTrace(text) && (laterMs > ITS_OWN_MS || isWhole(open, text))) return false;

@@ -33,7 +33,7 @@ for (const [slot, role] of ROLES.entries())
 /** Keys under which records name the one they are about as often as the one who speaks: `machine=press-2`. `node` and `instance` are mostly labels. */
 const AMBIGUOUS = new Set('machine member server replica broker'.split(' '));
 
-/** Whether a key that may hold the speaker may as well hold another. */
+/** Whether a key that may hold the stream may as well hold another. */
 export function isAmbiguousNode(key: string): boolean {
   return AMBIGUOUS.has(key.toLowerCase());
 }

@@ -20,7 +20,7 @@ type Slots = (Found | undefined)[];
 
 const TIME = ROLES.indexOf('time');
 
-/** Finds time, level, message and speaker among the members of a structured record, nested ones too. */
+/** Finds time, level, message and stream among the members of a structured record, nested ones too. */
 export function membersOf(object: JsonObject): Members {
   const slots: Slots = [undefined, undefined, undefined, undefined, undefined, undefined, undefined];
   collect(object, '', slots, 0);

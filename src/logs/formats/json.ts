@@ -110,12 +110,12 @@ export function recordOfMembers(object: JsonObject, text: string, context: Forma
   });
 }
 
-/** The members that a record was read from; `labels`: those that its level, speaker and format follow from. */
+/** The members that a record was read from; `labels`: those that its level, stream and format follow from. */
 export interface HeadMembers extends Pick<Members, 'time' | 'message' | 'pid'> {
   labels: Found[];
 }
 
-/** Undefined where it is not that simple: for an envelope, a time in two members, a level or a speaker that the message tells. */
+/** Undefined where it is not that simple: for an envelope, a time in two members, a level or a stream that the message tells. */
 export function headMembersOf(object: unknown, context: FormatContext): HeadMembers | undefined {
   if (!isObject(object) || ('date' in object && 'time' in object)) return undefined;
   if (readJsonEnvelope(object, { ...context }) !== undefined) return undefined;
@@ -227,7 +227,7 @@ function isTargetHost(found: Found | undefined, object: JsonObject): boolean {
 
 const WITH_PORT = /^[\w.-]{1,253}:\d{2,5}$/;
 
-/** The speaker; in Raft's own messages the member id that they begin with. */
+/** The stream; in Raft's own messages the member id that they begin with. */
 function nodeOf(members: Members, object: JsonObject, message: string): string | undefined {
   const node = isTargetHost(members.node, object) ? undefined : textOf(members.node?.value);
   if (node !== undefined) return node;

@@ -44,8 +44,8 @@ export function isSaidAgain(record: LogEvent, line: string): boolean {
   return line.length >= LEAST_SENTENCE && (rest?.at(-1) ?? raw) === line;
 }
 
-/** Whether a line inside an envelope can be of the speaker of the open record: an envelope that names none tells nothing of it. */
-export function isOfSpeaker(line: LogEvent, record: LogEvent): boolean {
+/** Whether a line inside an envelope can be of the stream of the open record: an envelope that names none tells nothing of it. */
+export function isOfStream(line: LogEvent, record: LogEvent): boolean {
   const isOfFile = line.origin === undefined || line.origin === record.origin;
   return isOfFile && (line.node === undefined || line.node === record.node);
 }

@@ -3,7 +3,7 @@ import { createEvent, type FormatContext, withText } from './format.ts';
 import { isObject, type JsonObject, timeOfValue } from './json.ts';
 import { levelOfMessage, levelOfOtelNumber, levelOfWord } from './levels.ts';
 
-/** Resource attributes that name the speaker, surest first (OpenTelemetry's semantic conventions). */
+/** Resource attributes that name the stream, surest first (OpenTelemetry's semantic conventions). */
 const NODE_KEYS = [
   'host.name',
   'k8s.pod.name',

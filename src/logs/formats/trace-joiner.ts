@@ -1,5 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import { appendLine, goesOnByItself, isOfSpeaker } from './open-record.ts';
+import { appendLine, goesOnByItself, isOfStream } from './open-record.ts';
 import { isPython, linksTraces, pythonErrorIn } from './python-trace.ts';
 import { type HeaderStripper, headerStripper } from './trace-header.ts';
 import { frameIn, isTraceTitle, startsTrace, TraceGrammar } from './trace-lines.ts';
@@ -122,7 +122,7 @@ export function mayStartTrace(event: LogEvent): boolean {
 /** Whether `line` comes from the same process as `before`, at most `withinMs` away. */
 function follows(before: LogEvent, line: LogEvent, withinMs: number): boolean {
   const gapMs = Math.abs((line.timeMs ?? 0) - (before.timeMs ?? 0));
-  return gapMs <= withinMs && line.pid === before.pid && isOfSpeaker(line, before);
+  return gapMs <= withinMs && line.pid === before.pid && isOfStream(line, before);
 }
 
 /** Whether `record` may be the error line for the trace that `title` starts. */

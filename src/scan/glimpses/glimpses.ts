@@ -22,7 +22,7 @@ export class Glimpses<K> implements LineGlimpser {
   readonly #json: JsonGlimpses<K>;
   #isJson = false;
 
-  /** `isEnough`: whether of the next record of a kind by that speaker neither message nor fields are of interest. */
+  /** `isEnough`: whether of the next record of a kind by that stream neither message nor fields are of interest. */
   constructor(kept: KeptTokens, isEnough: (kind: K, node: string | undefined) => boolean) {
     this.#kept = kept;
     this.#text = new TextGlimpses(kept, isEnough);

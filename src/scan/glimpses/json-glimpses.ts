@@ -31,7 +31,7 @@ const MAX_SHAPES = 100_000;
 const MAX_LESSONS = 10_000;
 
 /**
- * Spares the parsing of lines of JSON that are like one before them. Nothing is interpreted here: level and speaker are those
+ * Spares the parsing of lines of JSON that are like one before them. Nothing is interpreted here: level and stream are those
  * of the record that had the same labels in the same layout, the kind is that of the record that had the same shape.
  */
 export class JsonGlimpses<K> implements LineGlimpser {

@@ -29,7 +29,7 @@ export class JsonHead implements LineHead {
   readonly #time: number;
   readonly #message: number;
   readonly #pid: number;
-  /** What level and speaker may follow from. */
+  /** What level and stream may follow from. */
   readonly #labels: number[] = [];
   /** What has a part in the shape beside the message: texts, and some values of numbers. */
   readonly #telling: { place: number; key: string; isText: boolean; salt: number }[] = [];
@@ -80,7 +80,7 @@ export class JsonHead implements LineHead {
     return shape;
   }
 
-  /** Hash, an integer below 2^53, of what level and speaker follow from (FNV-1a in two lanes). */
+  /** Hash, an integer below 2^53, of what level and stream follow from (FNV-1a in two lanes). */
   labelsOf({ bytes, starts, ends }: JsonValues): number {
     let low = 0x811c9dc5 | 0;
     let high = 0;

@@ -14,14 +14,14 @@ const SURE = 4;
 const MAX_FAILURES = 4;
 const MAX_SHAPES = 100_000;
 /** The heads of a shape are tried in turn. */
-const MAX_SPEAKERS = 16;
+const MAX_STREAMS = 16;
 /** Times less far apart are one; a fraction may be added up in another order. */
 const SAME_MS = 0.01;
 
-/** What is known of the lines of one shape by one speaker: `web-1` and `web-2` write the same shapes. */
+/** What is known of the lines of one shape by one stream: `web-1` and `web-2` write the same shapes. */
 interface Known<K> {
   node: string | undefined;
-  /** The same of the next speaker. */
+  /** The same of the next stream. */
   next: Known<K> | undefined;
   kind: K;
   level: LogEvent['level'];
@@ -35,7 +35,7 @@ interface Known<K> {
 
 /**
  * Spares the work on plain lines of a long log that are like thousands before them. A line is known again by its shape; its
- * time, speaker and process are read off its bytes where its like had them, and the rest only if something asks for it. A line
+ * time, stream and process are read off its bytes where its like had them, and the rest only if something asks for it. A line
  * that is built otherwise is read wholly.
  */
 export class TextGlimpses<K> implements LineGlimpser {
@@ -63,7 +63,7 @@ export class TextGlimpses<K> implements LineGlimpser {
   /** Line of the record that was learned last: several that share a line are never glimpsed at. */
   #learned = 0;
 
-  /** `isEnough`: whether of the next record of a kind by that speaker neither message nor fields are of interest. */
+  /** `isEnough`: whether of the next record of a kind by that stream neither message nor fields are of interest. */
   constructor(kept: KeptTokens, isEnough: (kind: K, node: string | undefined) => boolean) {
     this.#kept = kept;
     this.#isEnough = isEnough;
@@ -135,15 +135,15 @@ export class TextGlimpses<K> implements LineGlimpser {
     this.#learned = event.line;
   }
 
-  /** Finds or makes what is known of a shape by the speaker of a record. */
+  /** Finds or makes what is known of a shape by the stream of a record. */
   #knownOf(shape: number, { node, level, format, program }: LogEvent, kind: K): Known<K> | undefined {
     let last: Known<K> | undefined;
-    let speakers = 0;
-    for (let known = this.#byShape.get(shape); known; known = known.next, speakers++) {
+    let streams = 0;
+    for (let known = this.#byShape.get(shape); known; known = known.next, streams++) {
       if (known.node === node) return known;
       last = known;
     }
-    if (speakers >= MAX_SPEAKERS || this.#count >= MAX_SHAPES) return undefined;
+    if (streams >= MAX_STREAMS || this.#count >= MAX_SHAPES) return undefined;
     this.#count++;
     const known = {
       node,

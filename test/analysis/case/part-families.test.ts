@@ -35,7 +35,7 @@ function shard(name: string, subnet: number, more = ''): Logs {
 /** The nodes that are taken for one cluster, each. */
 function clustersOf(logs: Logs): string[] {
   const { nodes } = caseOf(logs);
-  const families = groupBy(nodes, ({ family }) => family);
+  const families = groupBy(nodes, ({ cluster: family }) => family);
   return [...families.values()].map((members) => members.map(({ name }) => name).join(' '));
 }
 

@@ -36,11 +36,11 @@ async function read(text: string) {
       return scan;
     },
   );
-  const records = scans.flatMap(({ speakers }) => [...speakers.values()].map((speaker) => speaker.records));
-  const [speaker] = pass?.scan.speakers.values() ?? [];
+  const records = scans.flatMap(({ streams }) => [...streams.values()].map((stream) => stream.records));
+  const [stream] = pass?.scan.streams.values() ?? [];
   return {
     readings: Math.round(records.reduce((sum, n) => sum + n, 0) / RECORDS),
-    apart: speaker?.bystanding?.activity.total ?? 0,
+    apart: stream?.bystanding?.activity.total ?? 0,
     told: toldBytes / text.length,
   };
 }

@@ -57,5 +57,5 @@ it('makes no node of each of thousands of names before the lines of a file', () 
   );
   const scan = new LogScan(realVocabulary());
   for (const event of eventsOfText(text).events) scan.add('all.txt', `all/${event.origin}`, event);
-  expect(scan.speakers.size).toBe(2_001);
+  expect(scan.streams.size).toBe(2_001);
 });

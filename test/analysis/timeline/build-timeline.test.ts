@@ -4,12 +4,12 @@ import { buildTimeline } from '../../../src/analysis/timeline/build-timeline.ts'
 import { keepTimeline } from '../../../src/analysis/timeline/keep-timeline.ts';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { type Diagnosis, diagnose } from '../../../src/diagnosis/diagnose.ts';
-import { caseWith, says, speaker } from '../../diagnosis/observe.ts';
+import { caseWith, says, stream } from '../../diagnosis/observe.ts';
 import { atSecond } from '../../diagnosis/write-log.ts';
 import { sampleFinding } from '../sample-analysis.ts';
 
-const node = speaker('n1');
-const other = speaker('n2');
+const node = stream('n1');
+const other = stream('n2');
 function diagnosis(observations: Observation[]): Diagnosis {
   return diagnose([caseWith([node, other], observations)]);
 }
@@ -37,7 +37,7 @@ describe('the timeline', () => {
     expect(buildTimeline(diagnosis(turns), [])).toHaveLength(1);
   });
   it('tells once what several nodes go through within seconds, and apart what is minutes apart', () => {
-    const third = speaker('n3');
+    const third = stream('n3');
     const lost = [10, 11, 12].map((second, i) =>
       says(second, [node, other, third][i] ?? node, 'quorum-lost'),
     );

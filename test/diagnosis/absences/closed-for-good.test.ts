@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isClosedForGood } from '../../../src/diagnosis/absences/closed-for-good.ts';
-import { activeBetween, caseWith, says, speaker } from '../observe.ts';
+import { activeBetween, caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [quiet, ...others] = [speaker('n1'), speaker('n2'), speaker('n3')];
+const [quiet, ...others] = [stream('n1'), stream('n2'), stream('n3')];
 
 function isDeadIfRefusedAt(second: number): boolean {
   const refusals = others.map((other) => says(second, other, 'connection-refused', [quiet]));

@@ -5,10 +5,10 @@ import { lostOthersBefore } from '../../../src/diagnosis/absences/lost-others-be
 import { neighbourLostAll } from '../../../src/diagnosis/absences/neighbour-lost-all.ts';
 import { isStillAlone, isUnconnected } from '../../../src/diagnosis/absences/silent-nodes.ts';
 import { isBackOnlyLater, isGivenUpLater } from '../../../src/diagnosis/absences/still-apart.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [a, b, c] = [speaker('a'), speaker('b'), speaker('c')];
+const [a, b, c] = [stream('a'), stream('b'), stream('c')];
 const SILENCE = { fromMs: atSecond(20), toMs: atSecond(50) };
 
 describe('a node that lost others just before its silence', () => {
@@ -53,7 +53,7 @@ describe('a node that ends its silence by giving up one that a fellow gives up',
     says(second, observer, 'connection-timeout', [c]);
   const isAwake = (...said: ReturnType<typeof says>[]): boolean =>
     gaveUpWithFellow(caseWith([a, b, c], said), a, SILENCE);
-  const fellow = { ...b, family: a.family };
+  const fellow = { ...b, cluster: a.cluster };
 
   it('was awake where the fellow does so at the same moment', () => {
     expect(isAwake(given(50.1, a), given(50.2, fellow))).toBe(true);
@@ -78,8 +78,8 @@ describe('a node that speaks again', () => {
 });
 
 describe('a node that fellows give up after it has spoken again', () => {
-  const first = { ...b, family: a.family };
-  const second = { ...c, family: a.family };
+  const first = { ...b, cluster: a.cluster };
+  const second = { ...c, cluster: a.cluster };
   const gaveUp = (atS: number, observer: typeof a) => says(atS, observer, 'connection-timeout', [a]);
   const later = [gaveUp(52, first), gaveUp(54, second)];
   const isCutOff = (missed: typeof later, said: typeof later): boolean =>
@@ -92,7 +92,7 @@ describe('a node that fellows give up after it has spoken again', () => {
 });
 
 describe('a node that ends its silence by missing the one fellow that misses it', () => {
-  const fellow = { ...b, family: a.family };
+  const fellow = { ...b, cluster: a.cluster };
   const missed = [says(35, fellow, 'peer-unreachable', [a])];
   const isCutOff = (backS: number, lost = fellow): boolean => {
     const later = [says(50, a, 'connection-reset', [lost]), says(backS, fellow, 'replication-resumed', [a])];
@@ -105,7 +105,7 @@ describe('a node that ends its silence by missing the one fellow that misses it'
 });
 
 describe('a silent node beside a program that loses other machines', () => {
-  const on = (name: string, host: string) => ({ ...speaker(name), hosts: new Set([host]) });
+  const on = (name: string, host: string) => ({ ...stream(name), hosts: new Set([host]) });
   const [server, watcher] = [on('cache1', '10.0.0.1'), on('watch1', '10.0.0.1')];
   const [second, third] = [on('cache2', '10.0.0.2'), on('cache3', '10.0.0.3')];
   const missed = [says(40, second, 'peer-unreachable', [server])];

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { isMissedByOne } from '../../../src/diagnosis/absences/missed-by-one.ts';
 import type { NodeFact } from '../../../src/diagnosis/case.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [broker, ...mills] = ['broker', 'mill-1', 'mill-2', 'mill-3'].map(speaker) as [Node, Node, Node, Node];
+const [broker, ...mills] = ['broker', 'mill-1', 'mill-2', 'mill-3'].map(stream) as [Node, Node, Node, Node];
 const [first, second, third] = mills as [Node, Node, Node];
 
 /** Whether the broker's silence until second 80 is the link of one mill, where these miss it at second 60. */
@@ -22,7 +22,7 @@ it('is not so where others miss it as well', () => {
   expect(isOfOne([first, second, third])).toBe(false);
 });
 it('is so without fellows where the server and a third give that caller up, and not where the server alone does', () => {
-  const manager = speaker('manager');
+  const manager = stream('manager');
   const missed = [says(60, first, 'connection-timeout', [broker])];
   const isWith = (...judges: Node[]): boolean => {
     const told = judges.map((judge) => says(80, judge, 'peer-unreachable', [first]));
@@ -43,7 +43,7 @@ it('is not so where the server was silent against its habit: the fellows worked 
     const silence: NodeFact = {
       kind: 'silence',
       node: broker,
-      speaker: 'broker',
+      stream: 'broker',
       startMs: span.fromMs,
       endMs: span.toMs,
       gapMs: 30_000,
@@ -52,7 +52,7 @@ it('is not so where the server was silent against its habit: the fellows worked 
       surprise,
       before,
       after: undefined,
-      sightings: [before],
+      excerpts: [before],
     };
     return isMissedByOne({ ...caseWith([broker, ...mills], missed), facts: [silence] }, broker, span, missed);
   };

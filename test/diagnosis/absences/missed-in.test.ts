@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { missedIn } from '../../../src/diagnosis/absences/missed-in.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [quiet, b, c] = [speaker('a'), speaker('b'), speaker('c')];
+const [quiet, b, c] = [stream('a'), stream('b'), stream('c')];
 const lost = says(20, b, 'peer-unreachable', [quiet]);
 const missedWith = (back: typeof lost): unknown[] =>
   missedIn(caseWith([quiet, b, c], [lost, back]), quiet, { fromMs: atSecond(10), toMs: atSecond(100) });

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { partSteady } from '../../../src/diagnosis/background/steady.ts';
 import { TimeBins } from '../../../src/facts/time-bins.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const node = speaker('n1');
+const node = stream('n1');
 const SPAN = { startMs: atSecond(0), endMs: atSecond(7_200) };
 
-/** How many sightings at these seconds are calm, and how many stand out. */
+/** How many excerpts at these seconds are calm, and how many stand out. */
 function part(seconds: readonly number[], canBeSteady = true): { steady: number; standing: number } {
   const bins = new TimeBins(1_000, 512);
   for (const second of seconds) bins.add(atSecond(second));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { clockDifference } from '../../../src/diagnosis/clocks/clock-difference.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 
-const [mill, shop, store] = [speaker('mill'), speaker('shop'), speaker('store')];
+const [mill, shop, store] = [stream('mill'), stream('shop'), stream('store')];
 
 /** The difference of two clocks by four events that the second node tells so much later: of a third, or of each other. */
 function differenceMs(laterS: number, isOfThird: boolean): number | undefined {

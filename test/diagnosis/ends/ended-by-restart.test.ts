@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { endedByRestart } from '../../../src/diagnosis/ends/ended-by-restart.ts';
 import type { Ranked } from '../../../src/diagnosis/ranking/rank.ts';
-import { speaker } from '../observe.ts';
+import { stream } from '../observe.ts';
 import { guess } from '../ranking/guess.ts';
 
-const node = speaker('n1');
+const node = stream('n1');
 
 function after(pattern: string, restartS: number, mayBeBenign = true): { cause: Ranked; restart: Ranked } {
   const cause = { hypothesis: guess(pattern, [node], 20, 60), causedBy: undefined, confidence: 0.9 };

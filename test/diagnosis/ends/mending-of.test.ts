@@ -4,11 +4,11 @@ import type { Observation } from '../../../src/diagnosis/case.ts';
 import { untilMended } from '../../../src/diagnosis/ends/until-mended.ts';
 import type { Hypothesis } from '../../../src/diagnosis/hypothesis.ts';
 import { diagnoseLogs } from '../diagnose-logs.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { guess } from '../ranking/guess.ts';
 import { atSecond, every, rabbitmq } from '../write-log.ts';
 
-const [a, b, c] = [speaker('n1'), speaker('n2'), speaker('n3')];
+const [a, b, c] = [stream('n1'), stream('n2'), stream('n3')];
 const lasting = (pattern: string, more: Partial<Hypothesis> = {}) =>
   guess(pattern, [a], 80, 0, { endMs: undefined, ...more });
 const endOf = (fault: Hypothesis, said: Observation[], cause?: Hypothesis) =>

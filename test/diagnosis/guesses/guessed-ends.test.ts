@@ -3,9 +3,9 @@ import { buildModel } from '../../../src/diagnosis/build-model.ts';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { guessedEnds } from '../../../src/diagnosis/guesses/guessed-ends.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { activeBetween, caseWith, says, speaker } from '../observe.ts';
+import { activeBetween, caseWith, says, stream } from '../observe.ts';
 
-const [a, b, c, shop] = [speaker('db1'), speaker('db2'), speaker('db3'), speaker('shop')];
+const [a, b, c, shop] = [stream('db1'), stream('db2'), stream('db3'), stream('shop')];
 const givesUp = (second: number, node: Node, templateId = 1) =>
   says(second, node, 'request-timeout', [], { templateId });
 

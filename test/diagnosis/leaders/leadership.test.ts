@@ -3,10 +3,10 @@ import { handoversOf } from '../../../src/diagnosis/leaders/handovers.ts';
 import { leadershipOf } from '../../../src/diagnosis/leaders/leadership.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { caseOf } from '../diagnose-logs.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { log4j } from '../write-log.ts';
 
-const [a, b, c] = ['n1', 'n2', 'n3'].map(speaker) as [Node, Node, Node];
+const [a, b, c] = ['n1', 'n2', 'n3'].map(stream) as [Node, Node, Node];
 const elected = (s: number, observer: Node, leader: Node, term?: number) =>
   says(s, observer, 'leader-elected', [leader], { ...(term !== undefined && { attrs: { term } }) });
 const names = (observations: ReturnType<typeof says>[]): string[] =>
@@ -30,7 +30,7 @@ describe('who leads', () => {
   it('is the same reign where a follower tells of it late', () => {
     expect(names([elected(10, a, a, 2), elected(25, c, a, 2)])).toEqual(['n1']);
   });
-  it('is the speaker of a role of its own', () => {
+  it('is the stream of a role of its own', () => {
     expect(names([says(10, b, 'role-primary', [a])])).toEqual(['n2']);
   });
   it('is the one whom the wording names as leader, not the last of those who follow it', () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { withoutShards } from '../../../src/diagnosis/leaders/without-shards.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 
-const [kv1, kv2] = [speaker('kv1'), speaker('kv2')];
+const [kv1, kv2] = [stream('kv1'), stream('kv2')];
 
 /** How many claims are left where kv1 and, later, kv2 take the lead with these words. */
 function left(first: string, second: string, words: string[] = []): number {

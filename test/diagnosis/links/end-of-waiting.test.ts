@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { endOfWaiting } from '../../../src/diagnosis/links/end-of-waiting.ts';
 import type { Edge } from '../../../src/diagnosis/links/reachability.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [gate, desk, till, shelf] = ['gate', 'desk', 'till', 'shelf'].map(speaker) as [Node, Node, Node, Node];
+const [gate, desk, till, shelf] = ['gate', 'desk', 'till', 'shelf'].map(stream) as [Node, Node, Node, Node];
 
 /** One waits in vain for another every two seconds, from one to another. */
 function waits(observer: Node, subject: Node, fromS = 10, toS = 40, signal = 'request-timeout'): Edge[] {

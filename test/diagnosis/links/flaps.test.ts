@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { bunchesOf } from '../../../src/diagnosis/links/flaps.ts';
 import type { Edge } from '../../../src/diagnosis/links/reachability.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [a, b, c] = [speaker('a'), speaker('b'), speaker('c')];
+const [a, b, c] = [stream('a'), stream('b'), stream('c')];
 const calm = caseWith([a, b, c], []);
 const missed = (seconds: readonly number[], observer = b): Edge[] =>
   seconds.map((second) => ({

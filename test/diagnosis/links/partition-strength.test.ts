@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { partitionStrength } from '../../../src/diagnosis/links/partition-strength.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 
-const [caller, server] = [speaker('till'), speaker('store')];
-caller.family = 'till';
-server.family = 'store';
+const [caller, server] = [stream('till'), stream('store')];
+caller.cluster = 'till';
+server.cluster = 'store';
 
 function edge(second: number, observer: Node, signal: string, subject: Node) {
   const seen = says(second, observer, signal, [subject]);

@@ -3,10 +3,10 @@ import type { Observation } from '../../../src/diagnosis/case.ts';
 import { coverOf } from '../../../src/diagnosis/links/cover.ts';
 import { edgesOf, outagesOf } from '../../../src/diagnosis/links/reachability.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [a, b, c, d, e] = ['n1', 'n2', 'n3', 'n4', 'n5'].map(speaker) as [Node, Node, Node, Node, Node];
+const [a, b, c, d, e] = ['n1', 'n2', 'n3', 'n4', 'n5'].map(stream) as [Node, Node, Node, Node, Node];
 const all = [a, b, c, d, e];
 const never = (): boolean => false;
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Absence } from '../../../src/diagnosis/absences/absences.ts';
 import { isSurvivor } from '../../../src/diagnosis/links/survivor.ts';
-import { caseWith, speaker } from '../observe.ts';
+import { caseWith, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const [a, b, c, shop] = [speaker('m1'), speaker('m2'), speaker('m3'), speaker('shop')];
+const [a, b, c, shop] = [stream('m1'), stream('m2'), stream('m3'), stream('shop')];
 const OUTAGE = { startMs: atSecond(30), endMs: atSecond(50) };
 const dead = (node: typeof a, fromS = 20): Absence => ({
   node,

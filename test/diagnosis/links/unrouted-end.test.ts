@@ -6,10 +6,10 @@ import { unroutedEnd } from '../../../src/diagnosis/links/unrouted-end.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { diagnoseLogs } from '../diagnose-logs.ts';
 import { app } from '../everyday-logs.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond, every } from '../write-log.ts';
 
-const [a, b, c] = ['db1', 'db2', 'db3'].map(speaker) as [Node, Node, Node];
+const [a, b, c] = ['db1', 'db2', 'db3'].map(stream) as [Node, Node, Node];
 const endOf = (nodes: Node[], ...said: Observation[]) =>
   unroutedEnd(caseWith(nodes, said), [a, b], { fromMs: atSecond(50), toMs: atSecond(60) });
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { edgesOf, outagesOf } from '../../../src/diagnosis/links/reachability.ts';
 import { withoutHearsay } from '../../../src/diagnosis/links/without-hearsay.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const [driver, first, second] = [speaker('driver'), speaker('worker1'), speaker('worker2')];
+const [driver, first, second] = [stream('driver'), stream('worker1'), stream('worker2')];
 const never = (): boolean => false;
 const TIMED_OUT = 'Connecting to worker1/10.0.0.1:7000 timed out (15000 ms)';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { withoutStaleConnections } from '../../../src/diagnosis/links/without-stale-connections.ts';
 import type { Life } from '../../../src/diagnosis/lives/lives.ts';
-import { life, says, speaker } from '../observe.ts';
+import { life, says, stream } from '../observe.ts';
 
-const [caller, peer] = [speaker('kv1'), speaker('kv2')];
+const [caller, peer] = [stream('kv1'), stream('kv2')];
 const RESTARTED = [life(peer, 0, 20, 'orderly'), life(peer, 22, 300)];
 
 /** How many testimonies of the caller about its peer are left. */

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { endingOf } from '../../../src/diagnosis/lives/ending-of.ts';
 import { caseOf, type Logs, modelOf } from '../diagnose-logs.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
 const line = (second: number, text: string): string =>
@@ -24,7 +24,7 @@ function endingsOf(logs: Logs): string[] {
 }
 
 describe('last words in the moment of a goodbye that stands in two logs', () => {
-  const node = speaker('meta1');
+  const node = stream('meta1');
   const endingWith = (cryLine: number): string => {
     const own = [
       says(60, node, 'process-stopping', [], { file: 'stderr.log', line: 2 }),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Life } from '../../../src/diagnosis/lives/lives.ts';
 import { rollingRestarts } from '../../../src/diagnosis/lives/rolling-restart.ts';
-import { caseWith, life, says, speaker } from '../observe.ts';
+import { caseWith, life, says, stream } from '../observe.ts';
 
 /**
  * How many lives a rolling restart ended, each member given as `[down, up]` and how it ended; `missed`: when others first
@@ -13,14 +13,14 @@ function ended(
 ): number {
   const lives = new Map(
     Object.entries(members).map(([name, [down, up, ending = 'unclean']]) => {
-      const node = speaker(name);
+      const node = stream(name);
       const endBy = ending === 'orderly' ? says(down, node, 'process-stopping') : undefined;
       return [node, [{ ...life(node, 0, down, ending), endBy }, life(node, up, 400)]] as const;
     }),
   );
   const complaints = [...lives.keys()].flatMap((node) => {
     const second = missed[node.name];
-    return second === undefined ? [] : [says(second, speaker('watcher'), 'peer-unreachable', [node])];
+    return second === undefined ? [] : [says(second, stream('watcher'), 'peer-unreachable', [node])];
   });
   return rollingRestarts(caseWith([...lives.keys()], complaints), lives).size;
 }

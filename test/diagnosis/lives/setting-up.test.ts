@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { firstBannerTest, withoutSettingUp } from '../../../src/diagnosis/lives/setting-up.ts';
-import { FIRST_LINES_AGAIN } from '../../../src/scan/unworded-sighting.ts';
-import { activeBetween, says, speaker } from '../observe.ts';
+import { FIRST_LINES_AGAIN } from '../../../src/scan/unworded-excerpt.ts';
+import { activeBetween, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const node = speaker('kv1');
+const node = stream('kv1');
 const begins = (second: number, templateId: number, pid?: number): Observation =>
   says(second, node, 'process-started', [], { tone: 'neutral', templateId, pid });
 

@@ -3,10 +3,10 @@ import { buildModel } from '../../../src/diagnosis/build-model.ts';
 import { endsAtFault } from '../../../src/diagnosis/naming/login-ends.ts';
 import { diagnoseLogs } from '../diagnose-logs.ts';
 import { app } from '../everyday-logs.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { every, service } from '../write-log.ts';
 
-const [client, server, other] = [speaker('shop'), speaker('db'), speaker('mail')];
+const [client, server, other] = [stream('shop'), stream('db'), stream('mail')];
 
 function atFault(namingBoth: number): string | undefined {
   const refusals = Array.from({ length: 60 }, (_, i) =>

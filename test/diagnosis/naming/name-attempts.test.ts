@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { nameAttempts } from '../../../src/diagnosis/naming/name-attempts.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const shop = speaker('shop');
-const till = speaker('till');
-const kv = speaker('kv1');
-const other = speaker('kv2');
+const shop = stream('shop');
+const till = stream('till');
+const kv = stream('kv1');
+const other = stream('kv2');
 
 /** Of whom the last of some records speaks. */
 function last(...said: Observation[]): string[] {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { nameByRecord } from '../../../src/diagnosis/naming/name-by-record.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const [zk1, zk2, zk3] = [speaker('zk1'), speaker('zk2'), speaker('zk3')];
+const [zk1, zk2, zk3] = [stream('zk1'), stream('zk2'), stream('zk3')];
 
 function whoReset(...seen: Observation[]): string[] {
   const { observations } = nameByRecord(caseWith([zk1, zk2, zk3], seen));

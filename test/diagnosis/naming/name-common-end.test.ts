@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { nameCommonEnd } from '../../../src/diagnosis/naming/name-common-end.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const worker = speaker('worker');
-const servers = ['a', 'b', 'c'].map((name) => speaker(name));
+const worker = stream('worker');
+const servers = ['a', 'b', 'c'].map((name) => stream(name));
 
 /** With whom each of the servers lost its connection. */
 function ends(said: readonly Observation[]): string[] {

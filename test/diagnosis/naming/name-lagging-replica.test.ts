@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { nameLaggingReplica } from '../../../src/diagnosis/naming/name-lagging-replica.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const [b1, b2, b3] = [speaker('b1'), speaker('b2'), speaker('b3')];
+const [b1, b2, b3] = [stream('b1'), stream('b2'), stream('b3')];
 
 /** Whom a signal in line 1 of b1 is about, where a line tells that others are lost. */
 function meant(signal: string, line: number, ...lost: Node[]): string[] | undefined {
@@ -16,7 +16,7 @@ it('takes the replica that is behind from another phrase of the same record', ()
   expect(meant('replication-lag', 1, b3)).toEqual(['b3']);
 });
 
-it('names nobody where that is another record, names several, or the trouble is the speaker’s own', () => {
+it('names nobody where that is another record, names several, or the trouble is the stream’s own', () => {
   expect(meant('replication-lag', 2, b3)).toEqual([]);
   expect(meant('replication-lag', 1, b2, b3)).toEqual([]);
   expect(meant('no-space', 1, b3)).toEqual([]);

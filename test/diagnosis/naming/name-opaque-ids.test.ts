@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { nameOpaqueIds } from '../../../src/diagnosis/naming/name-opaque-ids.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const [a, b, c] = [speaker('db1'), speaker('db2'), speaker('db3')];
-for (const node of [a, b, c]) node.family = 'db';
+const [a, b, c] = [stream('db1'), stream('db2'), stream('db3')];
+for (const node of [a, b, c]) node.cluster = 'db';
 const [LOST, VIEW] = ['720f7187-a695', '71b7217d-9745'];
 
 const misses = (second: number, node: Node, text: string, peer?: string): Observation =>

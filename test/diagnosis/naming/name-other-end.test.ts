@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { nameOtherEnd } from '../../../src/diagnosis/naming/name-other-end.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const [db1, db2, db3, shop] = [speaker('db1'), speaker('db2'), speaker('db3'), speaker('shop')];
+const [db1, db2, db3, shop] = [stream('db1'), stream('db2'), stream('db3'), stream('shop')];
 
 /** Whom db1 means as it gives up a connection at second 30, where others give it up at some seconds. */
 function meant(...others: [number, Node][]): string[] {

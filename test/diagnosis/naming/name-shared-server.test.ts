@@ -3,12 +3,12 @@ import type { NodeActivity, Observation } from '../../../src/diagnosis/case.ts';
 import { nameSharedServer } from '../../../src/diagnosis/naming/name-shared-server.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { describeRule } from '../describe-rule.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { every, service } from '../write-log.ts';
 
-const members = [1, 2, 3, 4].map((n) => speaker(`hub${n}`));
-const bus: Node = { ...speaker('bus'), kind: 'broker' };
-const store: Node = { ...speaker('store'), kind: 'database' };
+const members = [1, 2, 3, 4].map((n) => stream(`hub${n}`));
+const bus: Node = { ...stream('bus'), kind: 'broker' };
+const store: Node = { ...stream('store'), kind: 'database' };
 const silent: NodeActivity = {
   firstMs: 0,
   lastMs: 0,

@@ -2,20 +2,20 @@ import { describe, expect, it } from 'vitest';
 import type { NodeFact } from '../../../src/diagnosis/case.ts';
 import { nameSilentCallee } from '../../../src/diagnosis/naming/name-silent-callee.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { activeBetween, caseWith, says, speaker } from '../observe.ts';
+import { activeBetween, caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const shop = speaker('shop');
-const mill = speaker('mill');
-const store = speaker('store');
-const barn = speaker('barn');
+const shop = stream('shop');
+const mill = stream('mill');
+const store = stream('store');
+const barn = stream('barn');
 
 function silent(node: Node, fromS: number, toS: number, surprise = 4): NodeFact {
   const at = (second: number) => ({ file: `${node.name}.log`, line: 1, timeMs: atSecond(second), text: 'x' });
   return {
     kind: 'silence',
     node,
-    speaker: node.name,
+    stream: node.name,
     startMs: atSecond(fromS),
     endMs: atSecond(toS),
     gapMs: (toS - fromS) * 1_000,
@@ -24,7 +24,7 @@ function silent(node: Node, fromS: number, toS: number, surprise = 4): NodeFact 
     surprise,
     before: at(fromS),
     after: at(toS),
-    sightings: [],
+    excerpts: [],
   };
 }
 
@@ -35,14 +35,14 @@ function lost(node: Node, fromS: number, toS: number, missing: number): NodeFact
     kind: 'missing-answer',
     ofSender: false,
     node,
-    speaker: node.name,
+    stream: node.name,
     startMs: atSecond(fromS),
     endMs: atSecond(toS),
     field: 'order',
-    sent: { speaker: 'shop', ...kind },
-    answered: { speaker: node.name, ...kind },
+    sent: { stream: 'shop', ...kind },
+    answered: { stream: node.name, ...kind },
     missing,
-    sightings: [],
+    excerpts: [],
   };
 }
 
@@ -92,7 +92,7 @@ describe('timeouts that name nobody', () => {
     expect(waitedFor([...silences, lost(store, 51, 65, 1)], shopS, [])).toEqual([]);
     expect(waitedFor([...silences, lost(store, 51, 65, 12), lost(barn, 51, 65, 12)], shopS, [])).toEqual([]);
   });
-  it('are nobody’s further where a record beside each says whom its speaker lost', () => {
+  it('are nobody’s further where a record beside each says whom its stream lost', () => {
     const lost = [54, 59, 64].flatMap((second) => [
       says(second, shop, 'connection-timeout'),
       says(second, shop, 'peer-unreachable', [barn]),

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { nameTimeouts } from '../../../src/diagnosis/naming/name-timeouts.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const master = speaker('kv1');
-const replica = speaker('kv2');
-const other = speaker('kv3');
+const master = stream('kv1');
+const replica = stream('kv2');
+const other = stream('kv3');
 
 /** Of whom the last of some records speaks. */
 function last(...said: Observation[]): string[] {
@@ -27,10 +27,10 @@ describe('what a replica says of its stream without a name', () => {
     expect(last(...turned, says(52, replica, 'replication-resumed'))).toEqual(['kv3']);
   });
   it('is said of a source without a log too, and not of any other service it turned to', () => {
-    const unheard = speaker('10.0.0.9');
+    const unheard = stream('10.0.0.9');
     const said = [
       says(50, replica, 'leader-lost', [unheard]),
-      says(51, replica, 'connection-attempt', [speaker('mailer')]),
+      says(51, replica, 'connection-attempt', [stream('mailer')]),
     ];
     expect(last(...said, says(52, replica, 'replication-broken'))).toEqual(['10.0.0.9']);
   });

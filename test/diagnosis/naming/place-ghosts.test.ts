@@ -84,7 +84,7 @@ describe('a member without a log', () => {
     const directory = new NodeDirectory();
     const nodes = ['mq1', awayName].map((name) => directory.add(name, [`${name}.log`])) as [Node, Node];
     const ghost = directory.byHostName('mq3');
-    for (const node of [...nodes, ghost]) node.family = node.name.replace(/\d/, '');
+    for (const node of [...nodes, ghost]) node.cluster = node.name.replace(/\d/, '');
     const said = [51, 54, 58].map((s) => says(s, nodes[0], 'connection-refused', [ghost]));
     const away = { node: nodes[1], fromMs: atSecond(50), toMs: atSecond(65) };
     const { observations } = placeGhosts({ ...caseWith(nodes, said), directory }, [away]);

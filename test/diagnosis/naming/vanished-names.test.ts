@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/case.ts';
 import { tellVanishedNames } from '../../../src/diagnosis/naming/vanished-names.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { activeBetween, caseWith, says, speaker } from '../observe.ts';
+import { activeBetween, caseWith, says, stream } from '../observe.ts';
 
-const [store1, store2, store3] = [speaker('store1'), speaker('store2'), speaker('store3')];
-const ledger = speaker('ledger');
+const [store1, store2, store3] = [stream('store1'), stream('store2'), stream('store3')];
+const ledger = stream('ledger');
 
 /** What is told of lookups, each by second, caller and whom it sought; `writing`: whose logs go on all the time. */
 function told(lookups: [number, Node, Node][], writing: Node[]): string[] {
@@ -53,7 +53,7 @@ describe('names that are not found', () => {
 });
 
 describe('the name of a server whose log ends at second 59', () => {
-  const [shop, mail] = [speaker('shop'), speaker('mail')];
+  const [shop, mail] = [stream('shop'), stream('mail')];
   const lookup = (second: number, caller: Node, sought = ledger) =>
     says(second, caller, 'dns-failure', [sought]);
   const unknown = (second: number, caller: Node): Observation[] => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { withoutFailedLookups } from '../../../src/diagnosis/naming/without-failed-lookups.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 
-const [db1, db2] = [speaker('db1'), speaker('db2')];
+const [db1, db2] = [stream('db1'), stream('db2')];
 const lookup = says(50, db1, 'dns-failure', [db2]);
 const signalsLeft = (line: number): string[] =>
   withoutFailedLookups(

@@ -4,12 +4,12 @@ import { condense } from '../../../src/diagnosis/ranking/condense.ts';
 import type { Ranked } from '../../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import type { Reason } from '../../../src/patterns/pattern-schema.ts';
-import { speaker } from '../observe.ts';
+import { stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 import { guess } from './guess.ts';
 
-const a = speaker('ash');
-const b = speaker('birch');
+const a = stream('ash');
+const b = stream('birch');
 
 function found(pattern: string, node: Node, second: number, causedBy?: Ranked): Ranked {
   const hypothesis = guess(pattern, [node], second, second + 20, { title: `${pattern} of ${node.name}` });
@@ -107,7 +107,7 @@ describe('consequences', () => {
   it('are left out where they call a node dead that only the one cut off misses', () => {
     const death = found('node-crash', b, 101, cut);
     expect(titles(cut, changed(death, { nodes: [b, a] }))).toHaveLength(1);
-    expect(titles(cut, changed(death, { nodes: [b, a, speaker('cedar')] }))).toHaveLength(2);
+    expect(titles(cut, changed(death, { nodes: [b, a, stream('cedar')] }))).toHaveLength(2);
   });
 
   it('stay where their cause is in doubt', () => {
@@ -117,7 +117,7 @@ describe('consequences', () => {
 });
 
 describe('sure faults of one kind among fellows', () => {
-  const [first, second] = [speaker('kv1'), speaker('kv2')];
+  const [first, second] = [stream('kv1'), stream('kv2')];
   const crash = (node: Node, atS: number): Ranked => found('node-crash', node, atS);
 
   it('stand in the order in which they came', () => {
@@ -134,7 +134,7 @@ describe('sure faults of one kind among fellows', () => {
 describe('a limit that fellows reach', () => {
   const reason: Reason = { signal: 'quota-exceeded', mostly: false, title: '', advice: ['look at <node>'] };
   const reached = (name: string, second: number): Ranked => {
-    const one = found('disk-full', { ...speaker(name), family: 'kv' }, second);
+    const one = found('disk-full', { ...stream(name), cluster: 'kv' }, second);
     return { ...one, hypothesis: { ...one.hypothesis, reason } };
   };
 

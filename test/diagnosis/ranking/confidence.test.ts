@@ -10,7 +10,7 @@ import type { Node } from '../../../src/nodes/node-directory.ts';
 import { NodeDirectory } from '../../../src/nodes/node-directory.ts';
 import { loadCatalogue } from '../../../src/patterns/load-catalogue.ts';
 import { diagnoseLogs, type Logs, modelOf } from '../diagnose-logs.ts';
-import { caseWith, says, speaker } from '../observe.ts';
+import { caseWith, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
 const golden = fileURLToPath(new URL('../../golden/', import.meta.url));
@@ -83,7 +83,7 @@ describe('the fit in the catalogue', () => {
 });
 
 describe('traits', () => {
-  const [a, b] = ['n1', 'n2'].map(speaker) as [Node, Node];
+  const [a, b] = ['n1', 'n2'].map(stream) as [Node, Node];
   const guess = (culprits: Node[], strength: number, pattern = 'network-partition'): Ranked => {
     const hypothesis: Hypothesis = {
       pattern,

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { isSureEnough } from '../../../src/diagnosis/ranking/is-sure-enough.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
-import { speaker } from '../observe.ts';
+import { stream } from '../observe.ts';
 import { guess } from './guess.ts';
 
-const [a, b] = ['n1', 'n2'].map(speaker) as [Node, Node];
+const [a, b] = ['n1', 'n2'].map(stream) as [Node, Node];
 const cut = (strength: number) => guess('network-partition', [a], 50, 80, { strength });
 const storm = (node: Node, fromS: number) => guess('retry-storm', [node], fromS, 85, { strength: 0.9 });
 

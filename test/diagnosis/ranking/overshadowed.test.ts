@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { type Hypothesis, proofOf } from '../../../src/diagnosis/hypothesis.ts';
 import { overshadowed } from '../../../src/diagnosis/ranking/overshadowed.ts';
-import { says, speaker } from '../observe.ts';
+import { says, stream } from '../observe.ts';
 import { guess } from './guess.ts';
 
-const [server, caller] = [speaker('db'), speaker('shop')];
+const [server, caller] = [stream('db'), stream('shop')];
 
 function beside(pattern: string, hypothesis: Hypothesis, confidence = 0.5): Hypothesis {
   const sure = guess(pattern, [server], 20, 60, { nodes: [server, caller] });
@@ -28,10 +28,7 @@ describe('an unsure finding beside a sure one', () => {
   it.each([
     ['it is likely itself', beside('process-pause', cut, 0.71)],
     ['it began before', beside('process-pause', guess('network-partition', [caller], 5, 60))],
-    [
-      'it touches other nodes',
-      beside('process-pause', guess('network-partition', [speaker('mail')], 25, 60)),
-    ],
+    ['it touches other nodes', beside('process-pause', guess('network-partition', [stream('mail')], 25, 60))],
     ['it is a crash', beside('process-pause', guess('node-crash', [caller], 25, 60))],
     ['the sure one comes of such', beside('split-brain', cut)],
   ])('stays a cause of its own where %s', (_, told) => {
@@ -41,7 +38,7 @@ describe('an unsure finding beside a sure one', () => {
 
 describe('an undecided loss of others that comes as a sure fault ends', () => {
   const toldAt = (...seconds: number[]): Hypothesis => {
-    const node = speaker('mail');
+    const node = stream('mail');
     const proofs = seconds.map((second) => proofOf(says(second, node, 'peer-unreachable'), 4));
     return beside('disk-full', guess('network-partition', [node], 61, 70, { undecided: true, proofs }), 0.75);
   };

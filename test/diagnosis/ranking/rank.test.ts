@@ -3,11 +3,11 @@ import type { Hypothesis } from '../../../src/diagnosis/hypothesis.ts';
 import { type Ranked, rank } from '../../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../../src/nodes/node-directory.ts';
 import { loadCatalogue } from '../../../src/patterns/load-catalogue.ts';
-import { speaker } from '../observe.ts';
+import { stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 import { guess } from './guess.ts';
 
-const [a, b, c] = ['n1', 'n2', 'n3'].map(speaker) as [Node, Node, Node];
+const [a, b, c] = ['n1', 'n2', 'n3'].map(stream) as [Node, Node, Node];
 
 const ranked = (...guesses: Hypothesis[]): Ranked[] => rank(guesses, loadCatalogue());
 /** As `ranked`, where `caller` calls `callee`. */

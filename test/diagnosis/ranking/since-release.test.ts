@@ -3,11 +3,11 @@ import { buildModel } from '../../../src/diagnosis/build-model.ts';
 import type { Hypothesis } from '../../../src/diagnosis/hypothesis.ts';
 import type { Life } from '../../../src/diagnosis/lives/lives.ts';
 import { sinceRelease } from '../../../src/diagnosis/ranking/since-release.ts';
-import { caseWith, life, says, speaker } from '../observe.ts';
+import { caseWith, life, says, stream } from '../observe.ts';
 import { atSecond } from '../write-log.ts';
 
-const shop = speaker('shop');
-const price = speaker('price');
+const shop = stream('shop');
+const price = stream('price');
 
 /** When a fault told at second 63 began, where `price` was released anew at second 50 and missed at these seconds. */
 function beginning(missed: readonly number[], ending: Life['ending'] = 'orderly'): number {

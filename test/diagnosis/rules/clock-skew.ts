@@ -18,7 +18,7 @@ export const clockSkew: RuleCases = {
   patterns: ['clock-skew'],
   fires: [
     {
-      name: 'the one that a speaker names, also where most of its complaints name nobody',
+      name: 'the one that a stream names, also where most of its complaints name nobody',
       pattern: 'clock-skew',
       culprits: ['worker2'],
       startS: 50,

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { crossSpeakerFacts } from '../../src/facts/compare-speakers.ts';
+import { crossStreamFacts } from '../../src/facts/compare-streams.ts';
 import type { Fact } from '../../src/facts/fact.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { collect, every, ofKind, record, START_MS } from './record.ts';
 
 function compare(a: readonly LogEvent[], b: readonly LogEvent[]): Fact[] {
-  return crossSpeakerFacts([collect(a, 'sender', 'sender.log'), collect(b, 'receiver', 'receiver.log')]);
+  return crossStreamFacts([collect(a, 'sender', 'sender.log'), collect(b, 'receiver', 'receiver.log')]);
 }
 
 const sent = (seconds: number, i: number) => record(seconds, 'event sent', { eventId: `e-${i}`, seq: i });
@@ -13,14 +13,14 @@ const received = (delay: number) => (seconds: number, i: number) =>
   record(seconds + delay, 'event handled', { eventId: `e-${i}`, seq: i });
 const isLost = (i: number) => i > 150 && i < 220 && i % 3 === 0;
 
-/** One speaker takes and finishes things, for a time not all of them; `name` says what they are. */
+/** One stream takes and finishes things, for a time not all of them; `name` says what they are. */
 function alone(name: string): Fact[] {
   const taken = every(0.2, 0, 60, (seconds, i) => record(seconds, 'taken', { [name]: `u-${i}` }));
   const finished = every(0.2, 0, 60, (seconds, i) =>
     record(seconds + 0.05, 'finished', { [name]: `u-${i}` }),
   );
   const both = [...taken, ...finished.filter((_, i) => !isLost(i))];
-  return crossSpeakerFacts([
+  return crossStreamFacts([
     collect(
       both.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0)),
       'worker',
@@ -28,14 +28,14 @@ function alone(name: string): Fact[] {
   ]);
 }
 
-describe('comparing two speakers', () => {
+describe('comparing two streams', () => {
   it('reports messages that were sent and never arrived', () => {
     const arrived = every(0.2, 0, 60, received(0.05)).filter((_, i) => !isLost(i));
     const facts = compare(every(0.2, 0, 60, sent), arrived);
     const [missing] = ofKind('missing-answer', facts);
-    expect(missing).toMatchObject({ speaker: 'receiver', field: 'eventId', missing: 23 });
-    expect(missing?.sent.speaker).toBe('sender');
-    expect(missing?.sightings[0]?.file).toBe('sender.log');
+    expect(missing).toMatchObject({ stream: 'receiver', field: 'eventId', missing: 23 });
+    expect(missing?.sent.stream).toBe('sender');
+    expect(missing?.excerpts[0]?.file).toBe('sender.log');
     expect(ofKind('sequence-hole', facts)[0]).toMatchObject({ field: 'seq', missing: 23, sentBy: 'sender' });
   });
 
@@ -80,12 +80,12 @@ describe('comparing two speakers', () => {
     expect(ofKind('missing-answer', compare(every(0.2, 0, 60, sent), some))).toEqual([]);
   });
 
-  it('reports of one speaker which messages it took and never finished', () => {
+  it('reports of one stream which messages it took and never finished', () => {
     const facts = ofKind('missing-answer', alone('jobId'));
-    expect(facts[0]).toMatchObject({ speaker: 'worker', field: 'jobId', missing: 23 });
+    expect(facts[0]).toMatchObject({ stream: 'worker', field: 'jobId', missing: 23 });
   });
 
-  it('stays quiet about things of one speaker that are named now and then', () => {
+  it('stays quiet about things of one stream that are named now and then', () => {
     expect(ofKind('missing-answer', alone('unit'))).toEqual([]);
   });
 
@@ -93,10 +93,10 @@ describe('comparing two speakers', () => {
     const skewed = every(0.2, 0, 60, (s, i) => received(i > 150 && i < 220 ? -46.95 : 0.05)(s, i));
     const third = collect(every(0.2, 0, 60, received(0.1)), 'third', 'third.log');
     const collectors = [collect(every(0.2, 0, 60, sent), 'sender'), collect(skewed, 'receiver'), third];
-    const facts = ofKind('clock-offset', crossSpeakerFacts(collectors));
+    const facts = ofKind('clock-offset', crossStreamFacts(collectors));
     expect(facts).toHaveLength(2);
     for (const fact of facts) {
-      expect(fact.speaker).toBe('receiver');
+      expect(fact.stream).toBe('receiver');
       expect(fact.offsetMs).toBeCloseTo(-47_000, -2);
       expect(fact.startMs).toBeGreaterThan(START_MS + 29_000);
     }
@@ -122,7 +122,7 @@ describe('comparing two speakers', () => {
         eventId: `e-${i}`,
       });
     const kept = [...every(0.2, 0, 30, kindOf(0)), ...every(0.2, 30, 60, kindOf(1))];
-    const facts = crossSpeakerFacts([
+    const facts = crossStreamFacts([
       collect(every(0.2, 0, 30, sent), 'first'),
       collect(every(0.2, 30, 60, sent), 'second'),
       collect(kept, 'store'),
@@ -154,13 +154,13 @@ describe('comparing two speakers', () => {
           'hub',
         ),
       ];
-      const facts = ofKind('late-transfer', crossSpeakerFacts(collectors));
-      return facts.map(({ from, speaker, ofSender }) => ({ from, speaker, ofSender }));
+      const facts = ofKind('late-transfer', crossStreamFacts(collectors));
+      return facts.map(({ from, stream, ofSender }) => ({ from, stream, ofSender }));
     };
-    expect(lateOf(false)).toEqual([{ from: 'north', speaker: 'hub', ofSender: true }]);
+    expect(lateOf(false)).toEqual([{ from: 'north', stream: 'hub', ofSender: true }]);
     expect(lateOf(true)).toEqual([
-      { from: 'north', speaker: 'hub', ofSender: false },
-      { from: 'south', speaker: 'hub', ofSender: false },
+      { from: 'north', stream: 'hub', ofSender: false },
+      { from: 'south', stream: 'hub', ofSender: false },
     ]);
   });
 

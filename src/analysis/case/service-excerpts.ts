@@ -1,7 +1,7 @@
+import type { SignalExcerpt } from '../../scan/excerpt-log.ts';
 import { isMachineProgram, isOverseer, SYSTEMD } from '../../scan/programs.ts';
-import type { SignalSighting } from '../../scan/sighting-log.ts';
-import { allFactsOf, type SpeakerScan } from '../../scan/speaker-scan.ts';
-import { isUnworded } from '../../scan/unworded-sighting.ts';
+import { allFactsOf, type StreamScan } from '../../scan/stream-scan.ts';
+import { isUnworded } from '../../scan/unworded-excerpt.ts';
 import { ALONE } from './beside-of.ts';
 import { neighboursOf } from './neighbours-of.ts';
 import { ofServiceUnit } from './of-service-unit.ts';
@@ -28,12 +28,12 @@ const TICKS = 3;
 const FETCHED_MS = 10_000;
 
 /** Those of a node's logs that are its service's; all where it has only the machine's. `allEndMs`: when the logs of all nodes end. */
-export function serviceLogs(speakers: readonly SpeakerScan[], allEndMs: number): readonly SpeakerScan[] {
-  const neighbours = neighboursOf(speakers);
-  const own = speakers.filter((log) => !log.programs.areOfMachine && !neighbours.fill(log));
+export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): readonly StreamScan[] {
+  const neighbours = neighboursOf(streams);
+  const own = streams.filter((log) => !log.programs.areOfMachine && !neighbours.fill(log));
   const written = own.filter(({ isSpokenFor }) => !isSpokenFor);
-  if (written.length === 0) return speakers;
-  const tells = ({ source }: SpeakerScan): boolean =>
+  if (written.length === 0) return streams;
+  const tells = ({ source }: StreamScan): boolean =>
     written.some((log) => log.source === source && log.rates.size > 0);
   const endMs = Math.max(allEndMs - FETCHED_MS, ...written.map(({ facts }) => facts.activity.lastMs ?? 0));
   return written.some(tells) ? own.filter((log) => tells(log) || !ticksOn(log, endMs)) : own;
@@ -43,7 +43,7 @@ export function serviceLogs(speakers: readonly SpeakerScan[], allEndMs: number):
  * Whether a log has no gap until the logs end, no complaint and no address: an agent or a sidecar writes so, whatever
  * becomes of the service.
  */
-function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): boolean {
+function ticksOn({ facts: { activity }, hints }: StreamScan, endMs: number): boolean {
   const { firstMs = 0, lastMs = 0, timed, errors, warnings } = activity;
   if (timed < LEAST_RECORDS || errors + warnings > 0 || hints.addresses.size > 0) return false;
   const { busy, all } = activity.busyStretches(firstMs, endMs, (TICKS * (lastMs - firstMs)) / timed);
@@ -54,33 +54,33 @@ function ticksOn({ facts: { activity }, hints }: SpeakerScan, endMs: number): bo
  * What the logs of a node state, without what the other programs of its machine say of themselves: that sshd starts, or
  * loses a caller, is nothing that the service did.
  */
-export function serviceSightings(
-  speakers: readonly SpeakerScan[],
+export function serviceExcerpts(
+  streams: readonly StreamScan[],
   allEndMs: number,
   beside = ALONE,
-): SignalSighting[] {
-  const ofService = serviceLogs(speakers, allEndMs);
-  const neighbours = neighboursOf(speakers);
-  const own = speakers.flatMap((speaker) => {
-    const isOwn = ownTest(speaker, ofService.includes(speaker));
-    return speaker.sightings.all().flatMap((seen) => {
+): SignalExcerpt[] {
+  const ofService = serviceLogs(streams, allEndMs);
+  const neighbours = neighboursOf(streams);
+  const own = streams.flatMap((stream) => {
+    const isOwn = ownTest(stream, ofService.includes(stream));
+    return stream.excerpts.all().flatMap((seen) => {
       if (OF_ALL.has(seen.signal) || isOverseen(seen)) return seen;
       if (neighbours.writerOf(seen) !== undefined)
         return isUnworded(seen.signal) ? [] : { ...seen, isOfNeighbour: true };
       return isOwn(seen) ? seen : [];
     });
   });
-  const overseen = beside.logs.flatMap(({ sightings }) => sightings.all().filter(isOverseen));
+  const overseen = beside.logs.flatMap(({ excerpts }) => excerpts.all().filter(isOverseen));
   const kept = [...own, ...overseen].filter((seen) => beside.whose(processIn(seen)) !== 'other');
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
-  const all = [...speakers, ...beside.logs];
+  const all = [...streams, ...beside.logs];
   const endMs = Math.max(...all.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
   const isOfService = ofServiceUnit(all, ofService, kept, endMs, beside);
   const planned = kept.filter(
     ({ signal, program }) => signal === 'planned-maintenance' && program === SYSTEMD,
   );
   // A machine that is shut down stops whatever it runs.
-  const isShutdown = ({ file, line }: SignalSighting): boolean =>
+  const isShutdown = ({ file, line }: SignalExcerpt): boolean =>
     planned.some((seen) => seen.file === file && seen.line === line);
   return kept.filter((seen) => {
     // Logins and timers come again all day, each with a process of its own.
@@ -91,9 +91,9 @@ export function serviceSightings(
 
 /** Whether a record that is no neighbour's is the service's. Its launcher may write in the log of the machine. */
 function ownTest(
-  { programs, bystanding }: SpeakerScan,
+  { programs, bystanding }: StreamScan,
   isOfService: boolean,
-): (seen: SignalSighting) => boolean {
+): (seen: SignalExcerpt) => boolean {
   if (isOfService) {
     const tags = bystanding === undefined ? new Set() : programs.bystanders();
     return ({ program = '' }) => !tags.has(program);
@@ -104,7 +104,7 @@ function ownTest(
 }
 
 /** The kernel and systemd tell what becomes of it. */
-function isOverseen({ signal, program }: SignalSighting): boolean {
+function isOverseen({ signal, program }: SignalExcerpt): boolean {
   return isOverseer(program) && !isUnworded(signal);
 }
 
@@ -113,7 +113,7 @@ const PROCESS =
   /process \d{1,8} \(([^)]{1,40})\)|(?:kernel|systemd\[1\]): (?:\[[ \d.]{3,20}\] )?([\w@.-]{1,80})[[:]/;
 
 /** The process or unit that the kernel or systemd speaks of; empty for any other record. */
-function processIn(seen: SignalSighting): string {
+function processIn(seen: SignalExcerpt): string {
   const [, killed, first] = (isOverseen(seen) && PROCESS.exec(seen.text)) || [];
   return killed ?? first ?? '';
 }

@@ -13,9 +13,9 @@ import { sentHoles, sentInOrder } from './sent-sequences.ts';
 import { sharedIds } from './shared-ids.ts';
 import { versionFacts } from './version-facts.ts';
 
-/** One id field of one kind of record of one speaker. */
+/** One id field of one kind of record of one stream. */
 export interface IdLink {
-  speaker: FactCollector;
+  stream: FactCollector;
   templateId: number;
   field: string;
   set: IdSet;
@@ -26,25 +26,25 @@ const MAX_LINKS = 64;
 const MIN_IDS = 10;
 
 /**
- * Facts that only two speakers (or two kinds of record) together show, by the ids and sequences they share. Without
+ * Facts that only two streams (or two kinds of record) together show, by the ids and sequences they share. Without
  * `serviceOf` each is a service of its own.
  */
-export function crossSpeakerFacts(
+export function crossStreamFacts(
   collectors: readonly FactCollector[],
-  serviceOf: ServiceOf = (speaker) => speaker,
+  serviceOf: ServiceOf = (stream) => stream,
 ): Fact[] {
   const links: IdLink[] = [];
   const restless: IdLink[] = [];
   const all: IdLink[] = [];
-  for (const speaker of collectors) {
-    for (const [templateId, kind] of speaker.kinds) {
+  for (const stream of collectors) {
+    for (const [templateId, kind] of stream.kinds) {
       if (kind.columns === undefined) continue;
       kind.columns.settle();
       for (const column of kind.columns.columns) {
         const { ids: set, things, label: field } = column;
-        if (things !== undefined) restless.push({ speaker, templateId, field, set: things });
+        if (things !== undefined) restless.push({ stream, templateId, field, set: things });
         if (set === undefined) continue;
-        const link = { speaker, templateId, field, set };
+        const link = { stream, templateId, field, set };
         all.push(link);
         if (set.sampled || column.sequence !== undefined) continue;
         // Where ids come again and again (attempts, steps), nothing is missing when one does not come.

@@ -1,11 +1,11 @@
-import { type Sighting, sightingOf } from '../facts/sighting.ts';
+import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine, unhandledIn } from '../logs/formats/crash.ts';
 import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
+import { cut, type SignalExcerpt } from './excerpt-log.ts';
 import { quotedOf } from './quoted-of.ts';
-import { cut, type SignalSighting } from './sighting-log.ts';
-import type { SpeakerScan } from './speaker-scan.ts';
+import type { StreamScan } from './stream-scan.ts';
 
 /** Not in the vocabulary: a log that begins anew, whatever its words. */
 export const FIRST_LINES_AGAIN = 'first-lines-again';
@@ -52,15 +52,15 @@ export function endsProcess(event: LogEvent): boolean {
   return level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test((event.own ?? event).raw));
 }
 
-/** A sighting of what no wording says: a log that begins anew, a process that is another one. */
-export function unwordedSighting(
+/** An excerpt of what no wording says: a log that begins anew, a process that is another one. */
+export function unwordedExcerpt(
   signal: string,
-  speaker: SpeakerScan,
+  stream: StreamScan,
   event: LogEvent,
   templateId: number,
   clockMs: number | undefined,
-  previous: Sighting | undefined,
-): SignalSighting {
+  previous: Excerpt | undefined,
+): SignalExcerpt {
   // Of a crash report its error is quoted, not the place of the throw.
   const unhandled = signal === CRASH_REPORT ? unhandledIn(event) : undefined;
   const timeMs = timeOfLine(event, unhandled ?? 0);
@@ -68,8 +68,8 @@ export function unwordedSighting(
   const message = isMereHeader(event) ? own.rest?.[0] : undefined;
   return {
     signal,
-    speaker: speaker.key,
-    file: speaker.file,
+    stream: stream.key,
+    file: stream.file,
     line: message === undefined ? event.line : lineIn(event, 1),
     timeMs,
     text: cut(message ?? own.raw),
@@ -82,7 +82,7 @@ export function unwordedSighting(
     weight: 1,
     program: event.program,
     pid: event.pid,
-    previousPid: speaker.previousPid,
-    previous: timeMs === event.timeMs ? previous : sightingOf(speaker.file, event),
+    previousPid: stream.previousPid,
+    previous: timeMs === event.timeMs ? previous : excerptOf(stream.file, event),
   };
 }

@@ -1,33 +1,33 @@
-import { type Sighting, sightingOf } from '../facts/sighting.ts';
+import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine } from '../logs/formats/crash.ts';
 import { isMereHeader } from '../logs/formats/is-mere-header.ts';
 import { prettyField, TRACING_PRETTY } from '../logs/formats/tracing-pretty.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import { STARTS } from '../signals/starts.ts';
+import { cut, type SignalExcerpt } from './excerpt-log.ts';
 import type { LineKind } from './line-kind.ts';
 import { quotedOf } from './quoted-of.ts';
-import { cut, type SignalSighting } from './sighting-log.ts';
-import type { SpeakerScan } from './speaker-scan.ts';
+import type { StreamScan } from './stream-scan.ts';
 import { strideOf } from './tally.ts';
 import { wordsBefore } from './words-before.ts';
 
-/** A sighting of what a record states. `clockMs`: the latest time that its log bore; `previous`: the record before it. */
-export function wordedSighting(
+/** An excerpt of what a record states. `clockMs`: the latest time that its log bore; `previous`: the record before it. */
+export function wordedExcerpt(
   match: SignalMatch,
-  speaker: SpeakerScan,
+  stream: StreamScan,
   event: LogEvent,
   kind: LineKind,
   clockMs: number | undefined,
-  previous: Sighting | undefined,
-): SignalSighting {
+  previous: Excerpt | undefined,
+): SignalExcerpt {
   const own = event.own ?? event;
   const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
   const timeMs = timeOfLine(event, match.lineOffset);
   return {
     signal: match.signal,
-    speaker: speaker.key,
-    file: speaker.file,
+    stream: stream.key,
+    file: stream.file,
     line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
     timeMs,
     text: cut(inside ?? own.raw),
@@ -42,9 +42,9 @@ export function wordedSighting(
     episode: kind.tally.episode,
     program: event.program,
     pid: event.pid,
-    previousPid: speaker.previousPid,
-    previous: timeMs === event.timeMs ? previous : sightingOf(speaker.file, event),
-    before: STARTS.includes(match.signal) ? wordsBefore(speaker, event.timeMs) : undefined,
+    previousPid: stream.previousPid,
+    previous: timeMs === event.timeMs ? previous : excerptOf(stream.file, event),
+    before: STARTS.includes(match.signal) ? wordsBefore(stream, event.timeMs) : undefined,
   };
 }
 

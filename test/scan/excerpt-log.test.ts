@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { SightingLog, type SignalSighting } from '../../src/scan/sighting-log.ts';
+import { ExcerptLog, type SignalExcerpt } from '../../src/scan/excerpt-log.ts';
 
-function sighting(line: number, signal = 'retry', templateId = 1): SignalSighting {
+function excerpt(line: number, signal = 'retry', templateId = 1): SignalExcerpt {
   return {
     pid: undefined,
     previousPid: undefined,
     signal,
-    speaker: 'a',
+    stream: 'a',
     file: 'a.log',
     line,
     timeMs: line * 10,
@@ -20,14 +20,14 @@ function sighting(line: number, signal = 'retry', templateId = 1): SignalSightin
     previous: undefined,
   };
 }
-function logOf(from: number, to: number, signal?: string, templateId?: number): SightingLog {
-  const log = new SightingLog();
-  for (let line = from; line <= to; line++) log.add(sighting(line, signal, templateId));
+function logOf(from: number, to: number, signal?: string, templateId?: number): ExcerptLog {
+  const log = new ExcerptLog();
+  for (let line = from; line <= to; line++) log.add(excerpt(line, signal, templateId));
   return log;
 }
-const weightOf = (log: SightingLog): number => log.all().reduce((sum, one) => sum + one.weight, 0);
+const weightOf = (log: ExcerptLog): number => log.all().reduce((sum, one) => sum + one.weight, 0);
 
-describe('sightings of one kind', () => {
+describe('excerpts of one kind', () => {
   it('are all kept where they are few', () => {
     expect(
       logOf(1, 200)
@@ -54,16 +54,16 @@ describe('sightings of one kind', () => {
   });
 });
 
-describe('sightings of many kinds', () => {
+describe('excerpts of many kinds', () => {
   it('are bounded in all', () => {
-    const log = new SightingLog();
+    const log = new ExcerptLog();
     for (let kind = 0; kind < 60; kind++)
-      for (let line = 1; line <= 600; line++) log.add(sighting(line, 'retry', kind));
+      for (let line = 1; line <= 600; line++) log.add(excerpt(line, 'retry', kind));
     expect(log.all().length).toBeLessThan(9_000);
   });
   it('keep the first of each kind, however frequent the others are', () => {
     const log = logOf(1, 20_000);
-    log.add(sighting(20_001, 'panic', 2));
+    log.add(excerpt(20_001, 'panic', 2));
     expect(log.all().filter((one) => one.signal === 'panic')).toHaveLength(1);
   });
 });

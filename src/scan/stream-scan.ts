@@ -1,5 +1,5 @@
+import type { Excerpt } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
-import type { Sighting } from '../facts/sighting.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
@@ -8,8 +8,8 @@ import { isRequest } from '../logs/is-request.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../nodes/identity-hints.ts';
 import type { KnownServer } from '../nodes/known-servers.ts';
 import type { Template } from '../templates/template-miner.ts';
+import { cut, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
 import { Programs } from './programs.ts';
-import { cut, SightingLog, type SignalSighting } from './sighting-log.ts';
 
 const HINT_LINES_IN_ALL = 1_500;
 const HINT_LINES_OF_LONG = 500;
@@ -18,8 +18,8 @@ const RATE_BINS = 512;
 /** So many records in a row make a process that may be new the one that writes. */
 const SURE_PID = 5;
 
-/** What a pass keeps of one speaker: a file, or one of several nodes that share it. */
-export interface SpeakerScan {
+/** What a pass keeps of one stream: a file, or one of several nodes that share it. */
+export interface StreamScan {
   key: string;
   /** File name without rotation suffix. */
   source: string;
@@ -38,12 +38,12 @@ export interface SpeakerScan {
   programs: Programs;
   /** The server among them; known when the pass is over. */
   server: KnownServer | undefined;
-  /** The key of the speaker in whose log it writes, where it is a further server there. */
+  /** The key of the stream in whose log it writes, where it is a further server there. */
   carvedFrom: string | undefined;
   /** The same as `facts` of the bystanders among them, once these are known; `facts` is then of the others. */
   bystanding: FactCollector | undefined;
-  sightings: SightingLog;
-  /** Records that state each signal, over time; exact where sightings are a sample. */
+  excerpts: ExcerptLog;
+  /** Records that state each signal, over time; exact where excerpts are a sample. */
   rates: Map<string, TimeBins>;
   /** Kinds of records by format. */
   formats: Map<string, number>;
@@ -69,19 +69,19 @@ export interface SpeakerScan {
   /** Whether its latest process said that it ends. */
   saidEnd: boolean;
   /** The first record of a process that may be a new one; it is, unless the one before writes again soon. */
-  perhapsNew: SignalSighting | undefined;
+  perhapsNew: SignalExcerpt | undefined;
   /** How often processes took turns without one having ended: a log that several write at once. */
   pidTurns: number;
 }
 
-/** A speaker of whom nothing is kept yet. `key`: any name that tells speakers apart. */
-export function newSpeakerScan(
+/** A stream of whom nothing is kept yet. `key`: any name that tells streams apart. */
+export function newStreamScan(
   key: string,
   file: string,
   source: string,
   node: string | undefined,
   isLong: boolean,
-): SpeakerScan {
+): StreamScan {
   return {
     key,
     source,
@@ -97,7 +97,7 @@ export function newSpeakerScan(
     server: undefined,
     carvedFrom: undefined,
     bystanding: undefined,
-    sightings: new SightingLog(),
+    excerpts: new ExcerptLog(),
     rates: new Map(),
     formats: new Map(),
     firstTemplates: [],
@@ -118,17 +118,17 @@ export function newSpeakerScan(
   };
 }
 
-/** Joins what two scans kept of one speaker; `idOf` gives the ids of templates in the joined scan. */
-export function mergeSpeakerScans(
-  ours: SpeakerScan | undefined,
-  theirs: SpeakerScan,
+/** Joins what two scans kept of one stream; `idOf` gives the ids of templates in the joined scan. */
+export function mergeStreamScans(
+  ours: StreamScan | undefined,
+  theirs: StreamScan,
   idOf: (templateId: number) => number,
-): SpeakerScan {
+): StreamScan {
   if (!ours) {
-    const sightings = new SightingLog();
-    sightings.merge(theirs.sightings, idOf);
+    const excerpts = new ExcerptLog();
+    excerpts.merge(theirs.excerpts, idOf);
     const [server] = theirs.programs.servers.values();
-    return { ...theirs, server, sightings, firstTemplates: theirs.firstTemplates.map(idOf) };
+    return { ...theirs, server, excerpts, firstTemplates: theirs.firstTemplates.map(idOf) };
   }
   ours.records += theirs.records;
   for (const file of theirs.files) ours.files.add(file);
@@ -137,7 +137,7 @@ export function mergeSpeakerScans(
   ours.facts.merge(theirs.facts);
   if (ours.bystanding && theirs.bystanding) ours.bystanding.merge(theirs.bystanding);
   ours.bystanding ??= theirs.bystanding;
-  ours.sightings.merge(theirs.sightings, idOf);
+  ours.excerpts.merge(theirs.excerpts, idOf);
   for (const [signal, bins] of theirs.rates) {
     const known = ours.rates.get(signal);
     if (known) known.merge(bins);
@@ -146,8 +146,8 @@ export function mergeSpeakerScans(
   return ours;
 }
 
-/** What all records of a speaker show, whoever wrote them. */
-export function allFactsOf({ facts, bystanding }: SpeakerScan): FactCollector[] {
+/** What all records of a stream show, whoever wrote them. */
+export function allFactsOf({ facts, bystanding }: StreamScan): FactCollector[] {
   return bystanding === undefined ? [facts] : [facts, bystanding];
 }
 
@@ -169,31 +169,31 @@ export const AFTER_SILENCE = new Set([
   'higher-term-seen',
 ]);
 
-/** The latest record of a speaker, or of its file where one of the two has no name: both may be one. `last`: who wrote the file's. */
-export function previousOf(of: SpeakerScan, last: SpeakerScan | undefined): Sighting | undefined {
+/** The latest record of a stream, or of its file where one of the two has no name: both may be one. `last`: who wrote the file's. */
+export function previousOf(of: StreamScan, last: StreamScan | undefined): Excerpt | undefined {
   const isOne = last?.source === of.source && (of.rawNode === undefined || last.rawNode === undefined);
-  const speaker = isOne ? last : of;
-  if (speaker.previousLine === undefined) return undefined;
+  const stream = isOne ? last : of;
+  if (stream.previousLine === undefined) return undefined;
   return {
-    file: speaker.previousFile,
-    line: speaker.previousLine,
-    timeMs: speaker.previousMs,
-    text: cut(speaker.previousText.text),
+    file: stream.previousFile,
+    line: stream.previousLine,
+    timeMs: stream.previousMs,
+    text: cut(stream.previousText.text),
   };
 }
 
-/** Counts a record of the speaker that states signals. */
+/** Counts a record of the stream that states signals. */
 export function countSignals(
-  speaker: SpeakerScan,
+  stream: StreamScan,
   timeMs: number | undefined,
   signals: readonly string[],
 ): void {
   if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
   for (const signal of signals) {
-    let bins = speaker.rates.get(signal);
+    let bins = stream.rates.get(signal);
     if (!bins) {
       bins = new TimeBins(RATE_BIN_MS, RATE_BINS);
-      speaker.rates.set(signal, bins);
+      stream.rates.set(signal, bins);
     }
     bins.add(timeMs);
   }
@@ -208,25 +208,25 @@ interface RecordKind {
 /** Of a kind that came more often in all logs, a record is no last word. */
 const RARE = 20;
 
-/** Keeps of a record what the next one of its speaker is compared with. `kind`: what it says, `ends` that its process ends. */
-export function rememberRecord(speaker: SpeakerScan, event: LogEvent, kind: RecordKind): void {
+/** Keeps of a record what the next one of its stream is compared with. `kind`: what it says, `ends` that its process ends. */
+export function rememberRecord(stream: StreamScan, event: LogEvent, kind: RecordKind): void {
   const { template, signals, ends } = kind;
   const isPlain = signals.length === 0 && !isProblem(event.level);
-  speaker.previousPlain = isPlain ? template.id : undefined;
+  stream.previousPlain = isPlain ? template.id : undefined;
   // What a scanner asks for is rare too, and no goodbye.
   if (isPlain && template.count <= RARE && event.timeMs !== undefined && !isRequest({ text: event.raw }))
-    speaker.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };
-  speaker.previousFile = speaker.file;
-  speaker.previousLine = event.line;
-  speaker.previousMs = event.timeMs;
-  speaker.previousText.hold(event);
+    stream.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };
+  stream.previousFile = stream.file;
+  stream.previousLine = event.line;
+  stream.previousMs = event.timeMs;
+  stream.previousText.hold(event);
   if (event.pid === undefined) return;
-  if (event.pid === 0) speaker.numbersThreads = true;
-  speaker.samePid = event.pid === speaker.previousPid ? speaker.samePid + 1 : 1;
-  speaker.previousPid = event.pid;
-  if (ends) speaker.saidEnd = true;
-  if (speaker.perhapsNew !== undefined && speaker.samePid >= SURE_PID) {
-    speaker.sightings.add(speaker.perhapsNew);
-    speaker.perhapsNew = undefined;
+  if (event.pid === 0) stream.numbersThreads = true;
+  stream.samePid = event.pid === stream.previousPid ? stream.samePid + 1 : 1;
+  stream.previousPid = event.pid;
+  if (ends) stream.saidEnd = true;
+  if (stream.perhapsNew !== undefined && stream.samePid >= SURE_PID) {
+    stream.excerpts.add(stream.perhapsNew);
+    stream.perhapsNew = undefined;
   }
 }
