@@ -2,6 +2,7 @@ id: split-brain
 title: Split brain
 status: stable
 severity: critical
+role: independent
 summary: Two nodes act as leader, primary or master at the same time and both accept writes.
 aliases: [dual primary, two masters, double leader, dual leader]
 symptoms:

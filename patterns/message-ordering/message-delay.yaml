@@ -2,6 +2,7 @@ id: message-delay
 title: Message delay
 status: stable
 severity: medium
+role: symptom
 summary: Messages arrive, but much later than they were sent.
 aliases: [delivery delay, consumer lag, backlog]
 symptoms:

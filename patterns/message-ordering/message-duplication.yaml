@@ -2,6 +2,7 @@ id: message-duplication
 title: Message duplication
 status: stable
 severity: medium
+role: symptom
 summary: A message is delivered or processed more than once.
 aliases: [duplicate delivery, processed twice, redelivery, replay]
 symptoms:

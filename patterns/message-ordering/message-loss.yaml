@@ -2,6 +2,7 @@ id: message-loss
 title: Message loss
 status: stable
 severity: high
+role: symptom
 summary: A message that was sent or acknowledged never arrives at its consumer.
 aliases: [dropped messages, lost events, missing messages]
 symptoms:

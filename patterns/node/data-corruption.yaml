@@ -2,6 +2,7 @@ id: data-corruption
 title: Data corruption
 status: stable
 severity: critical
+role: local
 summary: A node's stored data is corrupt; the node fails when it reads that data, and a restart does not help.
 aliases: [bit rot, torn write, checksum failure, corrupt file]
 symptoms:

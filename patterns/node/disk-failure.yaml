@@ -2,6 +2,7 @@ id: disk-failure
 title: Failing disk
 status: stable
 severity: critical
+role: local
 summary: A device returns I/O errors, or its file system has become read-only; there is free space, but writes fail.
 aliases: [EIO, EROFS, read-only remount, dead drive]
 symptoms:

@@ -53,6 +53,15 @@ advice:
   over:
     - read the innermost cause of the error on <node> at <time>, and the lines just before it
     - rerun the work that failed
+findings:
+  unexplained:
+    score: { base: 0.4, fatal: 0.15 }
+    title: 'new error on <node>: <error>'
+    summary:
+      - <writers> logged this error <count:count:time>, first at <time>, and no known pattern explains it.
+      - It was thrown at <frame>.
+      - The node that logs an error may not be its cause.
+      - <others:count:other new error is:other new errors are> listed in changes.
 verify:
   - the same operation succeeds and the exception is no longer logged
   - work that the exception left incomplete, and threads that it terminated

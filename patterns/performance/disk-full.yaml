@@ -2,6 +2,7 @@ id: disk-full
 title: Disk full
 status: stable
 severity: critical
+role: local
 summary: A disk, volume or storage quota is full; writes fail, and many systems stop or become read-only.
 aliases: [no space left on device, ENOSPC, quota exceeded, out of disk space]
 symptoms:

@@ -2,6 +2,7 @@ id: latency-spike
 title: Latency spike
 status: stable
 severity: medium
+role: symptom
 summary: Requests or operations take many times longer than usual for a while.
 aliases: [slow requests, high latency, tail latency, slowness]
 symptoms:

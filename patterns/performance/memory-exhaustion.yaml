@@ -2,6 +2,7 @@ id: memory-exhaustion
 title: Memory exhausted
 status: stable
 severity: critical
+role: local
 summary: A process or host runs out of memory; it is killed, aborts, or blocks its clients.
 aliases: [out of memory, OOM, memory alarm, OOM kill]
 symptoms:

@@ -2,6 +2,7 @@ id: throughput-collapse
 title: Throughput collapse
 status: stable
 severity: high
+role: symptom
 summary: The rate of completed work falls to a fraction of normal although requests keep arriving.
 aliases: [throughput drop, stalled processing, goodput collapse]
 symptoms:

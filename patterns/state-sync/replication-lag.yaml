@@ -2,6 +2,7 @@ id: replication-lag
 title: Replication lag
 status: stable
 severity: medium
+role: symptom
 summary: A replica is behind its source, or no longer follows it, so its reads are stale and a failover would lose writes.
 aliases: [replica lag, follower behind, standby behind, out of sync replica]
 symptoms:

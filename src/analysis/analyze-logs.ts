@@ -1,7 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { digestOf } from '../changes/digest.ts';
-import { type Diagnosis, diagnose } from '../diagnosis/diagnose.ts';
-import { condense } from '../diagnosis/ranking/condense.ts';
+import { DETECTORS } from '../detectors/registry.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { emptyLogs, tellEmpty } from '../evidence/empty-logs.ts';
+import { writerOf } from '../evidence/writer-of.ts';
+import { alternativesOf } from '../explain/alternatives.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
 import { settleDateOrders } from '../logs/settle-date-orders.ts';
@@ -9,21 +12,19 @@ import { settleZones } from '../logs/settle-zones.ts';
 import { timeSpansOf } from '../logs/time-spans.ts';
 import { UserError } from '../logs/user-error.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
+import { detect, type Ranking, rank } from '../ranking/rank.ts';
 import { prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
+import { buildTimeline } from '../timeline/timeline.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { compareRuns } from './baseline/compare-runs.ts';
 import { readBaseline } from './baseline/read-baseline.ts';
-import { setAsideUsual } from './baseline/set-aside-usual.ts';
 import { buildFindings, causeOutside } from './build-findings.ts';
-import type { BuiltCase } from './case/build-case.ts';
-import { writerOf } from './case/writer-of.ts';
 import { digestEntry, digestRows } from './change-rows.ts';
+import { readExitErrors } from './closer-look/exit-errors.ts';
 import { lookCloser } from './closer-look/look-closer.ts';
-import { quoteLastErrors } from './closer-look/quote-last-errors.ts';
 import { baselineChanges, baselineReference, digestInput, earlierReference } from './digest-input.ts';
-import { emptyLogs, tellEmpty } from './empty-logs.ts';
-import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
+import type { Analysis, AnalyzeRequest, Omission, RunContext } from './finding.ts';
 import { hasSureCause } from './has-sure-cause.ts';
 import { lineKinds } from './line-kinds.ts';
 import { logEndings } from './log-endings.ts';
@@ -38,17 +39,16 @@ import { tellOutside } from './reading/read-around.ts';
 import { readOnOneClock } from './reading/read-on-one-clock.ts';
 import type { Pass } from './reading/scan-files.ts';
 import { isInVerdict } from './render/verdict.ts';
-import { reviewDiagnosis } from './review/review.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
 import { summarize } from './summarize.ts';
 import { templateReport } from './template-report.ts';
-import { buildTimeline } from './timeline/build-timeline.ts';
+import { listEvents } from './timeline/build-timeline.ts';
 
 /** An analysis, and what later questions about it need. */
 export interface AnalysisRun {
   analysis: Analysis;
   /** What the findings were made of, before `check`, `nodes` and `max_findings` chose among them. */
-  diagnosis: Diagnosis;
+  ranking: Ranking;
   stored: StoredAnalysis;
   /** The absolute times that `since` and `until` stood for. */
   range: TimeRange;
@@ -103,35 +103,46 @@ export async function analyzeLogs(
   }
   const empty = emptyLogs(found.files);
   const systems = await lookCloser(judged, around ?? pass, request, context);
-  const diagnosis = diagnose(systems, {
-    fromMs: request.sinceMs ?? -Infinity,
-    toMs: request.untilMs ?? Infinity,
-  });
+  const timelines = systems.map(buildTimeline);
   const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
-  if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
-  diagnosis.ranked = condense(
-    diagnosis.ranked,
-    diagnosis.models.flatMap(({ input }) => input.nodes),
-  );
-  await quoteLastErrors(diagnosis, around ?? pass, request, context);
   const run = { scan: pass.scan, built };
   const reference =
     baseline && against
       ? baselineReference(run, baseline, against.comparison.scale)
       : around && earlierReference(run, { scan: around.scan, built: judged }, request.sinceMs);
-  const phaseOf = phaseTest(diagnosis.models);
+  const phaseOf = phaseTest(timelines);
   const digest = digestOf(
     digestInput(run, phaseOf, reference),
     baseline && against && baselineChanges(against.comparison, pass.scan, baseline.scan),
   );
   const unread = unreadPart(pass, found.unread);
-  const { ranked, unexplained } = reviewDiagnosis(diagnosis, digest, judged);
-  diagnosis.ranked = ranked;
+  const requested = { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs };
+  const { changes } = digest;
+  const ranking = rank(
+    timelines,
+    timelines.flatMap((timeline) => detect(timeline, DETECTORS)),
+    {
+      changes,
+      requested,
+      baseline: baseline?.built.systems.flatMap((system) => detect(buildTimeline(system), DETECTORS)),
+    },
+  );
+  const { findings: ranked, unexplained } = ranking;
   const id = `an-${randomBytes(4).toString('hex')}`;
-  const asked = askedOf(request, judged, warnings);
-  const logContext = { writerOf: writersOf(judged) };
-  const all = buildFindings(ranked, catalogue, asked, id, logContext);
-  const outside = causeOutside(ranked, catalogue, asked, id, logContext);
+  const findingContext = {
+    request: askedOf(request, judged, warnings),
+    analysisId: id,
+    writerOf: writersOf(judged),
+    exitErrors: await readExitErrors(ranked, {
+      built: judged,
+      changes,
+      pass: around ?? pass,
+      request,
+      run: context,
+    }),
+  };
+  const all = buildFindings(ranked, findingContext);
+  const outside = causeOutside(ranked, findingContext);
   const findings = all.slice(0, request.maxFindings);
   if (all.length > findings.length) {
     const more = { max_findings: Math.min(all.length, MOST_FINDINGS) };
@@ -141,33 +152,30 @@ export async function analyzeLogs(
       see: { tool: 'analyze_logs', arguments: more },
     });
   }
-  if (diagnosis.ranked.length > all.length) {
+  if (ranked.length > all.length) {
     omissions.push({
       what: 'findings outside the areas or nodes asked for',
-      count: diagnosis.ranked.length - all.length,
+      count: ranked.length - all.length,
       see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
     });
   }
   warnings.unshift(
     ...tellTailed(judged),
-    ...missingLogs(findings, judged.input),
+    ...missingLogs(findings, judged),
     ...tellEmpty(empty),
     ...neighboursTold(judged),
-    ...tellOutside(diagnosis, findings),
+    ...tellOutside(requested, ranking.outside, findings),
   );
-  if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
-  const timeline = buildTimeline(diagnosis, findings);
-  const ruledOut: RuledOut[] = diagnosis.rivals.map(({ wouldTell, ...rival }) => ({
-    ...rival,
-    would_tell: wouldTell,
-  }));
+  if (judged.input.onlyErrors === true) warnings.unshift(ONLY_TROUBLE);
+  const timeline = listEvents(timelines, requested, findings);
+  const ruledOut = alternativesOf(ranked);
   const summary = summarize(
     built,
     pass.reports,
-    logEndings(built, diagnosis.models, pass.scan.lengths),
+    logEndings(built, timelines, pass.scan.lengths),
     hasSureCause(findings),
   );
-  const kinds = lineKinds(pass.scan, built, diagnosis.models);
+  const kinds = lineKinds(pass.scan, built, timelines);
   const rows = digestRows(digest);
   const peers = peersOf(built.input, phaseOf);
   const steps = all.some(isInVerdict) ? [] : stepsWhereQuiet(rows, id);
@@ -189,7 +197,7 @@ export async function analyzeLogs(
     ...(warnings.length > 0 && { warnings }),
     ...(omissions.length > 0 && { omissions }),
   };
-  const { directory } = judged.input;
+  const { directory } = judged;
   const stored: StoredAnalysis = {
     id,
     root: found.root,
@@ -199,22 +207,22 @@ export async function analyzeLogs(
     findings,
     resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
   };
-  return { analysis, diagnosis, stored, range };
+  return { analysis, ranking, stored, range };
 }
 
 const ONLY_TROUBLE =
   'These logs contain only warnings and errors, so a planned restart or leader change looks like a failure. Provide unfiltered logs to tell them apart.';
 
 /** The request with its nodes under the names of the analysis; names that stand for none become a warning. */
-function askedOf(request: AnalyzeRequest, { input }: BuiltCase, warnings: string[]): AnalyzeRequest {
+function askedOf(request: AnalyzeRequest, { directory }: BuiltEvidence, warnings: string[]): AnalyzeRequest {
   if (request.nodes === undefined) return request;
-  const { names, unknown } = selectNodes(request.nodes, input.directory);
-  if (unknown.length > 0) warnings.unshift(unknownNodes(unknown, input.directory));
+  const { names, unknown } = selectNodes(request.nodes, directory);
+  if (unknown.length > 0) warnings.unshift(unknownNodes(unknown, directory));
   return { ...request, nodes: names };
 }
 
 /** The node that wrote a file, where only one did. */
-function writersOf({ streamsOf }: BuiltCase): (file: string) => string | undefined {
+function writersOf({ streamsOf }: BuiltEvidence): (file: string) => string | undefined {
   const writers = new Map<string, Set<string>>();
   for (const [node, streams] of streamsOf) {
     for (const file of streams.flatMap((stream) => [...stream.files])) {

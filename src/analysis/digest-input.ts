@@ -4,7 +4,7 @@ import { show } from '../changes/values.ts';
 import type { Pending } from '../facts/pending-record.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { Episode, Variant } from '../scan/variants.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { type Run, shareTemplates } from './baseline/share-templates.ts';
 import type { BaselineComparison } from './finding.ts';
 

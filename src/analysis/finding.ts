@@ -2,10 +2,10 @@ import type { Routine } from '../changes/types.ts';
 import type { Level } from '../logs/event.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { Category } from '../patterns/categories.ts';
+import { SEVERITIES, type Severity } from '../patterns/categories.ts';
 
 /** How grave a finding is, gravest first. */
-export const SEVERITIES = ['critical', 'high', 'medium', 'low', 'info'] as const;
-export type Severity = (typeof SEVERITIES)[number];
+export { SEVERITIES, type Severity };
 
 /** A line that supports a claim. `text` is a verbatim part of that line (secrets masked, control characters made visible). */
 export interface Evidence {

@@ -1,13 +1,13 @@
-import { type Case, factsOf } from '../diagnosis/case.ts';
-import { LASTING_MS } from '../diagnosis/guesses/spells.ts';
-import type { ClusterModel } from '../diagnosis/hypothesis.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { type ClusterEvidence, factsOf } from '../evidence/evidence.ts';
+import { SUSTAINED_MS } from '../evidence/time.ts';
 import type { Kind } from '../facts/kind.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import type { BuiltCase } from './case/build-case.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type FinalOrigin, finalOrigins } from './final-origins.ts';
 import type { TemplateRow } from './finding.ts';
 import { iso } from './iso.ts';
-import { planTest } from './plan-test.ts';
+import { planTest } from './planned-work.ts';
 
 /** A kind of record (template) of all nodes, with what tells whether it is worth reading. */
 export interface LineKind {
@@ -31,18 +31,18 @@ const BANNER_LINES = 20;
 /** All kinds of records of a scan. */
 export function lineKinds(
   scan: LogScan,
-  { input, collectors }: BuiltCase,
-  models: readonly ClusterModel[],
+  { input, directory, collectors }: BuiltEvidence,
+  timelines: readonly ClusterTimeline[],
 ): LineKind[] {
   const origins = finalOrigins(scan);
   const complaints = complaintsOf(input);
-  const isPlanned = planTest(models);
+  const isPlanned = planTest(timelines);
   const surges = new Map(
     factsOf(input, 'burst')
       .filter(({ node, startMs, endMs }) => !isPlanned(node, startMs) || !isPlanned(node, endMs))
       .map(({ templateId, count }) => [scan.miner.resolve(templateId), count]),
   );
-  const calmMs = input.startMs + LASTING_MS;
+  const calmMs = input.startMs + SUSTAINED_MS;
   const later = new Set<number>();
   for (const [node, { kinds }] of collectors)
     for (const [id, kind] of kinds)
@@ -51,7 +51,7 @@ export function lineKinds(
     const origin = origins.get(id);
     if (origin === undefined) return [];
     const { file, line, timeMs, streams, isProblem } = origin;
-    const nodes = [...new Set([...streams].flatMap((key) => input.directory.ofStream(key) ?? []))];
+    const nodes = [...new Set([...streams].flatMap((key) => directory.ofStream(key) ?? []))];
     const timed = timeMs !== undefined && { start: iso(timeMs) };
     const beganAsPlanned =
       timeMs === undefined
@@ -71,9 +71,12 @@ export function lineKinds(
 }
 
 /** Kinds whose words tell of trouble: much software gives its lines no level. */
-function complaintsOf({ observations, unworded }: Case): Set<number> {
-  const said = [...observations, ...(unworded?.() ?? [])];
-  return new Set(said.filter(({ tone }) => tone === 'bad').map(({ templateId }) => templateId));
+function complaintsOf({ observations }: ClusterEvidence): Set<number> {
+  return new Set(
+    observations
+      .filter(({ tone, isBaseline }) => tone === 'bad' && !isBaseline)
+      .map(({ templateId }) => templateId),
+  );
 }
 
 /** Times at which a kind was written, to the precision of its histogram: after each pause, and last. */

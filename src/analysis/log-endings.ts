@@ -1,14 +1,14 @@
 import { bodyOf, sampleOfLine } from '../changes/record-text.ts';
 import { quoteRecord } from '../changes/shorten.ts';
-import type { ClusterModel } from '../diagnosis/hypothesis.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { FileReport } from '../logs/event.ts';
-import type { Node } from '../nodes/node-directory.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import type { RecordSample } from '../scan/variants.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { shapeOf } from '../templates/shape.ts';
-import type { BuiltCase } from './case/build-case.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
 import type { NodeSummary } from './finding.ts';
 
 /** How a node's log ends, and its last line where that is unusual. */
@@ -23,12 +23,14 @@ const MAX_LAST_LINE_CHARS = 200;
 
 /** How the log of each node ends. `files`: what reading each file gave, by its name. */
 export function logEndings(
-  { streamsOf, collectors, input }: BuiltCase,
-  models: readonly ClusterModel[],
+  { streamsOf, collectors, input }: BuiltEvidence,
+  timelines: readonly ClusterTimeline[],
   files: ReadonlyMap<string, Pick<FileReport, 'endsMidLine' | 'lines'>>,
 ): Map<Node, Ending> {
-  const lastLife = new Map(
-    models.flatMap(({ lives }) => [...lives].map(([{ name }, own]) => [name, own.at(-1)] as const)),
+  const lastIncarnation = new Map(
+    timelines.flatMap(({ incarnations }) =>
+      [...incarnations].map(([{ name }, own]) => [name, own.at(-1)] as const),
+    ),
   );
   const lasts = [...streamsOf].flatMap(([node, streams]) => {
     const last = lastRecordOf(streams);
@@ -39,12 +41,12 @@ export function logEndings(
   // Where no file ends in a line break, that is how they were saved.
   const isHabit = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
   const endingOf = ({ node, last, activity, shape }: (typeof lasts)[number]): Ending['ending'] => {
-    const stated = lastLife.get(node.name)?.ending;
+    const stated = lastIncarnation.get(node.name)?.ending;
     const file = files.get(last.file);
-    if (stated === 'orderly') return 'graceful shutdown';
+    if (stated === 'graceful') return 'graceful shutdown';
     const isCut = file?.endsMidLine && file.lines === last.line && !last.quote.text.endsWith('}');
     if (isCut && !isHabit) return 'mid-line';
-    if (stated === 'panic' || stated === 'failed-start') return 'abruptly';
+    if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
     if (lasts.length === 1 || activity.lastMs === undefined) return undefined;
     if (endsWithOthers(activity, input.endMs)) return 'with the others';
     const same = alike.get(shape) ?? [];

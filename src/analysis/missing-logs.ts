@@ -1,10 +1,9 @@
-import type { Case } from '../diagnosis/case.ts';
-import { listNames } from '../diagnosis/hypothesis.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import type { ClusterEvidence } from '../evidence/evidence.ts';
 import { counted } from '../logs/plural.ts';
-import { givenNames } from '../nodes/given-names.ts';
-import { hasOwnLog } from '../nodes/node-directory.ts';
-import { groupBy } from '../statistics/group-by.ts';
-import type { BuiltCase } from './case/build-case.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { givenNames } from '../topology/given-names.ts';
+import { hasOwnLog, listNames } from '../topology/node.ts';
 import type { Finding } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -15,13 +14,14 @@ const TOO_LATE_MS = 3_000;
 /** Members that are started together have their first words within so long. */
 const TOGETHER_MS = 30_000;
 
-type Logs = Pick<Case, 'directory' | 'activity'>;
-
 /**
  * Says which nodes root causes are put on although their own logs are not among the files, or begin only afterwards; where
  * there is no root cause, which logs leave out most of the time that those of their fellows cover.
  */
-export function missingLogs(findings: readonly Finding[], { directory, activity }: Logs): string[] {
+export function missingLogs(
+  findings: readonly Finding[],
+  { directory, input: { activity } }: BuiltEvidence,
+): string[] {
   if (!findings.some(({ role }) => role === 'root-cause')) return lateLogs(activity);
   const warnings = new Map<string, string>();
   for (const { id, role, culprits, nodes, start } of findings) {
@@ -55,7 +55,7 @@ export function missingLogs(findings: readonly Finding[], { directory, activity 
 }
 
 /** Says which logs seem to be cut to their last lines, and from when on all are at hand. */
-export function tellTailed({ tailed, input: { activity } }: BuiltCase): string[] {
+export function tellTailed({ tailed, input: { activity } }: BuiltEvidence): string[] {
   const cut = [...activity].filter(([, { isTailed }]) => isTailed);
   if (tailed === undefined || cut.length === 0) return [];
   const fromMs = Math.max(...cut.map(([, { keptFromMs }]) => keptFromMs));
@@ -64,7 +64,7 @@ export function tellTailed({ tailed, input: { activity } }: BuiltCase): string[]
   ];
 }
 
-function lateLogs(activity: Logs['activity']): string[] {
+function lateLogs(activity: ClusterEvidence['activity']): string[] {
   const late = [...groupBy([...activity], ([{ cluster: family }]) => family).values()].flatMap((fellows) => {
     const startMs = Math.min(...fellows.map(([, { firstMs }]) => firstMs));
     const endMs = Math.max(...fellows.map(([, { lastMs }]) => lastMs));

@@ -1,12 +1,12 @@
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { neighboursOf } from '../evidence/neighbours-of.ts';
 import { quoteLine } from '../safety/quote-line.ts';
-import type { BuiltCase } from './case/build-case.ts';
-import { neighboursOf } from './case/neighbours-of.ts';
 
 const MOST_NAMED = 6;
 const MOST_CHARS = 40;
 
 /** A warning that names the programs which had trouble and were taken for neighbours of the service: that is a guess. */
-export function neighboursTold({ streamsOf, input }: BuiltCase): string[] {
+export function neighboursTold({ streamsOf, input }: BuiltEvidence): string[] {
   const counts = new Map<string, number>();
   for (const logs of streamsOf.values()) {
     const neighbours = neighboursOf(logs);

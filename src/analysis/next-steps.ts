@@ -1,4 +1,4 @@
-import type { Hypothesis } from '../diagnosis/hypothesis.ts';
+import type { Onset } from '../detectors/detector.ts';
 import { traceIdInText } from '../traces/readers/trace-ids.ts';
 import type { DigestRows, Evidence, Finding, NextStep } from './finding.ts';
 import { iso } from './iso.ts';
@@ -17,7 +17,7 @@ export interface StepContext {
 
 /** The calls worth making next for a finding: all nodes when it began, the lines around its proof, its request. */
 export function nextSteps(
-  began: Pick<Hypothesis, 'startMs' | 'onset'> | undefined,
+  began: { startMs: number; onset: Onset | undefined } | undefined,
   evidence: readonly Evidence[],
   { analysisId, paths }: StepContext,
 ): NextStep[] {

@@ -1,7 +1,8 @@
 import type { DigestInput } from '../changes/types.ts';
-import { type Case, type Observation, placeOf, recordOf } from '../diagnosis/case.ts';
-import { addressesIn } from '../nodes/address.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
+import { type Observation, recordOf } from '../evidence/observation.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { addressesIn } from '../topology/address.ts';
 import type { PeerReport } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -25,8 +26,10 @@ const CONNECTING = /\b(?:connect|connecting|dial|dialing)\b|connect(?:ion )?(?:E
  * Who reported which connection problem about whom, the most reported first. Records that name no peer are left out, and
  * those written while a node was starting or stopping as planned come last.
  */
-export function peersOf(input: Case, phaseOf: DigestInput['phaseOf']): PeerReport[] {
-  const observations = [...input.observations, ...input.steady()].filter(({ signal }) => SIGNALS.has(signal));
+export function peersOf(input: ClusterEvidence, phaseOf: DigestInput['phaseOf']): PeerReport[] {
+  const observations = input.observations.filter(
+    ({ signal, match }) => match === 'phrase' && SIGNALS.has(signal),
+  );
   const records = groupBy(observations, (seen) => (seen.head === undefined ? placeOf(seen) : recordOf(seen)));
   const reports = [...records.values()].flatMap((stated) => {
     const [signal, problem] = PROBLEMS.find(([known]) => stated.some((seen) => seen.signal === known)) ?? [];

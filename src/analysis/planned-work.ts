@@ -1,56 +1,51 @@
 import type { Phase } from '../changes/types.ts';
-import type { ClusterModel } from '../diagnosis/hypothesis.ts';
-import type { Span } from '../diagnosis/span.ts';
+import { contains, overlap, REACTION_MS } from '../evidence/time.ts';
+import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
 
-/** Peers notice a graceful shutdown within so long. */
-const NOTICED_MS = 3_000;
-/** A restarted node and its peers settle within so long. */
-const SETTLING_MS = 15_000;
-/** However long a cluster takes to form, no more than this share of its logs counts as start-up. */
-const MAX_FORMING_SHARE = 0.3;
+/** However long a cluster takes to form, at most this share of its logs counts as startup. */
+const MAX_STARTUP_SHARE = 0.3;
 
 /**
- * What the cluster of a node was doing at a time: starting for the first time, planned maintenance (a graceful restart,
- * a leader handover), or neither. A node that was stopped for good explains only what follows at once.
+ * What the system of a node was doing at a time: starting, planned maintenance (a graceful restart, a leader handover), or
+ * neither. A node that was shut down for good explains only its own lines and those that follow at once.
  */
-export function phaseTest(models: readonly ClusterModel[]): (node: string, timeMs: number) => Phase {
-  const clusterOf = new Map(
-    models.flatMap((model) => {
-      const cluster = { model, maintenance: maintenanceOf(model) };
-      return model.input.nodes.map(({ name }) => [name, cluster] as const);
+export function phaseTest(timelines: readonly ClusterTimeline[]): (node: string, timeMs: number) => Phase {
+  const systems = new Map(
+    timelines.flatMap((timeline) => {
+      const windows = plannedWindows(timeline);
+      return timeline.nodes.map((node) => [node.name, { node, timeline, windows }] as const);
     }),
   );
   return (name, timeMs) => {
-    const cluster = clusterOf.get(name);
-    if (cluster === undefined) return 'running';
-    const { input, isForming } = cluster.model;
-    const isEarly = timeMs - input.startMs <= (input.endMs - input.startMs) * MAX_FORMING_SHARE;
-    const node = input.nodes.find((each) => each.name === name);
-    if (isEarly && node !== undefined && isForming(node, timeMs)) return 'start-up';
-    const work = cluster.maintenance.find(
-      ({ fromMs, toMs, stopped }) => timeMs >= fromMs && timeMs <= toMs && (stopped ?? name) === name,
-    );
-    return work === undefined ? 'running' : work.isForGood ? 'shutdown' : 'maintenance';
+    const system = systems.get(name);
+    if (system === undefined) return 'running';
+    const { node, timeline, windows } = system;
+    const isEarly = timeMs - timeline.startMs <= (timeline.endMs - timeline.startMs) * MAX_STARTUP_SHARE;
+    if (isEarly && isInMaintenance(timeline.maintenance, node, timeMs, ['startup'])) return 'start-up';
+    const current = windows.filter((window) => contains(window, timeMs));
+    if (current.some(({ kind }) => kind !== 'shutdown')) return 'maintenance';
+    if (current.some(({ startMs }) => timeMs <= startMs + REACTION_MS)) return 'shutdown';
+    return current.some((window) => window.node === node) ? 'maintenance' : 'running';
   };
 }
 
-/** `stopped`: the only node that it concerns. */
-type Maintenance = Span & { stopped?: string; isForGood?: boolean };
+/** Restarts, shutdowns, and the handovers that no downtime forced. */
+function plannedWindows({ maintenance, downtime }: ClusterTimeline): MaintenanceWindow[] {
+  return [...maintenance.values()]
+    .flat()
+    .filter(({ kind }) => kind !== 'startup')
+    .filter((window) => window.kind !== 'handover' || !downtime.some((down) => overlap(down, window)));
+}
 
-function maintenanceOf({ lives, handovers, crashes, pauses }: ClusterModel): Maintenance[] {
-  const restarts = [...lives].flatMap(([node, own]) =>
-    own.flatMap((life, i): Maintenance[] => {
-      if (life.ending !== 'orderly') return [];
-      const fromMs = life.endBy?.timeMs ?? life.endMs;
-      const next = own[i + 1] ?? life.successor;
-      if (next !== undefined) return [{ fromMs, toMs: (next.readyMs ?? next.startMs) + SETTLING_MS }];
-      return [
-        { fromMs, toMs: fromMs + NOTICED_MS, isForGood: true },
-        { fromMs, toMs: life.endMs, stopped: node.name },
-      ];
-    }),
+/** Whether any node in the system of a node was starting or stopped on purpose at a time. */
+export function planTest(timelines: readonly ClusterTimeline[]): (node: Node, timeMs: number) => boolean {
+  const timelineOf = new Map(
+    timelines.flatMap((timeline) => timeline.nodes.map(({ name }) => [name, timeline])),
   );
-  const isForced = ({ fromMs, toMs }: Span): boolean =>
-    [...crashes, ...pauses].some((down) => down.fromMs <= toMs && (down.toMs ?? toMs) >= fromMs);
-  return [...restarts, ...handovers.filter((handover) => !isForced(handover))];
+  return ({ name }, timeMs) => {
+    const timeline = timelineOf.get(name);
+    return timeline?.nodes.some((node) => isInMaintenance(timeline.maintenance, node, timeMs)) ?? false;
+  };
 }

@@ -1,5 +1,6 @@
 import { UserError } from '../logs/user-error.ts';
-import type { Node, NodeDirectory } from '../nodes/node-directory.ts';
+import type { Node } from '../topology/node.ts';
+import type { NodeDirectory } from '../topology/node-directory.ts';
 
 /**
  * The names under which an analysis knows the nodes that a caller means: by name in any case, host name, member id,

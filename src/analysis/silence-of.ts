@@ -1,5 +1,5 @@
-import { type Case, factsOf } from '../diagnosis/case.ts';
-import type { Node } from '../nodes/node-directory.ts';
+import { type ClusterEvidence, factsOf } from '../evidence/evidence.ts';
+import type { Node } from '../topology/node.ts';
 import type { NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -10,7 +10,7 @@ const AT_ONCE_MS = 1_000;
 const SLACK_MS = 50;
 
 /** The longest time in which a node wrote nothing against its habit, and how it went on: no line of a log shows that. */
-export function silenceOf(input: Case, node: Node): NodeSummary['silence'] {
+export function silenceOf(input: ClusterEvidence, node: Node): NodeSummary['silence'] {
   const [longest, ...others] = factsOf(input, 'silence')
     .filter(
       (fact) => fact.node === node && fact.gapMs >= LEAST_MS && fact.surprise >= SURPRISING && fact.after,

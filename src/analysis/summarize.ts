@@ -1,7 +1,7 @@
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { FileReport } from '../logs/event.ts';
-import type { Node } from '../nodes/node-directory.ts';
 import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
-import type { BuiltCase } from './case/build-case.ts';
+import type { Node } from '../topology/node.ts';
 import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
 import type { Ending } from './log-endings.ts';
@@ -9,7 +9,7 @@ import { silenceOf } from './silence-of.ts';
 
 /** Counts over all files and nodes; where no cause is sure, their unusual silences too. */
 export function summarize(
-  built: BuiltCase,
+  built: BuiltEvidence,
   reports: readonly FileReport[],
   endings: ReadonlyMap<Node, Ending>,
   isSure: boolean,
@@ -44,7 +44,7 @@ export function summarize(
 }
 
 /** Records that were analysed: those within the time asked for. */
-function recordsOf({ streamsOf }: BuiltCase): number {
+function recordsOf({ streamsOf }: BuiltEvidence): number {
   let records = 0;
   for (const streams of streamsOf.values()) for (const stream of streams) records += stream.records;
   return records;

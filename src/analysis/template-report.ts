@@ -1,4 +1,4 @@
-import { placeOf } from '../diagnosis/case.ts';
+import { placeOf } from '../evidence/evidence.ts';
 import type { Analysis, Finding, TemplateRow } from './finding.ts';
 import { hasSureCause } from './has-sure-cause.ts';
 import type { LineKind } from './line-kinds.ts';

@@ -1,5 +1,5 @@
 import type { TimeBins } from '../facts/time-bins.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { Spell } from './finding.ts';
 import { iso } from './iso.ts';
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { FAILURE_WORDS, isAtLeast } from './gravity.ts';
 import { changeOf, groupsOf } from './groups.ts';
 import { newLines } from './new-lines.ts';

@@ -1,5 +1,5 @@
 import type { Episode, RecordSample, Variant } from '../scan/variants.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { gravityOf } from './gravity.ts';
 import { sampleOfLine } from './record-text.ts';
 import type { Change, DigestInput, Gravity, NodeLog } from './types.ts';

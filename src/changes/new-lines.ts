@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { isAtLeast } from './gravity.ts';
 import { changeOf, countOf, type Group, type NodeEpisode } from './groups.ts';
 import type { Change, DigestInput, NodeLog } from './types.ts';

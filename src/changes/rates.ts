@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { gravityOf, isAtLeast } from './gravity.ts';
 import { changeOf, type Group, type NodeEpisode } from './groups.ts';
 import { sampleOfKept, sampleOfLine } from './record-text.ts';

@@ -5,7 +5,7 @@ import { scanFields } from '../facts/text-fields.ts';
 import type { Quantity } from '../logs/quantity.ts';
 import { maskSecrets } from '../safety/mask-secrets.ts';
 import { REDACTED } from '../safety/redacted.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import { bodyOf, fieldsOf, sampleOfKept, sampleOfLine } from './record-text.ts';
 import type { Change, DigestInput, NodeLog } from './types.ts';

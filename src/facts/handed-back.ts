@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { IdLink } from './compare-streams.ts';
 import type { HandedBackFact } from './fact.ts';
 import { isPartName } from './field-role.ts';

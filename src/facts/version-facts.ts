@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { compareExcerpts, contrastsOf } from './excerpt.ts';
 import type { Fact, StaleVersionFact } from './fact.ts';
 import type { FactCollector } from './fact-collector.ts';

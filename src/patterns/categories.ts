@@ -9,3 +9,7 @@ export const CATEGORIES = [
   'node',
 ] as const;
 export type Category = (typeof CATEGORIES)[number];
+
+/** From the most severe to the least. */
+export const SEVERITIES = ['critical', 'high', 'medium', 'low', 'info'] as const;
+export type Severity = (typeof SEVERITIES)[number];

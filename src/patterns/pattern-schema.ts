@@ -26,6 +26,31 @@ const reason = z.strictObject({
 /** One way in which a failure comes about, with what to do about it. */
 export type Reason = z.infer<typeof reason>;
 
+const templates = z.union([text, z.array(text).min(1)]);
+
+const finding = z.strictObject({
+  score: z
+    .object({ base: z.number() })
+    .catchall(z.number())
+    .describe('The score is base plus each feature times its weight, limited to 0..1'),
+  title: templates.describe('The title; of several, the first whose placeholders all have values'),
+  summary: templates.describe('Sentences; one whose placeholder has no value is left out'),
+  advice: z
+    .strictObject({ lasting: templates.optional(), over: templates.optional() })
+    .optional()
+    .describe("A first step before the pattern's advice; of several, the first that has all its values"),
+  reasons_of: slug.optional().describe('Another pattern whose reasons apply to this finding'),
+  against: z
+    .record(z.string(), text)
+    .optional()
+    .describe(
+      'Why it lost as an alternative: by a feature that counts against it, or by no-FEATURE if one is absent',
+    ),
+});
+
+/** One kind of finding that a detector reports: its score weights and its sentences. */
+export type FindingSpec = z.infer<typeof finding>;
+
 const caseText = {
   symptoms: text.describe('A description of the symptoms').optional(),
   logs: text.describe('A log excerpt').optional(),
@@ -49,6 +74,12 @@ export const patternFile = z
     title: text,
     status: z.enum(['experimental', 'stable', 'deprecated']),
     severity: z.enum(['critical', 'high', 'medium', 'low']).describe('Severity as a root cause'),
+    role: z
+      .enum(['fault', 'local', 'symptom', 'independent'])
+      .default('fault')
+      .describe(
+        'How it links to other findings. local: only a fault of the same node causes it. symptom: any fault can cause it, and it explains only its own node and callers. independent: always a root cause',
+      ),
     summary: text,
     aliases: texts.describe('Other common names'),
     symptoms: z.array(text).min(1, 'needs at least one symptom').describe('Short phrases people use'),
@@ -82,6 +113,7 @@ export const patternFile = z
       })
       .optional()
       .describe('Advice for a finding in logs; <node> is the nodes at fault'),
+    findings: z.record(slug, finding).default({}).describe('What detectors report, by message id'),
     reasons: z.array(reason).default([]).describe('Variants that need a different fix, most specific first'),
     verify: z
       .tuple([text, text])

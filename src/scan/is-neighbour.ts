@@ -1,5 +1,5 @@
-import { serverCalled } from '../nodes/known-servers.ts';
-import { tellsOfMembers } from '../nodes/tells-of-members.ts';
+import { serverCalled } from '../topology/known-servers.ts';
+import { tellsOfMembers } from '../topology/tells-of-members.ts';
 
 /** How much a program, or a log of one program, has to say. */
 export interface Voice {

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
-import { KNOWN_SERVERS, type KnownServer, serverCalled } from '../nodes/known-servers.ts';
 import { STARTS } from '../signals/starts.ts';
+import { KNOWN_SERVERS, type KnownServer, serverCalled } from '../topology/known-servers.ts';
 import { isKnownServer, isNeighbour, type Voice } from './is-neighbour.ts';
 import { Units } from './units.ts';
 

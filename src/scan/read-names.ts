@@ -1,6 +1,6 @@
 import { thrownIn } from '../facts/thrown-in.ts';
 import type { LogEvent } from '../logs/event.ts';
-import { type IdentityHints, readIdentityHints } from '../nodes/identity-hints.ts';
+import { type IdentityHints, readIdentityHints } from '../topology/identity-hints.ts';
 import { MAX_SIGNAL_TEXT } from './excerpt-log.ts';
 import { isMachineProgram } from './programs.ts';
 

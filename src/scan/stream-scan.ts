@@ -5,9 +5,9 @@ import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import { isRequest } from '../logs/is-request.ts';
-import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../nodes/identity-hints.ts';
-import type { KnownServer } from '../nodes/known-servers.ts';
 import type { Template } from '../templates/template-miner.ts';
+import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
+import type { KnownServer } from '../topology/known-servers.ts';
 import { cut, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
 import { Programs } from './programs.ts';
 

@@ -1,4 +1,4 @@
-import { groupBy } from './group-by.ts';
+import { groupBy } from './collections.ts';
 
 /**
  * The connected components of a graph, each in the order of `all` (union-find: Galler and Fischer 1964).

@@ -1,5 +1,5 @@
 import { counted } from '../logs/plural.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { isHandOver, type PathSection } from './critical-path.ts';
 import { callOf, type Profile } from './profile.ts';
 import { quantile, sorted, spread } from './statistics.ts';

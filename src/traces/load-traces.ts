@@ -2,7 +2,7 @@ import type { LogFile } from '../logs/event.ts';
 import type { FoundFiles } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
 import { readEvents } from '../logs/read-events.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
 import { isSpanLine } from './readers/json-documents.ts';

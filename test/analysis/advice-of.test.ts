@@ -4,7 +4,7 @@ import { adviceOf } from '../../src/analysis/advice-of.ts';
 import { type Hypothesis, proofOf } from '../../src/diagnosis/hypothesis.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { says, stream } from '../diagnosis/observe.ts';
-import { atSecond } from '../diagnosis/write-log.ts';
+import { atSecond } from '../synthetic/write-log.ts';
 
 const node = stream('db2');
 const { patterns } = loadCatalogue();

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import type { Analysis, AnalyzeRequest, RunContext } from '../../src/analysis/finding.ts';
 import { verdictOf } from '../../src/analysis/render/verdict.ts';
-import { type Observation, observationsOf } from '../../src/diagnosis/case.ts';
 import { proofOf } from '../../src/diagnosis/hypothesis.ts';
+import type { Observation } from '../../src/evidence/observation.ts';
 import { UserError } from '../../src/logs/user-error.ts';
-import { caseOf, REQUEST } from '../diagnosis/diagnose-logs.ts';
 import { nodeCrash } from '../diagnosis/rules/node-crash.ts';
-import { every, service } from '../diagnosis/write-log.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { caseOf, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { every, service } from '../synthetic/write-log.ts';
 
 const crash = nodeCrash.fires[0]?.logs ?? {};
 const calm = {

@@ -3,11 +3,11 @@ import { buildFindings } from '../../src/analysis/build-findings.ts';
 import type { AnalyzeRequest, Finding } from '../../src/analysis/finding.ts';
 import type { Hypothesis, Proof } from '../../src/diagnosis/hypothesis.ts';
 import type { Ranked } from '../../src/diagnosis/ranking/rank.ts';
-import type { Node } from '../../src/nodes/node-directory.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { REQUEST } from '../diagnosis/diagnose-logs.ts';
+import type { Node } from '../../src/topology/node.ts';
 import { stream } from '../diagnosis/observe.ts';
-import { atSecond } from '../diagnosis/write-log.ts';
+import { REQUEST } from '../synthetic/diagnose-logs.ts';
+import { atSecond } from '../synthetic/write-log.ts';
 
 const [a, b] = ['n1', 'n2'].map(stream) as [Node, Node];
 

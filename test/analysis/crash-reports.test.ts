@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import type { Finding } from '../../src/analysis/finding.ts';
-import { type Logs, REQUEST } from '../diagnosis/diagnose-logs.ts';
-import { atSecond, every, log4j } from '../diagnosis/write-log.ts';
+import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { atSecond, every, log4j } from '../synthetic/write-log.ts';
 import { CRASH_REPORTS } from './crash-reports.ts';
 
 // A quiet server dies nine minutes after its last record, and is started again; its caller is refused meanwhile.

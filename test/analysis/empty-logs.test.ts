@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { emptyLogs, tellEmpty } from '../../src/analysis/empty-logs.ts';
+import { emptyLogs, tellEmpty } from '../../src/evidence/empty-logs.ts';
 
 const warned = (sizes: Record<string, number>): string | undefined =>
   tellEmpty(emptyLogs(Object.entries(sizes).map(([name, bytes]) => ({ name, bytes }))))[0]?.split(':')[0];

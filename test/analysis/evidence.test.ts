@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { chooseProofs } from '../../src/analysis/choose-proofs.ts';
 import { withoutHeader } from '../../src/analysis/render/without-header.ts';
-import { diagnoseLogs } from '../diagnosis/diagnose-logs.ts';
 import { stream } from '../diagnosis/observe.ts';
-import { every, service } from '../diagnosis/write-log.ts';
+import { diagnoseLogs } from '../synthetic/diagnose-logs.ts';
+import { every, service } from '../synthetic/write-log.ts';
 
 describe('the lines that are shown first', () => {
   const node = stream('ash');

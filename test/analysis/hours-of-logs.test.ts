@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import { caseOf, type Logs, REQUEST } from '../diagnosis/diagnose-logs.ts';
-import { atSecond, every, service } from '../diagnosis/write-log.ts';
+import { caseOf, type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { atSecond, every, service } from '../synthetic/write-log.ts';
 
 // The logs are written for this test: three hours of a print shop, with half a minute of trouble in the third.
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import { REQUEST } from '../diagnosis/diagnose-logs.ts';
-import { checkpoints, postgresStart } from '../diagnosis/everyday-logs.ts';
-import { every, log4j, postgres } from '../diagnosis/write-log.ts';
+import { REQUEST } from '../synthetic/diagnose-logs.ts';
+import { checkpoints, postgresStart } from '../synthetic/everyday-logs.ts';
+import { every, log4j, postgres } from '../synthetic/write-log.ts';
 
 // The logs are written for this test, in the wording of Kafka and PostgreSQL.
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { missingLogs } from '../../src/analysis/missing-logs.ts';
-import { NodeDirectory } from '../../src/nodes/node-directory.ts';
-import { caseOf, diagnoseLogs } from '../diagnosis/diagnose-logs.ts';
-import { rabbitNode, rabbitStart } from '../diagnosis/everyday-logs.ts';
-import { every, rabbitmq } from '../diagnosis/write-log.ts';
+import { NodeDirectory } from '../../src/topology/node-directory.ts';
+import { caseOf, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
+import { rabbitNode, rabbitStart } from '../synthetic/everyday-logs.ts';
+import { every, rabbitmq } from '../synthetic/write-log.ts';
 import { sampleFinding } from './sample-analysis.ts';
 
 const directory = new NodeDirectory();

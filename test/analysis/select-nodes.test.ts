@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { selectNodes } from '../../src/analysis/select-nodes.ts';
-import { NodeDirectory } from '../../src/nodes/node-directory.ts';
+import { NodeDirectory } from '../../src/topology/node-directory.ts';
 
 function directory(): NodeDirectory {
   const nodes = new NodeDirectory();

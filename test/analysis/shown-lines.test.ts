@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/finding.ts';
 import { applyCaps } from '../../src/analysis/size/apply-caps.ts';
 import { START_CAPS } from '../../src/analysis/size/size-caps.ts';
-import { diagnoseLogs, type Logs } from '../diagnosis/diagnose-logs.ts';
-import { every, log4j, rabbitmq, service } from '../diagnosis/write-log.ts';
+import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
+import { every, log4j, rabbitmq, service } from '../synthetic/write-log.ts';
 import { sampleAnalysis } from './sample-analysis.ts';
 
 /** The finding of a pattern as an answer shows it that has room for few lines. */

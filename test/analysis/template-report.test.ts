@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import type { Analysis } from '../../src/analysis/finding.ts';
-import { REQUEST } from '../diagnosis/diagnose-logs.ts';
-import { every, service } from '../diagnosis/write-log.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { REQUEST } from '../synthetic/diagnose-logs.ts';
+import { every, service } from '../synthetic/write-log.ts';
 
 const START = `
   0 info "starting server"

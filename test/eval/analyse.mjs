@@ -14,7 +14,7 @@ const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'
 
 /**
  * The answer of each job, in order: `{ findings, alternatives }`. A finding is `{ pattern, severity, confidence, role,
- * culprits, start, end, isOver, occurrences, title, traits }`; the alternatives are the answer's `ruled_out`.
+ * culprits, start, end, isOver, occurrences, title, features }`; the alternatives are the answer's `ruled_out`.
  * The catalogue's phrases for the systems in `leaveOut` are removed first.
  */
 export async function analyse(jobs, leaveOut = []) {
@@ -70,7 +70,7 @@ function forget(catalogue, systems) {
 
 async function answerOf(analyzeLogs, request, baseFolder, name) {
   try {
-    const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder });
+    const { analysis, ranking } = await analyzeLogs(request, { baseFolder });
     const findings = analysis.findings.map(
       (
         { pattern, severity, confidence, role, culprits, start, end, end_unconfirmed, occurrences, title },
@@ -86,7 +86,7 @@ async function answerOf(analyzeLogs, request, baseFolder, name) {
         isOver: typeof end === 'string' && !end_unconfirmed,
         occurrences,
         title,
-        traits: diagnosis.ranked[i].traits,
+        features: ranking.findings[i].features,
       }),
     );
     return { findings, alternatives: analysis.ruled_out ?? [] };

@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import type { Analysis } from '../../src/analysis/finding.ts';
-import { REQUEST } from '../diagnosis/diagnose-logs.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 async function answerTo(system: string, scenario: string): Promise<Analysis> {
   const folder = temporaryFolder({});

@@ -9,7 +9,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import { queryLogs } from '../../src/analysis/query-logs.ts';
 import { analyseFiles } from '../analysis/reading/analyse-files.ts';
-import { REQUEST } from '../diagnosis/diagnose-logs.ts';
+import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
 for (const system of ['kubernetes-managed', 'docker-host'])

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/finding.ts';
 import type { LogScan } from '../../src/scan/log-scan.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/unworded-excerpt.ts';
-import { findingsOf, type Logs, scanLogs } from '../diagnosis/diagnose-logs.ts';
 import { nodeCrash } from '../diagnosis/rules/node-crash.ts';
 import { overload } from '../diagnosis/rules/overload.ts';
 import { processPause } from '../diagnosis/rules/process-pause.ts';
-import { atSecond, every, redis, service } from '../diagnosis/write-log.ts';
+import { findingsOf, type Logs, scanLogs } from '../synthetic/diagnose-logs.ts';
+import { atSecond, every, redis, service } from '../synthetic/write-log.ts';
 
 /** What a finding claims, without its wording. */
 const claims = (findings: readonly Finding[]): unknown[] =>

@@ -6,7 +6,7 @@ import { GlimpsedEvent } from '../../src/logs/glimpsed-event.ts';
 import { LineSieve } from '../../src/logs/line-sieve.ts';
 import { TimestampParser } from '../../src/logs/times/timestamp-parser.ts';
 import { LogScan } from '../../src/scan/log-scan.ts';
-import { realVocabulary } from '../diagnosis/diagnose-logs.ts';
+import { realVocabulary } from '../synthetic/diagnose-logs.ts';
 
 export const at = (second: number): string => new Date(Date.UTC(2026, 2, 1) + second * 1000).toISOString();
 

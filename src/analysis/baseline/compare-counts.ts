@@ -126,7 +126,7 @@ function rowOf(
   scale: number,
 ): TemplateChange {
   const { run, here, there } = count;
-  const { directory } = run.built.input;
+  const { directory } = run.built;
   const nodes = [...(origin?.streams ?? [])].flatMap((key) => directory.ofStream(key)?.name ?? []);
   return {
     template,

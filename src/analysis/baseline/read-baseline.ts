@@ -1,10 +1,10 @@
+import { buildEvidence } from '../../evidence/build-evidence.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
 import { counted } from '../../logs/plural.ts';
 import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
 import type { ScanVocabulary } from '../../scan/log-scan.ts';
-import { buildCase } from '../case/build-case.ts';
 import { lookCloser } from '../closer-look/look-closer.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../finding.ts';
 import { scanFiles } from '../reading/scan-files.ts';
@@ -42,7 +42,7 @@ export async function readBaseline(
       `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );
   }
-  const built = buildCase(pass.scan, loadCatalogue());
+  const built = buildEvidence(pass.scan, loadCatalogue());
   built.systems = await lookCloser(built, pass, whole, context);
   return { scan: pass.scan, built, root: found.root };
 }

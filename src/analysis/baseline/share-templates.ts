@@ -1,11 +1,11 @@
+import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import { TemplateMiner } from '../../templates/template-miner.ts';
-import type { BuiltCase } from '../case/build-case.ts';
 
 /** One of two runs that are compared. */
 export interface Run {
   scan: LogScan;
-  built: BuiltCase;
+  built: BuiltEvidence;
 }
 
 /** Names the templates of two runs alike: what one run alone saw as fixed words may vary in the other. */

@@ -1,4 +1,5 @@
-import { type Case, factsOf, observationsOf } from '../../diagnosis/case.ts';
+import { type ClusterEvidence, factsOf } from '../../evidence/evidence.ts';
+import { ObservationIndex } from '../../evidence/observation.ts';
 import type { Activity } from '../../facts/activity.ts';
 import type { Excursion } from '../../facts/excursions.ts';
 import type { Fact } from '../../facts/fact.ts';
@@ -32,7 +33,7 @@ const USED_UP = ['out-of-memory', 'oom-killed'];
 const TOLD = 24;
 
 /** The minutes of long logs that are worth reading again; they do not overlap. */
-export function chooseWindows(input: Case, collectors: readonly FactCollector[]): Window[] {
+export function chooseWindows(input: ClusterEvidence, collectors: readonly FactCollector[]): Window[] {
   const spanMs = input.endMs - input.startMs;
   if (spanMs < LONG_MS) return [];
   const cues: Excursion[] = [
@@ -42,7 +43,8 @@ export function chooseWindows(input: Case, collectors: readonly FactCollector[])
       OF_IDS.has(kind) ? { startMs, endMs, weight: TOLD } : [],
     ),
     ...(collectors.some(hasGapsInIds) ? lullsOf(input) : []),
-    ...observationsOf(input, USED_UP)
+    ...new ObservationIndex(input.observations)
+      .find(USED_UP)
       .slice(0, MAX_WINDOWS)
       .map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, weight: TOLD })),
   ];
@@ -78,7 +80,7 @@ function hasGapsInIds({ kinds }: FactCollector): boolean {
 const LACKING = 200;
 
 /** Times in which a busy node did nothing or little: only all ids tell whether its work piled up. */
-function lullsOf(input: Case): Excursion[] {
+function lullsOf(input: ClusterEvidence): Excursion[] {
   return [...factsOf(input, 'silence'), ...factsOf(input, 'rate-drop')].flatMap(
     ({ startMs, endMs, expected }) => (expected >= LACKING ? { startMs, endMs, weight: TOLD / 2 } : []),
   );

@@ -1,15 +1,16 @@
-import type { Case, NodeFact } from '../../diagnosis/case.ts';
+import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
+import type { ClusterEvidence, NodeFact } from '../../evidence/evidence.ts';
+import { stateFacts } from '../../evidence/state-facts.ts';
+import { writerOf } from '../../evidence/writer-of.ts';
 import type { Fact } from '../../facts/fact.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import { kindText } from '../../scan/kind-text.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { TemplateMiner } from '../../templates/template-miner.ts';
-import type { BuiltCase } from '../case/build-case.ts';
-import { stateFacts } from '../case/state-facts.ts';
-import { writerOf } from '../case/writer-of.ts';
+import type { Node } from '../../topology/node.ts';
+import type { NodeDirectory } from '../../topology/node-directory.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { isLate } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
@@ -46,12 +47,12 @@ interface CloseUp extends Window {
  * Where the time budget ends meanwhile they stay as they are.
  */
 export async function lookCloser(
-  built: BuiltCase,
+  built: BuiltEvidence,
   pass: Pass,
   request: AnalyzeRequest,
   context: RunContext,
-): Promise<Case[]> {
-  const systems: Case[] = [];
+): Promise<ClusterEvidence[]> {
+  const systems: ClusterEvidence[] = [];
   for (const input of built.systems) {
     const names = new Set(input.nodes.map(({ name }) => name));
     const collectors = [...built.collectors].flatMap(([{ name }, own]) => (names.has(name) ? own : []));
@@ -60,7 +61,7 @@ export async function lookCloser(
       toMs: Math.min(toMs, input.endMs),
       collectors: new Map(),
     }));
-    await readInto(closeUps, input, pass, request, context);
+    await readInto(closeUps, input, built.directory, pass, request, context);
     systems.push(closeUps.length === 0 || isLate(context) ? input : sharpened(input, closeUps));
   }
   return systems;
@@ -68,11 +69,13 @@ export async function lookCloser(
 
 async function readInto(
   closeUps: readonly CloseUp[],
-  { directory }: Case,
+  { nodes }: ClusterEvidence,
+  directory: NodeDirectory,
   pass: Pass,
   { timezone }: AnalyzeRequest,
   context: RunContext,
 ): Promise<void> {
+  const byName = new Map(nodes.map((node) => [node.name, node]));
   const templateOf = templateFinder(pass.scan.miner);
   for (const [file, index] of pass.indexes) {
     const isWanted = index.linesOf(closeUps);
@@ -81,7 +84,7 @@ async function readInto(
     const take = (event: LogEvent): void => {
       const { timeMs = Number.NaN } = event;
       const own = parts.find(({ whole }) => timeMs >= whole.fromMs && timeMs <= whole.toMs)?.own;
-      const node = own && writerOf(directory, file, event);
+      const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
       const template = node && templateOf(kindText(event));
       if (own && node && template !== undefined) collectorOf(own, node, file.name).add(event, template);
     };
@@ -115,7 +118,7 @@ function templateFinder(miner: TemplateMiner): (message: string) => number | und
 }
 
 /** A case with the facts of its close-ups in place of their blurred likes; what outlasts a close-up stays as the whole log tells it. */
-function sharpened(input: Case, closeUps: readonly CloseUp[]): Case {
+function sharpened(input: ClusterEvidence, closeUps: readonly CloseUp[]): ClusterEvidence {
   let { facts } = input;
   for (const { collectors, fromMs, toMs } of closeUps) {
     const lasting = facts.filter(({ startMs, endMs }) => startMs < fromMs || endMs > toMs);

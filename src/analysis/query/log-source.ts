@@ -5,8 +5,8 @@ import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { settleZones } from '../../logs/settle-zones.ts';
 import type { DateOrder } from '../../logs/times/numeric-date.ts';
 import { UserError } from '../../logs/user-error.ts';
-import { displayNames } from '../../nodes/display-names.ts';
 import { cleanName } from '../../safety/clean-text.ts';
+import { displayNames } from '../../topology/display-names.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
 import type { RunContext } from '../finding.ts';
 

@@ -1,11 +1,11 @@
 import type { FileTiming } from '../../logs/event.ts';
-import { groupStreams } from '../../nodes/group-streams.ts';
-import { continuations, sharedNames } from '../../nodes/shared-names.ts';
 import { ExcerptLog } from '../../scan/excerpt-log.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import type { StreamScan } from '../../scan/stream-scan.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import { groupStreams } from '../../topology/group-streams.ts';
+import { continuations, sharedNames } from '../../topology/shared-names.ts';
 
 /** Files that are closer in time than this follow each other directly. */
 const MIN_UNCOVERED_MS = 1_000;

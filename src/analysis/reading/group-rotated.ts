@@ -1,7 +1,7 @@
 import type { LogFile } from '../../logs/event.ts';
 import { tailOf } from '../../logs/formats/file-ends.ts';
 import { eventsOfText, readEvents } from '../../logs/read-events.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 
 /** A piece is searched so far for a time. */
 const FIRST_LINES = 200;

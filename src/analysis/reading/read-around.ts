@@ -1,4 +1,6 @@
-import type { Diagnosis } from '../../diagnosis/diagnose.ts';
+import { contains, type Interval } from '../../evidence/time.ts';
+import { candidateTitle } from '../../explain/explain.ts';
+import type { Ranked } from '../../ranking/rank.ts';
 import type { ScanVocabulary } from '../../scan/log-scan.ts';
 import type { AnalyzeRequest, Evidence, Finding, RunContext } from '../finding.ts';
 import { iso } from '../iso.ts';
@@ -33,16 +35,21 @@ export async function readAround(
 const MOST_OUTSIDE = 2;
 
 /** Warnings of what lies outside the time asked for: lines that findings quote, and faults that are no findings. */
-export function tellOutside({ asked, outside }: Diagnosis, findings: readonly Finding[]): string[] {
+export function tellOutside(
+  requested: Interval,
+  outside: readonly Ranked[],
+  findings: readonly Finding[],
+): string[] {
   const isOutside = ({ time = '' }: Evidence): boolean =>
-    Date.parse(time) < Math.floor(asked.fromMs) || Date.parse(time) > asked.toMs;
+    time !== '' && !contains(requested, Date.parse(time), 1);
   const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
   const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: ${AROUND_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
   const faults = outside
     .slice(0, MOST_OUTSIDE)
+    .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))
     .map(
       ({ title, startMs }) =>
-        `${startMs < asked.fromMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
+        `${startMs < requested.startMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
     );
   return ids.length > 0 ? [quoted, ...faults] : faults;
 }

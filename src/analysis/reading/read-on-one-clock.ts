@@ -1,11 +1,12 @@
-import { type Case, factsOf, type Observation, type WrongClock } from '../../diagnosis/case.ts';
-import { wrongClocks } from '../../diagnosis/clocks/wrong-clocks.ts';
-import { duration } from '../../diagnosis/wording.ts';
+import { type BuiltEvidence, buildEvidence } from '../../evidence/build-evidence.ts';
+import { type ClusterEvidence, factsOf, type WrongClock } from '../../evidence/evidence.ts';
+import type { Observation } from '../../evidence/observation.ts';
+import { wrongClocks } from '../../evidence/wrong-clocks.ts';
+import { duration } from '../../explain/format.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { Node } from '../../nodes/node-directory.ts';
 import type { Catalogue } from '../../patterns/catalogue.ts';
 import type { ScanVocabulary } from '../../scan/log-scan.ts';
-import { type BuiltCase, buildCase } from '../case/build-case.ts';
+import type { Node } from '../../topology/node.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { readAround } from './read-around.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
@@ -13,9 +14,9 @@ import { type Pass, scanFiles } from './scan-files.ts';
 /** What was read of the time asked for, and of the minutes around it that it is judged with. */
 interface Reading {
   pass: Pass;
-  built: BuiltCase;
+  built: BuiltEvidence;
   around: Pass | undefined;
-  judged: BuiltCase;
+  judged: BuiltEvidence;
 }
 
 /**
@@ -32,9 +33,9 @@ export async function readOnOneClock(
 ): Promise<Reading> {
   const read = async (logs: readonly LogFile[], told: RunContext): Promise<Reading> => {
     const pass = await scanFiles(logs, request, told, words);
-    const built = buildCase(pass.scan, catalogue, files);
+    const built = buildEvidence(pass.scan, catalogue, files);
     const around = await readAround(pass, request, told, words);
-    return { pass, built, around, judged: around ? buildCase(around.scan, catalogue, files) : built };
+    return { pass, built, around, judged: around ? buildEvidence(around.scan, catalogue, files) : built };
   };
   const first = await read(files, context);
   const { pass, judged } = first;
@@ -59,8 +60,8 @@ export async function readOnOneClock(
 }
 
 /** A case that knows which clocks were put right for it; these may be of another reading of the same logs. */
-function withWrongClocks(built: BuiltCase, wrong: readonly WrongClock[]): BuiltCase {
-  const knowing = (input: Case): Case => ({
+function withWrongClocks(built: BuiltEvidence, wrong: readonly WrongClock[]): BuiltEvidence {
+  const knowing = (input: ClusterEvidence): ClusterEvidence => ({
     ...input,
     wrongClocks: wrong.flatMap((clock) => {
       const node = input.nodes.find(({ name }) => name === clock.node.name);
@@ -70,20 +71,20 @@ function withWrongClocks(built: BuiltCase, wrong: readonly WrongClock[]): BuiltC
   return { ...built, input: knowing(built.input), systems: built.systems.map(knowing) };
 }
 
-function filesOf({ streamsOf }: BuiltCase, isMeant: (name: string) => boolean): string[] {
+function filesOf({ streamsOf }: BuiltEvidence, isMeant: (name: string) => boolean): string[] {
   return [...streamsOf].flatMap(([{ name }, streams]) =>
     isMeant(name) ? streams.flatMap(({ files }) => [...files]) : [],
   );
 }
 
 /** A clock that was stepped was right for a time, in which its node may have told nothing that others tell. */
-function wasStepped(input: Case, node: Node): boolean {
+function wasStepped(input: ClusterEvidence, node: Node): boolean {
   return [...factsOf(input, 'time-backwards'), ...factsOf(input, 'time-forwards')].some(
     (fact) => fact.node === node,
   );
 }
 
-function writesAlone(built: BuiltCase, name: string): boolean {
+function writesAlone(built: BuiltEvidence, name: string): boolean {
   const ofOthers = filesOf(built, (other) => other !== name);
   return !filesOf(built, (other) => other === name).some((file) => ofOthers.includes(file));
 }

@@ -1,3 +1,4 @@
+import { sourceOf } from '../../evidence/source-of.ts';
 import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import { readEvents } from '../../logs/read-events.ts';
@@ -7,7 +8,6 @@ import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { DoubledRecords } from './doubled-records.ts';
 import { JoinedLogs } from './joined-logs.ts';
 import { canSort, sortedByTime } from './sort-records.ts';
-import { sourceOf } from './source-of.ts';
 import { TimeOrder } from './time-order.ts';
 import { withinTime } from './within-time.ts';
 

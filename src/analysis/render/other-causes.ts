@@ -1,5 +1,5 @@
 import { counted } from '../../logs/plural.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { Finding } from '../finding.ts';
 
 /** Findings of one pattern in one place, which are told once; `start` is that of the earliest. */

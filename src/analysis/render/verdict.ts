@@ -1,7 +1,6 @@
 import { shorten } from '../../changes/shorten.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import type { Analysis, DigestEntry, Finding } from '../finding.ts';
-import { PROGRAM_ERROR } from '../review/program-errors.ts';
 import { ORDERLY_STOP } from '../timeline/turns-of.ts';
 import { otherCauses, placeOf } from './other-causes.ts';
 import { timeSpan } from './time-span.ts';
@@ -26,11 +25,11 @@ export function verdictOf(analysis: Analysis, most = 800): string {
 function conclusion(analysis: Analysis, most: number): string {
   const { findings, outside, unexplained = [] } = analysis;
   const grave = findings.filter(isInVerdict);
-  if (outside !== undefined && outside.pattern !== PROGRAM_ERROR) return causeOutside(outside, grave[0]);
+  if (outside !== undefined && outside.pattern !== 'program-error') return causeOutside(outside, grave[0]);
   const roots = grave.filter((finding) => finding.role === 'root-cause');
   const [first, ...more] = roots.length > 0 ? roots : grave;
-  if (first === undefined || first.pattern === PROGRAM_ERROR) return noKnownCause(analysis, most);
-  const others = more.filter(({ pattern }) => pattern !== PROGRAM_ERROR);
+  if (first === undefined || first.pattern === 'program-error') return noKnownCause(analysis, most);
+  const others = more.filter(({ pattern }) => pattern !== 'program-error');
   const doubt =
     unexplained.length === 0
       ? ''
@@ -40,7 +39,7 @@ function conclusion(analysis: Analysis, most: number): string {
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
   const open = outlasting(
     first,
-    grave.filter(({ pattern }) => pattern !== PROGRAM_ERROR),
+    grave.filter(({ pattern }) => pattern !== 'program-error'),
   );
   const rest = others.filter((other) => placeOf(other) !== placeOf(first) && !open.includes(other));
   for (let count = MOST_OTHERS; count >= 0; count--) {
@@ -95,7 +94,7 @@ function causeOutside(cause: Finding, listed: Finding | undefined): string {
 /** No pattern fits: what is new all the same. Only logs in which nothing is, and that were read whole, get an all-clear. */
 function noKnownCause(analysis: Analysis, most: number): string {
   const { findings, digest, unexplained = [], unread } = analysis;
-  const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== PROGRAM_ERROR);
+  const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== 'program-error');
   const unsure = lead
     ? ` Uncertain: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
     : '';

@@ -1,14 +1,17 @@
-import type { Diagnosis } from '../../diagnosis/diagnose.ts';
+import { contains, type Interval } from '../../evidence/time.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Finding, TimelineEntry } from '../finding.ts';
 import { iso } from '../iso.ts';
 import { foldTurns } from './fold-turns.ts';
 import { turnsOf } from './turns-of.ts';
 
 /** The whole story across nodes, in order of time: beginnings and ends of findings and the turns between them. */
-export function buildTimeline({ models, asked }: Diagnosis, findings: readonly Finding[]): TimelineEntry[] {
-  const turns = models
-    .flatMap(turnsOf)
-    .filter(({ timeMs }) => timeMs >= asked.fromMs && timeMs <= asked.toMs);
+export function listEvents(
+  timelines: readonly ClusterTimeline[],
+  requested: Interval,
+  findings: readonly Finding[],
+): TimelineEntry[] {
+  const turns = timelines.flatMap(turnsOf).filter(({ timeMs }) => contains(requested, timeMs));
   return [
     ...findings.flatMap((finding) => marksOf(finding, findings)),
     ...foldTurns(turns).map(({ timeMs, ...turn }) => ({ time: iso(timeMs), ...turn })),

@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import { iso } from '../iso.ts';
 import { TAKES_LEAD, type Turn } from './turns-of.ts';
 

@@ -1,8 +1,8 @@
-import { type Observation, observationsOf } from '../../diagnosis/case.ts';
-import { type ClusterModel, proofOf } from '../../diagnosis/hypothesis.ts';
-import type { Life } from '../../diagnosis/lives/lives.ts';
-import { versionsTold } from '../../diagnosis/lives/rollouts.ts';
-import type { Node } from '../../nodes/node-directory.ts';
+import type { Observation } from '../../evidence/observation.ts';
+import type { Incarnation } from '../../timeline/incarnations.ts';
+import { isInMaintenance } from '../../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import type { Node } from '../../topology/node.ts';
 
 /** A change in what a node is or does, with the line that tells of it. */
 export interface Turn {
@@ -46,58 +46,60 @@ const RETURNS = new Set(['quorum-regained', 'replication-resumed']);
 const TROUBLES = ['quorum-lost', 'leader-lost', 'replication-broken', 'replication-lag'];
 
 /** Starts, ends, leaders, and losses and returns of quorum and replication; in no order. */
-export function turnsOf(model: ClusterModel): Turn[] {
-  const lives = [...model.lives.values()].flatMap((own) =>
+export function turnsOf(timeline: ClusterTimeline): Turn[] {
+  const lives = [...timeline.incarnations.values()].flatMap((own) =>
     own.flatMap((life, i) => [
       ...turnAt(
-        life.startBy,
+        life.startLine,
         life.node,
-        `${i === 0 ? 'starts' : 'restarts'}${versionsTold([life])}`,
+        `${i === 0 ? 'starts' : 'restarts'}${life.newVersion ? ` with version ${life.newVersion.to} (was ${life.newVersion.from})` : ''}`,
         life.startMs,
       ),
-      ...endOf(model, life),
+      ...endOf(timeline, life),
     ]),
   );
-  const leaders = model.leadership.reigns
+  const leaders = timeline.leadership.terms
     .filter(({ isIncumbent }) => !isIncumbent)
-    .flatMap(({ leader, term, seen }) =>
-      turnAt(seen[0], leader, term === undefined ? TAKES_LEAD : `${TAKES_LEAD}, term ${term}`),
+    .flatMap(({ leader, term, lines }) =>
+      turnAt(lines[0], leader, term === undefined ? TAKES_LEAD : `${TAKES_LEAD}, term ${term}`),
     );
-  return [...leaders, ...lives, ...model.input.nodes.flatMap((node) => statedBy(model, node))];
+  return [...leaders, ...lives, ...timeline.nodes.flatMap((node) => statedBy(timeline, node))];
 }
 
 function turnAt(seen: Observation | undefined, { name }: Node, event: string, timeMs?: number): Turn[] {
   if (seen === undefined || seen.untimed) return [];
-  const { file, line } = proofOf(seen);
+  const { file } = seen;
+  const { line } = seen.quoted ?? seen;
   return [{ timeMs: timeMs ?? seen.timeMs, node: name, event, file, line }];
 }
 
-function endOf({ input }: ClusterModel, life: Life): Turn[] {
-  const { node, ending, endBy, endMs, lastLine, successor } = life;
-  if (ending === 'running' || endMs < (input.activity.get(node)?.firstMs ?? 0)) return [];
-  if (ending !== 'unclean' && endBy)
-    return turnAt(endBy, node, ending === 'orderly' ? ORDERLY_STOP : 'crashes');
+function endOf({ activity }: ClusterTimeline, life: Incarnation): Turn[] {
+  const { node, ending, endLine, endMs, lastLine } = life;
+  if (ending === 'running' || endMs < (activity.get(node)?.firstMs ?? 0)) return [];
+  if (ending !== 'abrupt' && endLine)
+    return turnAt(endLine, node, ending === 'graceful' ? ORDERLY_STOP : 'crashes');
   if (lastLine === undefined) return [];
-  const next = successor ? 'it is replaced' : 'it restarts';
+  const next = life.next && life.next.node !== node ? 'it is replaced' : 'it restarts';
   const event =
-    ending === 'orderly' ? `${ORDERLY_STOP} (inferred; its last record)` : `last record before ${next}`;
+    ending === 'graceful' ? `${ORDERLY_STOP} (inferred; its last record)` : `last record before ${next}`;
   return [{ timeMs: endMs, node: node.name, event, file: lastLine.file, line: lastLine.line }];
 }
 
-function statedBy({ input, lives, isForming }: ClusterModel, observer: Node): Turn[] {
+function statedBy({ observations, incarnations, maintenance }: ClusterTimeline, observer: Node): Turn[] {
+  const isForming = (timeMs: number): boolean => isInMaintenance(maintenance, observer, timeMs, ['startup']);
   const troubleTimes = [
-    ...observationsOf(input, TROUBLES, { observer }).map(({ timeMs }) => timeMs),
-    ...(lives.get(observer) ?? []).slice(1).map(({ startMs }) => startMs),
+    ...observations.find(TROUBLES, { observer }).map(({ timeMs }) => timeMs),
+    ...(incarnations.get(observer) ?? []).slice(1).map(({ startMs }) => startMs),
   ];
   const returnedMs = new Map<string, number>();
-  return observationsOf(input, Object.keys(EVENTS), { observer }).flatMap((seen) => {
+  return observations.find(Object.keys(EVENTS), { observer }).flatMap((seen) => {
     const { signal, timeMs } = seen;
     if (RETURNS.has(signal)) {
       const sinceMs = returnedMs.get(signal) ?? Number.NEGATIVE_INFINITY;
       returnedMs.set(signal, timeMs);
-      if (!troubleTimes.some((ms) => ms > sinceMs && ms <= timeMs && !isForming(observer, ms))) return [];
+      if (!troubleTimes.some((ms) => ms > sinceMs && ms <= timeMs && !isForming(ms))) return [];
     }
-    if (OF_FORMING.has(signal) && isForming(observer, timeMs)) return [];
+    if (OF_FORMING.has(signal) && isForming(timeMs)) return [];
     return turnAt(seen, observer, EVENTS[signal] ?? signal);
   });
 }

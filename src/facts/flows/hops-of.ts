@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import { median, quantile } from '../../statistics/quantile.ts';
 import { beginOf, type Step, type Visit } from './steps-of.ts';
 

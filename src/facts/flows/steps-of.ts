@@ -1,5 +1,5 @@
 import { isProblem } from '../../logs/is-problem.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { IdLink } from '../compare-streams.ts';
 import type { Excerpt } from '../excerpt.ts';
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import { badRequestsOf } from './bad-requests-of.ts';
 import { type RequestTrack, TROUBLES } from './request-track.ts';

@@ -1,5 +1,5 @@
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { Spot } from '../excerpt.ts';
 import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import { isPlausibleTime } from '../time-bins.ts';

@@ -1,5 +1,5 @@
 import { counted, plural } from '../../logs/plural.ts';
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import { AnomalyList } from '../anomaly-list.ts';
 import type { Check } from '../check.ts';
 import type { Operation } from '../operation.ts';

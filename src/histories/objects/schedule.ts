@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { Operation } from '../operation.ts';
 
 /** Steps under way, summed over all ends: more take more memory than a check is worth. */

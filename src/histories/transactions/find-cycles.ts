@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { Budget } from '../budget.ts';
 import { type Dependency, PROCESS, REALTIME, RW, WR, WW } from './dependencies.ts';
 import { type Edge, Graph } from './graph.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { AnomalyList } from '../anomaly-list.ts';
 import { sameAs } from '../same-as.ts';
 import { textOf, type Value } from '../value.ts';

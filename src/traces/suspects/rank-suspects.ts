@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/group-by.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import type { Profile } from '../profile.ts';
 import { lostMessages, missingCalls } from './absences.ts';
 import { brokenHabits } from './broken-habits.ts';

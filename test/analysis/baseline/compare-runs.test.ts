@@ -3,10 +3,10 @@ import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import { logLikelihoodRatio } from '../../../src/analysis/baseline/compare-counts.ts';
 import type { Analysis } from '../../../src/analysis/finding.ts';
 import { UserError } from '../../../src/logs/user-error.ts';
-import { REQUEST } from '../../diagnosis/diagnose-logs.ts';
 import { nodeCrash } from '../../diagnosis/rules/node-crash.ts';
-import { every, service } from '../../diagnosis/write-log.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { every, service } from '../../synthetic/write-log.ts';
 
 type Logs = Record<string, string>;
 

@@ -1,6 +1,6 @@
 import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
-import { type Logs, REQUEST } from '../../diagnosis/diagnose-logs.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { type Logs, REQUEST } from '../../synthetic/diagnose-logs.ts';
 
 /** The analysis of logs that are written to a folder first. */
 export async function analyseFiles(logs: Logs) {

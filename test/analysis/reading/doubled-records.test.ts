@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { every, service } from '../../diagnosis/write-log.ts';
+import { every, service } from '../../synthetic/write-log.ts';
 import { analyseFiles } from './analyse-files.ts';
 
 const sales = service('shop')(every(1, 0, 100, 'info "sold" "orderId":"o-#"'));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { JoinedLogs } from '../../../src/analysis/reading/joined-logs.ts';
-import { sourceOf } from '../../../src/analysis/reading/source-of.ts';
+import { sourceOf } from '../../../src/evidence/source-of.ts';
 import { nodeCrash } from '../../diagnosis/rules/node-crash.ts';
 import { analyseFiles } from './analyse-files.ts';
 

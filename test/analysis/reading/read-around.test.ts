@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import type { Analysis, AnalyzeRequest } from '../../../src/analysis/finding.ts';
 import { iso } from '../../../src/analysis/iso.ts';
-import { REQUEST } from '../../diagnosis/diagnose-logs.ts';
-import { atSecond, every, service } from '../../diagnosis/write-log.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { atSecond, every, service } from '../../synthetic/write-log.ts';
 
 /** For half an hour a shop calls a store, which is away from second 900 to 940. */
 function logs(lastWords: string): Record<string, string> {

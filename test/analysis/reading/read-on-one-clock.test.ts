@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import type { Analysis } from '../../../src/analysis/finding.ts';
 import { iso } from '../../../src/analysis/iso.ts';
-import { REQUEST } from '../../diagnosis/diagnose-logs.ts';
-import { atSecond, etcd, every, skewed } from '../../diagnosis/write-log.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { atSecond, etcd, every, skewed } from '../../synthetic/write-log.ts';
 
 const ELECTIONS = [10, 170, 400];
 

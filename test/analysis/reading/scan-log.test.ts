@@ -4,8 +4,8 @@ import { findFiles } from '../../../src/logs/files/find-files.ts';
 import { loadCatalogue } from '../../../src/patterns/load-catalogue.ts';
 import { LogScan, prepareVocabulary } from '../../../src/scan/log-scan.ts';
 import { SignalMatcher } from '../../../src/signals/signal-matcher.ts';
-import { REQUEST } from '../../diagnosis/diagnose-logs.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 
 const RECORDS = 60_000;
 const words = prepareVocabulary(new SignalMatcher(loadCatalogue()));

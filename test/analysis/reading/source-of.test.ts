@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { LogScan } from '../../../src/scan/log-scan.ts';
-import { type Logs, realVocabulary } from '../../diagnosis/diagnose-logs.ts';
-import { every, redis, service } from '../../diagnosis/write-log.ts';
+import { type Logs, realVocabulary } from '../../synthetic/diagnose-logs.ts';
+import { every, redis, service } from '../../synthetic/write-log.ts';
 import { analyseFiles } from './analyse-files.ts';
 
 const WAYS = {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { withinTime } from '../../../src/analysis/reading/within-time.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { atSecond, hashicorp } from '../../diagnosis/write-log.ts';
+import { atSecond, hashicorp } from '../../synthetic/write-log.ts';
 
 const BANNER = '==> Starting Consul agent...\n';
 const LOG = BANNER + hashicorp('10 [INFO]  agent: one', '20 [INFO]  agent: two', '30 [INFO]  agent: three');

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { answerFor, answerIn } from '../../changes/answer-for.ts';
-import { every, log4j } from '../../diagnosis/write-log.ts';
+import { every, log4j } from '../../synthetic/write-log.ts';
 
 const DEMO = fileURLToPath(new URL('../../../sessions/etcd-leader-cut-off/logs', import.meta.url));
 const work = (toS = 300) => every(1, 0, toS, 'INFO stored parcel #');

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../../src/analysis/finding.ts';
 import { buildTimeline } from '../../../src/analysis/timeline/build-timeline.ts';
 import { keepTimeline } from '../../../src/analysis/timeline/keep-timeline.ts';
-import type { Observation } from '../../../src/diagnosis/case.ts';
 import { type Diagnosis, diagnose } from '../../../src/diagnosis/diagnose.ts';
+import type { Observation } from '../../../src/evidence/observation.ts';
 import { caseWith, says, stream } from '../../diagnosis/observe.ts';
-import { atSecond } from '../../diagnosis/write-log.ts';
+import { atSecond } from '../../synthetic/write-log.ts';
 import { sampleFinding } from '../sample-analysis.ts';
 
 const node = stream('n1');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { diagnoseLogs } from '../../diagnosis/diagnose-logs.ts';
+import { diagnoseLogs } from '../../synthetic/diagnose-logs.ts';
 
 const eventsOf = (...lines: string[]) => eventsOfText(`${lines.join('\n')}\n`).events;
 const stamp = (second: number): string => `2026-01-15T10:30:${second}.123456789Z`;

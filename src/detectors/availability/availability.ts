@@ -1,0 +1,23 @@
+import type { Detector } from '../detector.ts';
+import { crashCandidates } from './crash.ts';
+import { partitionCandidates } from './partition.ts';
+import { pauseCandidates } from './pause.ts';
+
+/** Why a node was unavailable. Its peers see much the same in each case, so the explanations are proposed side by side. */
+export const availability: Detector = {
+  id: 'availability',
+  patterns: [
+    'node-crash',
+    'crash-loop',
+    'process-pause',
+    'network-partition',
+    'asymmetric-partition',
+    'membership-flapping',
+  ],
+  exclusive: true,
+  detect: (timeline) => [
+    ...crashCandidates(timeline),
+    ...pauseCandidates(timeline),
+    ...partitionCandidates(timeline),
+  ],
+};

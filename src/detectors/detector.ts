@@ -1,0 +1,133 @@
+import type { NodeFact } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
+import type { Interval } from '../evidence/time.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+
+/** Proposes explanations of one pattern or family. It is pure, and does not know what other detectors propose. */
+export interface Detector {
+  readonly id: string;
+  readonly patterns: readonly string[];
+  /** Its candidates for the same node and time are alternatives: at most one of them is true. */
+  readonly exclusive?: boolean;
+  detect(timeline: ClusterTimeline): Candidate[];
+}
+
+/** A possible explanation: a pattern on some nodes during an interval. */
+export interface Candidate {
+  readonly pattern: string;
+  /** `id` is a key under `findings` in the pattern's YAML, which holds the sentences and the feature weights. */
+  readonly message: { readonly id: string; readonly data?: MessageData };
+  /** Where the fault is; empty if the logs do not show it. */
+  readonly culprits: readonly Node[];
+  /** The other nodes that it affects. Culprits and duplicates are ignored. */
+  readonly affected: readonly Node[];
+  readonly interval: Interval;
+  /** The range in which the fault began, if `interval.startMs` is an estimate. */
+  readonly onset?: Onset | undefined;
+  /** All lines that it explains. Those with the highest weight are quoted. */
+  readonly evidence: readonly EvidenceLine[];
+  /** Pairs of lines that are evidence only together, such as an id and its repetition; the earlier line first. */
+  readonly pairs?: readonly (readonly [PairedLine, PairedLine])[] | undefined;
+  /** The number of supporting records, if it is higher than the evidence shows. */
+  readonly support?: number | undefined;
+  /** What was observed for and against it: booleans, or numbers from 0 to 1. */
+  readonly features: Readonly<Record<string, number | boolean>>;
+  readonly caveats?: Caveats | undefined;
+}
+
+/** What the evidence leaves open. */
+export interface Caveats {
+  /** A planned action or an idle process would look the same. */
+  readonly mayBePlanned?: boolean;
+  /** Another pattern fits about equally well. */
+  readonly ambiguous?: boolean;
+  /** Any lasting fault can look like this, so any fault at the same time explains it. */
+  readonly nonspecific?: boolean;
+  /** The symptoms stopped at `interval.endMs`, but nothing shows a recovery. */
+  readonly endUnconfirmed?: boolean;
+}
+
+/** The bounds of an estimated start. */
+export interface Onset {
+  /** When the node was last seen healthy; undefined if no line shows that. */
+  readonly earliestMs: number | undefined;
+  readonly latestMs: number;
+}
+
+/** Values for a message's placeholders. A sentence is left out if one of its values is undefined, false or empty. */
+export type MessageData = Readonly<
+  Record<string, string | number | boolean | Node | readonly Node[] | Excerpt | undefined>
+>;
+
+/** One line of a pair, with the name of the node that wrote it. */
+export type PairedLine = Excerpt & { readonly stream: string };
+
+/** A line that supports a candidate. `note` is a short label for a line whose text does not show why it is quoted. */
+export interface EvidenceLine extends Excerpt {
+  readonly node: Node;
+  /** One of `WEIGHT`. */
+  readonly weight: number;
+  /** The first line of its record, for a later line that matches no signal. */
+  readonly head?: string | undefined;
+  /** Undefined for a line that matches no signal. */
+  readonly observation?: Observation | undefined;
+}
+
+/** How much a line is worth quoting. */
+export const WEIGHT = {
+  /** It states the cause. */
+  cause: 7,
+  /** It shows the fault itself. */
+  key: 5,
+  supporting: 3,
+  /** More of the same. */
+  context: 1,
+} as const;
+
+/** An observation as evidence. */
+export function cite(observation: Observation, weight: number, note?: string): EvidenceLine {
+  const { file, quoted = observation, untimed, writtenMs, timeMs, observer } = observation;
+  return {
+    file,
+    line: quoted.line,
+    text: quoted.text,
+    timeMs: untimed ? undefined : (writtenMs ?? timeMs),
+    node: observer,
+    weight,
+    observation,
+    ...(note !== undefined && { note }),
+  };
+}
+
+/** Observations as evidence. The first of each observer and signal gets `weight`, and the others are context. */
+export function citeAll(observations: readonly Observation[], weight: number): EvidenceLine[] {
+  const cited = new Set<string>();
+  return observations.map((observation) => {
+    const key = `${observation.observer.name} ${observation.signal}`;
+    const isFirst = !cited.has(key);
+    cited.add(key);
+    return cite(observation, isFirst ? weight : WEIGHT.context);
+  });
+}
+
+/** A line that matches no signal as evidence; none if it is undefined. */
+export function citeLine(
+  excerpt: Excerpt | undefined,
+  node: Node,
+  weight: number,
+  note?: string,
+): EvidenceLine[] {
+  return excerpt === undefined ? [] : [{ ...excerpt, node, weight, ...(note !== undefined && { note }) }];
+}
+
+/** The sample lines of a structural fact as evidence. */
+export function citeFact({ excerpts, node }: NodeFact, weight: number): EvidenceLine[] {
+  return excerpts.flatMap((excerpt) => citeLine(excerpt, node, weight));
+}
+
+/** A feature for a count or a duration: 0 at or below `low`, 1 at or above `high`, and logarithmic in between. */
+export function ramp(value: number, low: number, high: number): number {
+  return value <= low ? 0 : Math.min(1, Math.log(value / low) / Math.log(high / low));
+}

@@ -1,5 +1,0 @@
-/** A stretch of time, in epoch milliseconds. */
-export interface Span {
-  fromMs: number;
-  toMs: number;
-}

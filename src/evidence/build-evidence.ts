@@ -1,0 +1,287 @@
+import { WARM_UP } from '../facts/column-set.ts';
+import { FactCollector } from '../facts/fact-collector.ts';
+import { taskLedger } from '../facts/tasks/task-ledger.ts';
+import type { TimeBins } from '../facts/time-bins.ts';
+import type { LogFile } from '../logs/event.ts';
+import type { Catalogue } from '../patterns/catalogue.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
+import type { HintedStream } from '../topology/group-streams.ts';
+import { joinFellows } from '../topology/join-fellows.ts';
+import type { Node } from '../topology/node.ts';
+import type { NodeDirectory } from '../topology/node-directory.ts';
+import { kindResolver } from '../topology/node-kinds.ts';
+import { noteCalledServers } from '../topology/note-called-servers.ts';
+import { type NamingLine, placeAddresses } from '../topology/place-addresses.ts';
+import { placeUpstreams } from '../topology/place-upstreams.ts';
+import { addQuietNodes } from '../topology/quiet-nodes.ts';
+import { resolveNodes } from '../topology/resolve-nodes.ts';
+import { sitesOf, withinSite } from '../topology/sites-of.ts';
+import { besideOf } from './beside-of.ts';
+import { callGraph } from './call-graph.ts';
+import { emptyLogs } from './empty-logs.ts';
+import type { ClusterEvidence } from './evidence.ts';
+import { isOnlyTrouble } from './is-only-trouble.ts';
+import { joinServers } from './join-servers.ts';
+import { keptFrom } from './kept-from.ts';
+import { kindSigns } from './kind-signs.ts';
+import { activityOf } from './node-activity.ts';
+import { byTime, ObservationIndex } from './observation.ts';
+import { type NodeExcerpts, observe, type Telling, upstreamResolver } from './observe.ts';
+import { partFamilies } from './part-families.ts';
+import { partServices } from './part-services.ts';
+import { partSystems } from './part-systems.ts';
+import { serviceExcerpts, serviceLogs } from './service-excerpts.ts';
+import { stateFacts } from './state-facts.ts';
+import { partSteady } from './steady.ts';
+import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
+import { unwordedRecords } from './unworded-records.ts';
+
+/** A case made of a scan, and what the summary needs of each node. */
+export interface BuiltEvidence {
+  /** All nodes on one time line. */
+  input: ClusterEvidence;
+  /** The names of all nodes. */
+  directory: NodeDirectory;
+  /** The same, a case for each system that has nothing to do with the others. */
+  systems: readonly ClusterEvidence[];
+  streamsOf: ReadonlyMap<Node, StreamScan[]>;
+  /** What the records of each node show by their times and numbers. */
+  collectors: ReadonlyMap<Node, FactCollector>;
+  tailed: TailedLogs | undefined;
+}
+
+/** All that were handed over: the empty ones too tell which nodes there are. */
+type Files = readonly Pick<LogFile, 'name' | 'bytes'>[];
+
+/** What was read of each node, before it is placed on a time line. */
+interface Reading extends Pick<BuiltEvidence, 'streamsOf' | 'collectors' | 'tailed'> {
+  scan: LogScan;
+  catalogue: Catalogue;
+  directory: NodeDirectory;
+  files: Files;
+}
+
+/** Resolves who is who, places every excerpt on one time line and states the facts of each node. */
+export function buildEvidence(scan: LogScan, catalogue: Catalogue, files: Files = []): BuiltEvidence {
+  const streams = [...scan.streams.values()];
+  const tailed = tailedLogs(scan);
+  const whole = readNodes(
+    { scan, catalogue, tailed, files },
+    resolve({ scan, catalogue, files }, streams),
+    streams,
+  );
+  const { streamsOf, collectors } = whole;
+  const input = tell(whole);
+  const sites = sitesOf(streams);
+  const partOf = (own: readonly StreamScan[]): Reading => readPart(whole, own, sites.length > 0);
+  const systemsOf = (reading: Reading, told = tell(reading)): ClusterEvidence[] => {
+    const known = told.observations.filter(({ match, isBaseline }) => match === 'phrase' && !isBaseline);
+    const parts = partSystems({ ...told, observations: known }, reading.streamsOf);
+    if (parts.length < 2) return [told];
+    return parts.map((nodes) => tell(partOf(nodes.flatMap((node) => reading.streamsOf.get(node) ?? []))));
+  };
+  const systems = sites.length > 0 ? sites.flatMap((own) => systemsOf(partOf(own))) : systemsOf(whole, input);
+  return { input, directory: whole.directory, systems, streamsOf, collectors, tailed };
+}
+
+/** Finds out who is who among some streams. */
+function resolve(
+  { scan, catalogue: { signals }, files }: Pick<Reading, 'scan' | 'catalogue' | 'files'>,
+  streams: readonly HintedStream[],
+): NodeDirectory {
+  const kindsOf = (key: string): number[] => {
+    const stream = scan.streams.get(key);
+    // The machines of a database and of its callers write the same.
+    if (stream === undefined || stream.programs.areOfMachine) return [];
+    return [...stream.facts.kinds.keys()].map((id) => scan.miner.resolve(id));
+  };
+  const troublesOf = (key: string): string[] =>
+    (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
+      signals.get(signal)?.tone === 'bad' ? text : [],
+    );
+  const unwritten = files.flatMap(({ name, bytes }) => (bytes === 0 ? name : []));
+  return resolveNodes(streams, kindsOf, troublesOf, unwritten);
+}
+
+/** Gathers what each node wrote. */
+function readNodes(
+  read: Pick<Reading, 'scan' | 'catalogue' | 'tailed' | 'files'>,
+  directory: NodeDirectory,
+  streams: readonly StreamScan[],
+): Reading {
+  const streamsOf = new Map<Node, StreamScan[]>();
+  const collectors = new Map<Node, FactCollector>();
+  for (const node of directory.nodes.filter((each) => each.streams.length > 0)) {
+    const own = streams.filter((stream) => node.streams.includes(stream.key));
+    streamsOf.set(node, own);
+    collectors.set(node, collect(node, own));
+    if (own.some((stream) => stream.formats.has('access-log'))) node.datesByRequest = true;
+  }
+  return { ...read, directory, streamsOf, collectors };
+}
+
+/** One system read as if there were no other, its nodes under the names that they have among all. */
+function readPart(whole: Reading, streams: readonly StreamScan[], isInSite: boolean): Reading {
+  const directory = isInSite
+    ? resolve({ ...whole, files: [] }, streams.map(withinSite))
+    : resolve(whole, streams);
+  for (const node of directory.nodes)
+    node.name = whole.directory.ofStream(node.streams[0] ?? '')?.name ?? node.name;
+  return readNodes(whole, directory, streams);
+}
+
+/** What the nodes of a reading say, on one time line. */
+function tell({
+  scan,
+  catalogue,
+  directory,
+  streamsOf,
+  collectors,
+  tailed,
+  files,
+}: Reading): ClusterEvidence {
+  const activities = [...collectors].map(([node, collector]) => [node, collector.activity] as const);
+  const startMs = least(activities.map(([, activity]) => activity.firstMs)) ?? 0;
+  const endMs = -(
+    least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
+  );
+  // That Kubernetes says something of a node is no sign of life, and that it says nothing no silence.
+  const written = ofServices({ streamsOf, collectors }, endMs, ({ isSpokenFor }) => !isSpokenFor);
+  const activity = new Map(
+    [...written].flatMap(([node, { activity: own }]) =>
+      activityOf(node, own, startMs, keptFrom(own, streamsOf.get(node) ?? [], startMs, tailed)),
+    ),
+  );
+  // Logs are fetched at different times: what is always there is so until its own log ends.
+  const told = tellApart(streamsOf, catalogue, endMs, (node) => ({
+    startMs: activity.get(node)?.keptFromMs ?? startMs,
+    endMs: activity.get(node)?.lastMs ?? endMs,
+  }));
+  placeUpstreams(
+    directory,
+    new Map([...collectors].map(([node, collector]) => [node, firstLinesOf(collector)])),
+  );
+  noteCalledServers(directory.nodes, namingLines(told.standing));
+  placeAddresses(directory, namingLines(told.standing));
+  const empty = emptyLogs(files);
+  const ofKind = kindResolver([...kindSigns(streamsOf), ...addQuietNodes(directory, empty)]);
+  const context: Telling = {
+    directory,
+    catalogue,
+    ofKind,
+    upstreamOf: upstreamResolver(directory, streamsOf),
+    startMs,
+    turnedFiles: scan.turnedFiles,
+    finalId: (id) => scan.miner.resolve(id),
+  };
+  joinServers(directory.nodes, streamsOf);
+  const heard = observe(context, told.standing);
+  joinFellows(directory.nodes, heard);
+  // Who is meant by a name or a number that two clusters have is known once they are told apart.
+  const testimony = { streamsOf, observations: new ObservationIndex(heard) };
+  const isParted = [partServices(testimony), partFamilies(directory.nodes, testimony)].includes(true);
+  const phrases = isParted ? observe(context, told.standing) : heard;
+  const keywords = unwordedRecords(ofServices({ streamsOf, collectors }, endMs), phrases, catalogue, scan);
+  const observations = [
+    ...phrases,
+    ...observe(context, told.steady, { isBaseline: true }),
+    ...observe(context, keywords, { match: 'keyword' }),
+  ];
+  return {
+    catalogue,
+    nodes: [...streamsOf.keys()],
+    knownNodes: [...directory.nodes],
+    startMs,
+    endMs,
+    onlyErrors: isOnlyTrouble([...written.values()]),
+    emptyLogs: empty,
+    observations: observations.sort(byTime),
+    wrongClocks: [],
+    facts: stateFacts(written, startMs, endMs),
+    usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
+    serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
+    callGraph: callGraph(written),
+    tasks: taskLedger([...collectors.values()]),
+    activity,
+    templateText: (id) =>
+      scan.miner.templates().find((template) => template.id === scan.miner.resolve(id))?.text ?? '',
+  };
+}
+
+/** Leaders that change all the time are some software's everyday (a lock, a lease), or noise. */
+const LEADERSHIP = new Set(['leader-elected', 'role-primary', 'role-replica']);
+
+function tellApart(
+  streamsOf: ReadonlyMap<Node, StreamScan[]>,
+  catalogue: Catalogue,
+  endMs: number,
+  spanOf: (node: Node) => { startMs: number; endMs: number },
+): { steady: NodeExcerpts[]; standing: NodeExcerpts[] } {
+  const canBeSteady = (signal: string): boolean =>
+    catalogue.signals.get(signal)?.tone === 'bad' || LEADERSHIP.has(signal);
+  const steady: NodeExcerpts[] = [];
+  const standing: NodeExcerpts[] = [];
+  for (const [observer, streams] of streamsOf) {
+    const parts = partSteady(
+      serviceExcerpts(streams, endMs, besideOf(observer, streamsOf)),
+      ratesOf(streams),
+      canBeSteady,
+      spanOf(observer),
+    );
+    const firstMs = least(
+      streams.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
+    );
+    steady.push({ observer, firstMs, excerpts: parts.steady });
+    standing.push({ observer, firstMs, excerpts: parts.standing });
+  }
+  return { steady, standing };
+}
+
+function ratesOf(streams: readonly StreamScan[]): Map<string, TimeBins[]> {
+  const rates = new Map<string, TimeBins[]>();
+  for (const stream of streams) {
+    for (const [signal, bins] of stream.rates) rates.set(signal, [...(rates.get(signal) ?? []), bins]);
+  }
+  return rates;
+}
+
+/** What some of the logs of each node show, without the other programs of its machine. */
+function ofServices(
+  { streamsOf, collectors }: Pick<Reading, 'streamsOf' | 'collectors'>,
+  endMs: number,
+  counts: (stream: StreamScan) => boolean = () => true,
+): Map<Node, FactCollector> {
+  return new Map(
+    [...collectors].map(([node, all]) => {
+      const own = serviceLogs(streamsOf.get(node) ?? [], endMs).filter(counts);
+      const isAll = own.length === node.streams.length && own.every(({ bystanding }) => !bystanding);
+      return [node, isAll ? all : collect(node, own, ({ facts }) => [facts])];
+    }),
+  );
+}
+
+function collect(node: Node, streams: readonly StreamScan[], factsOf = allFactsOf): FactCollector {
+  const all = new FactCollector(node.name, streams[0]?.source ?? node.name);
+  for (const part of streams.flatMap(factsOf)) all.merge(part);
+  return all;
+}
+
+/** The first lines of each kind that a node writes often. */
+function firstLinesOf({ kinds }: FactCollector): string[] {
+  return [...kinds.values()].flatMap(({ kept }) =>
+    kept.length < WARM_UP ? [] : kept.slice(0, WARM_UP).map(({ event }) => event.raw),
+  );
+}
+
+function* namingLines(told: readonly NodeExcerpts[]): Generator<NamingLine> {
+  for (const { observer, excerpts } of told)
+    for (const { text, isOfNeighbour } of excerpts) if (!isOfNeighbour) yield { observer, text };
+}
+
+function least(values: readonly (number | undefined)[]): number | undefined {
+  let least: number | undefined;
+  for (const value of values)
+    if (value !== undefined && (least === undefined || value < least)) least = value;
+  return least;
+}

@@ -1,0 +1,234 @@
+import { isRequest } from '../logs/is-request.ts';
+import { isOwnAnswer } from '../logs/requests/is-own-answer.ts';
+import { layoutOf } from '../logs/requests/request-in-text.ts';
+import type { Catalogue } from '../patterns/catalogue.ts';
+import { MAX_SIGNAL_TEXT, type SignalExcerpt } from '../scan/excerpt-log.ts';
+import type { StreamScan } from '../scan/stream-scan.ts';
+import { addressesIn } from '../topology/address.ts';
+import { serverMeant } from '../topology/choose-program.ts';
+import { clientIn, withoutWord } from '../topology/client-in.ts';
+import { hostInField, hostInWords, serverSpokenOf } from '../topology/host-called.ts';
+import type { Node } from '../topology/node.ts';
+import type { NodeDirectory } from '../topology/node-directory.ts';
+import { isOpaqueId, OPAQUE_IDS } from '../topology/opaque-ids.ts';
+import { withoutBystanders } from '../topology/without-bystanders.ts';
+import { byTime, type Observation } from './observation.ts';
+
+/** Excerpts with the node that made them, and when it first spoke. */
+export interface NodeExcerpts {
+  observer: Node;
+  firstMs: number | undefined;
+  excerpts: SignalExcerpt[];
+}
+/** What naming the nodes of a record needs. */
+export interface Telling {
+  directory: NodeDirectory;
+  catalogue: Catalogue;
+  /** The node that a text speaks of by its kind. */
+  ofKind: (text: string) => Node | undefined;
+  /** The leader that a node follows at a time. */
+  upstreamOf: (node: Node, timeMs: number | undefined) => Node | undefined;
+  startMs: number;
+  /** Names of the files that stand newest first. */
+  turnedFiles: ReadonlySet<string>;
+  finalId: (templateId: number) => number;
+}
+
+/** Makes observations of excerpts: who says what of whom, in order of time. */
+export function observe(
+  context: Telling,
+  told: readonly NodeExcerpts[],
+  { match = 'phrase', isBaseline = false }: Partial<Pick<Observation, 'match' | 'isBaseline'>> = {},
+): Observation[] {
+  const observations: Observation[] = [];
+  for (const { observer, firstMs, excerpts } of told) {
+    for (const excerpt of excerpts) {
+      if (excerpt.signal === 'upstream-failed' && isOwnAnswer(excerpt.text)) continue;
+      const client = clientIn(excerpt.text);
+      const named = namesIn(context, excerpt, observer, client);
+      if (excerpt.isOfNeighbour && !named.some((node) => node !== observer && isCalledIn(excerpt, node)))
+        continue;
+      const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
+      // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
+      observations.push({
+        observer,
+        ...excerpt,
+        templateId: context.finalId(excerpt.templateId),
+        timeMs: excerpt.placedMs ?? firstMs ?? context.startMs,
+        position: context.turnedFiles.has(excerpt.file) ? -excerpt.line : excerpt.line,
+        untimed: excerpt.timeMs === undefined,
+        tone: context.catalogue.signals.get(excerpt.signal)?.tone ?? 'neutral',
+        subjects: named.filter((node) => node !== observer),
+        named,
+        match,
+        isBaseline,
+        peer:
+          excerpt.attrs.peer === undefined
+            ? undefined
+            : context.directory.resolve(excerpt.attrs.peer, observer),
+        caller,
+      });
+    }
+  }
+  return observations.sort(byTime);
+}
+
+/** Whether a record calls a node that has a log by its name: whose an address is, is often a guess. */
+function isCalledIn({ text }: SignalExcerpt, { name, streams }: Node): boolean {
+  return streams.length > 0 && text.includes(name);
+}
+
+/** `nats3:4222`: a host name with a port is a node, if only by name. */
+const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
+/** `rabbit@rmq2`, `node-2`, `f8cb90cb11127542`: a name with more than letters in it. */
+const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
+const NO_NODE =
+  /^[a-z]+$|\.(?:go|java|py|rs|c|cc|js|ts|xml|conf|cfg|log|db|sock)$|^v?\d+(?:\.\d+)*[a-z]*$|^(?:true|false|null|none)$|^[0-9a-f-]{6,}$/i;
+
+/**
+ * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
+ * for what failed is not spoken of.
+ */
+function namesIn(
+  context: Telling,
+  excerpt: SignalExcerpt,
+  observer: Node,
+  client: string | undefined,
+): Node[] {
+  // An access log names callers, hosts and its own addresses too.
+  const tried = layoutOf(excerpt.text)?.(excerpt.text)?.upstream;
+  const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
+  if (server !== undefined) return [server];
+  // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
+  const { head = '{}' } = excerpt;
+  const isApart =
+    (head.startsWith('{') && (head.endsWith('}') || head.length >= MAX_SIGNAL_TEXT)) ||
+    layoutOf(head) !== undefined ||
+    (isRequest({ text: head }) && clientIn(head) !== undefined);
+  const whole = isApart ? excerpt.text : `${head} ${excerpt.text}`;
+  const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
+  const text = unescaped(withoutLabel(others, excerpt.stream, observer));
+  const { peer } = excerpt.attrs;
+  if (peer !== undefined) {
+    const port = addressesIn(text).find((mention) => mention.host === peer)?.port;
+    const address = port === undefined ? peer : `${peer.includes(':') ? `[${peer}]` : peer}:${port}`;
+    const named = context.directory.resolve(address, observer);
+    const upstream = named?.streams.length === 0 ? context.directory.upstreamIn(text, observer) : undefined;
+    if (upstream?.hosts.size === 0) return [upstream];
+    // `a: connected to b`, written by a, speaks of b.
+    if (named && (named !== observer || !text.includes(`${address}: `))) return [named];
+    if (
+      HOST_PORT.test(peer) ||
+      hostInWords(text) === peer.toLowerCase() ||
+      (isAboutPeer(context, excerpt) && NODE_NAME.test(peer) && !NO_NODE.test(peer))
+    )
+      return [serverMeant(context.directory.byHostName(peer), peer.replace(/^[^:]*/, ''), observer)];
+    const id = isAboutPeer(context, excerpt) ? idOf(peer, text) : undefined;
+    if (id !== undefined && isLoneStream(context.directory)) return [context.directory.byHostName(id)];
+  }
+  // Where the wording tells the id of the peer, no other id stands in for it.
+  const isUnknownId = peer !== undefined && isOpaqueId(peer);
+  const named = context.directory.mentionedIn(isUnknownId ? text.replace(OPAQUE_IDS, '') : text, observer);
+  const callee =
+    named.length > 1 && isAboutPeer(context, excerpt) ? calleeIn(context, text, observer) : undefined;
+  if (callee !== undefined) return named.filter((node) => node === callee || node === observer);
+  if (
+    named.some((node) => node !== observer) ||
+    context.catalogue.signals.get(excerpt.signal)?.tone !== 'bad'
+  )
+    return named;
+  const spokenOf =
+    (LEADER_WORD.test(text) && !NO_LEADER.test(text)
+      ? context.upstreamOf(observer, excerpt.timeMs)
+      : undefined) ??
+    context.ofKind(excerpt.signal === 'out-of-memory' ? text.replace(SOURCE_FILE, '') : text);
+  if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
+  const called = calledIn(context, excerpt, text);
+  return called === undefined
+    ? named
+    : [...named, serverMeant(context.directory.byHostName(called), '', observer)];
+}
+
+/** Where a program was when its memory ran out says nothing of a server: `/Database/Connection.php:373`. */
+const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
+
+/** The host that a complaint tells of, where it is none of the nodes. */
+function calledIn(context: Telling, excerpt: SignalExcerpt, text: string): string | undefined {
+  const { directory } = context;
+  const isOfPeer = isAboutPeer(context, excerpt);
+  const told = serverSpokenOf(text) ?? (isOfPeer ? hostInField(text) : undefined);
+  if (told !== undefined || !(isOfPeer || excerpt.signal === 'request-timeout')) return told;
+  // The name of a site is one of its proxy's.
+  const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
+  return mayBeProxy ? undefined : hostInWords(text);
+}
+
+const HTTP = /http/i;
+const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;
+
+/** Of several that a record names, the one to which something was sent: `a: message to b failed`. */
+function calleeIn({ directory }: Telling, text: string, observer: Node): Node | undefined {
+  const [callee, ...more] = directory.mentionedIn(SENT_TO.exec(text)?.[1] ?? '', observer);
+  return more.length === 0 && callee !== observer && callee?.streams.length ? callee : undefined;
+}
+
+/** `broker 2` of `Fencing broker 2`; undefined for a bare id, which may be that of a node known by its address. */
+function idOf(peer: string, text: string): string | undefined {
+  if (!/^\d{1,5}$/.test(peer)) return undefined;
+  return new RegExp(`(?<![a-z])(?:broker|node|server|member|replica|peer|store) ${peer}(?![\\w.:])`, 'i')
+    .exec(text)?.[0]
+    .toLowerCase();
+}
+
+/** Whether all logs are one node's: an id in them that is not its own stands for another. */
+function isLoneStream({ nodes }: NodeDirectory): boolean {
+  return nodes.filter(({ streams }) => streams.length > 0).length === 1;
+}
+
+/**
+ * A record without the name that says who writes it (`web-1  | ...`, `Jan 15 10:30:45 web-1 ...`): it speaks of nobody by
+ * that. Beside the name of an instance often stands that of its service: `[pod/web-7f9c8d6b5-x2k4q/web] ...`.
+ */
+function withoutLabel(text: string, stream: string, { service }: Node): string {
+  const label = stream.slice(stream.indexOf('\0') + 1);
+  if (label === stream) return text;
+  const rest = withoutWord(text, label);
+  return service === undefined ? rest : withoutWord(rest, service);
+}
+
+/** A path inside a query (RFC 3986, 2.1), and what JSON may escape: `endpoint=%2Freplicas%2Fdb1` and `a-\u003edb1` name db1. */
+function unescaped(text: string): string {
+  return text.replace(/%2f|\\\//gi, '/').replace(/\\u003e/g, '>');
+}
+
+const LEADER_WORD = /(?<![a-z])(?:master|primary|leader|wal)(?![a-z])/i;
+/** `last-leader= `, `"leader":null`: a record that says that there is none. */
+const NO_LEADER = /(?:master|primary|leader)(?:=|":\s?)(?:""|null|nil|none)?(?=[\s,;)}\]]|$)/i;
+
+/** Whom a node follows at a time: the leader that it named last before it (one that is lost is named no later than its successor), or, before the first, the one it names first. */
+export function upstreamResolver(
+  directory: NodeDirectory,
+  streamsOf: ReadonlyMap<Node, StreamScan[]>,
+): Telling['upstreamOf'] {
+  const followed = new Map<Node, { timeMs: number; leader: Node }[]>();
+  for (const [node, streams] of streamsOf) {
+    const leaders = streams
+      .flatMap((stream) => stream.hints.upstreams)
+      .flatMap(({ address, timeMs }) => {
+        const leader = directory.resolve(address, node);
+        return leader && leader !== node ? [{ timeMs, leader }] : [];
+      });
+    followed.set(
+      node,
+      leaders.sort((a, b) => a.timeMs - b.timeMs),
+    );
+  }
+  return (node, timeMs) => {
+    const leaders = followed.get(node) ?? [];
+    return (leaders.findLast((each) => each.timeMs < (timeMs ?? 0)) ?? leaders[0])?.leader;
+  };
+}
+
+function isAboutPeer(context: Telling, excerpt: SignalExcerpt): boolean {
+  return context.catalogue.signals.get(excerpt.signal)?.about === 'peer';
+}

@@ -1,0 +1,96 @@
+import { SEVERITIES, type Severity } from '../patterns/categories.ts';
+import type { PatternEntry } from '../patterns/pattern-schema.ts';
+import type { Impact } from './impact.ts';
+import { LIKELY, type Scored } from './score.ts';
+import type { Selected } from './select.ts';
+
+/** The inputs of the confidence model. Each is roughly between 0 and 1. */
+export interface ConfidenceFeatures {
+  readonly score: number;
+  /** Its lead in score over the best alternative or unrelated finding at the same time; negative if it is behind. */
+  readonly margin: number;
+  /** How many different signals its evidence matches. */
+  readonly signals: number;
+  /** How many nodes wrote its evidence. */
+  readonly observers: number;
+  /** The share of its culprits that have a log. */
+  readonly hasLog: number;
+  readonly consequence: number;
+  /** The number of supporting records, on a log scale. */
+  readonly support: number;
+}
+
+/** An upper limit on what is claimed for a finding. */
+export interface Limit {
+  readonly confidence: number;
+  readonly severity: Severity;
+}
+
+const CONFIDENCE_RANGE = { min: 0.02, max: 0.98 };
+/** These limits are chosen, not fitted. */
+const LIMITS = {
+  none: { confidence: 1, severity: 'critical' },
+  uncorroborated: { confidence: 0.75, severity: 'critical' },
+  unconfirmed: { confidence: 0.75, severity: 'medium' },
+  noImpact: { confidence: 0.6, severity: 'medium' },
+  routine: { confidence: 0.25, severity: 'low' },
+} as const satisfies Record<string, Limit>;
+const UNLIKELY = 0.25;
+/** A candidate with a lower score is one step less severe than its pattern. */
+const CLEAR_SCORE = 0.6;
+
+/** The features of a finding. `rivalScore` is that of the best other explanation of the same time. */
+export function featuresOf(
+  { candidate, score }: Selected,
+  rivalScore: number,
+  isConsequence: boolean,
+): ConfidenceFeatures {
+  const { evidence, culprits, support = 0 } = candidate;
+  const saturating = (count: number): number => 1 - 1 / (1 + count);
+  const signals = new Set(
+    evidence.flatMap(({ observation }) => (observation?.match === 'phrase' ? observation.signal : [])),
+  );
+  return {
+    score,
+    margin: score - rivalScore,
+    signals: saturating(signals.size),
+    observers: saturating(new Set(evidence.map(({ node }) => node)).size),
+    hasLog: culprits.filter(({ streams }) => streams.length > 0).length / Math.max(1, culprits.length),
+    consequence: Number(isConsequence),
+    support: Math.min(1, Math.log10(1 + Math.max(support, evidence.length)) / 3),
+  };
+}
+
+/** How often a finding with these features is right: a logistic regression with the weights in `calibration.yaml`. */
+export function confidenceOf(features: ConfidenceFeatures, { timeline }: Scored): number {
+  const { calibration } = timeline.catalogue;
+  if (calibration === undefined) return features.score;
+  let logOdds = calibration.bias;
+  for (const [name, value] of Object.entries(features)) logOdds += (calibration.weights[name] ?? 0) * value;
+  return Math.min(CONFIDENCE_RANGE.max, Math.max(CONFIDENCE_RANGE.min, 1 / (1 + Math.exp(-logOdds))));
+}
+
+/** The most that may be claimed for a root cause and its consequences. */
+export function limitOf({ candidate, isKeywordOnly }: Scored, impact: Impact): Limit {
+  if (!impact.isObserved) return impact.isRoutine ? LIMITS.routine : LIMITS.noImpact;
+  if (isKeywordOnly || candidate.caveats?.mayBePlanned) return LIMITS.unconfirmed;
+  return impact.isCorroborated && !candidate.caveats?.ambiguous ? LIMITS.none : LIMITS.uncorroborated;
+}
+
+/** The pattern's severity, lowered for a consequence, a low score, a low confidence and a limit. */
+export function severityOf(
+  pattern: PatternEntry,
+  { score, consequence }: ConfidenceFeatures,
+  confidence: number,
+  limit: Limit,
+): Severity {
+  const rankOf = (severity: Severity): number => SEVERITIES.indexOf(severity);
+  const lowered = rankOf(pattern.severity) + consequence + (score < CLEAR_SCORE ? 1 : 0);
+  const floor = !consequence && confidence >= UNLIKELY ? 'medium' : 'low';
+  const isWeak = confidence < LIKELY || score < LIKELY;
+  const ceiling =
+    confidence < UNLIKELY || (confidence < LIKELY && score < LIKELY) ? 'low' : isWeak ? 'medium' : 'critical';
+  return (
+    SEVERITIES[Math.max(Math.min(lowered, rankOf(floor)), rankOf(ceiling), rankOf(limit.severity))] ?? 'low'
+  );
+}

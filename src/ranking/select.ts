@@ -1,0 +1,84 @@
+import { placeOf, placesOf } from '../evidence/evidence.ts';
+import {
+  contains,
+  type Interval,
+  MIN_OUTAGE_MS,
+  overlap,
+  SETTLE_MS,
+  SUSTAINED_MS,
+} from '../evidence/time.ts';
+import { LIKELY, type Scored } from './score.ts';
+
+/** A candidate that was selected, and those that lost to it, best first. */
+export interface Selected extends Scored {
+  readonly alternatives: readonly Scored[];
+}
+
+/** The score that a candidate needs, and the lower one that it needs to be the only lead. */
+const MIN_SCORE = { any: 0.3, alone: 0.22 };
+/** A candidate adds nothing if this share of its evidence is explained already. */
+const EXPLAINED_SHARE = 0.6;
+
+/**
+ * Greedy selection among the candidates of one system. In order of score, each is either selected, or becomes an
+ * alternative to a selected one that explains the same event.
+ */
+export function select(candidates: readonly Scored[]): Selected[] {
+  const selected: { winner: Scored; places: Set<string>; alternatives: Scored[] }[] = [];
+  const ordered = candidates
+    .filter((one) => !candidates.some((fault) => isRepair(one, fault)))
+    .sort((a, b) => Number(a.isChronic) - Number(b.isChronic) || b.score - a.score);
+  for (const one of ordered) {
+    const rival = selected.find(({ winner, places }) => competes(winner, places, one));
+    if (rival) rival.alternatives.push(one);
+    else if (one.score >= (selected.length === 0 ? MIN_SCORE.alone : MIN_SCORE.any))
+      selected.push({ winner: one, places: placesOf(one.candidate.evidence), alternatives: [] });
+  }
+  return selected.map(({ winner, alternatives }) => ({ ...winner, alternatives }));
+}
+
+/** Whether a restart that may have been planned ends an earlier fault of the same node. */
+function isRepair({ candidate: restart }: Scored, { candidate: fault, score, isChronic }: Scored): boolean {
+  return (
+    restart.pattern === 'node-crash' &&
+    restart.caveats?.mayBePlanned === true &&
+    fault.pattern !== restart.pattern &&
+    score >= LIKELY &&
+    !isChronic &&
+    restart.culprits.some((node) => fault.culprits.includes(node)) &&
+    fault.interval.startMs <= restart.interval.startMs - SUSTAINED_MS &&
+    fault.interval.endMs !== undefined &&
+    contains(restart.interval, fault.interval.endMs, SETTLE_MS)
+  );
+}
+
+/** Whether two candidates are explanations of the same event, not two faults or a cause and its effect. */
+function competes(winner: Scored, explained: ReadonlySet<string>, other: Scored): boolean {
+  const [a, b] = [winner.candidate, other.candidate];
+  if (!overlap(a.interval, b.interval, MIN_OUTAGE_MS)) return false;
+  const sharesCulprit = b.culprits.length === 0 || b.culprits.some((node) => a.culprits.includes(node));
+  const isExplained = explainedShare(other, explained) >= EXPLAINED_SHARE;
+  if (a.pattern === b.pattern) return sharesCulprit || isExplained;
+  const isSameEvent = sharesCulprit && coincide(a.interval, b.interval);
+  if (winner.detector.exclusive && winner.detector === other.detector) return isSameEvent || isExplained;
+  if (winner.pattern.causes.includes(b.pattern) || other.pattern.causes.includes(a.pattern)) return false;
+  const looksAlike = winner.pattern.confusable.some(({ pattern }) => pattern === b.pattern);
+  return isExplained || (isSameEvent && looksAlike);
+}
+
+function explainedShare({ candidate: { evidence } }: Scored, explained: ReadonlySet<string>): number {
+  let [known, total] = [0, 0];
+  for (const line of evidence) {
+    total += line.weight;
+    if (explained.has(placeOf(line))) known += line.weight;
+  }
+  return total === 0 ? 0 : known / total;
+}
+
+/** Whether two intervals share at least half of the shorter one, or begin together. */
+function coincide(a: Interval, b: Interval): boolean {
+  const [endA, endB] = [a.endMs ?? Infinity, b.endMs ?? Infinity];
+  const sharedMs = Math.min(endA, endB) - Math.max(a.startMs, b.startMs);
+  const shorterMs = Math.min(endA - a.startMs, endB - b.startMs);
+  return sharedMs >= shorterMs / 2 || Math.abs(a.startMs - b.startMs) <= MIN_OUTAGE_MS;
+}

@@ -1,0 +1,30 @@
+/** The distinct items of some lists, in order. */
+export function distinct<T>(...lists: readonly (readonly T[])[]): T[] {
+  return [...new Set(lists.flat())];
+}
+
+/** The item with the highest value, the first of equals; undefined for an empty list. */
+export function maxBy<T>(items: Iterable<T>, valueOfItem: (item: T) => number): T | undefined {
+  let best: { item: T; value: number } | undefined;
+  for (const item of items) {
+    const value = valueOfItem(item);
+    if (best === undefined || value > best.value) best = { item, value };
+  }
+  return best?.item;
+}
+
+/** Items by what `keyOf` gives for them, in their order. */
+export function groupBy<Item, Key>(
+  items: Iterable<Item>,
+  keyOf: (item: Item, place: number) => Key,
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  let place = 0;
+  for (const item of items) {
+    const key = keyOf(item, place++);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}

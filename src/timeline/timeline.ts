@@ -1,0 +1,35 @@
+import type { ClusterEvidence } from '../evidence/evidence.ts';
+import { ObservationIndex } from '../evidence/observation.ts';
+import { attributeObservations } from './attribution.ts';
+import { markBaseline } from './baseline.ts';
+import { type Dependencies, dependenciesOf } from './dependencies.ts';
+import { type Downtime, downtimeOf } from './downtime.ts';
+import { type Incarnations, incarnationsOf } from './incarnations.ts';
+import { type Leadership, leadershipOf } from './leadership.ts';
+import { type Maintenance, maintenanceOf } from './maintenance.ts';
+import type { Observed } from './observed.ts';
+import { type Outage, outagesOf } from './reachability.ts';
+
+/** One system over time. It is built once and never changed. */
+export interface ClusterTimeline extends Observed {
+  readonly incarnations: Incarnations;
+  readonly leadership: Leadership;
+  readonly maintenance: Maintenance;
+  readonly downtime: readonly Downtime[];
+  readonly outages: readonly Outage[];
+  readonly dependencies: Dependencies;
+}
+
+/** Builds the timeline. Each part reads only the parts before it. */
+export function buildTimeline(evidence: ClusterEvidence): ClusterTimeline {
+  const attributed = attributeObservations(evidence);
+  const observations = new ObservationIndex(markBaseline({ ...evidence, observations: attributed }));
+  const observed = { ...evidence, observations };
+  const incarnations = incarnationsOf(observed);
+  const leadership = leadershipOf(observed);
+  const maintenance = maintenanceOf(observed, incarnations, leadership);
+  const downtime = downtimeOf(observed, incarnations, maintenance);
+  const outages = outagesOf(observed, incarnations, maintenance, downtime);
+  const dependencies = dependenciesOf(observed);
+  return { ...observed, incarnations, leadership, maintenance, downtime, outages, dependencies };
+}

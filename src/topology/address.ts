@@ -1,0 +1,96 @@
+import { isIP } from 'node:net';
+import { matchesIn } from '../logs/matches-in.ts';
+import { ipv6In, unmapped } from './ipv6.ts';
+
+/** An address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
+export interface AddressMention {
+  host: string;
+  port: number | undefined;
+  /** Offset of the address in the text. */
+  at: number;
+}
+
+/**
+ * No part of a word (`task_3ukm3.1.0.0`), of an id (`BP-1027272848-10.0.0.1-17982`), of a reverse name
+ * (`1.0.0.10.in-addr.arpa`) or of a network (`10.0.1.0/24`), and no version (`java.version=17.0.4.1`), but perhaps behind an escaped line break.
+ */
+const IPV4 =
+  /(?<![\d.]|(?<!\\)[a-z]|\d{6}-|version"?[=: ] ?"?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['")]{1,2}, (?:port[= ])?)(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
+
+/** `tcp://{10, 90, 1, -2}:4000`: the bytes of an address, as Tomcat's cluster writes its members. */
+const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;
+
+function addressesOfBytes(text: string): AddressMention[] {
+  return matchesIn(text, BYTES).map((match) => ({
+    host: match
+      .slice(1, 5)
+      .map((byte) => Number(byte) & 0xff)
+      .join('.'),
+    port: Number(match[5]),
+    at: match.index,
+  }));
+}
+
+/** All addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
+export function addressesIn(text: string): AddressMention[] {
+  const found = text.includes('://{') ? addressesOfBytes(text) : [];
+  for (const match of matchesIn(text, IPV4)) {
+    const host = match[1] ?? '';
+    if (isNodeAddress(host))
+      found.push({ host, port: match[2] ? Number(match[2]) : undefined, at: match.index });
+  }
+  found.push(...ipv6In(text));
+  return found;
+}
+
+/** Whether a name is an IPv4 or IPv6 address. */
+export function isAddress(name: string): boolean {
+  return isIP(name) !== 0;
+}
+
+/** An address without its last number. */
+export function networkOf(address: string): string {
+  return address.slice(0, Math.max(address.lastIndexOf('.'), address.lastIndexOf(':')) + 1);
+}
+
+/** `ip-10-0-3-17.ec2.internal`, `10-0-3-17.shop.pod`: how clouds and Kubernetes name what has no name. */
+const SPELT = /^(?:ip-)?((?:10|100|172|192)(?:-\d{1,3}){3})(?:\.|$)/;
+
+/** The address that a host name spells. */
+export function addressSpeltBy(name: string): string | undefined {
+  return SPELT.exec(name)?.[1]?.replaceAll('-', '.');
+}
+
+/** This machine itself, by its usual addresses (127.0.0.6 is Istio's sidecar); others of 127.* tell apart the nodes of a cluster on one machine. */
+const ITSELF = /^127\.0\.(?:0\.(?:[016]|11|5[34])|1\.1)$/;
+
+/** Whether an address names one node: not 0.0.0.0, 127.0.0.1, a network, a broadcast or a version number that looks like one. */
+export function isNodeAddress(host: string): boolean {
+  if (ITSELF.test(host) || host.startsWith('0.') || host.startsWith('255.') || host.endsWith('.0.0'))
+    return false;
+  return host.split('.').every((part) => Number(part) <= 255);
+}
+
+/** Of private use (RFC 1918), of carriers (RFC 6598), of one link (RFC 3927), of the machine itself. */
+const INSIDE =
+  /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\./;
+
+/** Whether a host is an address of the open internet. */
+export function isPublicAddress(host: string): boolean {
+  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !INSIDE.test(host);
+}
+
+/** The bare host of `scheme://host:port/path`, `host:port` or `name@host`; lower case, brackets and quotes removed. */
+export function hostOf(text: string): string {
+  const [address] = ipv6In(text);
+  if (address !== undefined) return address.host;
+  let host = unmapped(text)
+    .replace(/^[a-z][a-z0-9+.-]{0,20}:\/\//i, '')
+    .replace(/["'[\]()<>]/g, '');
+  const slash = host.indexOf('/');
+  if (slash === 0) host = host.slice(1);
+  else if (slash > 0) host = host.slice(0, slash);
+  const colon = host.lastIndexOf(':');
+  if (colon > 0 && /^\d{1,5}$/.test(host.slice(colon + 1))) host = host.slice(0, colon);
+  return host.toLowerCase();
+}

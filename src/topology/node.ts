@@ -1,0 +1,55 @@
+import type { KnownServer } from './known-servers.ts';
+
+/** One member, client or service of the system, under all the names by which it appears. */
+export interface Node {
+  /** The name shown in answers. */
+  name: string;
+  /** The service that it is the only instance of, if others call it by that name. */
+  service?: string;
+  /** Keys of its log streams; empty for a node that is only mentioned by others. */
+  streams: string[];
+  /** Those of its streams that hold status reports from Kubernetes or Docker, not its own output. */
+  statusStreams?: string[];
+  /** Addresses of its machine. */
+  hosts: Set<string>;
+  /** Ids that its software generated for it. */
+  ids?: Set<string>;
+  /** Ports that it reports listening on. */
+  ports: Set<number>;
+  /** Shared by the members of a cluster and the instances of a service (`redis` for `redis3`). */
+  cluster: string;
+  /** Shared by several clusters that run the same software. */
+  software?: string;
+  /** When each of its pods started, if it is a workload whose pods ran one after the other. */
+  podsBeganMs?: number[];
+  /** Its role, if its log shows one: `database`, `broker`, `cache`, `proxy`. */
+  kind?: string;
+  /** The protocol of a well-known server: `postgres`, `redis`. */
+  protocol?: string | undefined;
+  /** It logs a request when it ends, with the time at which it began, so its timestamps are out of order. */
+  datesByRequest?: boolean;
+  /** For one of several servers on a machine: the machine, which is not in the directory, and all its servers. */
+  colocated?: { machine: Node; servers: readonly Node[] };
+  /** Its software, if it is a known server that shares a machine. */
+  server?: KnownServer;
+  /** The known server that it calls, if it is an application or a proxy. */
+  calls?: KnownServer;
+}
+
+/** Whether a node wrote any of the records itself. */
+export function hasOwnLog({ streams, statusStreams = [] }: Node): boolean {
+  return streams.length > statusStreams.length;
+}
+
+/** Whether two different nodes belong to the same cluster or service. */
+export function arePeers(a: Node, b: Node): boolean {
+  return a !== b && a.cluster === b.cluster;
+}
+
+/** `a`, `a and b`, `a, b and c`, `a, b, c and 4 others`. */
+export function listNames(nodes: readonly Node[], most = 4): string {
+  const names = [...new Set(nodes.map((node) => node.name))];
+  if (names.length > most)
+    return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} others`;
+  return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest';
+import { groupBy } from '../../src/statistics/collections.ts';
+import { caseOf, diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
+import { every, hashicorp, redis, service } from '../synthetic/write-log.ts';
+
+/** Three servers in a subnet that name each other; the first takes the lead at the given seconds. */
+function raft(name: string, subnet: number, leads: readonly number[] = [], more = ''): Logs {
+  const at = (i: number): string => `10.0.${subnet}.${i}:8300`;
+  const log = (i: number): string =>
+    hashicorp(
+      `0 [INFO]  agent: listening on ${at(i)}
+       1 [INFO]  raft: added peer, starting replication: peer=${at((i % 3) + 1)}`,
+      every(1, 2, 200, '[DEBUG] raft: applied entry: index=#'),
+      ...leads.map((second, turn) =>
+        (turn % 3) + 1 === i
+          ? `${second} [INFO]  raft: entering leader state: leader="Node at ${at(i)}"`
+          : '',
+      ),
+      i === 1 ? more : '',
+    );
+  return Object.fromEntries([1, 2, 3].map((i) => [`${name}-${i}.log`, log(i)]));
+}
+
+/** A master and its replica, which name nobody but each other. */
+function shard(name: string, subnet: number, more = ''): Logs {
+  const log = (i: number): string =>
+    redis(i)(
+      `0 M * listening on 10.0.${subnet}.${i}:6379
+       1 S * Connecting to MASTER 10.0.${subnet}.${3 - i}:6379`,
+      more,
+    );
+  return Object.fromEntries([1, 2].map((i) => [`cache-${name}${i}.log`, log(i)]));
+}
+
+/** The nodes that are taken for one cluster, each. */
+function clustersOf(logs: Logs): string[] {
+  const { nodes } = caseOf(logs);
+  const families = groupBy(nodes, ({ cluster: family }) => family);
+  return [...families.values()].map((members) => members.map(({ name }) => name).join(' '));
+}
+
+const alike = (logs: Logs): Logs =>
+  Object.fromEntries(
+    Object.entries(logs).map(([file, text], i) => [file.replace(/-.*/, `-${i + 1}.log`), text]),
+  );
+
+describe('two clusters of one software', () => {
+  const client = {
+    'shop.log': service('shop')(`
+      1 info "connected" "addr":"10.0.1.1:8300"
+      2 info "connected" "addr":"10.0.2.1:8300"`),
+  };
+
+  it('are told apart, though one client uses both', () => {
+    const logs = { ...alike({ ...raft('kv-a', 1), ...raft('kv-b', 2) }), ...client };
+    expect(clustersOf(logs)).toEqual(['kv-1 kv-2 kv-3', 'kv-4 kv-5 kv-6', 'shop']);
+  });
+
+  it('are one where a member of one names a member of the other', () => {
+    const joins = '3 [INFO]  raft: added peer, starting replication: peer=10.0.2.1:8300';
+    expect(clustersOf(alike({ ...raft('kv-a', 1, [], joins), ...raft('kv-b', 2) }))).toHaveLength(1);
+  });
+
+  it('make no churn of elections that are few in each', () => {
+    const logs = alike({ ...raft('kv-a', 1, [50, 70, 90]), ...raft('kv-b', 2, [60, 80, 100]) });
+    expect(diagnoseLogs({ ...logs, ...client })).toEqual([]);
+  });
+
+  it('leave the churn of one at its members', () => {
+    const logs = alike({ ...raft('kv-a', 1, [50, 60, 70, 80, 90]), ...raft('kv-b', 2, [65]) });
+    const [first] = diagnoseLogs({ ...logs, ...client });
+    expect(first?.pattern).toBe('leader-election-churn');
+    expect(first?.culprits.toSorted()).toEqual(['kv-1', 'kv-2', 'kv-3']);
+  });
+});
+
+describe('pairs that name nobody but each other', () => {
+  const pairs = (more: string): Logs => alike({ ...shard('a', 1, more), ...shard('b', 2, more) });
+
+  it('are clusters of their own where they have nothing in common', () => {
+    expect(clustersOf(pairs(''))).toEqual(['cache-1 cache-2', 'cache-3 cache-4']);
+  });
+
+  it.each([
+    ['speak of one id', `50 M * Marking node ${'5f3a9c01'.repeat(5)} as failing (quorum reached).`],
+    ['lose their quorum together', '50 M # Cluster state changed: fail'],
+  ])('are the shards of one where they %s', (_, line) => {
+    expect(clustersOf(pairs(line))).toHaveLength(1);
+  });
+});

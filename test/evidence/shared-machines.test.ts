@@ -1,0 +1,196 @@
+import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { every, log4j, syslog } from '../synthetic/write-log.ts';
+import { analysed, as, MACHINE, told } from './machine-logs.ts';
+
+const HOSTS = ['box1', 'box2', 'box3'];
+const PORTS = { nats: 4222, etcd: 2380 };
+type Server = keyof typeof PORTS;
+
+const starts = (second: number): string =>
+  `${second} Starting server version 2.1\n${second + 0.2} ready to accept connections`;
+const works = (server: string, fromS: number, toS: number): string =>
+  every(0.5, fromS, toS, server === 'etcd' ? 'applied entry #' : 'message # was handed on');
+
+/** What a server writes on a host, where some of box1 stand still from the 50th to the 80th second. */
+function written(server: Server, host: string, paused: readonly Server[]): string[] {
+  const whole = [starts(0), `1 this is ${server} of ${host}`, works(server, 2, 140)];
+  if (!paused.includes(server)) return whole;
+  if (host !== 'box1') return [...whole, every(2, 52, 80, `box1:${PORTS[server]}: request timed out`)];
+  return [
+    starts(0),
+    works(server, 2, 50),
+    works(server, 80, 140),
+    every(0.01, 80, 80.6, server === 'etcd' ? 'applied entry #' : 'message # was handed on'),
+  ];
+}
+
+function inFiles(...paused: Server[]): Logs {
+  const logOf = (host: string, server: Server): [string, string] => [
+    `${host}/${server}.log`,
+    log4j(as('INFO', ...written(server, host, paused))),
+  ];
+  return Object.fromEntries(HOSTS.flatMap((host) => [logOf(host, 'nats'), logOf(host, 'etcd')]));
+}
+
+function inJournals(...paused: Server[]): Logs {
+  const journalOf = (host: string): string =>
+    syslog(host)(
+      as('nats-server[90]:', ...written('nats', host, paused)),
+      as('etcd[91]:', ...written('etcd', host, paused)),
+      MACHINE,
+    );
+  return Object.fromEntries(HOSTS.map((host) => [`${host}.log`, journalOf(host)]));
+}
+
+const titlesOf = async (logs: Logs): Promise<string[]> =>
+  (await analysed(logs)).findings.flatMap(({ role, title }) => (role === 'root-cause' ? title : []));
+const namesIn = async (logs: Logs): Promise<string[]> =>
+  (await analysed(logs)).summary.nodes.map(({ node }) => node).sort();
+
+describe.each([
+  ['files of their own', inFiles],
+  ['one journal', inJournals],
+])('servers that share machines and write to %s', (_, logs) => {
+  it('are nodes of their own, and nothing is told where all is well', async () => {
+    expect(await namesIn(logs())).toEqual(['etcd', 'nats'].flatMap((s) => HOSTS.map((h) => `${s}@${h}`)));
+    expect(await told(logs())).toEqual([]);
+  });
+
+  it.each(['nats', 'etcd'] as const)('do not hide that %s stands still', async (server) => {
+    expect(await told(logs(server))).toEqual(['process-pause box1 50']);
+    expect(await titlesOf(logs(server))).toEqual([expect.stringMatching(`^${server}@box1 `)]);
+  });
+
+  it('are told as their machine where both stand still', async () =>
+    expect(await titlesOf(logs('nats', 'etcd'))).toEqual([
+      'box1 was paused, affecting nats@box1 and etcd@box1',
+    ]));
+
+  it('are all asked for by the name of their machine', async () => {
+    const { analysis } = await analyzeLogs(
+      { ...REQUEST, paths: ['.'], nodes: ['box1'] },
+      { baseFolder: temporaryFolder(logs('etcd')) },
+    );
+    expect(analysis.findings[0]?.nodes).toContain('etcd@box1');
+  });
+});
+
+describe.each([
+  ['$1-$2', 'box1-nats'],
+  ['$2_$1', 'nats_box1'],
+  ['$2/$1', 'nats/box1'],
+])('logs that are called %s after host and server', (shape, first) => {
+  const called = (networkOf: (file: string) => number): Logs =>
+    Object.fromEntries(
+      Object.entries(inFiles('nats', 'etcd')).map(([file, text]) => [
+        file.replace(/(\w+)\/(\w+)/, shape),
+        log4j(`0 INFO listening on 10.0.${networkOf(file)}.${file[3]}:7000`) + text,
+      ]),
+    );
+
+  it('are of one machine where they tell one address, and keep their names', async () => {
+    expect(await told(called(() => 1))).toEqual(['process-pause box1 50']);
+    expect(await namesIn(called(() => 1))).toContain(first);
+  });
+  it('are not where each has an address of its own', async () =>
+    expect(await told(called((file) => (file.includes('nats') ? 1 : 2)))).not.toContain(
+      'process-pause box1 50',
+    ));
+});
+
+describe('the logs of one machine', () => {
+  const machines = (one: string, other: string, line = ''): Logs =>
+    Object.fromEntries(
+      ['kafka1', 'kafka2'].flatMap((host) =>
+        [one, other].map((file) => [
+          `${host}/${file}`,
+          log4j(as('INFO', starts(0), `1 this is ${file} of ${host}`, works(file, 2, 20), line)),
+        ]),
+      ),
+    );
+
+  it.each([
+    ['a server and its supervisor', 'postgresql.log', 'patroni.log'],
+    ['a server and what watches another', 'postgresql.log', 'redis-exporter.log'],
+    ['a coordinator and a log of no name', 'zookeeper.log', 'gc.log'],
+    ['a server and a log that is called after the machine', 'etcd.log', 'console.log'],
+  ])('stay one node: %s', async (_, one, other) =>
+    expect(await namesIn(machines(one, other))).toEqual(['kafka1', 'kafka2']),
+  );
+
+  it('are two where a coordinator and a log of no name each tell of their own leader', async () =>
+    expect(await namesIn(machines('zookeeper.log', 'server.log', '5 became leader at term 2'))).toEqual([
+      'kafka1',
+      'kafka2',
+      'zookeeper@kafka1',
+      'zookeeper@kafka2',
+    ]));
+});
+
+describe('a server beside a log that may be of another program', () => {
+  const beside = (file: string): Logs => ({
+    ...inFiles(),
+    ...Object.fromEntries(HOSTS.map((host) => [`${host}/${file}`, log4j(`3 INFO ${host} has room`)])),
+  });
+
+  it('goes by the name of its machine', async () =>
+    expect(await namesIn(beside('shop.log'))).toContain('box1'));
+  it('keeps its own where any server writes such a log', async () =>
+    expect(await namesIn(beside('gc.log'))).toContain('nats@box1'));
+});
+
+describe('the log of a server that no other machine has', () => {
+  const beside = (file: string): Logs => ({
+    'box1/syslog': syslog('box1')(MACHINE),
+    'box2/syslog': syslog('box2')(MACHINE),
+    [`box1/${file}`]: log4j(as('INFO', starts(0))),
+  });
+
+  it('is that of the machine in whose folder it lies', async () =>
+    expect(await namesIn(beside('redis/redis-server.log'))).toEqual(['box1', 'box2']));
+  it('is a node where it is called after no known server', async () =>
+    expect(await namesIn(beside('shop.log'))).toContain('shop'));
+});
+
+describe('what systemd says in a log that servers share', () => {
+  const journal = (...etcd: string[]): Logs => ({
+    'box1.log': syslog('box1')(as('nats-server[90]:', starts(0), works('nats', 2, 140)), ...etcd, MACHINE),
+  });
+  const restarted = (end: string): Logs =>
+    journal(
+      as('etcd[91]:', starts(0), works('etcd', 2, 50)),
+      `50 systemd[1]: ${end}`,
+      as('etcd[95]:', starts(60), works('etcd', 62, 140)),
+    );
+
+  it('is said of the one whose unit it names', async () =>
+    expect(
+      await titlesOf(restarted('etcd.service: Main process exited, code=killed, status=9/KILL')),
+    ).toEqual([expect.stringMatching(/^etcd@box1 /)]));
+  it('excuses that one where it is stopped', async () =>
+    expect(await told(restarted('Stopping etcd.service - Key-value store...'))).toEqual([]));
+  it('excuses no other', async () =>
+    expect(await titlesOf(restarted('Stopping nats.service - Messages...'))).toContainEqual(
+      expect.stringMatching(/^etcd@box1 /),
+    ));
+});
+
+describe('a client that calls a machine of several servers by its name alone', () => {
+  const missing = (port: string): Logs => ({
+    ...inFiles(),
+    'shop.log': log4j(
+      every(1, 1, 140, 'INFO shelves counted'),
+      `3 INFO connected to box2${port}`,
+      every(2, 52, 80, 'ERROR connect to box1: no route to host'),
+    ),
+  });
+  const touched = async (logs: Logs): Promise<string[]> => (await analysed(logs)).findings[0]?.nodes ?? [];
+
+  it('means the one whose port it names elsewhere', async () =>
+    expect(await touched(missing(':2379'))).toContain('etcd@box1'));
+  it('means the one that holds the data where it names no port', async () =>
+    expect(await touched(missing(''))).toContain('nats@box1'));
+});

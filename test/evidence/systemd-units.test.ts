@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import type { Logs } from '../synthetic/diagnose-logs.ts';
+import { every, log4j, syslog } from '../synthetic/write-log.ts';
+import { analysed, as, callers, MACHINE, RUNNING, serves, starts, told } from './machine-logs.ts';
+
+const journal = (...blocks: string[]): string => syslog('store1')(...blocks, MACHINE);
+const systemd = (second: number, ...texts: string[]): string =>
+  texts.map((text, i) => `${second + i / 1_000} systemd[1]: ${text}`).join('\n');
+const exits = (unit: string): string[] => [
+  `${unit}.service: Main process exited, code=exited, status=1/FAILURE`,
+  `${unit}.service: Failed with result 'exit-code'.`,
+];
+
+describe.each([
+  ['name and description', 'copy-out.service - Copy to the archive'],
+  ['description alone', 'Copy to the archive'],
+])('a job that systemd calls by %s', (_, label) => {
+  const fails = (second: number, tag = 'copy-out'): string =>
+    [
+      systemd(second, `Starting ${label}...`),
+      `${second + 1} ${tag}[${second}]: connect to 10.9.9.9:8080: connection refused`,
+      systemd(second + 1.1, ...exits('copy-out'), `Failed to start ${label}.`),
+    ].join('\n');
+  const ends = (second: number): string =>
+    systemd(
+      second,
+      `Starting ${label}...`,
+      'copy-out.service: Deactivated successfully.',
+      `Finished ${label}.`,
+    );
+  const server = as('store[90]:', ...RUNNING);
+
+  it.each(['copy-out', 'bash'])(
+    'is no loop of the server where it fails each time, and writes as %s',
+    async (tag) =>
+      expect(
+        await told({ 'store1.log': journal(server, ...[20, 50, 75, 110].map((s) => fails(s, tag))) }),
+      ).toEqual([]),
+  );
+
+  it('is no crash where it fails once, on a machine whose server is quiet', async () =>
+    expect(await told({ 'store1.log': journal(ends(20), fails(50), ends(80)) })).toEqual([]));
+
+  it('is none where the log begins amid it', async () => {
+    const log = syslog('store1')(
+      fails(1).split('\n').slice(1).join('\n'),
+      fails(40),
+      as('store[90]:', serves(5, 140)),
+    );
+    expect(await told({ 'store1.log': log })).toEqual([]);
+  });
+
+  it('is none where it fails in the moment of a planned restart', async () => {
+    const restart = [starts(0), serves(1, 50), '50 received SIGTERM, shutting down'];
+    const log = journal(
+      as('store[90]:', ...restart),
+      fails(49),
+      as('store[95]:', starts(53), serves(54, 140)),
+    );
+    expect(await told({ 'store1.log': log })).toEqual([]);
+  });
+
+  it('does not hide the crash of the server', async () => {
+    const lives = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
+    const logs = {
+      'store1.log': journal(...lives, fails(20), fails(60), fails(100)),
+      ...callers('connection refused'),
+    };
+    expect(await told(logs)).toEqual([expect.stringMatching(/^node-crash store1 5[02]$/)]);
+  });
+});
+
+describe('a unit that finishes once it has started the server of its name', () => {
+  it('does not make a job of that server', async () => {
+    const finished = systemd(0.1, 'Starting store.service - Parcels...', 'Finished store.service - Parcels.');
+    const server = as('store[90]:', serves(3, 50), every(0.01, 80, 80.6, 'stored parcel #'), serves(81, 140));
+    expect(await told({ 'store1.log': journal(finished, server), ...callers('request timed out') })).toEqual([
+      'process-pause store1 50',
+    ]);
+  });
+});
+
+describe('a server that has no words for its start', () => {
+  const loop = [50, 53, 56, 59].map((second) =>
+    [
+      systemd(second, 'Started store.service - Parcel store.'),
+      `${second + 0.2} store[${second}]: the moon is in the wrong phase`,
+      systemd(second + 0.3, ...exits('store')),
+    ].join('\n'),
+  );
+  const log = journal(
+    as('store[20]:', serves(1, 49)),
+    systemd(49.5, 'Stopping store.service - Parcel store...'),
+    ...loop,
+    systemd(80, 'Started store.service - Parcel store.'),
+    as('store[95]:', serves(81, 140)),
+  );
+
+  it('is in a loop until systemd starts it for good, and is quoted with what it printed last', async () => {
+    const [first] = (await analysed({ 'store1.log': log })).findings;
+    expect(first).toMatchObject({ pattern: 'crash-loop', end: expect.stringContaining('10:01:20') });
+    expect(first?.evidence.find(({ note }) => note === 'error before exit')?.text).toContain('wrong phase');
+  });
+
+  it('is not started when a login or another unit is', async () => {
+    const others = [
+      systemd(60, ...exits('mailer'), 'Started mailer.service - Outgoing mail.'),
+      '70 systemd[412]: Listening on store-agent.socket - Keys of the store.',
+    ];
+    expect(await told({ 'store1.log': journal(as('store[20]:', serves(1, 140)), ...others) })).toEqual([]);
+  });
+});
+
+describe('a server that has written nothing before systemd tells of its end', () => {
+  const after = (end: string): Logs => ({
+    'store1.log': journal(systemd(50, end), as('store[95]:', starts(80), serves(81, 140))),
+  });
+
+  it('died then', async () =>
+    expect(await told(after('store.service: Main process exited, code=killed, status=9/KILL'))).toEqual([
+      'node-crash store1 50',
+    ]));
+
+  it('is not missed where that was a stop', async () =>
+    expect(
+      await told({ ...after('Stopping store.service - Parcels...'), ...callers('connection refused') }),
+    ).toEqual([]));
+});
+
+describe('a server that is gone without a word', () => {
+  const titleWith = async (...more: string[]): Promise<string | undefined> => {
+    const lives = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
+    const logs = { 'store1.log': syslog('store1')(...lives, ...more), ...callers('connection refused') };
+    return (await analysed(logs)).findings[0]?.title;
+  };
+
+  it('went down with its machine where that boots before it', async () =>
+    expect(await titleWith(systemd(78, 'Reached target sysinit.target - System Initialization.'))).toBe(
+      'store1 went down with its host',
+    ));
+
+  it('crashed where the machine runs on', async () =>
+    expect(await titleWith(MACHINE)).toBe('store1 crashed'));
+});
+
+describe('the folder of a machine', () => {
+  const nodesOf = async (logs: Logs): Promise<string[]> =>
+    (await analysed(logs)).summary.nodes.map(({ node }) => node).sort();
+  const others = {
+    'store2/syslog': syslog('store2')(MACHINE),
+    'store1/nginx/error.log': log4j(every(9, 1, 140, 'WARN buffered')),
+  };
+
+  it('holds the logs of its subfolders', async () =>
+    expect(await nodesOf({ 'store1/syslog': journal(), ...others })).toEqual(['store1', 'store2']));
+
+  it('is none where no record calls its machine so', async () =>
+    expect(await nodesOf({ 'store1/syslog': syslog('elm')(MACHINE), ...others })).toContain('nginx'));
+});
+
+describe('a server that its supervisor starts only after a while', () => {
+  const supervised = (...more: string[]): Logs => ({
+    'store1.log': journal(
+      systemd(1, 'Started warden.service - Runs the store.'),
+      every(1, 2, 12, 'warden[40]: INFO: Lock owner: None; I am store1, try #'),
+      '8 warden[40]: ConnectionResetError: [Errno 104] Connection reset by peer',
+      as('warden[90]:', starts(15), serves(16, 25)),
+      ...more,
+    ),
+  });
+
+  it('has not crashed before its first banner', async () =>
+    expect((await analysed(supervised(as('warden[90]:', serves(25, 140))))).findings).toEqual([]));
+  it('has before its second', async () =>
+    expect(await told(supervised(as('warden[95]:', starts(35), serves(36, 140))))).toEqual([
+      expect.stringMatching(/^node-crash store1 2[45]$/),
+    ]));
+});
+
+describe('a server without last words whose machine boots', () => {
+  const rebooted = (...told: string[]): Logs => ({
+    'store1.log': journal(
+      as('store[90]:', starts(0), serves(1, 50)),
+      systemd(50.2, ...told),
+      systemd(79, 'Reached target sysinit.target - System Initialization.'),
+      as('store[95]:', starts(80), serves(81, 140)),
+    ),
+    ...callers('connection refused'),
+  });
+
+  it('was stopped where the machine began to shut down', async () =>
+    expect(await told(rebooted('Stopped target multi-user.target - Multi-User System.'))).toEqual([]));
+  it('has crashed where only a session ended', async () =>
+    expect(await told(rebooted('Stopped target default.target - Main User Target.'))).toEqual([
+      expect.stringMatching(/^node-crash store1 /),
+    ]));
+});

@@ -1,0 +1,71 @@
+import { buildFindings } from '../../src/analysis/build-findings.ts';
+import type { Finding } from '../../src/analysis/finding.ts';
+import { DETECTORS } from '../../src/detectors/registry.ts';
+import { buildEvidence } from '../../src/evidence/build-evidence.ts';
+import type { ClusterEvidence } from '../../src/evidence/evidence.ts';
+import type { LogEvent } from '../../src/logs/event.ts';
+import { eventsOfText } from '../../src/logs/read-events.ts';
+import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
+import { detect, rank } from '../../src/ranking/rank.ts';
+import { LogScan, prepareVocabulary, type ScanVocabulary } from '../../src/scan/log-scan.ts';
+import { SignalMatcher } from '../../src/signals/signal-matcher.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/timeline/timeline.ts';
+import type { Node } from '../../src/topology/node.ts';
+import { deepFreeze } from './deep-freeze.ts';
+
+/** Logs in memory: the text of each file by its name. */
+export type Logs = Record<string, string>;
+
+export const REQUEST = { paths: [], maxFindings: 10, detail: 'full' as const, maxBytes: 40_000 };
+
+let vocabulary: ScanVocabulary | undefined;
+
+/** The vocabulary of the real catalogue; made once a test file. */
+export function realVocabulary(): ScanVocabulary {
+  vocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
+  return vocabulary;
+}
+
+/** The findings of logs in memory, by the way that `analyze_logs` takes. */
+export function diagnoseLogs(logs: Logs): Finding[] {
+  const files = Object.entries(logs).map(([name, text]) => ({ name, bytes: text.length }));
+  return findingsOf(scanLogs(logs), files);
+}
+
+/** The findings of a finished scan. */
+export function findingsOf(scan: LogScan, files: Parameters<typeof buildEvidence>[2] = []): Finding[] {
+  const timelines = buildEvidence(scan, loadCatalogue(), files).systems.map(frozenTimeline);
+  const { findings } = rank(
+    timelines,
+    timelines.flatMap((timeline) => detect(timeline, DETECTORS)),
+  );
+  return buildFindings(findings, { request: REQUEST, analysisId: 'an-test' });
+}
+
+/** Any attempt to change the evidence or the timeline throws. */
+function frozenTimeline(evidence: ClusterEvidence): ClusterTimeline {
+  return deepFreeze(buildTimeline(deepFreeze(evidence)));
+}
+
+/** One scan over all files, each record given to `keep` first: `false` leaves it out. */
+export function scanLogs(logs: Logs, keep: (event: LogEvent) => boolean = () => true): LogScan {
+  const scan = new LogScan(realVocabulary());
+  for (const [file, text] of Object.entries(logs)) {
+    for (const event of eventsOfText(text).events) if (keep(event)) scan.add(file, file, event);
+  }
+  return scan;
+}
+
+export function evidenceOf(logs: Logs): ClusterEvidence {
+  return buildEvidence(scanLogs(logs), loadCatalogue()).input;
+}
+
+export function timelineOf(logs: Logs): ClusterTimeline {
+  return frozenTimeline(evidenceOf(logs));
+}
+
+export function nodeNamed({ knownNodes }: Pick<ClusterEvidence, 'knownNodes'>, name: string): Node {
+  const node = knownNodes.find((each) => each.name === name);
+  if (!node) throw new Error(`no node ${name} among ${knownNodes.map((each) => each.name)}`);
+  return node;
+}
