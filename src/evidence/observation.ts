@@ -117,8 +117,8 @@ function append(index: BySignal, observation: Observation): void {
   else index.set(observation.signal, [observation]);
 }
 
-/** The index of the first observation at or after a time. */
-function firstFrom(list: readonly Observation[], timeMs: number): number {
+/** The index of the first record at or after a time, in a list in time order. */
+export function firstFrom(list: readonly { readonly timeMs: number }[], timeMs: number): number {
   let low = 0;
   let high = list.length;
   while (low < high) {

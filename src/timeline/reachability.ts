@@ -1,8 +1,21 @@
-import type { Observation } from '../evidence/observation.ts';
+import { placeOf } from '../evidence/evidence.ts';
+import { firstFrom, type Observation, recordOf } from '../evidence/observation.ts';
+import { RECONNECTED } from '../evidence/signal-groups.ts';
+import {
+  AFTERMATH_MS,
+  CLOCK_TOLERANCE_MS,
+  contains,
+  MIN_OUTAGE_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Downtime } from './downtime.ts';
+import { episodesOf } from './episodes.ts';
 import type { Incarnations } from './incarnations.ts';
-import type { Maintenance } from './maintenance.ts';
+import { isInMaintenance, type Maintenance } from './maintenance.ts';
 import type { Observed } from './observed.ts';
 
 /** One record in which a node reports that it cannot reach another. */
@@ -21,14 +34,146 @@ export interface Outage {
   readonly endMs: number;
   /** In time order. */
   readonly losses: readonly ContactLoss[];
+  /** Records in which its nodes report being connected again, from its start until shortly after its end. */
+  readonly recoveries: readonly Observation[];
 }
+
+/** The signals of lost contact, most specific first. A record that matches several counts as the first of them. */
+const LOSS_SIGNALS = [
+  'no-route',
+  'connection-refused',
+  'connection-timeout',
+  'partition-detected',
+  'member-removed',
+  'member-suspected',
+  'connection-reset',
+  'peer-unreachable',
+  'request-timeout',
+];
+/** A record that names more nodes than this is a list of members. */
+const MAX_SUBJECTS = 3;
+/** What a node logs when a connection was closed on purpose. */
+const CLOSED = ['connection-reset', 'peer-unreachable'];
+/** An HTTP 5xx status, but not the digits of `10:00:05,503`, `sshd[503]`, `main.go:503` or `503 ms`. */
+const SERVER_ERROR = /(?<![\w.*#]|\d,|\w[-[]|\.[a-z]{1,4}:)5\d\d(?![\w.#]| ms\b)/;
 
 /** Finds who could not reach whom, in time order. */
 export function outagesOf(
-  _observed: Observed,
+  observed: Observed,
   _incarnations: Incarnations,
-  _maintenance: Maintenance,
-  _downtime: readonly Downtime[],
+  maintenance: Maintenance,
+  downtime: readonly Downtime[],
 ): Outage[] {
-  return [];
+  const downtimeOfNode = groupBy(downtime, ({ node }) => node);
+  const hasAnswered = answersIn(observed);
+  const losses = reportedLosses(observed)
+    .filter((loss) => !isPlanned(maintenance, loss) && !hasAnswered(loss))
+    .map((loss) => ({ ...loss, during: coincidingDowntime(downtimeOfNode, loss) }));
+  const lossesOfLine = groupBy(losses, ({ line }) => line);
+  return episodesOf([...lossesOfLine.keys()]).map((episode) => {
+    const own = episode.flatMap((line) => lossesOfLine.get(line) ?? []);
+    const [startMs, endMs] = [episode[0].timeMs, own.at(-1)?.timeMs ?? 0];
+    return { startMs, endMs, losses: own, recoveries: recoveriesOf(observed, own, startMs, endMs) };
+  });
+}
+
+/** One loss for each record and each node that it is about, however many signals and stack trace lines repeat it. */
+function reportedLosses({ observations, activity }: Observed): ContactLoss[] {
+  const lines = observations
+    .find(LOSS_SIGNALS, { keywords: true })
+    .filter(({ untimed, observer }) => !untimed || activity.size === 0 || activity.has(observer));
+  const traces = new Set(lines.filter(({ head }) => head !== undefined).map(recordOf));
+  const rankOf = ({ signal, match }: Observation): number =>
+    LOSS_SIGNALS.indexOf(signal) + (match === 'keyword' ? LOSS_SIGNALS.length : 0);
+  const losses = new Map<string, ContactLoss>();
+  for (const line of lines) {
+    const { observer, timeMs } = line;
+    const record = traces.has(recordOf(line)) ? recordOf(line) : placeOf(line);
+    for (const subject of line.subjects.slice(0, MAX_SUBJECTS)) {
+      if (subject.colocated?.servers.includes(observer)) continue;
+      const key = `${record} ${subject.name}`;
+      const known = losses.get(key);
+      if (known === undefined || rankOf(line) < rankOf(known.line))
+        losses.set(key, { observer, subject, timeMs, line, during: undefined });
+    }
+  }
+  return [...losses.values()];
+}
+
+/** Whether either node was starting or stopped on purpose, or a leader handover closed their connection. */
+function isPlanned(maintenance: Maintenance, { observer, subject, timeMs, line }: ContactLoss): boolean {
+  return [observer, subject].some(
+    (node) =>
+      isInMaintenance(maintenance, node, timeMs) ||
+      (CLOSED.includes(line.signal) && isInMaintenance(maintenance, node, timeMs, ['handover'])),
+  );
+}
+
+/** Returns a test for losses between two nodes that exchanged an answer at about that time: their link works. */
+function answersIn({ observations }: Observed): (loss: ContactLoss) => boolean {
+  const errors = observations
+    .find(['upstream-failed', 'overload'])
+    .filter(({ text }) => SERVER_ERROR.test(text));
+  const rejections = pairIndex([...errors, ...observations.find(['tls-failure', 'auth-failure'])]);
+  const reconnects = pairIndex(observations.find(['connection-established', 'member-joined']));
+  const stops = pairIndex(observations.find(['process-stopping', 'member-left']));
+  const drops = pairIndex(observations.find(['replication-lag']));
+  return (loss) =>
+    rejections(loss, -TIMEOUT_MS, TIMEOUT_MS) ||
+    stops(loss, -SAME_MOMENT_MS, SAME_MOMENT_MS) ||
+    (CLOSED.includes(loss.line.signal) && drops(loss, -CLOCK_TOLERANCE_MS, CLOCK_TOLERANCE_MS)) ||
+    (['connection-refused', 'peer-unreachable', 'member-removed'].includes(loss.line.signal) &&
+      reconnects(loss, 0, SAME_MOMENT_MS));
+}
+
+/** Identifies two nodes in either order. */
+export function linkOf(a: Node, b: Node): string {
+  return a.name < b.name ? `${a.name}\0${b.name}` : `${b.name}\0${a.name}`;
+}
+
+/** Returns a test for whether one of some lines is between the two nodes of a loss, at a time relative to it. */
+function pairIndex(
+  lines: readonly Observation[],
+): (loss: ContactLoss, fromMs: number, toMs: number) => boolean {
+  const pairs = lines.flatMap(({ observer, subjects, timeMs }) =>
+    subjects.slice(0, MAX_SUBJECTS).map((subject) => ({ link: linkOf(observer, subject), timeMs })),
+  );
+  const byLink = groupBy(
+    pairs.sort((a, b) => a.timeMs - b.timeMs),
+    ({ link }) => link,
+  );
+  return ({ observer, subject, timeMs }, fromMs, toMs) => {
+    const list = byLink.get(linkOf(observer, subject)) ?? [];
+    return (list[firstFrom(list, timeMs + fromMs)]?.timeMs ?? Infinity) <= timeMs + toMs;
+  };
+}
+
+/** Peers go on reporting a node until they have reconnected, and the node itself finds its old connections broken. */
+function coincidingDowntime(
+  downtime: ReadonlyMap<Node, readonly Downtime[]>,
+  { observer, subject, timeMs }: ContactLoss,
+): Downtime | undefined {
+  const at = (node: Node, afterMs: number): Downtime | undefined =>
+    downtime
+      .get(node)
+      ?.findLast(({ startMs, endMs }) =>
+        contains({ startMs: startMs - CLOCK_TOLERANCE_MS, endMs: endMs && endMs + afterMs }, timeMs),
+      );
+  return at(subject, 0) ?? at(subject, SETTLE_MS) ?? at(observer, MIN_OUTAGE_MS);
+}
+
+function recoveriesOf(
+  { observations }: Observed,
+  losses: readonly ContactLoss[],
+  startMs: number,
+  endMs: number,
+): Observation[] {
+  const nodes = new Set(losses.flatMap(({ observer, subject }) => [observer, subject]));
+  return observations
+    .find(RECONNECTED, { fromMs: startMs, toMs: endMs + AFTERMATH_MS, keywords: true })
+    .filter(({ observer, subjects, signal }) =>
+      subjects.length === 0
+        ? nodes.has(observer) && signal !== 'connection-established'
+        : nodes.has(observer) && subjects.some((subject) => nodes.has(subject)),
+    );
 }
