@@ -1,7 +1,9 @@
 import type { Observation } from '../evidence/observation.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Node } from '../topology/node.ts';
+import { endingOf, linesOf, type Run } from './endings.ts';
 import type { Observed } from './observed.ts';
+import { startsOf } from './starts.ts';
 
 /** One run of a node's process. */
 export interface Incarnation {
@@ -29,6 +31,44 @@ export interface Incarnation {
 export type Incarnations = ReadonlyMap<Node, readonly Incarnation[]>;
 
 /** Finds when each process started and how it ended. */
-export function incarnationsOf({ nodes }: Observed): Incarnations {
-  return new Map(nodes.map((node) => [node, []]));
+export function incarnationsOf(observed: Observed): Incarnations {
+  return new Map(observed.nodes.map((node) => [node, incarnationsOfNode(observed, node)]));
+}
+
+function incarnationsOfNode(observed: Observed, node: Node): Incarnation[] {
+  const incarnations: Incarnation[] = [];
+  for (const run of runsOf(observed, node).toReversed()) {
+    const { start, nextStart, startMs, endMs } = run;
+    const previous = nextStart?.line.previous;
+    incarnations.push({
+      node,
+      startMs,
+      startLine: start?.line,
+      readyMs: start && linesOf(observed, run, ['process-ready'])[0]?.timeMs,
+      endMs,
+      ...endingOf(observed, run),
+      lastLine: previous?.timeMs === endMs ? previous : undefined,
+      next: incarnations.at(-1),
+    });
+  }
+  return incarnations.reverse();
+}
+
+/** Splits a node's log at its starts. */
+function runsOf(observed: Observed, node: Node): Run[] {
+  const activity = observed.activity.get(node);
+  if (activity === undefined) return [];
+  const starts = startsOf(observed, node, activity);
+  const beginsWithStart = starts[0] !== undefined && starts[0].previousMs === undefined;
+  return (beginsWithStart ? starts : [undefined, ...starts]).map((start, i, all) => {
+    const nextStart = all[i + 1];
+    const startMs = start?.timeMs ?? activity.firstMs;
+    return {
+      node,
+      start,
+      nextStart,
+      startMs,
+      endMs: Math.max(startMs, nextStart?.previousMs ?? activity.lastMs),
+    };
+  });
 }

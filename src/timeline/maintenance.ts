@@ -1,7 +1,8 @@
-import { contains, type Interval } from '../evidence/time.ts';
+import { CLOCK_TOLERANCE_MS, contains, type Interval, SETTLE_MS } from '../evidence/time.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
-import type { Incarnations } from './incarnations.ts';
-import type { Leadership } from './leadership.ts';
+import type { Incarnation, Incarnations } from './incarnations.ts';
+import type { Handover, Leadership } from './leadership.ts';
 import type { Observed } from './observed.ts';
 
 /** A period in which errors from or about a node are expected. It includes the time that the cluster needs to settle. */
@@ -33,9 +34,45 @@ export function isInMaintenance(
 
 /** Finds the planned work: cluster formation, graceful restarts and shutdowns, and leader handovers. */
 export function maintenanceOf(
-  _observed: Observed,
-  _incarnations: Incarnations,
-  _leadership: Leadership,
+  observed: Observed,
+  incarnations: Incarnations,
+  { handovers }: Leadership,
 ): Maintenance {
-  return new Map();
+  const windows = [
+    ...[...incarnations.values()].flatMap((own) => [
+      ...startupWindow(observed, own[0]),
+      ...own.flatMap(shutdownWindow),
+    ]),
+    ...handovers.flatMap(handoverWindows),
+  ];
+  return groupBy(
+    windows.sort((a, b) => a.startMs - b.startMs),
+    ({ node }) => node,
+  );
+}
+
+function settledMs({ startMs, readyMs = startMs }: Incarnation): number {
+  return readyMs + SETTLE_MS;
+}
+
+function startupWindow({ startMs }: Observed, first: Incarnation | undefined): MaintenanceWindow[] {
+  if (first?.startLine === undefined) return [];
+  return [
+    { kind: 'startup', node: first.node, startMs: startMs - CLOCK_TOLERANCE_MS, endMs: settledMs(first) },
+  ];
+}
+
+function shutdownWindow({ node, ending, endLine, endMs, next }: Incarnation): MaintenanceWindow[] {
+  if (ending !== 'graceful') return [];
+  const startMs = (endLine?.timeMs ?? endMs) - CLOCK_TOLERANCE_MS;
+  return [{ kind: next ? 'restart' : 'shutdown', node, startMs, endMs: next && settledMs(next) }];
+}
+
+function handoverWindows({ from, to, timeMs }: Handover): MaintenanceWindow[] {
+  return [from, to].map((node) => ({
+    kind: 'handover',
+    node,
+    startMs: timeMs - CLOCK_TOLERANCE_MS,
+    endMs: timeMs + SETTLE_MS,
+  }));
 }
