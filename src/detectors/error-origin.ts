@@ -1,0 +1,149 @@
+import { type Observation, recordOf } from '../evidence/observation.ts';
+import { AFTERMATH_MS } from '../evidence/time.ts';
+import { groupBy, maxBy } from '../statistics/collections.ts';
+import { dependsOn } from '../timeline/dependencies.ts';
+import { type Episode, episodesOf } from '../timeline/episodes.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { protocolCalledIn } from '../topology/client-libraries.ts';
+import type { Node } from '../topology/node.ts';
+
+// The node that logs "disk full" need not have a full disk: clients and proxies log what their server answered.
+
+/** What one node logged about an error during one incident. */
+interface Report {
+  readonly observer: Node;
+  readonly first: Observation;
+  readonly lines: readonly Observation[];
+  /** The node that its lines usually name. */
+  readonly named: Node | undefined;
+  /** Its lines are marked as the answer of a server. */
+  readonly isQuote: boolean;
+  /** Nothing shows that the observer serves other nodes. */
+  readonly isClient: boolean;
+}
+
+/** A name in fewer of the lines is part of the data, such as a label or a key. */
+const MIN_NAMED_SHARE = 1 / 3;
+
+/**
+ * The node on which the error of each line arose. It is undefined if a client quotes a server that the logs do not identify.
+ * @param lines of one kind of error, in time order.
+ */
+export function originsOf(
+  lines: readonly Observation[],
+  timeline: ClusterTimeline,
+): Map<Observation, Node | undefined> {
+  const quotes = timeline.observations.find(['server-answer', 'server-quoted'], { baseline: true });
+  // A server logs its own answers in the words in which its clients receive them.
+  const quoted = new Set(
+    quotes.filter(({ signal, observer }) => signal === 'server-quoted' || !isServer(observer)).map(recordOf),
+  );
+  const called = calledNodes(timeline);
+  const origins = new Map<Observation, Node | undefined>();
+  for (const incident of episodesOf(lines, AFTERMATH_MS)) {
+    const reports = reportsOf(incident, quoted, called);
+    const firstHand = [...reports.values()].filter(
+      (report) => !report.isQuote && !namedOrigin(report, reports),
+    );
+    const sources = new Map(
+      [...reports].map(([node, report]) => [node, sourceOf(report, reports, firstHand, timeline)]),
+    );
+    for (const line of incident) {
+      // The source may be a proxy that relays the error in turn.
+      const source = sources.get(line.observer);
+      origins.set(line, source && (sources.get(source) ?? source));
+    }
+  }
+  return origins;
+}
+
+function reportsOf(
+  incident: Episode,
+  quoted: ReadonlySet<string>,
+  called: ReadonlySet<Node>,
+): Map<Node, Report> {
+  const reports = new Map<Node, Report>();
+  for (const [observer, lines] of groupBy(incident, (line) => line.observer)) {
+    const [first = incident[0]] = lines;
+    const bySubject = groupBy(lines, ({ subjects }) => subjects[0]);
+    bySubject.delete(undefined);
+    const [named, naming = []] = maxBy(bySubject, ([, some]) => some.length) ?? [];
+    reports.set(observer, {
+      observer,
+      first,
+      lines,
+      named: naming.length >= lines.length * MIN_NAMED_SHARE ? named : undefined,
+      isQuote: lines.filter((line) => quoted.has(recordOf(line))).length * 2 >= lines.length,
+      isClient: !isServer(observer) && observer.ports.size === 0 && !called.has(observer),
+    });
+  }
+  return reports;
+}
+
+/** The node from which an observer got the error; the observer itself if nothing suggests another. */
+function sourceOf(
+  report: Report,
+  reports: ReadonlyMap<Node, Report>,
+  firstHand: readonly Report[],
+  timeline: ClusterTimeline,
+): Node | undefined {
+  const { observer, isQuote, isClient, first } = report;
+  const source =
+    namedOrigin(report, reports) ?? firstHand.find((other) => isUpstream(other, report, timeline))?.observer;
+  if (source) return source;
+  // An application serves others and is a client all the same.
+  const callsServer = isClient || (!isServer(observer) && protocolCalledIn(first) !== undefined);
+  return isQuote && callsServer ? likelyServer(first, timeline) : observer;
+}
+
+/** The node that a report names, if the error is that node's. A server also names the clients that it fails. */
+function namedOrigin(report: Report, reports: ReadonlyMap<Node, Report>): Node | undefined {
+  const { observer, named, lines, first, isQuote, isClient } = report;
+  if (named === undefined) return undefined;
+  if (lines.some(({ peer }) => peer === named) && named.cluster === observer.cluster) return named;
+  if (isServer(observer) && observer.kind !== 'proxy' && !isServer(named) && !isQuote) return undefined;
+  const theirs = reports.get(named);
+  if (theirs === undefined)
+    return isQuote || (isClient && named.cluster !== observer.cluster) ? named : undefined;
+  if (theirs.named !== observer) return named;
+  // Of two nodes that name each other, the one that logged it first quotes nobody.
+  const isSecond = isQuote === theirs.isQuote ? theirs.first.timeMs < first.timeMs : isQuote;
+  return isSecond ? named : undefined;
+}
+
+/** Whether the observer of `report` probably got the error from the observer of `other`. */
+function isUpstream(other: Report, report: Report, { dependencies }: ClusterTimeline): boolean {
+  const [server, caller] = [other.observer, report.observer];
+  if (server === caller || (isServer(caller) && !isServer(server) && caller.kind !== 'proxy')) return false;
+  if (report.isQuote) return true;
+  return (
+    server.cluster !== caller.cluster &&
+    (dependsOn(dependencies, caller, server) ||
+      (isServer(server) && !isServer(caller)) ||
+      (report.isClient && !other.isClient))
+  );
+}
+
+/** The server that a client most likely called: the leader of the time, or the only server that speaks its protocol. */
+function likelyServer(line: Observation, { nodes, leadership }: ClusterTimeline): Node | undefined {
+  const protocol = protocolCalledIn(line);
+  const fits = (node: Node): boolean => protocol === undefined || (node.protocol ?? protocol) === protocol;
+  const term = leadership.terms.findLast(
+    ({ leader, startMs, isIncumbent }) => fits(leader) && (isIncumbent || startMs <= line.timeMs),
+  );
+  const servers = nodes.filter((node) => isServer(node) && node.kind !== 'proxy' && fits(node));
+  return term?.leader ?? (servers.length === 1 ? servers[0] : undefined);
+}
+
+/** The nodes that a proxy or an application names. A server's mention of a node may be that of a client. */
+function calledNodes({ observations }: ClusterTimeline): Set<Node> {
+  return new Set(
+    observations.all.flatMap(({ observer, subjects }) =>
+      isServer(observer) && observer.kind !== 'proxy' ? [] : subjects,
+    ),
+  );
+}
+
+function isServer({ kind }: Node): boolean {
+  return kind !== undefined;
+}
