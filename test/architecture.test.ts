@@ -16,25 +16,68 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   traces: ['statistics', 'templates', 'safety', 'logs'],
   histories: ['statistics', 'safety', 'logs'],
   analysis: [
-    'statistics',
-    'traces',
+    'explain',
+    'ranking',
+    'detectors',
+    'timeline',
+    'evidence',
     'changes',
-    'diagnosis',
+    'traces',
     'scan',
     'facts',
-    'nodes',
+    'topology',
     'signals',
     'templates',
     'patterns',
+    'statistics',
     'safety',
     'logs',
   ],
   matching: ['signals', 'patterns', 'safety', 'logs'],
-  diagnosis: ['scan', 'facts', 'nodes', 'signals', 'templates', 'patterns', 'statistics', 'safety', 'logs'],
+  explain: [
+    'ranking',
+    'detectors',
+    'timeline',
+    'evidence',
+    'changes',
+    'scan',
+    'facts',
+    'topology',
+    'templates',
+    'patterns',
+    'statistics',
+    'safety',
+    'logs',
+  ],
+  ranking: [
+    'detectors',
+    'timeline',
+    'evidence',
+    'changes',
+    'scan',
+    'topology',
+    'templates',
+    'patterns',
+    'statistics',
+    'logs',
+  ],
+  detectors: [
+    'timeline',
+    'evidence',
+    'scan',
+    'facts',
+    'topology',
+    'signals',
+    'templates',
+    'statistics',
+    'logs',
+  ],
+  timeline: ['evidence', 'scan', 'facts', 'topology', 'signals', 'templates', 'statistics', 'logs'],
+  evidence: ['scan', 'facts', 'topology', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
   changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
-  scan: ['facts', 'nodes', 'signals', 'templates', 'logs'],
+  scan: ['facts', 'topology', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],
-  nodes: ['statistics', 'safety', 'logs'],
+  topology: ['statistics', 'safety', 'logs'],
   signals: ['patterns', 'logs'],
   templates: ['safety', 'logs'],
   memory: ['store', 'patterns', 'safety', 'logs'],
@@ -65,7 +108,7 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/logs/files reads lines'],
   [/^node:child_process$/, /^$/, 'nothing is started'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'nothing goes over the network'],
-  [/^node:net$/, /^nodes\/(address|ipv6)\.ts$/, 'it reads addresses; nothing goes over the network'],
+  [/^node:net$/, /^topology\/(address|ipv6)\.ts$/, 'it reads addresses; nothing goes over the network'],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;
@@ -122,11 +165,22 @@ describe('layers', () => {
   });
 
   it('have no circle in the table', () => {
-    const above = (layer: string, path: readonly string[]): string[] =>
-      path.includes(layer)
-        ? [...path, layer]
-        : (MAY_IMPORT[layer] ?? []).flatMap((next) => above(next, [...path, layer]));
-    expect(Object.keys(MAY_IMPORT).flatMap((layer) => above(layer, []))).toEqual([]);
+    const cyclic = Object.entries(MAY_IMPORT).filter(([layer, imported]) => {
+      const reached = new Set(imported);
+      for (const next of reached) for (const below of MAY_IMPORT[next] ?? []) reached.add(below);
+      return reached.has(layer);
+    });
+    expect(cyclic).toEqual([]);
+  });
+
+  it('keep detectors independent: only the registry imports one', () => {
+    const detectors = files
+      .filter(({ text }) => /^export const \w+: Detector\b/m.test(text))
+      .map(({ name }) => name);
+    const importers = files.filter((file) =>
+      file.imports.some((name) => detectors.includes(targetOf(file, name) ?? '')),
+    );
+    expect(importers.map(({ name }) => name)).toEqual(['detectors/registry.ts']);
   });
 });
 

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { DETECTORS } from '../src/detectors/registry.ts';
 import { CATEGORIES } from '../src/patterns/categories.ts';
 import { TOOLS } from '../src/tools/index.ts';
 import { parseInput } from '../src/tools/parse-input.ts';
@@ -99,17 +100,9 @@ describe('the manual', () => {
     expect(namesIn('docs', '.md').filter((name) => !README.includes(`](docs/${name})`))).toEqual([]);
   });
 
-  it('says which patterns no rule of the diagnosis reports', () => {
-    const rules = ['src/diagnosis', 'src/analysis/review']
-      .flatMap((folder) =>
-        readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((path) =>
-          join(folder, path),
-        ),
-      )
-      .filter((path) => path.endsWith('.ts'))
-      .map(read)
-      .join();
-    const unnamed = PATTERNS.map(({ slug }) => slug).filter((slug) => !rules.includes(`'${slug}'`));
+  it('says which patterns no detector reports', () => {
+    const reported = ['program-error', ...DETECTORS.flatMap(({ patterns }) => patterns)];
+    const unnamed = PATTERNS.map(({ slug }) => slug).filter((slug) => !reported.includes(slug));
     expect(CATALOG_PAGE).toContain(`only their effects: ${unnamed.sort().join(', ')}.`);
   });
 

@@ -15,7 +15,7 @@ import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { detect, type Ranking, rank } from '../ranking/rank.ts';
 import { prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
-import { buildTimeline } from '../timeline/timeline.ts';
+import { buildTimeline, type ClusterTimeline } from '../timeline/timeline.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { compareRuns } from './baseline/compare-runs.ts';
 import { readBaseline } from './baseline/read-baseline.ts';
@@ -49,6 +49,7 @@ export interface AnalysisRun {
   analysis: Analysis;
   /** What the findings were made of, before `check`, `nodes` and `max_findings` chose among them. */
   ranking: Ranking;
+  timelines: readonly ClusterTimeline[];
   stored: StoredAnalysis;
   /** The absolute times that `since` and `until` stood for. */
   range: TimeRange;
@@ -207,7 +208,7 @@ export async function analyzeLogs(
     findings,
     resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
   };
-  return { analysis, ranking, stored, range };
+  return { analysis, ranking, timelines, stored, range };
 }
 
 const ONLY_TROUBLE =

@@ -2,15 +2,15 @@ import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import type { Analysis, AnalyzeRequest, RunContext } from '../../src/analysis/finding.ts';
 import { verdictOf } from '../../src/analysis/render/verdict.ts';
-import { proofOf } from '../../src/diagnosis/hypothesis.ts';
+import { cite } from '../../src/detectors/detector.ts';
 import type { Observation } from '../../src/evidence/observation.ts';
 import { UserError } from '../../src/logs/user-error.ts';
-import { nodeCrash } from '../diagnosis/rules/node-crash.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
-import { caseOf, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { REQUEST, timelineOf } from '../synthetic/diagnose-logs.ts';
+import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';
 import { every, service } from '../synthetic/write-log.ts';
 
-const crash = nodeCrash.fires[0]?.logs ?? {};
+const crash = CRASH;
 const calm = {
   'api.log': service('api')(every(1, 0, 60, 'info "request done" "n":#')),
   'web.log': service('web')(every(1, 0, 60, 'info "page shown" "n":#')),
@@ -71,10 +71,10 @@ describe('an analysis', () => {
   it('places a record without a time where its log stood, and does not give it that time', () => {
     const lines = service('api')(every(1, 0, 60, 'info "request done" "n":#')).split('\n');
     lines.splice(30, 0, 'WARN write failed: No space left on device');
-    const [seen, ...others] = observationsOf(caseOf({ 'api.log': lines.join('\n') }), ['no-space']);
+    const [seen, ...others] = timelineOf({ 'api.log': lines.join('\n') }).observations.find(['no-space']);
     expect(others).toEqual([]);
     expect(seen).toMatchObject({ line: 31, untimed: true, timeMs: Date.parse('2026-11-20T10:00:29Z') });
-    expect(proofOf(seen as Observation).timeMs).toBeUndefined();
+    expect(cite(seen as Observation, 1).timeMs).toBeUndefined();
   });
 
   it('finds nothing grave where nothing is wrong', async () => {
@@ -144,22 +144,29 @@ describe('an analysis that cannot be made', () => {
 });
 
 describe('a rotated log', () => {
-  it.each(nodeCrash.fires)('tells what the whole one does, and where: $name', async ({ logs }) => {
-    const pieces = Object.fromEntries(
-      Object.entries(logs).flatMap(([name, text]) => {
-        const at = text.indexOf('\n', text.length / 4) + 1;
-        return [
-          [`${name}.1`, text.slice(0, at)],
-          [name, text.slice(at)],
-        ];
-      }),
-    );
-    const [whole] = (await analyze(logs)).findings;
-    const [first] = (await analyze(pieces)).findings;
-    expect(first).toMatchObject({ pattern: whole?.pattern, culprits: whole?.culprits, start: whole?.start });
-    for (const { file, line, text } of first?.evidence ?? [])
-      expect(pieces[file]?.split('\n')[line - 1]).toContain(text.replace(/…$/, ''));
-  });
+  it.each(Object.entries({ CRASH, PAUSE, FULL_DISK }))(
+    'gives the same findings as the whole: %s',
+    async (_, logs) => {
+      const pieces = Object.fromEntries(
+        Object.entries(logs).flatMap(([name, text]) => {
+          const at = text.indexOf('\n', text.length / 4) + 1;
+          return [
+            [`${name}.1`, text.slice(0, at)],
+            [name, text.slice(at)],
+          ];
+        }),
+      );
+      const [whole] = (await analyze(logs)).findings;
+      const [first] = (await analyze(pieces)).findings;
+      expect(first).toMatchObject({
+        pattern: whole?.pattern,
+        culprits: whole?.culprits,
+        start: whole?.start,
+      });
+      for (const { file, line, text } of first?.evidence ?? [])
+        expect(pieces[file]?.split('\n')[line - 1]).toContain(text.replace(/…$/, ''));
+    },
+  );
 });
 
 it('names in its verdict a worker whose log ends amid its work', async () => {

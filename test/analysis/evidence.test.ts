@@ -1,51 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { chooseProofs } from '../../src/analysis/choose-proofs.ts';
 import { withoutHeader } from '../../src/analysis/render/without-header.ts';
-import { stream } from '../diagnosis/observe.ts';
 import { diagnoseLogs } from '../synthetic/diagnose-logs.ts';
 import { every, service } from '../synthetic/write-log.ts';
-
-describe('the lines that are shown first', () => {
-  const node = stream('ash');
-  const witness = { file: 'b', line: 9, timeMs: 0, text: 'lost ash', node: stream('birch'), weight: 3 };
-  function order(texts: string[], apartMs: number): number[] {
-    const own = texts.map((text, i) => ({
-      file: 'a',
-      line: i + 1,
-      timeMs: i * apartMs,
-      text,
-      node,
-      weight: 4,
-    }));
-    return chooseProofs({ proofs: [witness, ...own] }).map(({ line }) => line);
-  }
-
-  it('hold another witness rather than a third line of a kind', () => {
-    expect(order(['try 1', 'try 2', 'try 3'], 1000)).toEqual([1, 2, 9, 3]);
-  });
-
-  it('hold another witness rather than more of one moment', () => {
-    expect(order(['no leader', 'election'], 1)).toEqual([1, 9, 2]);
-  });
-
-  it('hold the same words of one moment once, and of two moments twice', () => {
-    expect(order(['no leader', 'no leader', 'election'], 1)).toEqual([1, 9, 3]);
-    expect(order(['no leader', 'no leader'], 1000)).toEqual([1, 2, 9]);
-  });
-
-  it('hold one line of a record: the error in its stack, which is quoted with its first', () => {
-    const first = { file: 'a', line: 1, timeMs: 0, text: 'lost the leader', node, weight: 5 };
-    const error = { ...first, line: 2, text: 'Read timed out', weight: 1 };
-    const linesWith = (head: string): number[] =>
-      chooseProofs({ proofs: [first, witness, { ...error, head }] }).map(({ line }) => line);
-    expect(linesWith(first.text)).toEqual([2, 9]);
-    expect(linesWith('another record')).toEqual([1, 9, 2]);
-  });
-
-  it('go by weight, and hear another node before the third line of one', () => {
-    expect(order(['no leader', 'election', 'no quorum'], 1000)).toEqual([1, 2, 9, 3]);
-  });
-});
 
 describe('a quoted record of JSON', () => {
   const header = { level: 'warn', time: 1772323200013, pid: 7, hostname: 'ash', traceId: 'ab'.repeat(16) };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import { caseOf, type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { evidenceOf, type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { atSecond, every, service } from '../synthetic/write-log.ts';
 
 // The logs are written for this test: three hours of a print shop, with half a minute of trouble in the third.
@@ -71,7 +71,7 @@ describe('complaints of one kind', () => {
   const refused = (fromS: number, toS: number): string =>
     every(0.2, fromS, toS, 'error "connect ECONNREFUSED 10.0.0.7:5432"');
   const keptSince = (fromS: number, ...blocks: string[]): number =>
-    caseOf({
+    evidenceOf({
       'desk.log': service('desk')('0 info "up"', ...blocks, `${END_S} info "idle"`),
     }).observations.filter(
       ({ signal, timeMs }) => signal === 'connection-refused' && timeMs >= atSecond(fromS),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { missingLogs } from '../../src/analysis/missing-logs.ts';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
-import { caseOf, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
+import { buildLogs, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
 import { rabbitNode, rabbitStart } from '../synthetic/everyday-logs.ts';
 import { every, rabbitmq } from '../synthetic/write-log.ts';
 import { sampleFinding } from './sample-analysis.ts';
@@ -38,7 +38,7 @@ describe('a log that begins late', () => {
       rabbitStart(80, 'rabbit@rmq3'),
     );
     const logs = { 'rmq1.log': lost, 'rmq3.log': own };
-    return missingLogs(diagnoseLogs(logs), caseOf(logs));
+    return missingLogs(diagnoseLogs(logs), buildLogs(logs));
   };
 
   it('is named where the fault of its node began before', () =>
@@ -51,7 +51,7 @@ describe('a log that begins late', () => {
 describe('where nothing is found', () => {
   const warningsFrom = (second: number): string[] => {
     const log = (fromS: number): string => rabbitmq(every(1, fromS, 200, 'info accepting AMQP connection #'));
-    return missingLogs([], caseOf({ 'rmq1.log': log(0), 'rmq2.log': log(second) }));
+    return missingLogs([], buildLogs({ 'rmq1.log': log(0), 'rmq2.log': log(second) }));
   };
 
   it('a log is named that lacks most of the time of its fellows', () =>

@@ -14,8 +14,8 @@ import { labelledIncidents } from './labelled-incidents.mjs';
 import { reliability, tableOf } from './reliability.mjs';
 import { variantsOf } from './variants.mjs';
 
-/** What a trait must not do: +1 count against a finding, -1 count for it. */
-const SIGNS = { strength: 1, kinds: 1, structural: 1, complete: 1, margin: 1, consequence: -1, support: 1 };
+/** The sign that each feature's weight must have. */
+const SIGNS = { score: 1, margin: 1, signals: 1, observers: 1, hasLog: 1, consequence: -1, support: 1 };
 const SURE = 0.8;
 const FOLDS = 10;
 /** Fewer findings or systems would only spoil what stands in the catalogue. */
@@ -65,9 +65,9 @@ async function judgedFindings(all) {
 
 function judge(jobs, answers) {
   return jobs.flatMap(({ incident, variant }, i) =>
-    // A program error has a fixed confidence, and no traits to fit.
+    // A program error has a fixed confidence, and no features to fit.
     answers[i].findings
-      .filter(({ traits }) => traits !== undefined)
+      .filter(({ features }) => features !== undefined)
       .map((finding) => {
         const fault = faultOf(finding, incident, variant);
         return {
@@ -93,7 +93,7 @@ function crossValidated() {
     );
     return findings
       .filter((finding) => foldOf(finding) === fold)
-      .map((finding) => ({ ...finding, confidence: predict(model, finding.traits) }));
+      .map((finding) => ({ ...finding, confidence: predict(model, finding.features) }));
   });
 }
 

@@ -93,8 +93,10 @@ function turnOfMachine(files, file, first) {
 /** File → the seconds in which its process was started again, as the analysis of the whole logs tells. */
 async function restartsIn(logs) {
   const request = { paths: [logs], maxFindings: 1, detail: 'concise', maxBytes: 16_384 };
-  const { analysis, diagnosis } = await analyzeLogs(request, { baseFolder: logs });
-  const restarted = diagnosis.models.flatMap(({ lives }) => [...lives]).filter(([, own]) => own.length > 1);
+  const { analysis, timelines } = await analyzeLogs(request, { baseFolder: logs });
+  const restarted = timelines
+    .flatMap(({ incarnations }) => [...incarnations])
+    .filter(([, own]) => own.length > 1);
   return new Map(
     restarted.flatMap(([{ name }, own]) => {
       const { files } = analysis.summary.nodes.find(({ node }) => node === name);

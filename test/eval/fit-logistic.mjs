@@ -4,13 +4,13 @@
 const STEPS = 4_000;
 
 /**
- * Fits `{ bias, weights: { name: number } }` to rows `{ traits, right, weight }`. `signs` has +1 for a name whose weight
+ * Fits `{ bias, weights: { name: number } }` to rows `{ features, right, weight }`. `signs` has +1 for a name whose weight
  * must not be negative, -1 for one that must not be positive, 0 for one that may be either. `ridge` is the penalty on
  * weights; the bias bears none.
  */
 export function fitLogistic(rows, signs, ridge = 1) {
   const names = Object.keys(signs);
-  const inputs = rows.map(({ traits }) => names.map((name) => traits[name]));
+  const inputs = rows.map(({ features }) => names.map((name) => features[name]));
   const total = rows.reduce((sum, { weight }) => sum + weight, 0);
   // The curvature of the loss is at most a quarter of the squared length of the inputs.
   const longest = Math.max(
@@ -51,7 +51,7 @@ function bounded(value, sign) {
 }
 
 /** The probability that a fitted model gives. */
-export function predict({ bias, weights }, traits) {
-  const sum = Object.entries(weights).reduce((all, [name, weight]) => all + weight * traits[name], bias);
+export function predict({ bias, weights }, features) {
+  const sum = Object.entries(weights).reduce((all, [name, weight]) => all + weight * features[name], bias);
   return 1 / (1 + Math.exp(-sum));
 }

@@ -1,17 +1,19 @@
 import { expect, it } from 'vitest';
-import { modelOf } from '../synthetic/diagnose-logs.ts';
+import { timelineOf } from '../synthetic/diagnose-logs.ts';
 import { service } from '../synthetic/write-log.ts';
 
 const node = (name: string): string => service(name)('0 info "service starting"', '1 info "ready"');
 
 /** `web of shop, asked by till`: what the records of a web server state of whom, and for whom. */
 function told(...records: string[]): string[] {
-  const { input } = modelOf({
+  const { observations } = timelineOf({
     'web.log': records.join('\n'),
     'till.log': node('till'),
     'shop.log': node('shop'),
   });
-  const bad = input.observations.filter(({ observer, tone }) => observer.name === 'web' && tone === 'bad');
+  const bad = observations
+    .find('any')
+    .filter(({ observer, tone }) => observer.name === 'web' && tone === 'bad');
   return bad.map(
     ({ subjects, caller }) =>
       `of ${subjects.map(({ name }) => name).join(' ') || 'nobody'}${caller ? `, asked by ${caller.name}` : ''}`,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { groupBy } from '../../src/statistics/collections.ts';
-import { caseOf, diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
+import { diagnoseLogs, evidenceOf, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, hashicorp, redis, service } from '../synthetic/write-log.ts';
 
 /** Three servers in a subnet that name each other; the first takes the lead at the given seconds. */
@@ -34,7 +34,7 @@ function shard(name: string, subnet: number, more = ''): Logs {
 
 /** The nodes that are taken for one cluster, each. */
 function clustersOf(logs: Logs): string[] {
-  const { nodes } = caseOf(logs);
+  const { nodes } = evidenceOf(logs);
   const families = groupBy(nodes, ({ cluster: family }) => family);
   return [...families.values()].map((members) => members.map(({ name }) => name).join(' '));
 }

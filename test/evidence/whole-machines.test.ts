@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { caseOf, type Logs } from '../synthetic/diagnose-logs.ts';
+import { evidenceOf, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, syslog } from '../synthetic/write-log.ts';
 import {
   AGENT,
@@ -175,7 +175,7 @@ describe('what systemd says of a unit', () => {
   });
 
   it('is no goodbye in what the kernel keeps of a boot', () => {
-    const { observations } = caseOf({
+    const { observations } = evidenceOf({
       'store1.log': '[    2.100000] systemd[1]: Stopping Journal Service...\n',
     });
     expect(observations.map(({ signal }) => signal)).not.toContain('process-stopping');

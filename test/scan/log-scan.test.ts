@@ -2,10 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/finding.ts';
 import type { LogScan } from '../../src/scan/log-scan.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/unworded-excerpt.ts';
-import { nodeCrash } from '../diagnosis/rules/node-crash.ts';
-import { overload } from '../diagnosis/rules/overload.ts';
-import { processPause } from '../diagnosis/rules/process-pause.ts';
 import { findingsOf, type Logs, scanLogs } from '../synthetic/diagnose-logs.ts';
+import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';
 import { atSecond, every, redis, service } from '../synthetic/write-log.ts';
 
 /** What a finding claims, without its wording. */
@@ -26,7 +24,10 @@ function merged(...parts: LogScan[]): LogScan {
 }
 const one = (logs: Logs, file: string): Logs => ({ [file]: logs[file] ?? '' });
 
-const CASES = [nodeCrash, processPause, overload].flatMap(({ fires }) => fires.slice(0, 1));
+const CASES = Object.entries({ crash: CRASH, pause: PAUSE, 'full disk': FULL_DISK }).map(([name, logs]) => ({
+  name,
+  logs,
+}));
 
 describe('a scan merged of parts', () => {
   it.each(CASES)('gives the findings of one scan, whatever the order of its files: $name', ({ logs }) => {

@@ -1,7 +1,7 @@
 import { buildFindings } from '../../src/analysis/build-findings.ts';
 import type { Finding } from '../../src/analysis/finding.ts';
 import { DETECTORS } from '../../src/detectors/registry.ts';
-import { buildEvidence } from '../../src/evidence/build-evidence.ts';
+import { type BuiltEvidence, buildEvidence } from '../../src/evidence/build-evidence.ts';
 import type { ClusterEvidence } from '../../src/evidence/evidence.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
@@ -56,8 +56,12 @@ export function scanLogs(logs: Logs, keep: (event: LogEvent) => boolean = () => 
   return scan;
 }
 
+export function buildLogs(logs: Logs): BuiltEvidence {
+  return buildEvidence(scanLogs(logs), loadCatalogue());
+}
+
 export function evidenceOf(logs: Logs): ClusterEvidence {
-  return buildEvidence(scanLogs(logs), loadCatalogue()).input;
+  return buildLogs(logs).input;
 }
 
 export function timelineOf(logs: Logs): ClusterTimeline {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { findFamilies } from '../../src/topology/find-families.ts';
-import { stream } from '../diagnosis/observe.ts';
+import { nodeOf } from '../synthetic/observations.ts';
 
 /** The family of each node, given the kinds of its records. */
 function familiesOf(kinds: Record<string, number[]>): string[] {
-  const nodes = Object.keys(kinds).map(stream);
+  const nodes = Object.keys(kinds).map(nodeOf);
   findFamilies(nodes, (log) => kinds[log.replace('.log', '')] ?? []);
   return nodes.map(({ cluster: family }) => family);
 }

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { caseOf } from '../synthetic/diagnose-logs.ts';
+import { evidenceOf } from '../synthetic/diagnose-logs.ts';
 
 const line = (text: string): string => `2026-11-20 10:00:01,000 ${text}\n`;
 const WORKS = line('INFO task done');
 
 /** Of whom the only complaint of `head.log` speaks. */
 function spokenOf(complaint: string, ...others: string[]): string[] {
-  const { observations } = caseOf({
+  const { observations } = evidenceOf({
     'head.log': line(complaint),
     ...Object.fromEntries(others.map((file) => [file, WORKS])),
   });

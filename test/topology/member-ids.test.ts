@@ -1,10 +1,10 @@
 // Members that are spoken of by a number, a session or a UUID, as those of Kafka and HDFS are.
 import { describe, expect, it } from 'vitest';
-import { caseOf } from '../synthetic/diagnose-logs.ts';
+import { buildLogs } from '../synthetic/diagnose-logs.ts';
 import { log4j } from '../synthetic/write-log.ts';
 
 const UUID = '076d5d88-b857-407e-99d8-569778fab401';
-const { directory } = caseOf({
+const { directory } = buildLogs({
   'east.log': log4j(
     '0 INFO [KafkaServer id=1] started',
     '0 INFO broker.id = 1',
@@ -22,7 +22,7 @@ const named = (text: string): string[] => directory.mentionedIn(text).map(({ nam
 
 describe('an address under a key that a log also tells of others', () => {
   const ownerOf = (...hosts: number[]): string | undefined =>
-    caseOf({
+    buildLogs({
       'head.log': log4j(...hosts.map((host, i) => `${i} INFO step${'xyzvw'[i]} node_name=10.0.0.${host}`)),
     })
       .directory.mentionedIn('lost 10.0.0.4:7000')

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { caseOf, nodeNamed } from '../synthetic/diagnose-logs.ts';
+import { evidenceOf, nodeNamed } from '../synthetic/diagnose-logs.ts';
 import { every, log4j } from '../synthetic/write-log.ts';
 
 const kindOf = (name: string, text: string): string | undefined =>
-  nodeNamed(caseOf({ [`${name}.log`]: text }), name).kind;
+  nodeNamed(evidenceOf({ [`${name}.log`]: text }), name).kind;
 const startedWith = (banner: string): string => log4j(`0 INFO ${banner}`, every(1, 1, 9, 'INFO at work'));
 
 it.each([

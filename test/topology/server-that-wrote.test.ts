@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { serverThatWrote } from '../../src/topology/server-that-wrote.ts';
-import { caseOf } from '../synthetic/diagnose-logs.ts';
+import { evidenceOf } from '../synthetic/diagnose-logs.ts';
 import { log4j, mysql } from '../synthetic/write-log.ts';
 
 describe('serverThatWrote', () => {
@@ -49,7 +49,7 @@ describe('serverThatWrote', () => {
 });
 
 describe('logs without a start', () => {
-  const { nodes } = caseOf({
+  const { nodes } = evidenceOf({
     'hekla.log': mysql('5 [Note] InnoDB: Buffer pool(s) dump completed'),
     'katla.log': mysql('9 [Note] Slave I/O thread: connected'),
     'shop.log': log4j('7 INFO order placed'),
@@ -58,7 +58,7 @@ describe('logs without a start', () => {
   it('tell which nodes are databases', () =>
     expect(nodes.map(({ kind }) => kind)).toEqual(['database', 'database', undefined]));
   it('tell it of a namesake whose lines bear no mark', () => {
-    const pair = caseOf({
+    const pair = evidenceOf({
       'sql1.log': mysql('5 [Warning] Aborted connection 12'),
       'sql2.log': mysql('9 [Note] Slave I/O thread: connected'),
     });

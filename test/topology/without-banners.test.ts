@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { addressesIn } from '../../src/topology/address.ts';
-import { caseOf, diagnoseLogs, type Logs, nodeNamed } from '../synthetic/diagnose-logs.ts';
+import { diagnoseLogs, evidenceOf, type Logs, nodeNamed } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, zookeeper } from '../synthetic/write-log.ts';
 
 // Logs that are fetched by time lack the start, where a node says who it is. The cases are written for this test.
 
-const hostsOf = (logs: Logs, name: string): string[] => [...nodeNamed(caseOf(logs), name).hosts];
+const hostsOf = (logs: Logs, name: string): string[] => [...nodeNamed(evidenceOf(logs), name).hosts];
 
 describe('the address of a member', () => {
   const ensemble = (line: string): Logs => ({

@@ -3,9 +3,9 @@ import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import { logLikelihoodRatio } from '../../../src/analysis/baseline/compare-counts.ts';
 import type { Analysis } from '../../../src/analysis/finding.ts';
 import { UserError } from '../../../src/logs/user-error.ts';
-import { nodeCrash } from '../../diagnosis/rules/node-crash.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { CRASH } from '../../synthetic/incidents.ts';
 import { every, service } from '../../synthetic/write-log.ts';
 
 type Logs = Record<string, string>;
@@ -114,7 +114,7 @@ describe('against a baseline', () => {
   });
 
   it('takes a failure that the baseline shows too for usual, and no other', async () => {
-    const crash = nodeCrash.fires[0]?.logs ?? {};
+    const crash = CRASH;
     const usual = await against(crash, crash);
     expect(usual.findings.filter(({ role }) => role === 'root-cause')).toEqual([]);
     expect(usual.findings[0]).toMatchObject({ pattern: 'node-crash', role: 'background', severity: 'info' });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { JoinedLogs } from '../../../src/analysis/reading/joined-logs.ts';
 import { sourceOf } from '../../../src/evidence/source-of.ts';
-import { nodeCrash } from '../../diagnosis/rules/node-crash.ts';
+import { CRASH } from '../../synthetic/incidents.ts';
 import { analyseFiles } from './analyse-files.ts';
 
 /** The lines at which another log begins, of records at these seconds. */
@@ -58,7 +58,7 @@ describe('a file with several logs, one after the other', () => {
   });
 
   it('is diagnosed as if each had its file, and said to be one', async () => {
-    const logs = nodeCrash.fires[0]?.logs ?? {};
+    const logs = CRASH;
     const apart = await analyseFiles(logs);
     const joined = await analyseFiles({ 'all.log': Object.values(logs).join('') });
     expect(joined.findings[0]).toMatchObject({

@@ -1,0 +1,73 @@
+import { buildFindings } from '../../src/analysis/build-findings.ts';
+import type { AnalyzeRequest, Finding } from '../../src/analysis/finding.ts';
+import { type Candidate, cite } from '../../src/detectors/detector.ts';
+import type { Observation } from '../../src/evidence/observation.ts';
+import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
+import { detect, type Ranking, type RankingContext, rank } from '../../src/ranking/rank.ts';
+import type { Node } from '../../src/topology/node.ts';
+import { deepFreeze } from './deep-freeze.ts';
+import { REQUEST } from './diagnose-logs.ts';
+import { observed, timelineWith } from './observations.ts';
+import { atSecond } from './write-log.ts';
+
+/** The real catalog, with a message in every pattern whose score is the feature `score`. */
+const TEST_MESSAGE = {
+  score: { base: 0, score: 1 },
+  title: 'fault on <node>',
+  summary: 'It began <onset>.',
+  advice: { lasting: 'run <command>' },
+  against: { 'no-refused': 'no connection to <node> was refused' },
+};
+const real = loadCatalogue();
+const catalogue = {
+  ...real,
+  patterns: new Map(
+    [...real.patterns].map(([id, entry]) => [
+      id,
+      { ...entry, findings: { ...entry.findings, test: TEST_MESSAGE } },
+    ]),
+  ),
+};
+
+/** A candidate on one node between two seconds, with two evidence lines of its own. */
+export function candidate(
+  pattern: string,
+  node: Node,
+  [fromS, toS]: [number, number?],
+  score = 0.9,
+  more: Partial<Candidate> = {},
+): Candidate {
+  return {
+    pattern,
+    message: { id: 'test' },
+    culprits: [node],
+    affected: [],
+    interval: { startMs: atSecond(fromS), endMs: toS === undefined ? undefined : atSecond(toS) },
+    evidence: ['write-failed', 'request-failed'].map((signal) => cite(observed(fromS, node, signal), 5)),
+    features: { score },
+    ...more,
+  };
+}
+
+interface Options extends RankingContext {
+  /** All candidates come from one exclusive detector. */
+  exclusive?: boolean;
+  observations?: Observation[];
+  request?: Partial<AnalyzeRequest>;
+}
+
+/** Ranks candidates, which are frozen so that no step can edit one. */
+export function ranking(
+  candidates: Candidate[],
+  { exclusive = false, observations, ...context }: Options = {},
+): Ranking {
+  const nodes = [...new Set(candidates.flatMap(({ culprits, affected }) => [...culprits, ...affected]))];
+  const timeline = timelineWith(nodes, observations, catalogue);
+  const detector = { id: 'test', patterns: [], exclusive, detect: () => deepFreeze(candidates) };
+  return rank([timeline], detect(timeline, [detector]), context);
+}
+
+export function findingsFor(candidates: Candidate[], options: Options = {}): Finding[] {
+  const request = { ...REQUEST, ...options.request };
+  return buildFindings(ranking(candidates, options).findings, { request, analysisId: 'an-1' });
+}
