@@ -28,3 +28,9 @@ export function groupBy<Item, Key>(
   }
   return groups;
 }
+
+/** The only distinct item of a list; undefined if there is none or more than one. */
+export function soleItem<T>(items: readonly T[]): T | undefined {
+  const [first] = items;
+  return items.every((item) => item === first) ? first : undefined;
+}

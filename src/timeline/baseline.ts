@@ -1,7 +1,127 @@
-import type { ClusterEvidence } from '../evidence/evidence.ts';
-import type { Observation } from '../evidence/observation.ts';
+import { type ClusterEvidence, placeOf, placesOf } from '../evidence/evidence.ts';
+import { type Observation, ObservationIndex } from '../evidence/observation.ts';
+import { GENERIC_FAILURE, UNREACHABLE } from '../evidence/signal-groups.ts';
+import { MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, STARTUP_MS } from '../evidence/time.ts';
+import { distinct, groupBy } from '../statistics/collections.ts';
+import { addressesIn } from '../topology/address.ts';
+import type { Node } from '../topology/node.ts';
+import { lineCount } from './episodes.ts';
+import type { Observed } from './observed.ts';
 
-/** The observations, with `isBaseline` set on errors that occur throughout the logs. */
-export function markBaseline({ observations }: ClusterEvidence): readonly Observation[] {
-  return observations;
+/** Errors that a healthy system logs all day about scanners, probes, forgotten jobs and optional services. */
+const ROUTINE_ERRORS = [
+  ...UNREACHABLE,
+  ...GENERIC_FAILURE,
+  'auth-failure',
+  'certificate-rejected',
+  'tls-failure',
+  'permission-denied',
+  'dns-failure',
+  'connect-unanswered',
+  'upstream-failed',
+  'unreadable-data',
+];
+/** A node that these name is a member of the cluster, even if its log is missing. */
+const MEMBERSHIP = [
+  'members-listed',
+  'member-suspected',
+  'member-removed',
+  'leader-elected',
+  'leader-seen',
+  'leader-lost',
+  'follower-seen',
+  'vote-granted',
+  'replication-broken',
+];
+
+/** The observations, with `isBaseline` set on the errors that are part of the system's normal. */
+export function markBaseline(evidence: ClusterEvidence): readonly Observation[] {
+  const observed = { ...evidence, observations: new ObservationIndex(evidence.observations) };
+  const noise = new Set([...chronicErrors(observed), ...hangUps(observed)]);
+  return evidence.observations.map((one) => (noise.has(one) ? { ...one, isBaseline: true } : one));
+}
+
+/** Errors about outsiders or about no node that continue at an even rate from the start of the logs to their end. */
+function chronicErrors(observed: Observed): Observation[] {
+  const { observations, nodes, activity, endMs } = observed;
+  const membership = observations.find(MEMBERSHIP);
+  const members = new Set(membership.flatMap(({ subjects }) => subjects));
+  const aboutMembers = placesOf(membership);
+  const clusters = new Set(nodes.map(({ cluster }) => cluster));
+  const isOutsider = (node: Node): boolean =>
+    node.kind === 'nameserver' || (!members.has(node) && !clusters.has(node.cluster));
+  const errors = observations
+    .find(ROUTINE_ERRORS, { keywords: true })
+    .filter(
+      (error) => !error.untimed && error.subjects.every(isOutsider) && !aboutMembers.has(placeOf(error)),
+    );
+  const series = groupBy(errors, ({ signal, templateId, observer, subjects: [outsider] }) =>
+    outsider ? `${signal} ${outsider.name}` : `${signal} ${templateId} ${observer.cluster}`,
+  );
+  const inUseMs = inUseFrom(observed);
+  return [...series.values()].flatMap((own) => {
+    const observers = distinct(own.map(({ observer }) => observer));
+    const keptFromMs = Math.min(...observers.map((node) => activity.get(node)?.keptFromMs ?? inUseMs));
+    return isEven(own, Math.max(inUseMs, keptFromMs), endMs) ? own : [];
+  });
+}
+
+/** When the system is in use: at the start of the logs, or shortly after the process starts that they begin with. */
+function inUseFrom({ observations, startMs }: Observed): number {
+  const starts = observations.find(['process-started', 'process-ready'], { toMs: startMs + STARTUP_MS });
+  const firsts = groupBy(starts, ({ observer, signal }) => `${signal} ${observer.name}`).values();
+  return Math.max(startMs, ...[...firsts].map(([first]) => (first?.timeMs ?? 0) + MIN_OUTAGE_MS));
+}
+
+/** This many distinct seconds with an error show a rate. */
+const MIN_OCCURRENCES = 6;
+/** The wait before the first and after the last error is at most this many usual gaps, and this share of the period. */
+const MAX_EDGE = { gaps: 3, share: 0.25 };
+/** No one of this many equal parts of the period has more than this share of the errors. */
+const SURGE = { parts: 6, share: 0.45 };
+
+function isEven(errors: readonly Observation[], fromMs: number, toMs: number): boolean {
+  const occurrences = new Set(errors.map(({ timeMs }) => Math.round(timeMs / SAME_MOMENT_MS))).size;
+  const periodMs = toMs - fromMs;
+  if (occurrences < MIN_OCCURRENCES || periodMs < QUIET_GAP_MS) return false;
+  const edgeMs = periodMs * Math.min(MAX_EDGE.gaps / occurrences, MAX_EDGE.share);
+  const [firstMs = toMs, lastMs = fromMs] = [errors[0]?.timeMs, errors.at(-1)?.timeMs];
+  if (firstMs > fromMs + edgeMs || lastMs < toMs - edgeMs) return false;
+  const inPeriod = errors.filter(({ timeMs }) => timeMs >= fromMs);
+  const parts = groupBy(inPeriod, ({ timeMs }) =>
+    Math.floor((SURGE.parts * (timeMs - fromMs)) / (periodMs + 1)),
+  );
+  const limit = lineCount(inPeriod) * SURGE.share;
+  return [...parts.values()].every((part) => lineCount(part) <= limit);
+}
+
+const HUNG_UP = ['peer-unreachable', 'connection-reset', 'connection-timeout', 'unreadable-data'];
+/** These show that the observer opened the connection. */
+const OUTBOUND = ['connect-unanswered', 'connection-refused', 'upstream-failed'];
+const MIN_CONNECTIONS = 3;
+/** The share of a client's ports that may be reused by chance. */
+const REUSED_PORT_SHARE = 0.1;
+
+/** The broken connections of health checks and scanners: addresses without a log that connect from a new port each time. */
+function hangUps({ observations }: Observed): Observation[] {
+  const aboutAddresses = observations
+    .find('any', { keywords: true })
+    .filter(({ subjects }) => subjects.length === 1 && subjects[0]?.streams.length === 0);
+  return [...groupBy(aboutAddresses, ({ subjects }) => subjects[0]).values()]
+    .filter(areShortInboundConnections)
+    .flatMap((lines) => lines.filter(({ signal }) => HUNG_UP.includes(signal)));
+}
+
+function areShortInboundConnections(lines: readonly Observation[]): boolean {
+  if (lines.some(({ signal }) => OUTBOUND.includes(signal))) return false;
+  const byPort = groupBy(lines, portOfSubject);
+  byPort.delete(undefined);
+  const lasting = [...byPort.values()].filter(
+    (own) => (own.at(-1)?.timeMs ?? 0) - (own[0]?.timeMs ?? 0) > MIN_OUTAGE_MS,
+  );
+  return byPort.size >= MIN_CONNECTIONS && lasting.length <= byPort.size * REUSED_PORT_SHARE;
+}
+
+function portOfSubject({ text, head = '', subjects }: Observation): number | undefined {
+  return addressesIn(`${head} ${text}`).find(({ host }) => host === subjects[0]?.name)?.port;
 }
