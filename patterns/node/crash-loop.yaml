@@ -210,6 +210,21 @@ reasons:
     advice:
       - compare the version in the error with the one that runs on <node> (an image tag that moved, a rollback), and start the one that wrote the data; a version that never existed means a corrupt file
       - back up its data directory before letting it reinitialize
+findings:
+  restarts:
+    score: { base: 0.8, fatal: 0.1, reported: 0.1 }
+    title:
+      - <several?><node> exit soon after starting
+      - <node> crashes on every start
+    summary:
+      - From <time> to <lastCrash:time>, <node> crashed <crashes:count:time>, with <starts:count:start> in all.
+      - <isOver?>The last start succeeded at <end>.
+      - '<!isOver?>Nothing shows that the loop is over.'
+      - <affected> lost contact with it.
+  untimed:
+    score: { base: 0.88 }
+    title: <node> crashed with the same error <crashes:count:time>
+    summary: <node> exited repeatedly with <quote>.
 verify:
   - the process runs under load without a restart for ten times the period of the loop
   - changes or data lost in the rollback or rebuild; a missing alert for the next crash loop

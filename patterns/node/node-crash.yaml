@@ -180,6 +180,42 @@ advice:
     - check the supervisor and kernel logs for why <node> exited at <time> (panic text, signal, exit code, out-of-memory kill)
     - check that it has caught up, and what happened to its in-flight work
     - if it crashes again, keep it out of service and investigate the exit reason
+findings:
+  exited:
+    score: { base: 0.46, fatal: 0.25, recovery: 0.15, reported: 0.17, closed: 0.1, sideEffects: 0.12, longDown: 0.12, atEndOfLogs: -0.38 }
+    title:
+      - <replacement?><!fatal?><node> crashed or was deleted
+      - <mayBePlanned?><node> crashed or was restarted
+      - <node> crashed
+    summary:
+      - <fatal?><node> crashed <onset>.
+      - '<!fatal?><node> stopped <onset> without logging a shutdown.'
+      - <restarted?>It was back at <end>.
+      - <replacement> replaced it at <end>; the pod's events show whether it was evicted or deleted, or its host was lost.
+      - <stillDown?>It was still down when the logs end.
+      - <witnesses> lost contact with it.
+      - '<timedOut?>The first errors were timeouts, not closed connections: it may have hung before it exited, or its host was down.'
+      - <mayBePlanned?>Some software logs nothing on a planned restart either; ask whether this was one.
+    against:
+      atEndOfLogs: The logs end at that moment, so the whole system may have been stopped.
+      no-reported: No other node reports losing contact with <node>.
+  failed-start:
+    score: { base: 0.74, reported: 0.18 }
+    reasons_of: crash-loop
+    title: <node> failed to start
+    summary:
+      - <node> failed to start <onset> and logged <quote>.
+      - <restarted?>It was started again at <end>.
+      - <stillDown?>It was still down when the logs end.
+      - <witnesses> could not reach it.
+    advice:
+      lasting: fix the error that <node> logged, or roll back the last change, and start it again
+      over: confirm that the error that <node> logged is fixed permanently, also on the other members before they restart
+  untimed:
+    score: { base: 0.7 }
+    reasons_of: crash-loop
+    title: <node> crashed
+    summary: <node> exited with <quote>.
 verify:
   - the node serves its share of traffic, has caught up, and has had no further unclean restart
   - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'

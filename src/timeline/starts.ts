@@ -11,7 +11,6 @@ import {
 } from '../evidence/time.ts';
 import {
   CRASH_REPORT,
-  FIRST_LINES,
   FIRST_LINES_AGAIN,
   NEW_PROCESS,
   START_TOLD,

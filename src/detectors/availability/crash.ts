@@ -1,6 +1,102 @@
+import type { Observation } from '../../evidence/observation.ts';
+import { CONNECTION_CLOSED, TIMED_OUT } from '../../evidence/signal-groups.ts';
+import { MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import { distinct } from '../../statistics/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import type { Candidate } from '../detector.ts';
+import { arePeers } from '../../topology/node.ts';
+import { type Candidate, citeAll, WEIGHT } from '../detector.ts';
+import { crashLoop, MIN_LOOP_EXITS, seriesOf, untimedCrashes } from './crash-loop.ts';
+import { citeExit, type Exit, exitsOf } from './exits.ts';
 
-export function crashCandidates(_timeline: ClusterTimeline): Candidate[] {
-  return [];
+/** Crashes and crash loops that a node's own log shows. */
+export function crashCandidates(timeline: ClusterTimeline): Candidate[] {
+  const timed = seriesOf(exitsOf(timeline)).flatMap((series) =>
+    series.length >= MIN_LOOP_EXITS
+      ? crashLoop(timeline, series)
+      : series.map((exit) => crash(timeline, exit)),
+  );
+  return [...timed, ...untimedCrashes(timeline)];
+}
+
+function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
+  const { downtime, reports, sideEffects, timeMs, onset } = exit;
+  const { node, incarnation, endMs } = downtime;
+  const { ending, next } = incarnation;
+  const recovery = recoveryLines(timeline, exit);
+  const isNoticed = reports.length + sideEffects.length > 0;
+  const mayBePlanned = ending === 'abrupt' && recovery.length === 0 && looksPlanned(timeline, exit);
+  const witnesses = distinct(reports.map(({ observer }) => observer));
+  const replacement = next?.node === node ? undefined : next?.node;
+  const common = {
+    pattern: 'node-crash',
+    culprits: [node],
+    affected: witnesses,
+    interval: { startMs: timeMs, endMs: endMs && Math.max(endMs, timeMs) },
+    onset,
+    evidence: [...citeExit(exit), ...citeAll(recovery, WEIGHT.key)],
+  };
+  const data = {
+    witnesses,
+    replacement,
+    restarted: next !== undefined && !replacement,
+    stillDown: next === undefined,
+  };
+  if (ending === 'failed-start')
+    return { ...common, message: { id: 'failed-start', data }, features: { reported: reports.length > 0 } };
+  return {
+    ...common,
+    message: { id: 'exited', data: { ...data, mayBePlanned, timedOut: onlyTimedOut(exit) } },
+    features: {
+      fatal: ending === 'fatal',
+      recovery: recovery.length > 0,
+      reported: reports.length > 0,
+      closed: reports.some(({ signal }) => CONNECTION_CLOSED.includes(signal)),
+      sideEffects: reports.length === 0 && sideEffects.length > 0,
+      longDown:
+        next !== undefined &&
+        next.startMs - timeMs >= MIN_OUTAGE_MS &&
+        (isNoticed || wasActive(timeline, exit)),
+      // When a whole system is stopped, its last seconds are full of errors.
+      atEndOfLogs: !next && !isNoticed && timeline.nodes.length > 1 && timeline.endMs - timeMs < REACTION_MS,
+    },
+    caveats: { mayBePlanned, ambiguous: replacement !== undefined },
+  };
+}
+
+/** What the next incarnation logs about an unclean shutdown. */
+function recoveryLines({ observations }: ClusterTimeline, { downtime }: Exit): Observation[] {
+  const { node, startMs, endMs = startMs } = downtime;
+  return observations.find(['unclean-shutdown-recovery'], {
+    observer: node,
+    fromMs: startMs,
+    toMs: endMs + TIMEOUT_MS,
+  });
+}
+
+/** Some software logs nothing when it is stopped, so a short or unnoticed restart may have been intended. */
+function looksPlanned(timeline: ClusterTimeline, exit: Exit): boolean {
+  const { node, incarnation } = exit.downtime;
+  if (incarnation.next === undefined) return false;
+  const isNoticed = exit.reports.length + exit.sideEffects.length > 0;
+  const neverLogsShutdown =
+    timeline.observations.has(['stops-unannounced'], { observer: node }) &&
+    timeline.nodes.some((other) => arePeers(node, other));
+  return (
+    incarnation.next.startMs - exit.timeMs < MIN_OUTAGE_MS ||
+    (!isNoticed && !wasActive(timeline, exit)) ||
+    (neverLogsShutdown && !onlyTimedOut(exit))
+  );
+}
+
+/** Whether it logged often enough for the gap in its log to show how long it was down. */
+function wasActive({ activity }: ClusterTimeline, { downtime: { node, startMs } }: Exit): boolean {
+  return (activity.get(node)?.count(startMs - SETTLE_MS, startMs - SAME_MOMENT_MS) ?? 0) > 0;
+}
+
+/** A host closes the connections of a process that exits. Timeouts mean that it hung first, or that the host was down. */
+function onlyTimedOut({ reports }: Exit): boolean {
+  const first = reports.find(
+    ({ signal }) => TIMED_OUT.includes(signal) || CONNECTION_CLOSED.includes(signal),
+  );
+  return first !== undefined && TIMED_OUT.includes(first.signal);
 }

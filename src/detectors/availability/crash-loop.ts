@@ -1,0 +1,117 @@
+import { isStatusReport, recordOf } from '../../evidence/observation.ts';
+import { AFTERMATH_MS, MAX_BACKOFF_MS, SETTLE_MS } from '../../evidence/time.ts';
+import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
+import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
+import type { Incarnation } from '../../timeline/incarnations.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { type Candidate, citeAll, WEIGHT } from '../detector.ts';
+import { citeExit, type Exit } from './exits.ts';
+
+/** Exits of consecutive incarnations, in time order. */
+export type Series = [Exit, ...Exit[]];
+
+/** Fewer exits in a row are reported one by one. */
+export const MIN_LOOP_EXITS = 3;
+
+/** Groups exits that follow each other closely: of one node, or of pods that replaced each other. */
+export function seriesOf(exits: readonly Exit[]): Series[] {
+  const all: Series[] = [];
+  const exitOf = new Map(exits.map((exit) => [exit.downtime.incarnation, exit]));
+  const taken = new Set<Exit>();
+  const after = ({ downtime: { incarnation } }: Exit): Exit | undefined =>
+    incarnation.next && exitOf.get(incarnation.next);
+  for (const first of exits.toSorted(
+    (a, b) => a.downtime.incarnation.startMs - b.downtime.incarnation.startMs,
+  )) {
+    if (taken.has(first)) continue;
+    const series: Series = [first];
+    for (let exit = after(first); exit && continues(series, exit); exit = after(exit)) {
+      series.push(exit);
+      taken.add(exit);
+    }
+    all.push(series);
+  }
+  return all;
+}
+
+function continues(series: Series, { downtime: { incarnation }, timeMs }: Exit): boolean {
+  const { startMs, readyMs, ending } = incarnation;
+  const last = series.at(-1) ?? series[0];
+  const hasRecovered =
+    series.length >= MIN_LOOP_EXITS &&
+    last.downtime.incarnation.readyMs === undefined &&
+    readyMs !== undefined &&
+    timeMs - readyMs >= SETTLE_MS;
+  // A supervisor waits longer each time before it restarts a process that fails at once.
+  const failsAtOnce = ending !== 'abrupt' && timeMs - startMs < SETTLE_MS;
+  return !hasRecovered && timeMs - last.timeMs < (failsAtOnce ? MAX_BACKOFF_MS : AFTERMATH_MS);
+}
+
+/** A series of exits as a crash loop. */
+export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate {
+  const [first] = series;
+  const last = series.at(-1) ?? first;
+  const incarnations = series.map(({ downtime }) => downtime.incarnation);
+  const { next } = last.downtime.incarnation;
+  const isOver = next !== undefined && hasOutlasted(timeline, next, series);
+  // The first crash often hits a process that had been running, and only the starts after it belong to the loop.
+  const starts = [...incarnations.filter((one, i) => i > 0 || isShortLived(one)), ...(next ? [next] : [])]
+    .length;
+  const evidence = series.flatMap((exit, i) =>
+    citeExit(exit).map((line) =>
+      i === 1 || (i === 0 && line.weight < WEIGHT.key)
+        ? line
+        : { ...line, weight: Math.min(line.weight, i === 0 ? WEIGHT.key : WEIGHT.context) },
+    ),
+  );
+  return {
+    pattern: 'crash-loop',
+    message: { id: 'restarts', data: { starts, crashes: series.length, lastCrash: last.timeMs, isOver } },
+    culprits: distinct(incarnations.map(({ node }) => node)),
+    affected: series.flatMap(({ reports }) => reports.map(({ observer }) => observer)),
+    interval: { startMs: first.timeMs, endMs: isOver ? last.downtime.endMs : undefined },
+    onset: first.onset,
+    evidence,
+    features: {
+      fatal: incarnations.some(({ ending }) => ending !== 'abrupt'),
+      reported: series.some(({ reports, sideEffects }) => reports.length + sideEffects.length > 0),
+    },
+  };
+}
+
+function isShortLived({ startLine, startMs, endMs }: Incarnation): boolean {
+  return startLine !== undefined && endMs - startMs < SETTLE_MS;
+}
+
+/** Whether the start after a loop succeeded: it got ready, or ran for longer than the loop took for a round. */
+function hasOutlasted({ endMs }: ClusterTimeline, next: Incarnation, series: Series): boolean {
+  const roundMs = (series.at(-1)?.timeMs ?? 0) - (series.at(-2)?.timeMs ?? 0);
+  return next.ending !== 'running' || next.readyMs !== undefined || endMs - next.startMs > roundMs;
+}
+
+/** Fatal errors in a log without timestamps, such as the output of a container that fails before it sets up logging. */
+export function untimedCrashes({ observations, activity }: ClusterTimeline): Candidate[] {
+  const lines = observations
+    .find([CRASH_REPORT, 'startup-failed'])
+    .filter((line) => line.level === 'fatal' && !activity.has(line.observer) && !isStatusReport(line));
+  const records = [
+    ...groupBy(lines, (line) =>
+      line.head === undefined ? `${line.file}:${line.line}` : recordOf(line),
+    ).values(),
+  ].flatMap((same) => same[0] ?? []);
+  return [...groupBy(records, ({ observer }) => observer)].map(([node, own]) => {
+    const repeats =
+      maxBy(groupBy(own, ({ templateId }) => templateId).values(), ({ length }) => length) ?? [];
+    const isLoop = repeats.length >= MIN_LOOP_EXITS;
+    const timeMs = own[0]?.timeMs ?? 0;
+    return {
+      pattern: isLoop ? 'crash-loop' : 'node-crash',
+      message: { id: 'untimed', data: { crashes: repeats.length } },
+      culprits: [node],
+      affected: [],
+      interval: { startMs: timeMs, endMs: undefined },
+      evidence: citeAll(isLoop ? repeats : own, WEIGHT.cause),
+      features: {},
+    };
+  });
+}

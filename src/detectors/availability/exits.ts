@@ -1,0 +1,118 @@
+import type { Observation } from '../../evidence/observation.ts';
+import { LEADERLESS, UNREACHABLE } from '../../evidence/signal-groups.ts';
+import {
+  AFTERMATH_MS,
+  CLOCK_TOLERANCE_MS,
+  MIN_OUTAGE_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  TIMEOUT_MS,
+} from '../../evidence/time.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import type { ExitDowntime } from '../../timeline/downtime.ts';
+import { isInMaintenance } from '../../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { cite, citeAll, citeLine, type EvidenceLine, type Onset, WEIGHT } from '../detector.ts';
+
+/** An unplanned exit with what the other nodes logged about it. */
+export interface Exit {
+  readonly downtime: ExitDowntime;
+  /** Records of other nodes that name it as unreachable, in time order. */
+  readonly reports: readonly Observation[];
+  /** New errors of other nodes while it was down that name nobody. */
+  readonly sideEffects: readonly Observation[];
+  /** The best estimate of when it exited. */
+  readonly timeMs: number;
+  readonly onset: Onset | undefined;
+}
+
+const SIDE_EFFECTS = [
+  ...UNREACHABLE,
+  ...LEADERLESS,
+  'replication-broken',
+  'upstream-failed',
+  'failover-started',
+];
+
+/** The unplanned exits of all nodes, in time order. */
+export function exitsOf(timeline: ClusterTimeline): Exit[] {
+  const losses = groupBy(
+    timeline.outages.flatMap((outage) => outage.losses),
+    ({ during }) => during,
+  );
+  return timeline.downtime
+    .filter((downtime) => downtime.kind === 'exit')
+    .map((downtime) => {
+      const reports = (losses.get(downtime) ?? [])
+        .filter(({ subject }) => subject === downtime.node)
+        .map(({ line }) => line);
+      const sideEffects = sideEffectsOf(timeline, downtime);
+      return { downtime, reports, sideEffects, ...timeOf(timeline, downtime, reports, sideEffects) };
+    })
+    .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+function sideEffectsOf(
+  { observations, maintenance }: ClusterTimeline,
+  { node, startMs, endMs = startMs + AFTERMATH_MS }: ExitDowntime,
+): Observation[] {
+  const keyOf = ({ observer, signal }: Observation): string => `${observer.name} ${signal}`;
+  const unnamed = (fromMs: number, toMs: number): Observation[] =>
+    observations
+      .find(SIDE_EFFECTS, { fromMs, toMs, keywords: true })
+      .filter(
+        ({ observer, subjects, untimed, timeMs }) =>
+          observer !== node &&
+          !untimed &&
+          subjects.every(({ streams }) => streams.length === 0) &&
+          !isInMaintenance(maintenance, observer, timeMs),
+      );
+  const usual = new Set(unnamed(startMs - SETTLE_MS, startMs - CLOCK_TOLERANCE_MS).map(keyOf));
+  return unnamed(startMs - SAME_MOMENT_MS / 2, endMs).filter((line) => !usual.has(keyOf(line)));
+}
+
+/**
+ * A process that left no last words exited between its last record and the first sign that it was gone. A busy log
+ * dates that by its end, a sparse one by what the other nodes report.
+ */
+function timeOf(
+  { activity }: ClusterTimeline,
+  { node, startMs, incarnation }: ExitDowntime,
+  reports: readonly Observation[],
+  sideEffects: readonly Observation[],
+): Pick<Exit, 'timeMs' | 'onset'> {
+  const { endLine, next } = incarnation;
+  if (endLine && !endLine.untimed)
+    return { timeMs: Math.max(endLine.timeMs, incarnation.startMs), onset: undefined };
+  const isDown = ({ timeMs }: Observation): boolean => timeMs <= (next?.startMs ?? Infinity);
+  const report = reports.find(isDown);
+  const sign =
+    sideEffects.find(
+      (line) =>
+        isDown(line) && (!report || (line.timeMs < report.timeMs && line.timeMs > report.timeMs - SETTLE_MS)),
+    ) ?? report;
+  const latestMs = Math.max(startMs, sign?.timeMs ?? next?.startMs ?? startMs);
+  const onset = latestMs - startMs > TIMEOUT_MS ? { earliestMs: startMs, latestMs } : undefined;
+  if (sign?.signal === 'connection-reset') return { timeMs: latestMs, onset: undefined };
+  const wasBusy = [1, 2, 3].every(
+    (step) =>
+      (activity
+        .get(node)
+        ?.count(startMs - (step + 0.2) * MIN_OUTAGE_MS, startMs - (step - 0.8) * MIN_OUTAGE_MS) ?? 0) > 0,
+  );
+  if (wasBusy && sign?.signal !== 'connection-refused') return { timeMs: startMs, onset: undefined };
+  return { timeMs: sign ? latestMs : startMs, onset };
+}
+
+/** The lines around an exit: its last words, the restart, and what the others logged. */
+export function citeExit({ downtime: { node, incarnation }, reports, sideEffects }: Exit): EvidenceLine[] {
+  const { endLine, lastLine, next } = incarnation;
+  return [
+    ...(endLine
+      ? [cite(endLine, WEIGHT.cause)]
+      : citeLine(lastLine, node, WEIGHT.key, 'last line before it went down')),
+    ...(next?.startLine ? [cite(next.startLine, WEIGHT.supporting, 'it starts again')] : []),
+    ...citeAll(reports, WEIGHT.supporting),
+    ...citeAll(sideEffects, reports.length > 0 ? WEIGHT.context : WEIGHT.supporting),
+  ];
+}
