@@ -173,6 +173,40 @@ advice:
     - check that the clock of <node> is correct now (chronyc tracking), and find what changed it at <time> (its time service, a resumed or migrated VM)
     - slew small offsets; step the clock only while processes are stopped
     - use monotonic clocks for durations and logical clocks for order
+findings:
+  stepped:
+    score: { base: 0.65, large: 0.15, corrected: 0.12, reported: 0.05 }
+    title: the clock on <node> was off by about <offsetMs:duration>
+    summary:
+      - <wasAhead?>Its timestamps jump forward by <offsetMs:duration> after <time>.
+      - '<!wasAhead?>Its timestamps jump back by <offsetMs:duration> after <time>.'
+      - <corrected?>A second jump corrects them at <end>.
+      - '<!corrected?>The log does not show whether the clock was wrong before the jump or after it.'
+  offset:
+    score: { base: 0.7, large: 0.15, waiting: -0.55 }
+    title: the clock on <node> was off by about <offsetMs:duration>
+    summary: <during>, its timestamps differ by <offsetMs:duration> from those of <other> for the same IDs (<pairs:count:pair> of lines).
+    against:
+      waiting: requests were waiting or slow at that time, which delays lines by a constant amount too
+  constant:
+    score: { base: 0.8 }
+    title:
+      - <isAhead?>the clock on <node> is <offsetMs:duration> ahead of the others
+      - the clock on <node> is <offsetMs:duration> behind the others
+    summary:
+      - The timestamps of <events:count:event> that both it and another node logged differ by that amount.
+      - The logs do not show which clock is correct.
+  reported:
+    score: { base: 0.45, repeated: 0.25, specific: 0.15, delayed: -0.5, widespread: -0.45, otherStepped: -0.45 }
+    title: the clock on <node> differs from the others
+    summary:
+      - <lines>.
+      - The reported difference is <offsetMs:duration>.
+      - <node> finds the clocks of <accused> all wrong, so its own is the likely outlier.
+    against:
+      delayed: the nodes were paused or out of contact just before, so their messages were old
+      widespread: several nodes report a difference at once, as when messages or their time source are delayed
+      otherStepped: the timestamps of another node jump, which explains the reports
 verify:
   - offsets of all hosts are below a few milliseconds, and stay so for an hour
   - 'data written with wrong timestamps: leases, tokens, expiry dates, "last write wins" records'

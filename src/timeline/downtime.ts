@@ -91,14 +91,14 @@ function silencesOf(observed: Observed, node: Node, gaps: readonly FactOf<'silen
 }
 
 /** The time that a record says was lost. */
-export function lostTimeMs({ attrs, text }: Observation): number | undefined {
+export function reportedMs({ attrs, text }: Observation): number | undefined {
   return attrs.ms ?? longestDurationMs(text);
 }
 
 /** The time before a report of lost time, if the node logged nothing in it. */
 function reportedSilence({ activity }: Observed, report: Observation): SilentDowntime | undefined {
   const { observer: node, timeMs: endMs, previous: before } = report;
-  const startMs = endMs - (lostTimeMs(report) ?? endMs - (before?.timeMs ?? endMs));
+  const startMs = endMs - (reportedMs(report) ?? endMs - (before?.timeMs ?? endMs));
   if (report.untimed || endMs - startMs < SAME_MOMENT_MS) return undefined;
   const [fromMs, toMs] = [startMs + SAME_MOMENT_MS, endMs - SAME_MOMENT_MS];
   if (fromMs < toMs && (activity.get(node)?.count(fromMs, toMs) ?? 0) > 0) return undefined;
