@@ -208,6 +208,16 @@ advice:
     - 'find what <node> was doing from <time> on (thread dumps, its metrics, the kernel log): it was running but did no work'
     - make health checks do real work (a read or write through the group)
     - exit the process when a critical thread fails, instead of swallowing the error
+findings:
+  idle-worker:
+    score: { base: 0.52, holdsTask: 0.08 }
+    title:
+      - <node> was running but completed no tasks for <duration>
+      - <node> is running but completes no tasks
+    summary:
+      - <node> kept logging but mentioned no task <during>, while <affected> completed <count>.
+      - It held <task>, so it is hung unless that task is much larger than usual.
+      - <!holdsTask?>It is hung, stopped polling for work, or is assigned none.
 verify:
   - the member acknowledges writes at the same rate as its peers; a passing health check is not enough
   - the member voting before it has fully caught up; a hung thread that the restart only hid

@@ -170,6 +170,11 @@ mitigations:
   - raise client deadlines above the worst commit time
   - send to all members in parallel and in batches, so that a decision costs one round trip
   - set round or vote timeouts above the slowest round trip; let them grow per round only up to a limit
+findings:
+  repeated-elections:
+    score: { base: 0.2, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.3 }
+    title: <node> started repeated elections
+    summary: <lines>.
 verify:
   - proposals commit within a few round trips under normal load, for as long as the incident lasted
   - 'slower failure detection if timeouts were raised; measure how long a failover takes'

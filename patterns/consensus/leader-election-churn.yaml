@@ -185,6 +185,25 @@ advice:
     - find what made <node> miss heartbeats from <time> on (sync times, CPU, garbage collection, packet loss)
     - raise heartbeat and election timeouts to at least ten times the round-trip time between sites
     - enable pre-vote and check-quorum
+findings:
+  leaders-stall:
+    score: { base: 0.3, changes: 0.15, stalledLeaders: 0.55 }
+    includes: [process-pause, network-partition, asymmetric-partition, membership-flapping, quorum-loss]
+    title: [leadership changed <count> times in <duration>, leadership changed <count> times]
+    summary:
+      - <leaders> became leader in turn <during>, each only briefly.
+      - <node> each stalled or became unreachable while leading, so the fault follows the role.
+    advice:
+      lasting: find what stalls whichever member is leader (garbage collection, CPU limit, disk syncs or network load)
+      over: find what stalled whichever member was leader (garbage collection, CPU limit, disk syncs or network load)
+  frequent-changes:
+    score: { base: 0.25, changes: 0.45, stalledLeaders: 0.15 }
+    title: [leadership changed <count> times in <duration>, leadership changed <count> times]
+    summary: <leaders> became leader <count> times <during>, each time only briefly.
+  reported:
+    score: { base: 0.25, repeats: 0.15, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: <node> reported repeated failovers
+    summary: <lines>.
 verify:
   - one leader and one term for at least an hour of usual load, no late heartbeats
   - 'slower failovers if election timeouts were raised; kill the leader in a test and measure one'

@@ -203,6 +203,25 @@ advice:
     - "find what was written to <node> from <time> on and save it (backups, the clients' logs): the losing side's writes are discarded"
     - reconcile the writes of the losing side with their owners
     - make a leader reject writes when it loses its majority, or fence it before another is promoted
+findings:
+  two-leaders:
+    score: { base: 0.05, duration: 0.15, conflictingWrites: 0.3, previousActive: 0.2, ownClaim: 0.15, elected: -0.25, failover: -0.1 }
+    title:
+      - <previous> and <leader> were both leader for <duration>
+      - <leader> became leader, and <previous> may also still be leader
+    summary:
+      - <leader> became leader at <time>, and no line shows that <previous> had stepped down or failed.
+      - One of them gave up the role at <end>.
+      - <conflictingWrites?>Their histories diverged, or writes were discarded afterward.
+      - <!previousActive?>The logs do not show whether <previous> still accepted writes.
+    advice:
+      lasting: '<!previousActive?>check the role of <previous>: this is a split brain only if it still accepts writes'
+    against:
+      elected: <leader> won an election, so <previous> had no majority to commit with
+  reported:
+    score: { base: 0.65, repeats: 0.1, sustained: 0.1, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.45, duringMaintenance: -0.3 }
+    title: two instances are active where only one is allowed (<node>)
+    summary: <lines>.
 verify:
   - exactly one node accepts writes, and the other one follows it; both hold the same data
   - 'writes from the losing side that were not kept, merged or reported; repeat the partition in a test and confirm that one side rejects writes'

@@ -160,6 +160,17 @@ mitigations:
   - check what it served or wrote after the new election
   - use fencing tokens or epochs on every write to shared storage
   - serve reads through a quorum or a lease shorter than the election timeout
+findings:
+  still-acting:
+    score: { base: 0.35, repeats: 0.15, sustained: 0.15, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.2, duringMaintenance: -0.3 }
+    title: a replaced leader was still active (<node>)
+    summary: <lines>.
+  writes-rejected:
+    score: { base: 0.2, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: writes were sent to a read-only server (<node>)
+    summary: <lines>.
+    advice:
+      lasting: check whether clients still use the previous leader after a failover (open connections, cached DNS), and reconnect them
 verify:
   - a request with an old term or token is rejected; only one node acts as leader
   - 'rejected writes after a failover, if aggressive fencing stops the current leader'

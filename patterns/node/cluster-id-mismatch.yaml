@@ -69,6 +69,14 @@ advice:
   over:
     - find out what <node> was started with at <time> (an empty or foreign data directory, another cluster name)
     - 'check whether clients reached it in that time: their writes are not in the cluster'
+findings:
+  other-cluster:
+    score: { base: 0.55, repeats: 0.05, sustained: 0.25, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.15 }
+    title: <node> has the identity of another cluster
+    summary:
+      - <lines>.
+      - <justStarted?><node> had started shortly before.
+      - 'A restart will not help: the cause is in its data or configuration.'
 verify:
   - all nodes report one cluster id, and the node is in the member list and has caught up
   - missing writes that the node acknowledged while it was outside the cluster

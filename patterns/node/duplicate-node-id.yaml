@@ -62,6 +62,20 @@ advice:
   over:
     - find out how <node> got another node's id at <time> (a clone, a restored snapshot, a template)
     - compare the data of both nodes with their peers, since each may have missed updates that the other received
+findings:
+  same-id:
+    score: { base: 0.55, repeats: 0.05, sustained: 0.25, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.15 }
+    title: <node> has the ID of another node
+    summary:
+      - <lines>.
+      - <justStarted?><node> had started shortly before.
+      - 'A restart will not help: the cause is in its data or configuration.'
+  sessions-replaced:
+    score: { base: 0.45, repeats: 0.2, sustained: 0.2, severalObservers: 0, errorLevel: 0, infoOnly: 0, duringMaintenance: 0, justStarted: 0.05 }
+    title: connections with the same client ID evict each other (<node>)
+    summary: <lines>.
+    advice:
+      lasting: find the two clients that connect with the same ID (see the addresses in these lines), and give each its own
 verify:
   - the member list has one entry per running machine, each with one address
   - data missing on the other node with that id; new machines from the same image reusing the id

@@ -194,6 +194,13 @@ advice:
     - 'restore the values that were overwritten at <node> from <time> on: they are still wrong'
     - use compare-and-set, versions or atomic updates instead of read-modify-write
     - acknowledge writes only after a majority has them
+findings:
+  writes-discarded:
+    score: { base: 0.35, repeats: 0.05, sustained: 0.05, severalObservers: 0, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.3 }
+    title: <node> discarded writes
+    summary:
+      - <lines>.
+      - Clients that did not wait for a majority may have seen these writes succeed.
 verify:
   - 'in a test with the original concurrency, the stored result matches the number of acknowledged updates'
   - 'occasional rejected conditional writes, which callers must retry'

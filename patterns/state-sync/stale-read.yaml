@@ -197,6 +197,15 @@ reasons:
     advice:
       - make the reader at <node> relist and watch from the current revision; its data is stale until then
       - find why it fell behind, or keep a longer history (--auto-compaction-retention)
+findings:
+  reported:
+    score: { base: 0.4, repeats: 0.2, sustained: 0.15, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: reads on <node> are stale
+    summary: <lines>.
+  older-versions:
+    score: { base: 0.7, repeats: 0.2 }
+    title: <node> returns stale versions
+    summary: <stale> of <among:count:line> on <node> <during> show an older version of the same <field> than was seen before.
 verify:
   - a checker that reads immediately after writing always sees its own write
   - extra load and latency from reads sent to the leader or a quorum

@@ -204,6 +204,13 @@ advice:
     - 'compare the data of <node> with its peers: the errors since <time> have stopped, but the copies may still differ'
     - rebuild the wrong copy from the right one (majority, newest acknowledged writes)
     - look for the write or upgrade at which they diverged
+findings:
+  diverged:
+    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.05, stopsReplica: 0.3 }
+    title: data on <node> diverged from its peers
+    summary:
+      - <lines>.
+      - <stopsReplica?>Replication stopped at that difference.
 verify:
   - counts and checksums are equal on all replicas, twice, some time apart
   - 'renewed divergence, unless the write or upgrade that caused it is found'

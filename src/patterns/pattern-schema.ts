@@ -39,6 +39,10 @@ const finding = z.strictObject({
     .strictObject({ lasting: templates.optional(), over: templates.optional() })
     .optional()
     .describe("A first step before the pattern's advice; of several, the first that has all its values"),
+  includes: z
+    .array(slug)
+    .optional()
+    .describe('Patterns that are part of this finding, and not reported again on its nodes during its time'),
   reasons_of: slug.optional().describe('Another pattern whose reasons apply to this finding'),
   against: z
     .record(z.string(), text)

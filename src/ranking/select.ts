@@ -25,16 +25,34 @@ const EXPLAINED_SHARE = 0.6;
  */
 export function select(candidates: readonly Scored[]): Selected[] {
   const selected: { winner: Scored; places: Set<string>; alternatives: Scored[] }[] = [];
+  const wholes = candidates.filter(({ spec }) => spec.includes !== undefined);
+  const parts = new Set(candidates.filter((one) => wholes.some((whole) => includes(whole, one))));
+  const tierOf = (one: Scored): number => 2 * Number(one.isChronic) + Number(parts.has(one));
   const ordered = candidates
     .filter((one) => !candidates.some((fault) => isRepair(one, fault)))
-    .sort((a, b) => Number(a.isChronic) - Number(b.isChronic) || b.score - a.score);
+    .sort((a, b) => tierOf(a) - tierOf(b) || b.score - a.score);
   for (const one of ordered) {
+    if (selected.some(({ winner }) => includes(winner, one))) continue;
     const rival = selected.find(({ winner, places }) => competes(winner, places, one));
     if (rival) rival.alternatives.push(one);
     else if (one.score >= (selected.length === 0 ? MIN_SCORE.alone : MIN_SCORE.any))
       selected.push({ winner: one, places: placesOf(one.candidate.evidence), alternatives: [] });
   }
   return selected.map(({ winner, alternatives }) => ({ ...winner, alternatives }));
+}
+
+/** Whether one candidate is a part of another, as each of two crashes is a part of a quorum loss. */
+function includes(
+  { spec, score, nodes, candidate, isChronic }: Scored,
+  { candidate: part }: Scored,
+): boolean {
+  return (
+    spec.includes?.includes(part.pattern) === true &&
+    score >= LIKELY &&
+    !isChronic &&
+    overlap(candidate.interval, part.interval, MIN_OUTAGE_MS) &&
+    part.culprits.every((node) => nodes.includes(node))
+  );
 }
 
 /** Whether a restart that may have been planned ends an earlier fault of the same node. */
