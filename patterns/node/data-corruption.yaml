@@ -81,6 +81,26 @@ advice:
     - 'compare the data of <node> with another replica or a backup: a repair since <time> may have discarded corrupt data'
     - check for disk errors (kernel log, SMART)
     - rebuild the node from a good copy if they differ
+findings:
+  corrupt:
+    score:
+      base: 0.58
+      repeats: 0.12
+      sustained: 0.08
+      severalObservers: 0.03
+      errorLevel: 0.12
+      infoOnly: -0.45
+      duringMaintenance: 0
+      exited: 0.12
+    title:
+      - stored data on <node> is corrupt
+      - stored data on a server that <observers> calls is corrupt
+    summary:
+      - <lines>.
+      - <!node?>The error comes from a server that the log does not name.
+    advice:
+      lasting: <!node?>find out which server <observers> calls, and add that server's log
+      over: <!node?>find out which server <observers> calls, and add that server's log
 verify:
   - a full read of the node's data (a scrub, a dump, checksum verification) finds no error
   - backups or replicas made from the node in that time, which may contain the corruption

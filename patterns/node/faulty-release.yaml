@@ -50,6 +50,28 @@ advice:
     - block the release that <node> received from being deployed again unchanged
     - rerun work that failed or was left incomplete from <time> on
     - deploy the next release to a few instances first, and compare their errors per route with the rest
+findings:
+  since-change:
+    score:
+      base: 0.22
+      failures: 0.1
+      specificError: 0.17
+      ownErrors: 0.12
+      newVersion: 0.08
+      rolledBack: 0.08
+      outlastsRollout: 0.15
+    title:
+      - <ownErrors?><node> has been failing since a <change>
+      - requests have been failing since a <change> of <node>
+    summary:
+      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was not seen before.
+      - The version changed from <from> to <to>.
+      - <rolledBack?>The failures ended with the next restart or reload.
+    advice:
+      lasting: roll back what changed on <node> with the <change> (release, configuration)
+    against:
+      no-specificError: No line shows an error in the code itself.
+      no-outlastsRollout: The failures ended soon after the <change>.
 verify:
   - each instance runs the intended build and configuration, and the requests that failed succeed on all of them
   - rows, messages and cache entries that the faulty release wrote; the next deployment bringing it back

@@ -238,6 +238,43 @@ reasons:
     advice:
       - compare the permissions that the denied requests at <node> need with the user's grants (roles, ACLs); the login itself works
       - 'find out what changed last: the grants, or a release that needs more of them'
+findings:
+  rejected:
+    score:
+      base: 0.25
+      repeats: 0.05
+      sustained: 0.12
+      severalObservers: 0.05
+      errorLevel: 0.05
+      infoOnly: -0.05
+      duringMaintenance: -0.4
+      attempts: 0.35
+      betweenNodes: 0.12
+      badCertificate: 0.15
+      fromOutside: -0.6
+      afterOutage: -0.35
+    title:
+      - <what> between <node> and <others> are rejected
+      - <what> on <node> are rejected
+    summary:
+      - <lines>.
+      - <!others?>No line names another node with a log; look for a shared key or secret.
+    against:
+      fromOutside: The rejected clients are unknown addresses, as in a scan or password guessing.
+      afterOutage: The rejections are one short burst at the end of an outage.
+      duringMaintenance: The rejections occurred while a node was starting or stopping.
+  forbidden:
+    score:
+      base: 0.35
+      repeats: 0.15
+      sustained: 0.1
+      severalObservers: 0
+      errorLevel: 0.05
+      infoOnly: -0.1
+      duringMaintenance: -0.2
+    title: requests on <node> are denied for lack of a permission
+    summary:
+      - <lines>.
 verify:
   - each pair of components authenticates after both are restarted
   - checks loosened or secrets shared as a workaround; old credentials that still work

@@ -142,6 +142,47 @@ reasons:
     advice:
       - find the client that declares it with the arguments in the error of <node>, and make them match the existing ones; the servers need no upgrade
       - 'to change it, use a policy or move to a new name: deleting it loses its messages'
+findings:
+  incompatible-version:
+    score:
+      base: 0.38
+      repeats: 0.25
+      sustained: 0.1
+      severalObservers: 0.03
+      errorLevel: 0.1
+      infoOnly: -0.15
+      duringMaintenance: -0.2
+    title: <observers> reports an incompatible version
+    summary:
+      - <lines>.
+  schema-mismatch:
+    score:
+      base: 0.3
+      repeats: 0.2
+      sustained: 0.12
+      severalObservers: 0
+      errorLevel: 0.06
+      infoOnly: -0.1
+      duringMaintenance: -0.25
+    title: queries on <node> do not match the schema
+    summary:
+      - <lines>.
+  since-change:
+    score:
+      base: 0.32
+      failures: 0.1
+      specificError: 0.17
+      ownErrors: 0.12
+      newVersion: 0.08
+      rolledBack: 0.08
+      outlastsRollout: 0.15
+    title: <node> has been incompatible with the rest since a <change>
+    summary:
+      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was not seen before.
+      - The version changed from <from> to <to>.
+      - What came with the <change> does not fit the data, the schema or the other services.
+    advice:
+      lasting: compare what <node> sends and expects since the <change> with the first error, and roll back if they differ
 verify:
   - all nodes report one version, and no message is rejected for its version
   - after a rollback, data written by the newer version that the older one cannot read

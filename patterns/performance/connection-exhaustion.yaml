@@ -228,6 +228,40 @@ reasons:
     title: '<node> reached its limit of channels, subscriptions or requests in flight'
     advice:
       - 'find the client that holds the most at <node>: one that opens them for each request and never closes them reaches any limit'
+findings:
+  no-connections:
+    score:
+      base: 0.66
+      repeats: 0.15
+      sustained: 0.06
+      severalObservers: 0.05
+      errorLevel: 0.05
+      infoOnly: -0.1
+      duringMaintenance: -0.05
+    title:
+      - <node> ran out of connections
+      - a server that <observers> calls ran out of connections
+    summary:
+      - <lines>.
+      - <!node?>The error comes from a server that the log does not name.
+    advice:
+      lasting: <!node?>find out which server <observers> calls, and add that server's log
+      over: <!node?>find out which server <observers> calls, and add that server's log
+  pool-empty:
+    score:
+      base: 0.45
+      repeats: 0.28
+      sustained: 0.08
+      severalObservers: 0.03
+      errorLevel: 0.07
+      infoOnly: -0.3
+      duringMaintenance: -0.15
+      serverUnreachable: -0.45
+    title: <node> ran out of connections
+    summary:
+      - <lines>.
+    against:
+      serverUnreachable: Connections to the server failed at the same time, which empties a pool too.
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours
   - 'higher memory use from raised limits, and callers waiting on smaller pools'

@@ -83,6 +83,39 @@ reasons:
     advice:
       - compare the addresses that <node> has reserved with those in use, and release those of departed holders
       - if all are in use, widen the range or shorten the leases
+findings:
+  fixed-limit:
+    score:
+      base: 0.42
+      repeats: 0.3
+      sustained: 0.1
+      severalObservers: 0.03
+      errorLevel: 0.1
+      infoOnly: -0.2
+      duringMaintenance: -0.1
+    title:
+      - a fixed limit was reached on <node>
+      - a fixed limit was reached on a server that <observers> calls
+    summary:
+      - <lines>.
+      - <!node?>The error comes from a server that the log does not name.
+    advice:
+      lasting: <!node?>find out which server <observers> calls, and add that server's log
+      over: <!node?>find out which server <observers> calls, and add that server's log
+  rate-limit:
+    score:
+      base: 0.25
+      repeats: 0.07
+      sustained: 0.05
+      severalObservers: 0
+      errorLevel: 0.33
+      infoOnly: -0.1
+      duringMaintenance: -0.1
+      backlog: 0.33
+    title: calls from <observers> are rate-limited
+    summary:
+      - <lines>.
+      - These lines do not show who else uses that account.
 verify:
   - a new object of that type is created without an error, and the count has months of headroom
   - rejected requests that were never retried; similar counts that are near their limits

@@ -1,3 +1,4 @@
+import { authentication } from './authentication.ts';
 import { availability } from './availability/availability.ts';
 import { clockSkew } from './clock-skew.ts';
 import { leadership } from './consensus/leadership.ts';
@@ -7,6 +8,11 @@ import type { Detector } from './detector.ts';
 import { identity } from './identity.ts';
 import { idleWorker } from './idle-worker.ts';
 import { replication } from './replication.ts';
+import { dns } from './dns.ts';
+import { limits } from './limits.ts';
+import { memory } from './memory.ts';
+import { release } from './release.ts';
+import { storage } from './storage.ts';
 
 /** All detectors. Their order does not matter. */
 export const DETECTORS: readonly Detector[] = [
@@ -21,6 +27,12 @@ export const DETECTORS: readonly Detector[] = [
   replication,
   identity,
   // Resources and configuration
+  authentication,
+  dns,
+  limits,
+  memory,
+  release,
+  storage,
   // Requests
   // Messages and tasks
 ];

@@ -1,6 +1,7 @@
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import {
   AFTERMATH_MS,
+  contains,
   MIN_OUTAGE_MS,
   QUIET_GAP_MS,
   SAME_MOMENT_MS,
@@ -141,6 +142,14 @@ export function commonFeatures(
     infoOnly: episode.every(isInfo),
     duringMaintenance: expected.length / episode.length,
   };
+}
+
+/** Whether the culprit's process ended without a graceful shutdown during an episode or right after it. */
+export function exitsDuring({ episode, culprit }: StatedEpisode, { downtime }: ClusterTimeline): boolean {
+  const period = { startMs: episode[0].timeMs - SAME_MOMENT_MS, endMs: lastOf(episode).timeMs + TIMEOUT_MS };
+  return downtime.some(
+    ({ kind, node, startMs }) => kind === 'exit' && node === culprit && contains(period, startMs),
+  );
 }
 
 /** Whether a line is an error or fatal. */

@@ -1,0 +1,116 @@
+import type { Observation } from '../evidence/observation.ts';
+import { PEER_SUSPECTED, TIMED_OUT } from '../evidence/signal-groups.ts';
+import {
+  contains,
+  LONG_TIMEOUT_MS,
+  overlap,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
+import { distinct } from '../statistics/collections.ts';
+import { type Episode, lastOf } from '../timeline/episodes.ts';
+import { isInMaintenance } from '../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { isAddress } from '../topology/address.ts';
+import { hasOwnLog, type Node } from '../topology/node.ts';
+import type { Candidate, Detector } from './detector.ts';
+import { type StatedFault, statedCandidate, statedEpisodes } from './stated-fault.ts';
+
+/** The lookups of all nodes form one episode, because resolvers are shared. */
+const LOOKUPS: StatedFault = {
+  pattern: 'dns-failure',
+  message: 'lookups-fail',
+  signals: ['dns-failure'],
+  culprit: () => undefined,
+  gapMs: LONG_TIMEOUT_MS,
+  features: ({ episode }, timeline) => ({
+    severalNames: namesSought(episode).length > 1,
+    targetDown: episode.filter((line) => seeksStoppedNode(line, timeline)).length / episode.length,
+    contactLostFirst: lostContactFirst(episode, timeline),
+  }),
+};
+
+/** These need a working network, not a working resolver. */
+const CONTACT_LOST = [...TIMED_OUT, ...PEER_SUSPECTED, 'no-route'];
+
+/** Host names that cannot be resolved. */
+export const dns: Detector = {
+  id: 'dns',
+  patterns: ['dns-failure'],
+  detect: (timeline) =>
+    statedEpisodes(timeline, LOOKUPS).map(({ episode }) => candidateOf(episode, timeline)),
+};
+
+function candidateOf(episode: Episode, timeline: ClusterTimeline): Candidate {
+  const clients = distinct(episode.map(({ observer }) => observer));
+  const names = namesSought(episode);
+  const server = nameServerAtFault(episode, clients, timeline);
+  const span = { fromMs: episode[0].timeMs, toMs: lastOf(episode).timeMs, baseline: true };
+  const nameUnknown = !server && timeline.observations.has(['name-unknown'], span);
+  const culprit =
+    server ?? (clients.length === 1 ? clients[0] : nameUnknown ? onlyTarget(episode) : undefined);
+  const data = {
+    server,
+    name: names.length === 1 ? names[0] : undefined,
+    nameUnknown,
+    shared: !culprit && !nameUnknown,
+  };
+  return statedCandidate(timeline, { ...LOOKUPS, data: () => data }, { episode, culprit });
+}
+
+/** The host names that were looked up. An address in such a line is that of the name server. */
+function namesSought(episode: Episode): string[] {
+  const names = episode.flatMap(({ attrs, subjects }) => attrs.peer ?? subjects.map(({ name }) => name));
+  return distinct(names).filter((name) => !isAddress(name));
+}
+
+/** The one node that all lookups seek. */
+function onlyTarget(episode: Episode): Node | undefined {
+  const targets = distinct(episode.flatMap(({ subjects }) => subjects)).filter(
+    ({ name }) => !isAddress(name),
+  );
+  return targets.length === 1 ? targets[0] : undefined;
+}
+
+/** The name server that was down. If several clients fail, also the only one, or the only one that logged nothing. */
+function nameServerAtFault(
+  episode: Episode,
+  clients: readonly Node[],
+  timeline: ClusterTimeline,
+): Node | undefined {
+  const [startMs, endMs] = [episode[0].timeMs, lastOf(episode).timeMs];
+  const servers = timeline.nodes.filter(({ kind }) => kind === 'nameserver');
+  const down = servers.filter((server) =>
+    [
+      ...timeline.downtime.filter(({ node }) => node === server),
+      ...(timeline.maintenance.get(server) ?? []).filter(({ kind }) => kind !== 'startup'),
+    ].some((period) => overlap(period, { startMs, endMs }, SETTLE_MS)),
+  );
+  const silent = servers.filter((server) => !timeline.activity.get(server)?.count(startMs, endMs));
+  const suspects = clients.length > 1 ? [down, servers, silent] : [down];
+  return suspects.find((some) => some.length === 1)?.[0];
+}
+
+/** A container or pod that is not running has no DNS name. */
+function seeksStoppedNode({ subjects, timeMs }: Observation, timeline: ClusterTimeline): boolean {
+  return subjects.some(
+    (target) =>
+      hasOwnLog(target) &&
+      target.kind !== 'nameserver' &&
+      (isInMaintenance(timeline.maintenance, target, timeMs) ||
+        timeline.downtime.some((down) => down.node === target && contains(down, timeMs, TIMEOUT_MS))),
+  );
+}
+
+/** Whether a node had lost contact with another before its first lookup failed: then the network is the cause of both. */
+function lostContactFirst(episode: Episode, { observations }: ClusterTimeline): boolean {
+  const { timeMs } = episode[0];
+  const clients = new Set(episode.map(({ observer }) => observer));
+  return observations
+    .find(CONTACT_LOST, { fromMs: timeMs - LONG_TIMEOUT_MS, toMs: timeMs - SAME_MOMENT_MS })
+    .some(
+      ({ observer, subjects }) =>
+        subjects.length > 0 && [observer, ...subjects].some((node) => clients.has(node)),
+    );
+}

@@ -1,0 +1,125 @@
+import { factsOf } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
+import { AFTERMATH_MS, contains, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
+import { distinct } from '../statistics/collections.ts';
+import { isInMaintenance } from '../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { type Candidate, citeFact, type Detector, WEIGHT } from './detector.ts';
+import {
+  type StatedEpisode,
+  type StatedFault,
+  statedCandidate,
+  statedEpisodes,
+  statedFaults,
+} from './stated-fault.ts';
+
+/** A server or a machine has no connections, descriptors or workers left. */
+const CONNECTIONS: StatedFault = {
+  pattern: 'connection-exhaustion',
+  message: 'no-connections',
+  signals: ['connections-exhausted'],
+  recovery: ['overload-relieved'],
+  culprit: 'origin',
+};
+
+/** A client waits in vain for a connection from its own pool. */
+const POOL: StatedFault = {
+  pattern: 'connection-exhaustion',
+  message: 'pool-empty',
+  signals: ['pool-exhausted'],
+  recovery: ['overload-relieved'],
+  culprit: 'origin',
+  features: (stated, timeline) => ({ serverUnreachable: cannotConnect(stated, timeline) }),
+};
+
+const FIXED_LIMIT: StatedFault = {
+  pattern: 'limit-reached',
+  message: 'fixed-limit',
+  signals: ['limit-reached'],
+  culprit: 'origin',
+  gapMs: AFTERMATH_MS,
+};
+
+/** A rate limit belongs to an account, so all callers share one episode. */
+const RATE_LIMIT: StatedFault = {
+  pattern: 'limit-reached',
+  message: 'rate-limit',
+  signals: ['rate-limited'],
+  culprit: () => undefined,
+  minLines: 8,
+  features: (stated, timeline) => ({ backlog: fallsBehind(stated, timeline) }),
+};
+
+const CONNECT_FAILED = ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'];
+const TOO_MANY_REQUESTS = 429;
+
+/** Connections, pools, quotas and rate limits that are used up. */
+export const limits: Detector = {
+  id: 'limits',
+  patterns: ['connection-exhaustion', 'limit-reached'],
+  detect: (timeline) => [
+    ...statedFaults(timeline, CONNECTIONS).map((candidate) => sinceFlood(candidate, timeline)),
+    ...statedFaults(timeline, POOL),
+    ...statedFaults(timeline, FIXED_LIMIT),
+    ...statedEpisodes(timeline, RATE_LIMIT).map((stated) => rateLimitOf(stated, timeline)),
+  ],
+};
+
+/** A pool also runs dry when its server takes no connections. A pool that names no server is most likely a database's. */
+function cannotConnect({ episode: [first] }: StatedEpisode, { observations }: ClusterTimeline): boolean {
+  const isSameServer = ({ observer, subjects }: Observation): boolean =>
+    first.subjects.length > 0
+      ? observer === first.observer && subjects.some((node) => first.subjects.includes(node))
+      : observer.kind === undefined && subjects.some(({ kind }) => kind === 'database');
+  return observations
+    .find(CONNECT_FAILED, { fromMs: first.timeMs - QUIET_GAP_MS, toMs: first.timeMs + SETTLE_MS })
+    .some(isSameServer);
+}
+
+/** Connections run out because they are opened faster than closed: the fault began with the burst of lines that led up to it. */
+function sinceFlood(candidate: Candidate, timeline: ClusterTimeline): Candidate {
+  const { culprits, interval, evidence } = candidate;
+  const [flood] = factsOf(timeline, 'burst')
+    .filter(
+      ({ node, startMs, endMs }) =>
+        culprits.includes(node) &&
+        startMs < interval.startMs &&
+        startMs >= interval.startMs - AFTERMATH_MS &&
+        endMs >= interval.startMs - REACTION_MS &&
+        !isInMaintenance(timeline.maintenance, node, startMs),
+    )
+    .sort((a, b) => a.startMs - b.startMs);
+  if (flood === undefined) return candidate;
+  return {
+    ...candidate,
+    interval: { ...interval, startMs: flood.startMs },
+    evidence: [...evidence, ...citeFact(flood, WEIGHT.supporting).slice(0, 1)],
+  };
+}
+
+/** Blames the server whose access log shows the rejections, or else the callers. */
+function rateLimitOf(stated: StatedEpisode, timeline: ClusterTimeline): Candidate {
+  const candidate = statedCandidate(timeline, RATE_LIMIT, stated);
+  const rejections = factsOf(timeline, 'bad-requests').filter(
+    (fact) => fact.status === TOO_MANY_REQUESTS && overlap(fact, candidate.interval),
+  );
+  const blamed =
+    rejections.length > 0
+      ? rejections.map(({ node }) => node)
+      : stated.episode.map(({ observer }) => observer);
+  return {
+    ...candidate,
+    culprits: distinct(blamed),
+    evidence: [...candidate.evidence, ...rejections.flatMap((fact) => citeFact(fact, WEIGHT.supporting))],
+  };
+}
+
+/** Whether work queues up at a caller while it is throttled. */
+function fallsBehind({ episode }: StatedEpisode, timeline: ClusterTimeline): boolean {
+  return factsOf(timeline, 'queue').some((queue) =>
+    episode.some(
+      ({ observer, timeMs }) =>
+        contains(queue, timeMs) && queue.paces.some(({ stream }) => stream === observer.name),
+    ),
+  );
+}
