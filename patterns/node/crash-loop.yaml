@@ -212,7 +212,7 @@ reasons:
       - back up its data directory before letting it reinitialize
 findings:
   restarts:
-    score: { base: 0.8, fatal: 0.1, reported: 0.1 }
+    score: { base: 0.45, fatal: 0.42, reported: 0.38 }
     title:
       - <several?><node> exit soon after starting
       - <node> crashes on every start

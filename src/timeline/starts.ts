@@ -1,6 +1,5 @@
-import type { NodeActivity } from '../evidence/evidence.ts';
-import { isAfter, isStatusReport, type Observation } from '../evidence/observation.ts';
-import { UNREACHABLE } from '../evidence/signal-groups.ts';
+import { placeOf, placesOf } from '../evidence/evidence.ts';
+import { isAfter, type Observation } from '../evidence/observation.ts';
 import {
   MIN_OUTAGE_MS,
   REACTION_MS,
@@ -9,55 +8,20 @@ import {
   STARTUP_MS,
   SUSTAINED_MS,
 } from '../evidence/time.ts';
-import {
-  CRASH_REPORT,
-  FIRST_LINES_AGAIN,
-  NEW_PROCESS,
-  START_TOLD,
-} from '../scan/unworded-excerpt.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS, START_TOLD } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
-import type { Node } from '../topology/node.ts';
-import type { Observed } from './observed.ts';
-
-/** The start of a process. */
-export interface Start {
-  readonly timeMs: number;
-  /** The first line that shows it. */
-  readonly line: Observation;
-  /** The time of the node's last record before it; undefined if its log begins with this start. */
-  readonly previousMs: number | undefined;
-}
+import { EXIT_SIGNALS, type NodeLog, type Start } from './node-log.ts';
 
 /** Consecutive startup lines, in time order. */
 type Burst = [Observation, ...Observation[]];
 
-interface NodeLog {
-  readonly observed: Observed;
-  readonly node: Node;
-  readonly activity: NodeActivity;
-}
-
-const STARTUP_SIGNALS = [
-  'process-started',
-  'process-ready',
-  'unclean-shutdown-recovery',
-  FIRST_LINES_AGAIN,
-  NEW_PROCESS,
-  START_TOLD,
-];
-const EXIT_SIGNALS = [
-  'process-stopping',
-  'panic',
-  'startup-failed',
-  'process-killed',
-  'oom-killed',
-  CRASH_REPORT,
-];
+/** These state a start in known words. */
+const STATED = ['process-started', 'process-ready', 'unit-started', 'unclean-shutdown-recovery'];
+/** These suggest one: the first lines of the log recur, or keywords match. */
+const SUGGESTED = [FIRST_LINES_AGAIN, START_TOLD];
 /** Only a process that has been running for a while logs these. */
 const RUNNING_SIGNALS = [
   ...EXIT_SIGNALS,
-  'connection-timeout',
-  'connection-reset',
   'member-left',
   'pause-noted',
   'leader-stepped-down',
@@ -70,7 +34,8 @@ const POINTS = {
   banner: 3,
   ready: 1,
   recovery: 1,
-  newPid: 3,
+  unitStarted: 2,
+  newPid: 2,
   samePid: -3,
   /** For each template that the log also begins with. */
   firstLine: 1,
@@ -79,52 +44,44 @@ const POINTS = {
   gap: 1,
   longGap: 0.5,
   exitBefore: 2,
-  refused: 2,
+  refused: 1.5,
   unreachable: 1,
 };
 const POINTS_NEEDED = 4;
-const MAX_KEYWORD_STEPS = 6;
+/** Keywords alone count for at most this many steps, and a log that begins with the lower number begins with a start. */
+const KEYWORD_STEPS = { max: 6, opening: 2 };
 /** A restart leaves at least this gap in a log. */
 const MIN_GAP_MS = 300;
 /** In a container, every start gets the same small process ids. */
 const MAX_REUSED_PID = 10;
 /** A log can have this many records before the banner of its first start. */
 const MAX_PREAMBLE_RECORDS = 20;
+/** A template that recurs more often is routine, unless most occurrences have another sign of a start. */
+const MAX_RARE_REPEATS = 2;
 
-/** Finds the starts in a node's own log, in time order. */
-export function startsOf(observed: Observed, node: Node, activity: NodeActivity): Start[] {
-  const log = { observed, node, activity };
+/** Finds the starts that a node's own log shows, in time order. */
+export function startsOf(log: NodeLog): Start[] {
+  const bursts = burstsOf(log);
+  const opening = bursts.find((burst) => opensLog(log, burst));
   const starts: Start[] = [];
-  let previous: Burst | undefined;
-  for (const burst of burstsOf(log)) {
-    if (previous === undefined && opensLog(log, burst)) {
-      starts.push({ timeMs: activity.firstMs, line: keyLineOf(burst), previousMs: undefined });
-      previous = burst;
-    } else if (
-      !(previous && continuesStart(log, previous, burst)) &&
-      pointsOf(log, burst, previous) >= POINTS_NEEDED
-    ) {
-      starts.push({ ...gapBefore(log, burst[0]), line: burst[0] });
-      previous = burst;
+  if (opening) {
+    const line = opening.find(({ signal }) => signal === 'process-started') ?? opening[0];
+    starts.push({ timeMs: log.activity.firstMs, line, previousMs: undefined });
+  }
+  let current = opening && ([...opening] as Burst);
+  for (const burst of bursts.slice(opening ? bursts.indexOf(opening) + 1 : 0)) {
+    if (current && continuesStart(log, current, burst)) current.push(...burst);
+    else if (pointsOf(log, burst, current?.[0]) >= POINTS_NEEDED) {
+      starts.push(startAt(log, burst[0]));
+      current = [...burst];
     }
   }
   return starts;
 }
 
-function ownLines(
-  { observed, node }: NodeLog,
-  signals: readonly string[],
-  fromMs?: number,
-  toMs?: number,
-): Observation[] {
-  return observed.observations
-    .find(signals, { observer: node, fromMs, toMs, keywords: true, baseline: true })
-    .filter((line) => !isStatusReport(line) && (line.match === 'phrase' || line.signal === START_TOLD));
-}
-
 function burstsOf(log: NodeLog): Burst[] {
   const bursts: Burst[] = [];
-  for (const line of withoutRoutineLines(ownLines(log, STARTUP_SIGNALS))) {
+  for (const line of startupLines(log)) {
     const burst = bursts.at(-1);
     if (burst && belongsTo(log, burst, line)) burst.push(line);
     else bursts.push([line]);
@@ -132,42 +89,56 @@ function burstsOf(log: NodeLog): Burst[] {
   return bursts;
 }
 
-/** A log that was rotated begins with routine lines. They recur without a gap before them or a startup line nearby. */
-function withoutRoutineLines(lines: readonly Observation[]): Observation[] {
-  const isInferred = ({ signal }: Observation): boolean =>
-    signal === FIRST_LINES_AGAIN || signal === START_TOLD;
-  const slotOf = ({ timeMs }: Observation): number => Math.floor(timeMs / REACTION_MS);
-  const startSlots = new Set(lines.filter((line) => !isInferred(line)).map(slotOf));
-  const routine = new Set<number>();
-  for (const [templateId, repeats] of groupBy(lines.filter(isInferred), (line) => line.templateId)) {
-    const slots = [...new Set(repeats.map(slotOf))];
-    const alone = slots.filter((slot) => ![slot - 1, slot, slot + 1].some((near) => startSlots.has(near)));
-    if (alone.length > 12) routine.add(templateId);
+/** The lines that may belong to a start, without those that a log merely happens to begin with. */
+function startupLines(log: NodeLog): Observation[] {
+  const shutdowns = placesOf(log.lines(['process-stopping']));
+  const lines = log
+    .hints([...STATED, ...SUGGESTED, NEW_PROCESS])
+    .filter(
+      (line) => (line.match === 'phrase' || line.signal === START_TOLD) && !shutdowns.has(placeOf(line)),
+    );
+  const routine = new Set<Observation>();
+  const suggested = lines.filter(({ signal }) => SUGGESTED.includes(signal));
+  for (const same of groupBy(suggested, ({ signal, templateId }) => `${signal} ${templateId}`).values()) {
+    const alone = same.filter((line) => !hasOtherSign(log, line));
+    const isRoutine = alone.length > MAX_RARE_REPEATS && alone.length * 2 >= same.length;
+    for (const line of isRoutine ? same : []) routine.add(line);
   }
-  return lines.filter((line) => !isInferred(line) || !routine.has(line.templateId));
+  return lines.filter((line) => !routine.has(line));
+}
+
+function hasOtherSign(log: NodeLog, line: Observation): boolean {
+  const { timeMs } = line;
+  if (log.lines(STATED, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
+  const { previousMs = timeMs } = startAt(log, line);
+  return (
+    timeMs - previousMs >= MIN_GAP_MS &&
+    (hasNewPid(line) ||
+      exitBefore(log, line, previousMs - REACTION_MS) !== undefined ||
+      isRefused(log.reports(previousMs, timeMs)))
+  );
 }
 
 function belongsTo(log: NodeLog, burst: Burst, line: Observation): boolean {
   const last = burst.at(-1) ?? burst[0];
-  if (last.file === line.file && last.line === line.line) return true;
+  if (placeOf(last) === placeOf(line)) return true;
   if (line.timeMs - last.timeMs > REACTION_MS || line.timeMs - burst[0].timeMs > SETTLE_MS) return false;
   const isRepeat = burst.some(({ templateId }) => templateId === line.templateId);
-  if (isRepeat && gapMsOf(line) > SAME_MOMENT_MS * 0.9) return false;
-  return !(isRepeat && exitsBetween(log, burst[0], line));
+  const gapMs = line.timeMs - (line.previous?.timeMs ?? line.timeMs);
+  if (isRepeat && gapMs > (line.timeMs % 1_000 === 0 ? SAME_MOMENT_MS : 2 * MIN_GAP_MS)) return false;
+  return !exitsBetween(log, last, line);
 }
 
-function gapMsOf({ timeMs, previous }: Observation): number {
-  return timeMs - (previous?.timeMs ?? timeMs);
+/** The last exit line from a time up to a line. */
+function exitBefore(log: NodeLog, line: Observation, fromMs: number): Observation | undefined {
+  return log
+    .lines(EXIT_SIGNALS, fromMs, line.timeMs)
+    .findLast((exit) => !isAfter(exit, line) && placeOf(exit) !== placeOf(line));
 }
 
 function exitsBetween(log: NodeLog, first: Observation, last: Observation): boolean {
-  return ownLines(log, EXIT_SIGNALS, first.timeMs, last.timeMs).some(
-    (exit) => !isAfter(first, exit) && isAfter(last, exit),
-  );
-}
-
-function keyLineOf(burst: Burst): Observation {
-  return burst.find(({ signal }) => signal === 'process-started') ?? burst[0];
+  const exit = exitBefore(log, last, first.timeMs);
+  return exit !== undefined && (isAfter(exit, first) || placeOf(exit) === placeOf(first));
 }
 
 /** Whether a burst belongs to a start with which the log begins. */
@@ -177,89 +148,101 @@ function opensLog(log: NodeLog, burst: Burst): boolean {
   const sinceMs = first.timeMs - firstMs;
   const isEarly =
     sinceMs < MIN_OUTAGE_MS ||
-    (sinceMs < SETTLE_MS && count(firstMs, first.timeMs - 1) <= MAX_PREAMBLE_RECORDS);
-  const isStart = has(burst, 'process-started') || has(burst, 'process-ready') || keywordSteps(burst) >= 2;
-  return (
-    isEarly &&
-    isStart &&
-    !ownLines(log, RUNNING_SIGNALS, firstMs, first.timeMs).some(
-      (line) => !line.untimed && isAfter(first, line),
-    )
-  );
+    (sinceMs < SETTLE_MS &&
+      count(firstMs, first.timeMs - 1) <= MAX_PREAMBLE_RECORDS &&
+      !has(burst, FIRST_LINES_AGAIN));
+  const isStart =
+    has(burst, 'process-started') ||
+    has(burst, 'process-ready') ||
+    keywordSteps(burst) >= KEYWORD_STEPS.opening;
+  const hasRun = (): boolean =>
+    log.lines(RUNNING_SIGNALS, firstMs, first.timeMs).some((line) => !line.untimed && isAfter(first, line));
+  return isEarly && isStart && !hasRun();
 }
 
-/** A slow start, or one of several programs, logs in several bursts. A restart would repeat the first one. */
+/** A slow start, or a start of several programs, logs in several bursts. A restart would repeat the beginning. */
 function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
-  const sinceMs = burst[0].timeMs - start[0].timeMs;
+  const ready = start.findLast(({ signal }) => signal === 'process-ready');
+  const untilMs = ready ? ready.timeMs + SUSTAINED_MS : start[0].timeMs + STARTUP_MS;
   if (
-    sinceMs > (has(start, 'process-ready') ? SUSTAINED_MS : STARTUP_MS) ||
+    burst[0].timeMs > Math.min(untilMs, start[0].timeMs + STARTUP_MS) ||
     exitsBetween(log, start[0], burst[0])
   )
     return false;
-  const templates = new Set(start.map(({ templateId }) => templateId));
-  const isFirstLine = start[0].timeMs - log.activity.firstMs < SETTLE_MS && has(burst, FIRST_LINES_AGAIN);
-  return (
-    !isFirstLine &&
-    !burst.some(({ templateId, signal }) => signal !== START_TOLD && templates.has(templateId))
-  );
+  const banner = start.find(({ signal }) => signal === 'process-started');
+  const beginning = banner
+    ? [banner]
+    : [start[0], ...log.lines([FIRST_LINES], log.activity.firstMs, start[0].timeMs + REACTION_MS)];
+  const isRepeated = burst.some((line) => beginning.some(({ templateId }) => templateId === line.templateId));
+  return !isRepeated && !(has(burst, FIRST_LINES_AGAIN) && hasNewPid(burst[0]));
 }
 
-function pointsOf(log: NodeLog, burst: Burst, previous: Burst | undefined): number {
+function pointsOf(log: NodeLog, burst: Burst, lastStart: Observation | undefined): number {
   const [first] = burst;
-  const { timeMs, previousMs = timeMs } = gapBefore(log, first);
-  const reports = log.observed.observations
-    .find(UNREACHABLE, { subject: log.node, fromMs: previousMs, toMs: timeMs + SAME_MOMENT_MS })
-    .filter(({ observer }) => observer !== log.node);
-  const exit = ownLines(log, EXIT_SIGNALS, previousMs - MIN_OUTAGE_MS, first.timeMs).findLast((line) =>
-    isAfter(first, line),
-  );
-  const withPid = burst.filter(({ pid }) => pid !== undefined && pid > MAX_REUSED_PID);
-  const signs: Record<keyof typeof POINTS, number | boolean> = {
-    banner: has(burst, 'process-started'),
-    ready: has(burst, 'process-ready'),
-    recovery: has(burst, 'unclean-shutdown-recovery'),
-    newPid: has(burst, NEW_PROCESS),
-    samePid: withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid),
-    firstLine: new Set(
-      burst.filter(({ signal }) => signal === FIRST_LINES_AGAIN).map((line) => line.templateId),
-    ).size,
-    keywordStep: Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
-    gap: timeMs - previousMs >= MIN_GAP_MS,
-    longGap: timeMs - previousMs >= MIN_OUTAGE_MS,
-    exitBefore:
-      (exit !== undefined && (previous === undefined || !isAfter(previous[0], exit))) ||
-      first.before === 'farewell',
-    refused: reports.some(({ signal }) => signal === 'connection-refused'),
-    unreachable: reports.length > 0,
-  };
-  return Object.entries(POINTS).reduce(
-    (sum, [sign, points]) => sum + points * Number(signs[sign as keyof typeof POINTS]),
-    0,
-  );
+  const { timeMs, previousMs = timeMs } = startAt(log, first);
+  const reports = timeMs - previousMs >= MIN_GAP_MS ? log.reports(previousMs, timeMs) : [];
+  const exit = exitBefore(log, first, previousMs - MIN_OUTAGE_MS);
+  const withPid = burst.filter(({ pid = 0 }) => pid > MAX_REUSED_PID);
+  const firstLines = burst.filter(({ signal }) => signal === FIRST_LINES_AGAIN);
+  const signs: [keyof typeof POINTS, number | boolean][] = [
+    ['banner', has(burst, 'process-started')],
+    ['ready', has(burst, 'process-ready')],
+    ['recovery', has(burst, 'unclean-shutdown-recovery')],
+    ['unitStarted', has(burst, 'unit-started')],
+    ['newPid', has(burst, NEW_PROCESS) || firstLines.some(hasNewPid)],
+    ['samePid', !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid)],
+    ['firstLine', new Set(firstLines.map(({ templateId }) => templateId)).size],
+    ['keywordStep', Math.min(KEYWORD_STEPS.max, keywordSteps(burst))],
+    ['gap', timeMs - previousMs >= MIN_GAP_MS],
+    ['longGap', timeMs - previousMs >= MIN_OUTAGE_MS],
+    [
+      'exitBefore',
+      (exit !== undefined && !(lastStart && isAfter(lastStart, exit))) || first.before === 'farewell',
+    ],
+    ['refused', isRefused(reports)],
+    ['unreachable', reports.length > 0],
+  ];
+  return signs.reduce((sum, [sign, value]) => sum + POINTS[sign] * Number(value), 0);
 }
 
 function has(burst: Burst, signal: string): boolean {
   return burst.some((line) => line.signal === signal);
 }
 
+function hasNewPid({ pid, previousPid = pid }: Observation): boolean {
+  return pid !== undefined && pid !== previousPid;
+}
+
+function isRefused(reports: readonly Observation[]): boolean {
+  return reports.some(({ signal }) => signal === 'connection-refused');
+}
+
 function keywordSteps(burst: Burst): number {
   return new Set(burst.filter(({ signal }) => signal === START_TOLD).map(({ step }) => step)).size;
 }
 
-/** The gap in the node's logs that ends with a start. A few lines of the new process may precede its first startup line. */
-function gapBefore({ activity }: NodeLog, line: Observation): Pick<Start, 'timeMs' | 'previousMs'> {
+/** A start at the end of the gap before a line. A few records of the new process may precede the first known one. */
+export function startAt(log: NodeLog, line: Observation): Start {
+  const { activity } = log;
   const { timeMs } = line;
-  const inSameLog = line.previous?.timeMs;
-  const inAnyLog = activity.lastBefore(timeMs - SAME_MOMENT_MS);
-  if (inSameLog !== undefined && inSameLog <= timeMs - MIN_GAP_MS) {
-    const wentOn =
-      inAnyLog !== undefined && inAnyLog > inSameLog + REACTION_MS && inAnyLog < timeMs - REACTION_MS;
-    return { timeMs, previousMs: wentOn ? inAnyLog : inSameLog };
+  const inSameFile = Math.min(timeMs, line.previous?.timeMs ?? timeMs);
+  const exit = exitBefore(log, line, timeMs - REACTION_MS);
+  if (exit)
+    return {
+      line,
+      timeMs,
+      previousMs: Math.max(exit.timeMs, line.previous?.timeMs === undefined ? 0 : inSameFile),
+    };
+  if (timeMs - inSameFile >= MIN_GAP_MS) {
+    // A launcher logs only its starts, while the server that it runs has a file of its own.
+    const inAnyFile = activity.lastBefore(timeMs - SAME_MOMENT_MS) ?? inSameFile;
+    const wentOn = inAnyFile > inSameFile + REACTION_MS && inAnyFile < timeMs - REACTION_MS;
+    return { line, timeMs, previousMs: wentOn ? inAnyFile : inSameFile };
   }
-  for (let backMs = SAME_MOMENT_MS; backMs <= REACTION_MS; backMs += SAME_MOMENT_MS) {
-    const previousMs = activity.lastBefore(timeMs - backMs);
-    if (previousMs !== undefined && previousMs < timeMs - backMs - SAME_MOMENT_MS / 2)
-      return { timeMs: Math.min(timeMs, activity.firstAfter(timeMs - backMs) ?? timeMs), previousMs };
+  for (let atMs = timeMs - SAME_MOMENT_MS; atMs >= timeMs - REACTION_MS; atMs -= SAME_MOMENT_MS) {
+    const previousMs = activity.lastBefore(atMs);
+    if (previousMs !== undefined && previousMs < atMs - SAME_MOMENT_MS / 2)
+      return { line, timeMs: Math.min(timeMs, activity.firstAfter(atMs) ?? timeMs), previousMs };
   }
-  return { timeMs, previousMs: Math.min(timeMs, inSameLog ?? timeMs) };
+  return { line, timeMs, previousMs: inSameFile };
 }
