@@ -177,6 +177,45 @@ advice:
     - "find what happened to <node> at <time> (its log, locks, load, a change): the other services' errors trace back to it"
     - cap retries and shorten timeouts so that callers release threads and connections
     - put circuit breakers in front of it, so that its callers stay up without it
+findings:
+  errors:
+    score: { base: 0.25, errors: 0.12, sustained: 0.14, propagates: 0.08, timeouts: -0.2 }
+    title:
+      - <unknownCallee?>calls from <node> to another service fail
+      - failures cascade from <node> to <affected>
+      - requests to <node> fail with server errors
+    summary:
+      - '<!unknownCallee?><during>, <count:count:request> to <node> failed with server errors.'
+      - <unknownCallee?><lines>. These lines do not name the service that was called.
+      - Requests on <affected> failed at the same time, and <node> appears to be deepest in the call chain.
+      - <healthy> showed no such errors.
+      - <isProxy?>A proxy logs the errors of its upstream servers as its own.
+      - <noLog?>No log of <node> was given.
+    advice:
+      lasting:
+        - <unknownCallee?>find which service the failing calls of <node> go to, and add its log
+        - compare <node> with <healthy> (release, configuration, network), and find the errors behind these responses
+    against:
+      timeouts: most of the errors are timeouts
+  upstream:
+    score: { base: 0.14, typical: 0.24, named: 0.14, rare: -0.15, keptLogging: 0.1 }
+    title: <reporter> gets server errors from <upstream>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> failed.
+      - Its other servers show no such problem (<spared>).
+      - Another server answered <retried> of them.
+      - '<!named?>The access log does not name the upstream; check the error log.'
+    against:
+      no-typical: the requests got no response, not an error response
+  route:
+    score: { base: 0.5, otherRoutesFail: -0.25 }
+    title: <route> fails on <reporter>
+    summary:
+      - <during>, <count> of <among> requests for <route> got a server error.
+      - <others:count:other route was:other routes were> served normally.
+    advice:
+      lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
+      over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
 verify:
   - the most downstream component is back at its normal latency, and then each caller recovers on its own
   - 'renewed overload if all traffic returns at once; ramp it up in steps and monitor queues'

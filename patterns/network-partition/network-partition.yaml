@@ -190,6 +190,18 @@ advice:
     - find what partitioned <node> at <time> (firewall or route changes, link events in the kernel log, the switch), or it will recur
     - check that any replica on <node> has caught up before failing back
     - look for work that failed during the partition, and for writes that the minority side accepted
+findings:
+  upstream:
+    score: { base: 0.18, typical: 0.26, named: 0.14, rare: -0.15, keptLogging: 0.05 }
+    title: <reporter> cannot reach <upstream>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
+      - <unreachable?>They timed out while connecting; a host that is down looks the same.
+      - Its other servers show no such problem (<spared>).
+      - Another server answered <retried> of them.
+      - '<!named?>The access log does not name the upstream; check the error log.'
+    against:
+      no-typical: the access log shows no timeouts while connecting
 verify:
   - every node lists all others as reachable, and all replicas have caught up
   - writes accepted on both sides; clients left on the wrong side; a repeat with the next firewall change

@@ -216,6 +216,21 @@ findings:
     reasons_of: crash-loop
     title: <node> crashed
     summary: <node> exited with <quote>.
+  upstream:
+    score: { base: 0.22, typical: 0.22, named: 0.16, rare: -0.15, keptLogging: -0.35 }
+    title:
+      - <noneHealthy?><reporter> has no healthy server for <upstream>
+      - <reporter> gets no response from <upstream>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
+      - <refused?>That is typical of refused or reset connections.
+      - <noneHealthy?>The servers may be down, or only failing their health checks.
+      - Its other servers show no such problem (<spared>).
+      - Another server answered <retried> of them.
+      - '<!named?>The access log does not name the upstream; check the error log.'
+    against:
+      keptLogging: <upstream> kept logging
+      no-typical: connections timed out, while the host of a crashed process refuses them
 verify:
   - the node serves its share of traffic, has caught up, and has had no further unclean restart
   - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'

@@ -275,6 +275,13 @@ findings:
     title: requests on <node> are denied for lack of a permission
     summary:
       - <lines>.
+  rejected-requests:
+    score: { base: 0.6 }
+    title: <server> rejects requests as unauthorized (<status>)
+    summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
+    advice:
+      lasting: find which key, token or permission expired at <time>, on <server> or its callers
+      over: find which key, token or permission expired at <time>, on <server> or its callers
 verify:
   - each pair of components authenticates after both are restarted
   - checks loosened or secrets shared as a workaround; old credentials that still work

@@ -180,6 +180,65 @@ reasons:
     advice:
       - "find the session that holds the lock at <node> (pg_blocking_pids, the server's list of locks): an open or prepared transaction, or a migration blocked by one"
       - limit how long a transaction may stay open and how long a statement waits for a lock
+findings:
+  slow:
+    score:
+      base: 0.15
+      slowdown: 0.27
+      timeouts: 0.18
+      slowOperations: 0.2
+      heldWorkers: 0.35
+      callersWait: 0.07
+      sustained: 0.14
+      onlyProxy: -0.25
+    title:
+      - <node> became slow under <load> times the normal load
+      - <slowdown?><node> became slow, along with <affected>
+      - <slowdown?><node> became slow
+      - <heldWorkers?>requests tie up the workers of <node> for too long
+      - <slowOperations?>operations on <node> were slow
+      - <waiting?><node> responds too slowly
+      - requests from <node> time out
+    summary:
+      - <during>, durations in the log of <node> rose from a typical <usualMs:duration> to <slowMs:duration>.
+      - '<!slowdown?><lines>.'
+      - <slowdown?><waiting> logged <timeoutCount:count:timeout> waiting for it.
+      - '<!waiting?>Calls from <callers> wait for it.'
+      - <several?>Several instances were affected alike, which points to something they share.
+      - '<!slowdown?><!slowOperations?><timeouts?>A paused or partitioned server looks the same to its callers.'
+    advice:
+      lasting:
+        - find the source of the <load> times higher load from <time> on (users, a batch job, a crawler, retries); shed it or add instances
+        - <heldWorkers?>find what requests on <node> wait for (slow log, a worker's stack, database locks); more workers or a longer timeout will not fix it
+        - <several?>find what <node> all wait for from <time> on (a database, a cache, another service), and add its log
+    against:
+      onlyProxy: <node> only waits for its backends
+      no-slowdown: no logged duration rose
+  upstream:
+    score: { base: 0.22, typical: 0.2, named: 0.12, rare: -0.15, keptLogging: 0.03 }
+    title:
+      - <slow?><upstream> became slow
+      - requests from <reporter> to <upstream> time out
+    summary:
+      - <slow?><during>, <count> of <among> requests from <reporter> to <upstream> took about <tookMs:duration>.
+      - <slow?>They normally take <usualMs:duration>.
+      - <timeout?><during>, <count> of <among> requests from <reporter> to <upstream> timed out. A paused or partitioned server looks the same.
+      - Its other servers show no such problem (<spared>).
+      - Another server answered <retried> of them.
+      - '<!named?>The access log does not name the upstream; check the error log.'
+  route:
+    score: { base: 0.5, otherRoutesFail: -0.25 }
+    title:
+      - <slow?><route> became slow on <reporter>
+      - <route> times out on <reporter>
+    summary:
+      - <slow?><during>, <count> of <among> requests for <route> took about <tookMs:duration>.
+      - <slow?>They normally take <usualMs:duration>.
+      - <timeout?><during>, <count> of <among> requests for <route> timed out.
+      - <others:count:other route was:other routes were> served normally.
+    advice:
+      lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
+      over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
 verify:
   - the slow operation is back at its usual percentiles under the same load, at the component and at the edge
   - 'more errors and retries, if timeouts were shortened'

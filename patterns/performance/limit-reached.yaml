@@ -116,6 +116,13 @@ findings:
     summary:
       - <lines>.
       - These lines do not show who else uses that account.
+  rejected-requests:
+    score: { base: 0.6 }
+    title: <server> rejects requests as rate-limited (<status>)
+    summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
+    advice:
+      lasting: find which rate limit on <server> was lowered at <time>, or who shares it
+      over: find which rate limit on <server> was lowered at <time>, or who shares it
 verify:
   - a new object of that type is created without an error, and the count has months of headroom
   - rejected requests that were never retried; similar counts that are near their limits

@@ -176,6 +176,22 @@ advice:
     - find what paused <node> at <time> (garbage collection log, hypervisor events, SIGSTOP, swap)
     - check whether it acted on a lease or leadership that it lost during the pause
     - set lease and session times above the longest expected pause, and fence late writers
+findings:
+  upstream:
+    score: { base: 0.22, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: -0.35 }
+    title: <upstream> did not respond to <reporter>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> timed out.
+      - Its other servers show no such problem (<spared>).
+      - Another server answered <retried> of them.
+    against:
+      keptLogging: <upstream> kept logging
+  silent-callee:
+    score: { base: 0.68 }
+    title: <node> completed no requests, and calls from <caller> timed out
+    summary:
+      - <during>, <node> logged nothing, while <caller> logged <count:count:timeout>. Request logs show that its calls go there.
+      - A paused process, one that is blocked on a dependency, and a partition look the same here.
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
   - actions taken under an expired lease; slower crash detection if leases were lengthened

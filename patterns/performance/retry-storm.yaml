@@ -167,6 +167,20 @@ advice:
     - 'find why calls to <node> failed at <time>, and how many layers retry them: the next brief failure will restart the storm'
     - retry in one layer only, with exponential backoff, jitter and a retry budget
     - reject early and cheaply when overloaded
+findings:
+  retries:
+    score: { base: 0.3, rate: 0.15, retries: 0.18, rejections: 0.1, severalCallers: 0.1, unreachable: -0.3 }
+    title: retries multiplied the load on <node>
+    summary: <during>, <reporters> logged <rate> retries and rejections per second.
+    against:
+      unreachable: the retries did not reach the server
+      no-retries: no line reports a retry
+  no-backoff:
+    score: { base: 0.45, rate: 0.1 }
+    title: <node> retries without backoff
+    summary:
+      - <during>, <node> logged <rate> failed calls per second and <factor> times as many lines as normal, so the same requests are being retried.
+      - The calls went to <affected>.
 verify:
   - attempts per request are back near one, and stay there when a dependency failure is injected
   - 'a higher error rate at the edge, since fewer retries expose brief faults to users'

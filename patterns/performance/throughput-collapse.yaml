@@ -178,6 +178,20 @@ advice:
   over:
     - find what <node> waited for from <time> on (lock, pool, disk, one partition), and check that the backlog has drained
     - add capacity only where the bottleneck was
+findings:
+  overload:
+    score: { base: 0.22, rejections: 0.15, sustained: 0.15 }
+    title: <node> is overloaded and rejects or delays work
+    summary: <lines>.
+  backlog:
+    score: { base: 0.45, lessWork: 0.2 }
+    title:
+      - <lessWork?>a backlog built up while throughput of <node> dropped
+      - <reporter> reports a growing backlog
+    summary:
+      - <field> in the log of <reporter> rose from <from> to <to> <during>.
+      - <lessWork?>Meanwhile <node> logged much less work than before.
+      - "<!lessWork?>No log shows lower throughput: load may exceed capacity, or the consumer's log is missing."
 verify:
   - completed work is back at its usual rate under the same offered load
   - 'higher latency from the remaining backlog; drain it in steps'

@@ -13,6 +13,10 @@ import { limits } from './limits.ts';
 import { memory } from './memory.ts';
 import { release } from './release.ts';
 import { storage } from './storage.ts';
+import { cascade } from './requests/cascade.ts';
+import { latency } from './requests/latency.ts';
+import { load } from './requests/load.ts';
+import { upstreams } from './requests/upstreams.ts';
 
 /** All detectors. Their order does not matter. */
 export const DETECTORS: readonly Detector[] = [
@@ -34,5 +38,9 @@ export const DETECTORS: readonly Detector[] = [
   release,
   storage,
   // Requests
+  upstreams,
+  latency,
+  cascade,
+  load,
   // Messages and tasks
 ];

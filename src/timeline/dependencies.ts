@@ -1,4 +1,8 @@
-import type { Node } from '../topology/node.ts';
+import { type FactOf, factsOf } from '../evidence/evidence.ts';
+import { distinct } from '../statistics/collections.ts';
+import { hostOf } from '../topology/address.ts';
+import { hasOwnLog, type Node } from '../topology/node.ts';
+import { instancesCalled, serviceCalled } from '../topology/service-called.ts';
 import type { Observed } from './observed.ts';
 
 /** For each node, the nodes that it calls directly or indirectly. */
@@ -26,8 +30,42 @@ export function dependsOn(dependencies: Dependencies, caller: Node, callee: Node
   return caller !== callee && dependencies.get(caller)?.has(callee) === true;
 }
 
+/** Those of some nodes that call none of the others. Nodes that call each other are equally deep. */
+export function deepestOf(dependencies: Dependencies, nodes: readonly Node[]): Node[] {
+  const among = new Set(nodes);
+  const isBelow = (callee: Node, caller: Node): boolean =>
+    among.has(callee) && callee !== caller && !dependsOn(dependencies, callee, caller);
+  return [...among].filter((node) => ![...(dependencies.get(node) ?? [])].some((one) => isBelow(one, node)));
+}
+
+/**
+ * The known nodes that the failed requests of an access log were sent to: the servers if only some were affected or their
+ * logs are at hand, otherwise their service.
+ */
+export function upstreamsOf(
+  { knownNodes }: Pick<Observed, 'knownNodes'>,
+  { node: proxy, service, servers, spared }: FactOf<'bad-requests' | 'bad-route'>,
+): Node[] {
+  // A sidecar's inbound requests go to the application beside it.
+  if (service !== undefined && serviceCalled(service) === undefined) return [proxy];
+  const others = knownNodes.filter((node) => node !== proxy);
+  const named = distinct(servers.flatMap((server) => nodeAt(server, others) ?? []));
+  if (spared.length > 0 || named.some(hasOwnLog)) return named;
+  const instances = instancesCalled(service, others);
+  return instances.length > 0 ? instances : named;
+}
+
+/** The node with a name or an address. The port decides between nodes that share a host. */
+function nodeAt(server: string, nodes: readonly Node[]): Node | undefined {
+  const host = hostOf(server);
+  const port = Number(server.slice(server.lastIndexOf(':') + 1));
+  const atHost = nodes.filter(({ name, hosts }) => name.toLowerCase() === host || hosts.has(host));
+  return atHost.length === 1 ? atHost[0] : atHost.find(({ ports }) => ports.has(port));
+}
+
 /** Infers who calls whom from request logs and from failed calls. Members of one cluster do not depend on each other. */
-export function dependenciesOf({ observations, callGraph }: Observed): Dependencies {
+export function dependenciesOf(observed: Observed): Dependencies {
+  const { observations, callGraph } = observed;
   const reports = new Map<Node, Map<Node, number>>();
   for (const { observer, subjects, weight } of observations.find(CALL_FAILED)) {
     const [subject] = subjects;
@@ -44,6 +82,8 @@ export function dependenciesOf({ observations, callGraph }: Observed): Dependenc
     );
     direct.set(caller, [...(direct.get(caller) ?? []), ...callees]);
   }
+  for (const fact of factsOf(observed, 'bad-requests'))
+    direct.set(fact.node, distinct(direct.get(fact.node) ?? [], upstreamsOf(observed, fact)));
   return new Map([...direct.keys()].map((caller) => [caller, reachableFrom(caller, direct)]));
 }
 
