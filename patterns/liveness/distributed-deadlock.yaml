@@ -176,6 +176,19 @@ reasons:
     advice:
       - 'find what held the locks that <node> waited for at <time>: either one long transaction or several waiting in a cycle'
       - keep transactions short, and take locks in one fixed order
+findings:
+  reported:
+    score: { base: 0.75, repeats: 0.12, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: 0 }
+    title: transactions deadlock on <node>
+    summary: <lines>.
+  wait-cycle:
+    score: { base: 0.8, repeats: 0.12 }
+    title:
+      - <betweenNodes?><node> wait for each other
+      - lock waits form a cycle on <node>
+    summary:
+      - <lines>.
+      - The holders of these locks wait for each other.
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

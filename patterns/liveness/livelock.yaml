@@ -184,6 +184,31 @@ advice:
     - find what <node> kept retrying from <time> on, and what stopped it
     - add jitter and a limit to retries, then a dead-letter queue
     - let one participant win (priorities, ordered locks)
+findings:
+  stalled-counter:
+    score: { base: 0.4, countsAttempts: 0.5 }
+    title: <node> stayed busy without progress
+    summary: <during>, "<growing>" grew by <grownBy> while "<stuck>" did not change.
+    against:
+      no-countsAttempts: The growing counter is of failures or waiting work, which add up in any lasting fault.
+  handoff-loop:
+    score: { base: 0.4, many: 0.25, severalItems: 0.2, retried: -0.55, duringDowntime: -0.3 }
+    title: <node> pass the same work back and forth
+    summary: <during>, they handled the same <ids:count:work item> in turn, <times:count:time> in total. Other items appear once.
+    against:
+      retried: The work failed and was retried, not handed back.
+      duringDowntime: A process exited at the time, so its work was repeated.
+  processing-timeout:
+    score: { base: 0.75, repeats: 0.1, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
+    title: messages on <node> exceed the processing timeout and are redelivered
+    summary: <lines>.
+    advice:
+      lasting: reduce the batch size of <node> or give it more time (max.poll.interval.ms, consumer_timeout), and find why it is slow
+      over: reduce the batch size of <node> or give it more time (max.poll.interval.ms, consumer_timeout), and find why it is slow
+  reported:
+    score: { base: 0.38, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: <node> reports stalled work
+    summary: <lines>.
 verify:
   - completions rise with attempts; the same item is not attempted twice in a row
   - work that was set aside (dead letters, the stopped participant) and is not yet processed or reported

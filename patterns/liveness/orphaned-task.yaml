@@ -140,6 +140,19 @@ advice:
   over:
     - check that the tasks which <node> held at <time> were finished, and only once
     - give each claim a lease that the worker renews, and a reaper that requeues expired tasks
+findings:
+  abandoned:
+    score: { base: 0.2, othersCompleted: 0.48 }
+    title: <node> left <tasks> unfinished
+    summary:
+      - Its process exited at <time> in the middle of this work.
+      - No log shows it being resumed for <idle:duration>, while a task normally takes <usual:duration>.
+    against:
+      no-othersCompleted: Few other tasks were completed either.
+  lease-expired:
+    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: <observers> reported tasks abandoned by their workers
+    summary: <lines>.
 verify:
   - every task in progress has a live owner; when a worker is killed in a test, its task is taken over
   - 'duplicate side effects from requeued tasks whose old owner was still alive'

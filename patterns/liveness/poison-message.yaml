@@ -154,6 +154,50 @@ reasons:
     verify:
       - the requests or jobs that threw succeed, and that exception has stopped on all instances
       - work that failed or was left incomplete; more such values that have not been read yet
+findings:
+  failing-task:
+    score: { base: 0.15, repeats: 0.15, othersSucceed: 0.55 }
+    title: no worker can complete <tasks>
+    summary:
+      - <during>, <workers> failed <failures:count:time>, while <succeeded:count:other task> succeeded.
+      - The task itself is at fault, and nothing removed it from the queue.
+    against:
+      no-othersSucceed: Other tasks did not succeed either.
+  retried:
+    score: { base: 0.55, repeats: 0.15, parseError: 0.17, duringMaintenance: -0.4, failsToStart: -0.55 }
+    title:
+      - <parseError?><node> keeps retrying data that it cannot parse
+      - <node> keeps failing on the same input
+    summary:
+      - '<during>, <node> failed <times:count:time> with an identical error: <quote>.'
+      - It will keep failing until that data is removed or the code is fixed.
+    against:
+      failsToStart: The error occurs before the process is ready, so it concerns its own files.
+  bad-input:
+    score: { base: 0.1, repeats: 0.1, sustained: 0.03, severalObservers: 0, errorLevel: 0.03, infoOnly: 0, duringMaintenance: -0.3, workedBefore: 0.36 }
+    title: code on <node> throws exceptions on unexpected input
+    summary:
+      - <lines>.
+      - <workedBefore?>It logged no such error before.
+    against:
+      no-workedBefore: Such errors were logged earlier too.
+  head-of-line:
+    score: { base: 0.62, sameMessage: 0.2 }
+    title:
+      - <sameMessage?><node> fails repeatedly on one message, blocking the rest
+      - <node> failed repeatedly while messages queued up
+    summary:
+      - <node> logged <tries:count:error> about the message that it was processing at <time>.
+      - '<!sameMessage?><node> processed nothing and logged fewer errors than messages, as when the first message is retried. The errors do not identify it.'
+      - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
+      - The backlog drained by <drained:time>.
+  too-large:
+    score: { base: 0.68, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: messages of <node> exceed a size limit
+    summary: <lines>.
+    advice:
+      lasting: compare the size in the quoted lines with the limit; shrink the messages of <node>, or raise the limit on the producer, every server and the consumers
+      over: compare the size in the quoted lines with the limit; shrink the messages of <node>, or raise the limit on the producer, every server and the consumers
 verify:
   - the queue is draining, and redeliveries fall to zero
   - 'valid messages sent to the dead letter queue along with the bad one'

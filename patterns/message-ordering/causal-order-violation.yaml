@@ -165,6 +165,11 @@ advice:
   over:
     - compare the events of <node> from <time> on by logical clock, not wall clock, to confirm the violation
     - pass causal tokens (session, version vector, last seen index) along with requests
+findings:
+  reported:
+    score: { base: 0.55, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: <node> sees effects before their causes
+    summary: <lines>.
 verify:
   - a checker that reads what it wrote finds no violation for an hour of usual load
   - 'higher tail latency from reads that wait for their dependencies'

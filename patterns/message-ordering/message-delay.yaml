@@ -173,6 +173,33 @@ advice:
     - find where messages waited from <time> on (queue depth, the handling times of <node>), and whether any arrived too late to be useful
     - add consumers or speed up the handler
     - drop or expire what is too old to matter
+findings:
+  late-arrivals:
+    score: { base: 0.2, delay: 0.15, sustained: 0.25, oneSender: 0.15, requestIds: -0.15, slowReceiver: -0.4, reordered: -0.15, duringMaintenance: -0.3 }
+    title: messages from <from> reach <receiver> late
+    summary:
+      - <during>, <count:count:message> took about <late:duration> from <from> to <receiver>, measured between lines with the same ID. Normally they take <usual:duration>.
+      - <oneSender?>Messages from another sender arrived in time.
+    against:
+      slowReceiver: The receiver itself took that long to process each message.
+      duringMaintenance: A node was being started or stopped on purpose at the time.
+  backlog:
+    score: { base: 0.5, longWait: 0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
+    title:
+      - <isFlood?>messages arrived faster than <node> could process them
+      - a message backlog built up for <node>
+    summary:
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.
+      - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
+      - The backlog drained by <drained:time>.
+      - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.
+    advice:
+      lasting: <isFlood?>find who sends more to <node> from <time> on, and throttle it or add instances
+      over: <isFlood?>find who sends more to <node> from <time> on, and throttle it or add instances
+  reported:
+    score: { base: 0.42, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.35, duringMaintenance: -0.3 }
+    title: messages reach <node> late
+    summary: <lines>.
 verify:
   - the age of the oldest message is back at its usual value and stays there at peak load
   - more downstream load from faster consumers; changes in ordering and prefetch

@@ -204,6 +204,50 @@ advice:
     - list the messages that are missing at <node> from <time> on, and resend them while the source still has them
     - find the hop between where a lost message was last seen and where it is first missing
     - confirm only after durable storage on enough replicas, acknowledge only after processing
+findings:
+  sequence-gap:
+    score: { base: 0.25, many: 0.25, loggedBySender: 0.45, sharedCounter: -0.3, failedInstead: -0.3 }
+    title: messages to <node> were lost
+    summary:
+      - <during>, its log lacks <missing> of <total:count:sequence number>.
+      - The numbers are in the field "<field>".
+      - <sender> logged sending them.
+    against:
+      failedInstead: About as many errors were logged, so the messages arrived and failed.
+      sharedCounter: Numbers are missing from the start of the log, so other nodes may draw from the same counter.
+  unhandled:
+    score: { base: 0.3, many: 0.3, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
+    title: <receiver> left requests or messages unhandled (<missing> in total)
+    summary:
+      - <during>, <missing> of <total:count:ID> logged by <senders> never appeared in the lines that normally follow on <receiver>.
+      - The IDs are in the field "<field>".
+      - <ofSender?>Those from another sender arrived.
+    against:
+      failedInstead: About as many requests failed with an error, so they were not lost silently.
+      duringMaintenance: A node was being started or stopped on purpose at the time.
+  skipped:
+    score: { base: 0.5, longWait: 0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
+    title: messages from <senders> never reached <node>
+    summary:
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.
+      - About <depth:count:message> never arrived, though later ones did.
+  reported:
+    score: { base: 0.3, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.1, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: messages on <node> are dropped or unacknowledged
+    summary: <lines>.
+    against:
+      duringMaintenance: A node was being started or stopped on purpose at the time.
+  truncated:
+    score: { base: 0.65, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: 0 }
+    title: <node> reports that acknowledged messages are missing
+    summary: <lines>.
+    advice:
+      lasting: 'note the offsets in the log of <node>, and find why they are gone: retention shorter than a consumer''s downtime, or an out-of-sync leader'
+      over: 'note the offsets in the log of <node>, and find why they are gone: retention shorter than a consumer''s downtime, or an out-of-sync leader'
+  slow-consumer:
+    score: { base: 0.62, repeats: 0.08, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
+    title: <node> drops messages that a consumer did not read in time
+    summary: <lines>.
 verify:
   - as many messages consumed as published over a full run, no gaps in the sequence
   - 'duplicates from resending messages that did arrive; handlers must be idempotent'

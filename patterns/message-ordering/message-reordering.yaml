@@ -170,6 +170,20 @@ advice:
     - 'check the state of the keys whose messages arrived out of order at <node> from <time> on: an older update may have won'
     - process each key on one consumer at a time
     - drop an update whose version is lower than the stored one
+findings:
+  out-of-order:
+    score: { base: 0.15, sentInOrder: 0.52, reported: 0.15, lateShare: 0.15, duringMaintenance: -0.25 }
+    title: messages reach <node> out of order
+    summary:
+      - <during>, <late> of <among:count:message> arrived after one with a higher number, typically by <places:count:position>.
+      - The numbers are in the field "<field>".
+      - <sender> had logged them in order.
+    against:
+      no-sentInOrder: No sender logged them in order, so concurrent processing explains it.
+  reported:
+    score: { base: 0.48, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: messages reach <node> out of order
+    summary: <lines>.
 verify:
   - no older version overwrites a newer one; sequence numbers of each key only increase
   - 'a growing backlog, since one consumer or one in-flight request per key reduces throughput'

@@ -192,6 +192,17 @@ findings:
       - <field> in the log of <reporter> rose from <from> to <to> <during>.
       - <lessWork?>Meanwhile <node> logged much less work than before.
       - "<!lessWork?>No log shows lower throughput: load may exceed capacity, or the consumer's log is missing."
+  stalled-consumer:
+    score: { base: 0.5, longWait: 0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
+    title: <node> consumed no messages while more arrived
+    summary:
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.
+      - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
+      - The backlog drained by <drained:time>.
+      - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.
+    advice:
+      lasting: 'check the subscription of <node> on the broker: unacknowledged messages mean a hung handler (take a stack dump before restarting); no subscription means that the process or its connection is gone'
+      over: 'find what blocked <node> from <time> on: the broker connection, a call without a timeout, garbage collection, the host'
 verify:
   - completed work is back at its usual rate under the same offered load
   - 'higher latency from the remaining backlog; drain it in steps'

@@ -195,6 +195,17 @@ advice:
     - use compare-and-set, versions or atomic updates instead of read-modify-write
     - acknowledge writes only after a majority has them
 findings:
+  racing-updates:
+    score: { base: 0.8, many: 0.13, rolledBack: -0.65, redelivered: -0.65, acrossRestart: -0.75 }
+    title: updates on <node> overwrite each other
+    summary:
+      - In <clashes:count:case>, two updates started from the same value, so one of the two was lost.
+      - The value is in the field "<field>".
+      - Each pair has the same "<key>".
+    against:
+      rolledBack: About as many requests failed, so their updates may have been rolled back.
+      redelivered: The same message was logged twice.
+      acrossRestart: A restart separates the two updates, and state in memory starts over.
   writes-discarded:
     score: { base: 0.35, repeats: 0.05, sustained: 0.05, severalObservers: 0, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.3 }
     title: <node> discarded writes

@@ -126,6 +126,13 @@ advice:
   over:
     - find which participant <node> waited for at <time>, from the last step each logged
     - give every barrier a timeout that reports the missing participant
+findings:
+  barrier-timeout:
+    score: { base: 0.52, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: a barrier timed out on <observers>
+    summary:
+      - <lines>.
+      - Some participants did not reach it in time.
 verify:
   - all participants report the same phase, and the barrier opens
   - 'missing output from steps that were skipped as a workaround'

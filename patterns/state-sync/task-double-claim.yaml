@@ -134,6 +134,28 @@ advice:
     - find what was written twice for the tasks that had two owners from <time> on (<node>)
     - claim in one atomic step (UPDATE ... WHERE state = 'free' and one changed row, SELECT ... FOR UPDATE SKIP LOCKED, compare-and-swap on a version)
     - put a unique constraint on the running claim of a task
+findings:
+  overlapping-claims:
+    score: { base: 0.25, many: 0.18, exclusiveBefore: 0.47 }
+    title: tasks of <node> were held by two workers at once
+    summary:
+      - A second worker claimed <tasks> while the first was still working, typically <after:duration> later.
+      - A task normally takes <usual:duration>, so these may have outlasted their lease.
+    against:
+      no-exclusiveBefore: Tasks overlapped from the start, so the system may run them twice on purpose.
+  shared-ids:
+    score: { base: 0.6, many: 0.2, replicas: -0.6, memberJoining: -0.6 }
+    title: <node> processed the same tasks
+    summary:
+      - <during>, both logged the same <ids:count:ID>, typically <apart:duration> apart. Previously each appeared on only one of them.
+      - The IDs are in the field "<field>".
+    against:
+      replicas: The nodes are replicas, which are meant to apply the same work.
+      memberJoining: A member was joining at the time and had to catch up.
+  claim-lost:
+    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    title: tasks are taken from <node> before they finish
+    summary: <lines>.
 verify:
   - each task has one owner under the concurrency that caused the double claim
   - side effects of the second run of each task; claims that wait for a lock

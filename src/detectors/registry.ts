@@ -1,22 +1,26 @@
 import { authentication } from './authentication.ts';
 import { availability } from './availability/availability.ts';
+import { backlog } from './backlog.ts';
 import { clockSkew } from './clock-skew.ts';
 import { leadership } from './consensus/leadership.ts';
 import { quorumLoss } from './consensus/quorum-loss.ts';
 import { splitBrain } from './consensus/split-brain.ts';
+import { contention } from './contention.ts';
+import { delivery } from './delivery.ts';
 import type { Detector } from './detector.ts';
+import { dns } from './dns.ts';
 import { identity } from './identity.ts';
 import { idleWorker } from './idle-worker.ts';
-import { replication } from './replication.ts';
-import { dns } from './dns.ts';
 import { limits } from './limits.ts';
 import { memory } from './memory.ts';
 import { release } from './release.ts';
+import { replication } from './replication.ts';
 import { storage } from './storage.ts';
 import { cascade } from './requests/cascade.ts';
 import { latency } from './requests/latency.ts';
 import { load } from './requests/load.ts';
 import { upstreams } from './requests/upstreams.ts';
+import { tasks } from './tasks/tasks.ts';
 
 /** All detectors. Their order does not matter. */
 export const DETECTORS: readonly Detector[] = [
@@ -43,4 +47,8 @@ export const DETECTORS: readonly Detector[] = [
   cascade,
   load,
   // Messages and tasks
+  delivery,
+  backlog,
+  contention,
+  tasks,
 ];
