@@ -179,6 +179,23 @@ advice:
     - find what changed on the links of <node> at <time> (firewall rule, route, MTU, switch port), or it will recur
     - check that all members agree on the membership again
     - enable pre-vote, check-quorum or indirect probes where the system has them
+findings:
+  link:
+    score: { base: 0 }
+    title:
+      - <mutualLink?><node> could not reach each other
+      - <singleLink?><from> could not reach <to>
+      - only some links of <node> failed
+    summary:
+      - <during>, <from> could not reach <to>.
+      - <mutualLink?>The other direction failed too.
+      - <unaffected> reported no loss, so only some links failed.
+      - <hearers> still received messages from <center>, so that direction worked.
+      - <refusedWhileRunning?><center> kept running while its port refused connections; check its listen address and firewall.
+    against:
+      noRoute: there was no route at all
+      silent: <center> logged nothing meanwhile
+      no-singleLink: several links of <center> failed at once
 verify:
   - each node reaches each other one, in both directions, on the cluster ports
   - the same rule, route or switch affecting other pairs; the excluded node not catching up

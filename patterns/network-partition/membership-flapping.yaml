@@ -175,6 +175,21 @@ advice:
   over:
     - 'check the link, CPU quota and garbage collection of <node> from <time> on against the heartbeat timeout: the flapping may resume'
     - give the failure detector more slack (timeout, multiplier, session time) if the member was only slow
+findings:
+  flapping:
+    score: { base: 0 }
+    title:
+      - <rejoins?><node> dropped out and rejoined <times:count:time>
+      - <node> became unreachable <times:count:time>
+    summary:
+      - <during>, contact between <node> and <partners> was lost <times:count:time>.
+      - <rejoins?>It was restored in between.
+      - <!rejoins?>No recovery is logged, but the errors stopped in between.
+      - A flapping link and a repeatedly paused process both look like this.
+    against:
+      exited: the log of <node> shows that its process ended
+      silent: <node> logged nothing while it was unreachable
+      no-rejoins: no line shows that <node> rejoined in between
 verify:
   - the membership stays unchanged for an hour, under load
   - the removed member not catching up; slower failure detection if the timeout was raised

@@ -202,6 +202,25 @@ findings:
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       no-typical: the access log shows no timeouts while connecting
+  isolated:
+    score: { base: 0 }
+    title:
+      - <keywords?><node> may have lost its network
+      - <partners?><several?><node> were partitioned from <partners>
+      - <node> was partitioned from <partners>
+    summary:
+      - <during>, <node> could not reach <lost>.
+      - <!lost?><during>, <witnesses> could not reach <node>.
+      - <lost?><witnesses> lost contact with <node> too.
+      - <noRoute?>There was no route between them.
+      - <logging?><node> kept logging, so this was no crash or pause.
+      - '<!logging?><!noRoute?>No log shows whether <node> kept running: a paused process and a failed host look the same.'
+    against:
+      exited: the log of <node> shows that its process ended
+      silent: <node> logged nothing meanwhile, and a partitioned process keeps logging
+      refused: connections were refused, so the network delivered them
+      readTimeouts: requests timed out on open connections, which a slow or paused server also causes
+      no-reportsLoss: <node> did not report losing anyone itself
 verify:
   - every node lists all others as reachable, and all replicas have caught up
   - writes accepted on both sides; clients left on the wrong side; a repeat with the next firewall change

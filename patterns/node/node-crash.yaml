@@ -231,6 +231,18 @@ findings:
     against:
       keptLogging: <upstream> kept logging
       no-typical: connections timed out, while the host of a crashed process refuses them
+  refusing:
+    score: { base: 0 }
+    title: <node> was down
+    summary:
+      - <refused?><during>, <node> refused connections from <witnesses>.
+      - <!refused?>At <time>, <witnesses> lost their connections to <node>, as when a process exits.
+      - <noLog?>Its own log was not provided.
+      - <!noLog?><!logging?>It logged nothing meanwhile.
+    against:
+      logging: <node> kept logging meanwhile
+      reportsLoss: <node> itself reported losing its peers, so it was running
+      no-refused: no connection to <node> was refused
 verify:
   - the node serves its share of traffic, has caught up, and has had no further unclean restart
   - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'

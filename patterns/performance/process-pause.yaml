@@ -192,6 +192,22 @@ findings:
     summary:
       - <during>, <node> logged nothing, while <caller> logged <count:count:timeout>. Request logs show that its calls go there.
       - A paused process, one that is blocked on a dependency, and a partition look the same here.
+  unresponsive:
+    score: { base: 0 }
+    title: <node> did not respond
+    summary:
+      - <during>, <witnesses> got no answer from <node>.
+      - <noLog?>Its own log was not provided.
+      - <!noLog?><!logging?>It logged nothing meanwhile.
+      - A paused process, a partition and a failed host look much the same from outside.
+    advice:
+      lasting: 'check from its own host whether <node> responds: if it does, check the network; if not, take a thread dump'
+      over: 'check the metrics of <node> for activity at <time>: if there was any, check the network; if not, the process and its host'
+    against:
+      logging: <node> kept logging meanwhile
+      reportsLoss: <node> itself reported losing its peers, so it was running
+      noRoute: there was no route to <node>, and the host of a paused process still answers
+      refused: connections were refused, and a paused process still accepts them
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
   - actions taken under an expired lease; slower crash detection if leases were lengthened

@@ -1,5 +1,5 @@
 import { placeOf } from '../evidence/evidence.ts';
-import { firstFrom, type Observation, recordOf } from '../evidence/observation.ts';
+import { byTime, firstFrom, type Observation, recordOf } from '../evidence/observation.ts';
 import { RECONNECTED } from '../evidence/signal-groups.ts';
 import {
   AFTERMATH_MS,
@@ -18,12 +18,26 @@ import type { Incarnations } from './incarnations.ts';
 import { isInMaintenance, type Maintenance } from './maintenance.ts';
 import type { Observed } from './observed.ts';
 
+/**
+ * How contact failed. `read-timeout`: a request on an open connection got no answer. `timeout`: the record does not say
+ * whether a connection was open. `suspected`: a failure detector gave up, or the record gives no reason.
+ */
+export type LossKind =
+  | 'no-route'
+  | 'refused'
+  | 'connect-timeout'
+  | 'read-timeout'
+  | 'timeout'
+  | 'closed'
+  | 'suspected';
+
 /** One record in which a node reports that it cannot reach another. */
 export interface ContactLoss {
   readonly observer: Node;
   readonly subject: Node;
   readonly timeMs: number;
   readonly line: Observation;
+  readonly kind: LossKind;
   /** The downtime of either node that coincides with it, if any. */
   readonly during: Downtime | undefined;
 }
@@ -49,6 +63,20 @@ const LOSS_SIGNALS = [
   'connection-reset',
   'peer-unreachable',
   'request-timeout',
+  'connect-unanswered',
+  'read-unanswered',
+];
+/** The kind of a record is that of the first of these signals that it matches. */
+const KINDS: readonly (readonly [string, LossKind])[] = [
+  ['no-route', 'no-route'],
+  ['connection-refused', 'refused'],
+  ['connect-unanswered', 'connect-timeout'],
+  ['read-unanswered', 'read-timeout'],
+  ['member-removed', 'suspected'],
+  ['member-suspected', 'suspected'],
+  ['request-timeout', 'read-timeout'],
+  ['connection-timeout', 'timeout'],
+  ['connection-reset', 'closed'],
 ];
 /** A record that names more nodes than this is a list of members. */
 const MAX_SUBJECTS = 3;
@@ -85,19 +113,20 @@ function reportedLosses({ observations, activity }: Observed): ContactLoss[] {
   const traces = new Set(lines.filter(({ head }) => head !== undefined).map(recordOf));
   const rankOf = ({ signal, match }: Observation): number =>
     LOSS_SIGNALS.indexOf(signal) + (match === 'keyword' ? LOSS_SIGNALS.length : 0);
-  const losses = new Map<string, ContactLoss>();
-  for (const line of lines) {
-    const { observer, timeMs } = line;
-    const record = traces.has(recordOf(line)) ? recordOf(line) : placeOf(line);
-    for (const subject of line.subjects.slice(0, MAX_SUBJECTS)) {
-      if (subject.colocated?.servers.includes(observer)) continue;
-      const key = `${record} ${subject.name}`;
-      const known = losses.get(key);
-      if (known === undefined || rankOf(line) < rankOf(known.line))
-        losses.set(key, { observer, subject, timeMs, line, during: undefined });
-    }
-  }
-  return [...losses.values()];
+  const records = groupBy(lines, (line) => (traces.has(recordOf(line)) ? recordOf(line) : placeOf(line)));
+  return [...records.values()]
+    .flatMap((matches) => {
+      const kind = KINDS.find(([id]) => matches.some(({ signal }) => signal === id))?.[1] ?? 'suspected';
+      const losses = new Map<Node, ContactLoss>();
+      for (const line of matches.sort((a, b) => rankOf(a) - rankOf(b))) {
+        const { observer, timeMs } = line;
+        for (const subject of line.subjects.slice(0, MAX_SUBJECTS))
+          if (!losses.has(subject) && !subject.colocated?.servers.includes(observer))
+            losses.set(subject, { observer, subject, timeMs, line, kind, during: undefined });
+      }
+      return [...losses.values()];
+    })
+    .sort((a, b) => byTime(a.line, b.line));
 }
 
 /** Whether either node was starting or stopped on purpose, or a leader handover closed their connection. */

@@ -1,0 +1,220 @@
+import type { Observation } from '../../evidence/observation.ts';
+import { LEADERLESS, TIMED_OUT } from '../../evidence/signal-groups.ts';
+import {
+  AFTERMATH_MS,
+  type Interval,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  TIMEOUT_MS,
+} from '../../evidence/time.ts';
+import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
+import { endOf } from '../../timeline/episodes.ts';
+import { isInMaintenance } from '../../timeline/maintenance.ts';
+import type { ContactLoss, LossKind, Outage } from '../../timeline/reachability.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { hasOwnLog, type Node } from '../../topology/node.ts';
+
+/** A node, or the nodes on one side of a split, at the center of some contact losses. */
+export interface Suspect {
+  /** The node that fits best comes first. */
+  readonly nodes: readonly [Node, ...Node[]];
+  /** The nodes that it lost, or that lost it. */
+  readonly partners: readonly Node[];
+  /** In time order. */
+  readonly losses: readonly ContactLoss[];
+  /** The times of its first and last loss. */
+  readonly firstMs: number;
+  readonly lastMs: number;
+  /** Timeouts and elections that led up to the first loss: their timers are shorter than a failure detector's. */
+  readonly earlySigns: readonly Observation[];
+  /** What it logged about being alone without naming a node: no route, no leader, no quorum. */
+  readonly symptoms: readonly Observation[];
+  /** Records of contact between it and a partner, from the first loss on. */
+  readonly recoveries: readonly Observation[];
+  /** The one of them that ends the outage. */
+  readonly recovery: Observation | undefined;
+  readonly interval: Interval;
+  /** Its share of the losses of its outage. */
+  readonly share: number;
+}
+
+/** What a node logs when it is alone. */
+export const ISOLATED: readonly string[] = [
+  ...LEADERLESS,
+  'no-route',
+  'link-down',
+  'partition-detected',
+  'connect-unanswered',
+];
+const MAX_SUSPECTS = 4;
+/** Fewer losses than this share of an outage are side effects of what is already explained. */
+const MIN_SHARE = 0.15;
+/** Two nodes are on the same side if they have this share of their partners in common. */
+const SAME_SIDE_SHARE = 0.6;
+
+/** How strongly a loss points at the node that logs it. A refusal is an answer, so the observer's network works. */
+const OBSERVER_BLAME: Readonly<Record<LossKind, number>> = {
+  'no-route': 1.1,
+  'connect-timeout': 0.8,
+  timeout: 0.8,
+  suspected: 0.8,
+  'read-timeout': 0.6,
+  closed: 0.4,
+  refused: 0,
+};
+/** What else points at a node, in units of one lost link. */
+const BLAME = { keyword: 0.4, mutual: 0.2, downtime: 1, alone: 0.6, healthyPeers: 0.35, stranger: 0.5, volume: 0.3 };
+
+/** Explains the losses of an outage with as few nodes as possible: a greedy vertex cover of the broken links. */
+export function suspectsOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
+  const suspects: Suspect[] = [];
+  let rest = outage.losses;
+  while (suspects.length < MAX_SUSPECTS) {
+    const links = linksOf(rest);
+    const blame = blameIn(timeline, rest, links);
+    const center = maxBy(links.keys(), blame);
+    if (center === undefined) break;
+    const nodes = sideOf(center, links);
+    const side = new Set(nodes);
+    const involves = ({ observer, subject }: ContactLoss): boolean => side.has(observer) || side.has(subject);
+    const losses = rest.filter(involves);
+    rest = rest.filter((loss) => !involves(loss));
+    const suspect = describe(timeline, outage, nodes, losses);
+    const isSideEffect = suspects.some(
+      ({ firstMs, lastMs }) =>
+        suspect.share < MIN_SHARE && suspect.firstMs >= firstMs && suspect.firstMs <= lastMs + SETTLE_MS,
+    );
+    if (!isSideEffect) suspects.push(suspect);
+  }
+  return suspects;
+}
+
+/** For each node, its losses by the node at the other end. */
+type Links = ReadonlyMap<Node, ReadonlyMap<Node, readonly ContactLoss[]>>;
+
+function linksOf(losses: readonly ContactLoss[]): Links {
+  const ends = losses.flatMap((loss) => [
+    { node: loss.subject, other: loss.observer, loss },
+    { node: loss.observer, other: loss.subject, loss },
+  ]);
+  const links = new Map<Node, Map<Node, ContactLoss[]>>();
+  for (const { node, other, loss } of ends) {
+    const own = links.get(node) ?? new Map<Node, ContactLoss[]>();
+    const list = own.get(other) ?? [];
+    list.push(loss);
+    links.set(node, own.set(other, list));
+  }
+  return links;
+}
+
+/** Returns how well a node explains some losses: mainly the number of its broken links. */
+function blameIn(timeline: ClusterTimeline, losses: readonly ContactLoss[], links: Links): (node: Node) => number {
+  const span = { fromMs: (losses[0]?.timeMs ?? 0) - TIMEOUT_MS, toMs: (losses.at(-1)?.timeMs ?? 0) + REACTION_MS };
+  const symptoms = groupBy(timeline.observations.find(ISOLATED, span), ({ observer }) => observer);
+  const mostSymptoms = Math.max(1, ...[...symptoms.values()].map(({ length }) => length));
+  const logged = new Set(timeline.nodes.map(({ cluster }) => cluster));
+  const healthy = new Set(timeline.nodes.filter((node) => !links.has(node)).map(({ cluster }) => cluster));
+  return (node) => {
+    const own = [...(links.get(node)?.values() ?? [])];
+    const all = own.flat();
+    const isStranger = !hasOwnLog(node) && !logged.has(node.cluster) && own.length === 1;
+    return (
+      own.reduce((sum, link) => sum + linkBlame(node, link), 0) +
+      (BLAME.downtime * all.filter(({ during }) => during?.node === node).length) / all.length +
+      (BLAME.alone * (symptoms.get(node)?.length ?? 0)) / mostSymptoms +
+      (BLAME.volume * all.length) / losses.length +
+      (healthy.has(node.cluster) ? BLAME.healthyPeers : 0) -
+      (isStranger ? BLAME.stranger : 0)
+    );
+  };
+}
+
+function linkBlame(node: Node, link: readonly ContactLoss[]): number {
+  let [inbound, outbound] = [0, 0];
+  for (const { subject, kind, line } of link) {
+    const certainty = line.match === 'keyword' ? BLAME.keyword : 1;
+    if (subject === node) inbound = Math.max(inbound, certainty);
+    else outbound = Math.max(outbound, certainty * OBSERVER_BLAME[kind]);
+  }
+  return Math.max(inbound, outbound) + BLAME.mutual * Math.min(inbound, outbound);
+}
+
+/** A node and those that lost the same partners at about the same time, but not each other. */
+function sideOf(center: Node, links: Links): [Node, ...Node[]] {
+  const partners = links.get(center) ?? new Map<Node, ContactLoss[]>();
+  const sinceMs = (node: Node): number =>
+    Math.min(...[...(links.get(node)?.values() ?? [])].map(([first]) => first?.timeMs ?? Infinity));
+  const centerMs = sinceMs(center);
+  const others = [...links].filter(([node, own]) => {
+    if (node === center || partners.has(node)) return false;
+    const shared = [...own.keys()].filter((other) => partners.has(other)).length;
+    return (
+      shared > 1 &&
+      shared >= (own.size + partners.size - shared) * SAME_SIDE_SHARE &&
+      Math.abs(sinceMs(node) - centerMs) <= TIMEOUT_MS
+    );
+  });
+  return [center, ...others.map(([node]) => node)];
+}
+
+function describe(
+  timeline: ClusterTimeline,
+  outage: Outage,
+  nodes: [Node, ...Node[]],
+  losses: readonly ContactLoss[],
+): Suspect {
+  const side = new Set(nodes);
+  const partners = distinct(losses.map(({ observer, subject }) => (side.has(subject) ? observer : subject)));
+  const certain = losses.filter(({ line }) => line.match === 'phrase');
+  const timed = certain.length > 0 ? certain : losses;
+  const [firstMs, lastMs] = [timed[0]?.timeMs ?? 0, timed.at(-1)?.timeMs ?? 0];
+  const recoveries = outage.recoveries.filter(
+    ({ observer, subjects, timeMs }) =>
+      timeMs > firstMs && (side.has(observer) || subjects.some((subject) => side.has(subject))),
+  );
+  const recovery = recoveries.find(({ timeMs }) => timeMs >= Math.max(firstMs + SAME_MOMENT_MS, lastMs - MIN_OUTAGE_MS));
+  const endMs = recovery ? Math.max(recovery.timeMs, lastMs) : endOf(timeline, timed);
+  const earlySigns = earlySignsOf(timeline, side, firstMs);
+  const starts = [...earlySigns, ...timed.map(({ line }) => line)].map(beganMs);
+  const startMs = starts.reduce((a, b) => Math.min(a, b));
+  const span = { fromMs: startMs, toMs: Math.max(endMs ?? 0, lastMs + REACTION_MS) };
+  return {
+    nodes,
+    partners,
+    losses,
+    firstMs,
+    lastMs,
+    earlySigns,
+    symptoms: nodes.flatMap((observer) => timeline.observations.find(ISOLATED, { ...span, observer })),
+    recoveries,
+    recovery,
+    interval: { startMs, endMs },
+    share: losses.length / outage.losses.length,
+  };
+}
+
+/** The unbroken run of timeouts and elections before a time that are about some nodes, or name no node. */
+function earlySignsOf(
+  { observations, maintenance }: ClusterTimeline,
+  side: ReadonlySet<Node>,
+  firstMs: number,
+): Observation[] {
+  const signs = observations
+    .find([...TIMED_OUT, ...ISOLATED], { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - 1, keywords: true })
+    .filter(
+      ({ observer, subjects, timeMs, untimed }) =>
+        !untimed &&
+        !isInMaintenance(maintenance, observer, timeMs) &&
+        (subjects.length === 0 || [observer, ...subjects].some((node) => side.has(node))),
+    );
+  const lastBeforeGap = signs.findLastIndex(({ timeMs }, i) => (signs[i + 1]?.timeMs ?? firstMs) - timeMs > SETTLE_MS);
+  return signs.slice(lastBeforeGap + 1);
+}
+
+/** A wait that timed out began before it was logged. */
+function beganMs({ signal, timeMs, attrs }: Observation): number {
+  const waited = TIMED_OUT.includes(signal) || signal === 'peer-unreachable';
+  return timeMs - (waited ? Math.min(attrs.ms ?? 0, AFTERMATH_MS) : 0);
+}
