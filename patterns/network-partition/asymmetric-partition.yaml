@@ -181,7 +181,28 @@ advice:
     - enable pre-vote, check-quorum or indirect probes where the system has them
 findings:
   link:
-    score: { base: 0 }
+    score:
+      base: 0.06
+      sustained: 0.24
+      connectTimeouts: 0.14
+      unaffectedPeers: 0.12
+      bothDirections: 0.1
+      otherCallersFine: 0.1
+      mutualLink: 0.08
+      singleLink: 0.06
+      reportsLoss: 0.04
+      closedFirst: -0.06
+      warned: -0.08
+      leaderless: -0.08
+      stillConnects: -0.08
+      stillWorking: -0.1
+      ownNoRoute: -0.12
+      recovered: -0.14
+      keywords: -0.14
+      closed: -0.16
+      silent: -0.18
+      refused: -0.22
+      noRoute: -0.24
     title:
       - <mutualLink?><node> could not reach each other
       - <singleLink?><from> could not reach <to>

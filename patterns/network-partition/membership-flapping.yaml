@@ -177,7 +177,7 @@ advice:
     - give the failure detector more slack (timeout, multiplier, session time) if the member was only slow
 findings:
   flapping:
-    score: { base: 0 }
+    score: { base: 0.3, stillConnects: 0.16, rejoins: 0.16, singleLink: -0.14, minor: -0.42 }
     title:
       - <rejoins?><node> dropped out and rejoined <times:count:time>
       - <node> became unreachable <times:count:time>
@@ -190,6 +190,10 @@ findings:
       exited: the log of <node> shows that its process ended
       silent: <node> logged nothing while it was unreachable
       no-rejoins: no line shows that <node> rejoined in between
+  interface:
+    score: { base: 0.75 }
+    title: a network interface on <node> went down <times:count:time>
+    summary: <lines>. The link came back in between.
 verify:
   - the membership stays unchanged for an hour, under load
   - the removed member not catching up; slower failure detection if the timeout was raised

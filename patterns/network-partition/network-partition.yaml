@@ -203,7 +203,26 @@ findings:
     against:
       no-typical: the access log shows no timeouts while connecting
   isolated:
-    score: { base: 0 }
+    score:
+      base: 0.26
+      noRoute: 0.36
+      connectTimeouts: 0.2
+      lostSeveral: 0.18
+      leaderless: 0.1
+      sustained: 0.08
+      singleLink: 0.08
+      bothDirections: 0.06
+      reported: 0.06
+      readTimeouts: -0.08
+      closedFirst: -0.08
+      exited: -0.1
+      stillHeard: -0.1
+      closed: -0.14
+      bothWorking: -0.14
+      minor: -0.14
+      keywords: -0.16
+      refused: -0.2
+      ownErrors: -0.24
     title:
       - <keywords?><node> may have lost its network
       - <partners?><several?><node> were partitioned from <partners>
@@ -221,6 +240,17 @@ findings:
       refused: connections were refused, so the network delivered them
       readTimeouts: requests timed out on open connections, which a slow or paused server also causes
       no-reportsLoss: <node> did not report losing anyone itself
+  alone:
+    score: { base: 0 }
+    title:
+      - <linkDown?>a network interface on <node> went down
+      - <reported?><node> reported a network partition
+      - <leaderlessAlone?><node> lost contact with its cluster
+      - <node> could not connect to other hosts
+    summary:
+      - <lines>.
+      - <peersUnaffected?><unaffected> carried on.
+      - <!linkDown?>These lines do not name the other end.
 verify:
   - every node lists all others as reachable, and all replicas have caught up
   - writes accepted on both sides; clients left on the wrong side; a repeat with the next firewall change

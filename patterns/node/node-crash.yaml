@@ -232,7 +232,14 @@ findings:
       keptLogging: <upstream> kept logging
       no-typical: connections timed out, while the host of a crashed process refuses them
   refusing:
-    score: { base: 0 }
+    score:
+      base: -0.2
+      sustained: 0.24
+      noLog: 0.24
+      refused: 0.22
+      repeated: 0.08
+      stranger: -0.12
+      minor: -0.14
     title: <node> was down
     summary:
       - <refused?><during>, <node> refused connections from <witnesses>.

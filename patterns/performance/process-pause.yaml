@@ -193,7 +193,26 @@ findings:
       - <during>, <node> logged nothing, while <caller> logged <count:count:timeout>. Request logs show that its calls go there.
       - A paused process, one that is blocked on a dependency, and a partition look the same here.
   unresponsive:
-    score: { base: 0 }
+    score:
+      base: 0.12
+      wokeUp: 0.28
+      minor: 0.28
+      observers: 0.2
+      readTimeouts: 0.2
+      warned: 0.12
+      stillHeard: 0.12
+      suspected: 0.08
+      amongPeers: 0.06
+      closedFirst: -0.06
+      leaderless: -0.1
+      bothWorking: -0.12
+      ownErrors: -0.12
+      lostSeveral: -0.14
+      noLog: -0.16
+      keywords: -0.22
+      noRoute: -0.24
+      logging: -0.26
+      refused: -0.28
     title: <node> did not respond
     summary:
       - <during>, <witnesses> got no answer from <node>.

@@ -24,6 +24,8 @@ export interface Suspect {
   readonly partners: readonly Node[];
   /** In time order. */
   readonly losses: readonly ContactLoss[];
+  /** Some of its losses match a phrase. Keyword matches then do not count for its times. */
+  readonly isCertain: boolean;
   /** The times of its first and last loss. */
   readonly firstMs: number;
   readonly lastMs: number;
@@ -184,6 +186,7 @@ function describe(
     nodes,
     partners,
     losses,
+    isCertain: certain.length > 0,
     firstMs,
     lastMs,
     earlySigns,
