@@ -182,26 +182,28 @@ advice:
 findings:
   link:
     score:
-      base: 0.06
+      base: 0.02
       sustained: 0.24
       connectTimeouts: 0.14
+      bothDirections: 0.12
+      otherCallersFine: 0.12
+      wentSilent: 0.12
       unaffectedPeers: 0.12
-      bothDirections: 0.1
-      otherCallersFine: 0.1
+      logging: 0.1
       mutualLink: 0.08
       singleLink: 0.06
-      reportsLoss: 0.04
-      closedFirst: -0.06
+      closedFirst: -0.04
       warned: -0.08
+      ownErrors: -0.08
       leaderless: -0.08
-      stillConnects: -0.08
-      stillWorking: -0.1
-      ownNoRoute: -0.12
+      stillConnects: -0.1
+      stillWorking: -0.12
+      ownNoRoute: -0.14
       recovered: -0.14
       keywords: -0.14
-      closed: -0.16
-      silent: -0.18
-      refused: -0.22
+      closed: -0.2
+      refused: -0.2
+      silent: -0.22
       noRoute: -0.24
     title:
       - <mutualLink?><node> could not reach each other

@@ -177,7 +177,15 @@ advice:
     - give the failure detector more slack (timeout, multiplier, session time) if the member was only slow
 findings:
   flapping:
-    score: { base: 0.3, stillConnects: 0.16, rejoins: 0.16, singleLink: -0.14, minor: -0.42 }
+    score:
+      base: 0.38
+      stillConnects: 0.16
+      rejoins: 0.16
+      logEnded: 0.14
+      suspected: -0.1
+      singleLink: -0.16
+      keywords: -0.16
+      minor: -0.4
     title:
       - <rejoins?><node> dropped out and rejoined <times:count:time>
       - <node> became unreachable <times:count:time>

@@ -206,23 +206,23 @@ findings:
     score:
       base: 0.26
       noRoute: 0.36
-      connectTimeouts: 0.2
+      connectTimeouts: 0.22
       lostSeveral: 0.18
       leaderless: 0.1
       sustained: 0.08
       singleLink: 0.08
+      reported: 0.08
       bothDirections: 0.06
-      reported: 0.06
-      readTimeouts: -0.08
+      readTimeouts: -0.06
       closedFirst: -0.08
+      stillHeard: -0.08
       exited: -0.1
-      stillHeard: -0.1
       closed: -0.14
-      bothWorking: -0.14
-      minor: -0.14
-      keywords: -0.16
-      refused: -0.2
-      ownErrors: -0.24
+      bothWorking: -0.16
+      keywords: -0.18
+      minor: -0.18
+      refused: -0.22
+      ownErrors: -0.26
     title:
       - <keywords?><node> may have lost its network
       - <partners?><several?><node> were partitioned from <partners>
@@ -241,7 +241,14 @@ findings:
       readTimeouts: requests timed out on open connections, which a slow or paused server also causes
       no-reportsLoss: <node> did not report losing anyone itself
   alone:
-    score: { base: 0 }
+    score:
+      base: 0.14
+      timeouts: 0.14
+      otherSuspect: 0.14
+      connectTimeouts: 0.12
+      leaderlessAlone: -0.08
+      reported: -0.08
+      downtime: -0.14
     title:
       - <linkDown?>a network interface on <node> went down
       - <reported?><node> reported a network partition

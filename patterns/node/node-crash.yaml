@@ -233,13 +233,14 @@ findings:
       no-typical: connections timed out, while the host of a crashed process refuses them
   refusing:
     score:
-      base: -0.2
+      base: -0.26
       sustained: 0.24
       noLog: 0.24
-      refused: 0.22
+      refused: 0.18
+      closedFirst: 0.1
       repeated: 0.08
       stranger: -0.12
-      minor: -0.14
+      minor: -0.16
     title: <node> was down
     summary:
       - <refused?><during>, <node> refused connections from <witnesses>.

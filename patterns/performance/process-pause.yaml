@@ -194,21 +194,22 @@ findings:
       - A paused process, one that is blocked on a dependency, and a partition look the same here.
   unresponsive:
     score:
-      base: 0.12
+      base: 0.14
       wokeUp: 0.28
       minor: 0.28
       observers: 0.2
       readTimeouts: 0.2
+      stillHeard: 0.14
       warned: 0.12
-      stillHeard: 0.12
       suspected: 0.08
       amongPeers: 0.06
-      closedFirst: -0.06
+      closedFirst: -0.08
+      otherCallersFine: -0.08
       leaderless: -0.1
       bothWorking: -0.12
-      ownErrors: -0.12
       lostSeveral: -0.14
-      noLog: -0.16
+      ownErrors: -0.14
+      noLog: -0.18
       keywords: -0.22
       noRoute: -0.24
       logging: -0.26

@@ -27,8 +27,12 @@ export function flappingOf(suspects: readonly Suspect[]): Flapping[] {
     );
     const [node] = suspect.nodes;
     const unnamed = recoveries.get(linkOf(node, node)) ?? [];
-    const rejoins = Math.max(...[...byLink].map(([link, losses]) => countRejoins(losses, recoveries.get(link) ?? unnamed)));
-    const bursts = Math.max(...[...groupBy(suspect.losses, ({ observer }) => observer).values()].map(countBursts));
+    const rejoins = Math.max(
+      ...[...byLink].map(([link, losses]) => countRejoins(losses, recoveries.get(link) ?? unnamed)),
+    );
+    const bursts = Math.max(
+      ...[...groupBy(suspect.losses, ({ observer }) => observer).values()].map(countBursts),
+    );
     return Math.max(rejoins, bursts) >= MIN_FLAPS ? [{ suspect, rejoins, bursts }] : [];
   });
 }
@@ -37,7 +41,8 @@ export function flappingOf(suspects: readonly Suspect[]): Flapping[] {
 function joinSeries(suspects: readonly Suspect[]): Suspect[] {
   const series: [Suspect, ...Suspect[]][] = [];
   for (const [i, suspect] of suspects.entries()) {
-    if (suspect.firstMs - (suspects[i - 1]?.lastMs ?? -Infinity) <= AFTERMATH_MS) series.at(-1)?.push(suspect);
+    if (suspect.firstMs - (suspects[i - 1]?.lastMs ?? -Infinity) <= AFTERMATH_MS)
+      series.at(-1)?.push(suspect);
     else series.push([suspect]);
   }
   return series.map((parts) => {
@@ -73,6 +78,8 @@ function countBursts(losses: readonly ContactLoss[]): number {
     .map(({ timeMs }, i) => timeMs - (losses[i - 1]?.timeMs ?? timeMs))
     .filter((gapMs) => gapMs >= SAME_MOMENT_MS / 2);
   const isPause = (gapMs: number, i: number): boolean =>
-    gapMs >= MIN_OUTAGE_MS && gapMs >= GAP_FACTOR * Math.max(gaps[i - 1] ?? 0, gaps[i + 1] ?? 0) && gaps.length > 1;
+    gapMs >= MIN_OUTAGE_MS &&
+    gapMs >= GAP_FACTOR * Math.max(gaps[i - 1] ?? 0, gaps[i + 1] ?? 0) &&
+    gaps.length > 1;
   return 1 + gaps.filter(isPause).length;
 }

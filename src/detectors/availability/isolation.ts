@@ -15,7 +15,10 @@ export function isolationCandidates(timeline: ClusterTimeline, suspects: readonl
   const { observations, maintenance, startMs } = timeline;
   const lines = observations
     .find([...ISOLATED, 'connection-timeout'], { keywords: true })
-    .filter(({ signal, subjects }) => subjects.length === 0 || LEADERLESS.includes(signal) || signal === 'link-down')
+    .filter(
+      ({ signal, subjects }) =>
+        subjects.length === 0 || LEADERLESS.includes(signal) || signal === 'link-down',
+    )
     .filter(({ signal, match }) => match === 'phrase' || signal === 'connection-timeout')
     // Interfaces go down and up while a machine boots.
     .filter(({ signal, timeMs }) => signal !== 'link-down' || timeMs - startMs >= TIMEOUT_MS)
@@ -29,7 +32,9 @@ export function isolationCandidates(timeline: ClusterTimeline, suspects: readonl
     const flapping = flappingLink(timeline, episode);
     if (flapping) return [flapping];
     const span = { startMs: episode[0].timeMs, endMs: lastOf(episode).timeMs };
-    const isNamed = named.get(episode[0].observer)?.some(({ suspect }) => suspect.isCertain && overlap(suspect.interval, span));
+    const isNamed = named
+      .get(episode[0].observer)
+      ?.some(({ suspect }) => suspect.isCertain && overlap(suspect.interval, span));
     return isNamed ? [] : isolated(timeline, episode, episodes, suspects);
   });
 }
@@ -46,7 +51,13 @@ function isolated(
   if (durationOf(episode) < REACTION_MS && !has(['link-down', 'no-route', 'partition-detected'])) return [];
   const span = { startMs, endMs: lastMs };
   const middleMs = (startMs + lastMs) / 2;
-  const alike = distinct(all.filter((other) => contains({ startMs: other[0].timeMs, endMs: lastOf(other).timeMs }, middleMs, REACTION_MS)).map(([{ observer }]) => observer)).filter((other) => other !== node);
+  const alike = distinct(
+    all
+      .filter((other) =>
+        contains({ startMs: other[0].timeMs, endMs: lastOf(other).timeMs }, middleMs, REACTION_MS),
+      )
+      .map(([{ observer }]) => observer),
+  ).filter((other) => other !== node);
   const peers = timeline.nodes.filter((other) => arePeers(node, other));
   const unaffected = peers.filter((peer) => !alike.includes(peer));
   const othersFine = unaffected.length > 0 && unaffected.length >= peers.length / 2 + 0.5;
@@ -64,7 +75,7 @@ function isolated(
         reported: has(['partition-detected']),
         connectTimeouts: has(['connect-unanswered']),
         timeouts: has(['connection-timeout']),
-        leaderlessAlone: has(LEADERLESS) && othersFine && durationOf(episode) > TIMEOUT_MS/2,
+        leaderlessAlone: has(LEADERLESS) && othersFine && durationOf(episode) > TIMEOUT_MS / 2,
         peersUnaffected: othersFine,
         widespread: ramp(alike.length + 1, 1, 3),
         sustained: ramp(durationOf(episode), REACTION_MS, SETTLE_MS),

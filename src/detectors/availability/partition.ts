@@ -8,8 +8,29 @@ import { type Suspect, suspectsOf } from './suspects.ts';
 export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
   const suspects = timeline.outages.flatMap((outage) => suspectsOf(timeline, outage));
   const make = (s: Suspect, pattern: string, id: string, features: Candidate['features']): Candidate => ({
-    pattern, message: { id, data: { partners: s.partners, witnesses: s.partners, from: s.partners, to: s.nodes, center: s.nodes, times: 3 } }, culprits: s.nodes, affected: s.partners, interval: s.interval, features,
-    evidence: [...citeAll(s.losses.map((l) => l.line), WEIGHT.key), ...citeAll([...s.symptoms, ...s.earlySigns], WEIGHT.supporting)],
+    pattern,
+    message: {
+      id,
+      data: {
+        partners: s.partners,
+        witnesses: s.partners,
+        from: s.partners,
+        to: s.nodes,
+        center: s.nodes,
+        times: 3,
+      },
+    },
+    culprits: s.nodes,
+    affected: s.partners,
+    interval: s.interval,
+    features,
+    evidence: [
+      ...citeAll(
+        s.losses.map((l) => l.line),
+        WEIGHT.key,
+      ),
+      ...citeAll([...s.symptoms, ...s.earlySigns], WEIGHT.supporting),
+    ],
   });
   return [
     ...isolationCandidates(timeline, suspects),
@@ -24,6 +45,11 @@ export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
       ];
     }),
     ...flappingOf(suspects).map(({ suspect, rejoins, bursts }) =>
-      make(suspect, 'membership-flapping', 'flapping', { ...signsOf(timeline, suspect), rejoins: ramp(rejoins, 1.5, 4), bursts: ramp(bursts, 2, 4) })),
+      make(suspect, 'membership-flapping', 'flapping', {
+        ...signsOf(timeline, suspect),
+        rejoins: ramp(rejoins, 1.5, 4),
+        bursts: ramp(bursts, 2, 4),
+      }),
+    ),
   ];
 }

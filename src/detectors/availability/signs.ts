@@ -1,6 +1,15 @@
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
-import { CLOCK_TOLERANCE_MS, MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS, STARTUP_MS, TIMEOUT_MS, AFTERMATH_MS } from '../../evidence/time.ts';
+import {
+  CLOCK_TOLERANCE_MS,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  STARTUP_MS,
+  TIMEOUT_MS,
+  AFTERMATH_MS,
+} from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
 import type { ContactLoss, LossKind } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
@@ -19,16 +28,27 @@ export function signsOf(timeline: ClusterTimeline, suspect: Suspect) {
   const kind = (k: LossKind) => share((l) => l.kind === k);
   const endMs = recovery?.timeMs ?? lastMs;
   const during = { fromMs: firstMs + SAME_MOMENT_MS, toMs: endMs - CLOCK_TOLERANCE_MS };
-  const early = outbound.filter((l) => l.timeMs < endMs - CLOCK_TOLERANCE_MS || l.timeMs <= firstMs + REACTION_MS);
+  const early = outbound.filter(
+    (l) => l.timeMs < endMs - CLOCK_TOLERANCE_MS || l.timeMs <= firstMs + REACTION_MS,
+  );
   const witnesses = distinct(inbound.map((l) => l.observer));
   const lost = distinct(early.map((l) => l.subject));
   const lines = losses.map((l) => l.line);
-  const has = (list: readonly Observation[], ids: readonly string[]) => list.some((o) => ids.includes(o.signal));
+  const has = (list: readonly Observation[], ids: readonly string[]) =>
+    list.some((o) => ids.includes(o.signal));
   const spanMs = Math.max(MIN_OUTAGE_MS, (endMs - firstMs) * 0.7);
   const from = firstMs + (endMs - firstMs) * 0.7 - spanMs + SAME_MOMENT_MS;
   const wrote = (n: Node) => activity.get(n)?.count(from, from + spanMs - SAME_MOMENT_MS) ?? 0;
-  const usual = (n: Node) => activity.get(n)?.count(interval.startMs - REACTION_MS - spanMs, interval.startMs - REACTION_MS) ?? 0;
-  const normal = (n: Node) => wrote(n) - new Set(observations.find('any', {observer: n, fromMs: from, toMs: from+spanMs, keywords: true}).filter(o=>o.tone==='bad').map(o=>o.line)).size;
+  const usual = (n: Node) =>
+    activity.get(n)?.count(interval.startMs - REACTION_MS - spanMs, interval.startMs - REACTION_MS) ?? 0;
+  const normal = (n: Node) =>
+    wrote(n) -
+    new Set(
+      observations
+        .find('any', { observer: n, fromMs: from, toMs: from + spanMs, keywords: true })
+        .filter((o) => o.tone === 'bad')
+        .map((o) => o.line),
+    ).size;
   const busy = (n: Node) => usual(n) >= 5 && normal(n) >= usual(n) * 0.5;
   const logged = activity.has(node);
   const strong = losses.filter((l) => l.line.match === 'phrase');
@@ -39,9 +59,18 @@ export function signsOf(timeline: ClusterTimeline, suspect: Suspect) {
   const linked = new Set(partners);
   const peers = timeline.nodes.filter((n) => arePeers(n, node) && !side.has(n));
   const far = links[0];
-  const heard = observations.find(['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'], { fromMs: firstMs - SAME_MOMENT_MS, toMs: firstMs + (endMs-firstMs)*0.6 }).filter((o) => o.subjects[0] === node);
-  const connected = suspect.recoveries.filter((o) => o.match === 'phrase' && o.subjects.length > 0 && o.timeMs < firstMs + (lastMs - firstMs) * 0.6);
-  const leaderless = symptoms.filter((o) => LEADERLESS.includes(o.signal) && o.timeMs <= Math.max(during.toMs, firstMs));
+  const heard = observations
+    .find(['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'], {
+      fromMs: firstMs - SAME_MOMENT_MS,
+      toMs: firstMs + (endMs - firstMs) * 0.6,
+    })
+    .filter((o) => o.subjects[0] === node);
+  const connected = suspect.recoveries.filter(
+    (o) => o.match === 'phrase' && o.subjects.length > 0 && o.timeMs < firstMs + (lastMs - firstMs) * 0.6,
+  );
+  const leaderless = symptoms.filter(
+    (o) => LEADERLESS.includes(o.signal) && o.timeMs <= Math.max(during.toMs, firstMs),
+  );
   const noRoute = kind('no-route') > 0 || has(symptoms, ['no-route', 'link-down']);
   const downShare = (k: string) => share((l) => l.during?.kind === k && side.has(l.during.node));
   return {
@@ -53,7 +82,9 @@ export function signsOf(timeline: ClusterTimeline, suspect: Suspect) {
     closed: kind('closed'),
     closedFirst: ['closed', 'refused'].includes(losses[0]?.kind ?? ''),
     suspected: has(lines, ['member-removed', 'member-suspected', 'peer-unreachable']),
-    reported: has(lines, ['partition-detected']) || observations.has(['partition-detected'], { fromMs: firstMs - MIN_OUTAGE_MS, toMs: endMs + SETTLE_MS }),
+    reported:
+      has(lines, ['partition-detected']) ||
+      observations.has(['partition-detected'], { fromMs: firstMs - MIN_OUTAGE_MS, toMs: endMs + SETTLE_MS }),
     bothDirections: witnesses.length > 0 && lost.length > 0,
     reportsLoss: lost.length > 0,
     lostSeveral: lost.length > 1,
@@ -76,7 +107,11 @@ export function signsOf(timeline: ClusterTimeline, suspect: Suspect) {
     singleLink: links.length === 1,
     mutualLink: links.length === 1 && far !== undefined && witnesses.includes(far) && lost.includes(far),
     unaffectedPeers: among.length > 0 && peers.some((n) => !linked.has(n)),
-    otherCallersFine: among.length === 0 && links.length === 1 && far !== undefined && timeline.nodes.some((n) => arePeers(n, outbound.length ? node : far) && !linked.has(n) && !side.has(n)),
+    otherCallersFine:
+      among.length === 0 &&
+      links.length === 1 &&
+      far !== undefined &&
+      timeline.nodes.some((n) => arePeers(n, outbound.length ? node : far) && !linked.has(n) && !side.has(n)),
     stillHeard: heard.length > 0,
     stillConnects: connected.length > 0,
     stillWorking: busy(node),
@@ -88,8 +123,33 @@ export function signsOf(timeline: ClusterTimeline, suspect: Suspect) {
     wokeUp: outbound.length > 0 && early.length === 0,
     warned: lines.some((l) => l.level === 'warn' || l.level === 'error' || l.level === 'fatal'),
     proxy: node.kind === 'proxy',
-    ownErrors: observations.find(['no-space','auth-failure','tls-failure','certificate-rejected','certificate-expired','connections-exhausted','descriptors-exhausted','disk-error','out-of-memory','overload'], {fromMs: interval.startMs - TIMEOUT_MS, toMs: lastMs}).length > 0,
-    lookups: observations.has(['dns-failure'], {fromMs: interval.startMs - TIMEOUT_MS, toMs: firstMs + SAME_MOMENT_MS}),
-    maintenanceNear: [node, ...partners].some(n => (timeline.maintenance.get(n) ?? []).some(w => w.kind !== 'startup' && w.startMs <= firstMs + REACTION_MS && (w.endMs ?? Infinity) + SETTLE_MS >= firstMs)),
+    ownErrors:
+      observations.find(
+        [
+          'no-space',
+          'auth-failure',
+          'tls-failure',
+          'certificate-rejected',
+          'certificate-expired',
+          'connections-exhausted',
+          'descriptors-exhausted',
+          'disk-error',
+          'out-of-memory',
+          'overload',
+        ],
+        { fromMs: interval.startMs - TIMEOUT_MS, toMs: lastMs },
+      ).length > 0,
+    lookups: observations.has(['dns-failure'], {
+      fromMs: interval.startMs - TIMEOUT_MS,
+      toMs: firstMs + SAME_MOMENT_MS,
+    }),
+    maintenanceNear: [node, ...partners].some((n) =>
+      (timeline.maintenance.get(n) ?? []).some(
+        (w) =>
+          w.kind !== 'startup' &&
+          w.startMs <= firstMs + REACTION_MS &&
+          (w.endMs ?? Infinity) + SETTLE_MS >= firstMs,
+      ),
+    ),
   };
 }

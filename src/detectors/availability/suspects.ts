@@ -67,7 +67,15 @@ const OBSERVER_BLAME: Readonly<Record<LossKind, number>> = {
   refused: 0,
 };
 /** What else points at a node, in units of one lost link. */
-const BLAME = { keyword: 0.4, mutual: 0.2, downtime: 1, alone: 0.6, healthyPeers: 0.35, stranger: 0.5, volume: 0.3 };
+const BLAME = {
+  keyword: 0.4,
+  mutual: 0.2,
+  downtime: 1,
+  alone: 0.6,
+  healthyPeers: 0.35,
+  stranger: 0.5,
+  volume: 0.3,
+};
 
 /** Explains the losses of an outage with as few nodes as possible: a greedy vertex cover of the broken links. */
 export function suspectsOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
@@ -112,8 +120,15 @@ function linksOf(losses: readonly ContactLoss[]): Links {
 }
 
 /** Returns how well a node explains some losses: mainly the number of its broken links. */
-function blameIn(timeline: ClusterTimeline, losses: readonly ContactLoss[], links: Links): (node: Node) => number {
-  const span = { fromMs: (losses[0]?.timeMs ?? 0) - TIMEOUT_MS, toMs: (losses.at(-1)?.timeMs ?? 0) + REACTION_MS };
+function blameIn(
+  timeline: ClusterTimeline,
+  losses: readonly ContactLoss[],
+  links: Links,
+): (node: Node) => number {
+  const span = {
+    fromMs: (losses[0]?.timeMs ?? 0) - TIMEOUT_MS,
+    toMs: (losses.at(-1)?.timeMs ?? 0) + REACTION_MS,
+  };
   const symptoms = groupBy(timeline.observations.find(ISOLATED, span), ({ observer }) => observer);
   const mostSymptoms = Math.max(1, ...[...symptoms.values()].map(({ length }) => length));
   const logged = new Set(timeline.nodes.map(({ cluster }) => cluster));
@@ -176,7 +191,9 @@ function describe(
     ({ observer, subjects, timeMs }) =>
       timeMs > firstMs && (side.has(observer) || subjects.some((subject) => side.has(subject))),
   );
-  const recovery = recoveries.find(({ timeMs }) => timeMs >= Math.max(firstMs + SAME_MOMENT_MS, lastMs - MIN_OUTAGE_MS));
+  const recovery = recoveries.find(
+    ({ timeMs }) => timeMs >= Math.max(firstMs + SAME_MOMENT_MS, lastMs - MIN_OUTAGE_MS),
+  );
   const endMs = recovery ? Math.max(recovery.timeMs, lastMs) : endOf(timeline, timed);
   const earlySigns = earlySignsOf(timeline, side, firstMs);
   const starts = [...earlySigns, ...timed.map(({ line }) => line)].map(beganMs);
@@ -212,7 +229,9 @@ function earlySignsOf(
         !isInMaintenance(maintenance, observer, timeMs) &&
         (subjects.length === 0 || [observer, ...subjects].some((node) => side.has(node))),
     );
-  const lastBeforeGap = signs.findLastIndex(({ timeMs }, i) => (signs[i + 1]?.timeMs ?? firstMs) - timeMs > SETTLE_MS);
+  const lastBeforeGap = signs.findLastIndex(
+    ({ timeMs }, i) => (signs[i + 1]?.timeMs ?? firstMs) - timeMs > SETTLE_MS,
+  );
   return signs.slice(lastBeforeGap + 1);
 }
 
