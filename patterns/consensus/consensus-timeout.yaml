@@ -170,6 +170,11 @@ mitigations:
   - raise client deadlines above the worst commit time
   - send to all members in parallel and in batches, so that a decision costs one round trip
   - set round or vote timeouts above the slowest round trip; let them grow per round only up to a limit
+advice:
+  lasting: check whether <node> can reach a majority, and find the slowest member of it (disk, CPU, link)
+  over:
+    - find what delayed votes or commits on <node> at <time> (disk, CPU, link)
+    - check whether the writes that timed out were committed
 findings:
   repeated-elections:
     score: { base: 0.2, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.3 }

@@ -160,6 +160,11 @@ mitigations:
   - check what it served or wrote after the new election
   - use fencing tokens or epochs on every write to shared storage
   - serve reads through a quorum or a lease shorter than the election timeout
+advice:
+  lasting: find which node is the leader now, and fence or restart the previous one; start with <node>
+  over:
+    - check what the previous leader served or wrote after <time>; start with <node>
+    - use fencing tokens or epochs on every write to shared storage
 findings:
   still-acting:
     score: { base: 0.35, repeats: 0.15, sustained: 0.15, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.2, duringMaintenance: -0.3 }

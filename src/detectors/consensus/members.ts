@@ -1,12 +1,11 @@
-import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
-import { type Interval, MIN_OUTAGE_MS, REACTION_MS } from '../../evidence/time.ts';
+import type { Interval } from '../../evidence/time.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import type { Downtime } from '../../timeline/downtime.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
 import type { ContactLoss } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import type { Node } from '../../topology/node.ts';
+import { arePeers, type Node } from '../../topology/node.ts';
 import { cite, citeAll, citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
 
 /** The members of one cluster, and when each of them was unavailable. */
@@ -93,17 +92,18 @@ function ofShutdown({ node, ending, endLine, endMs, next }: Incarnation): Absenc
   return [{ node, kind: 'stopped', startMs: endMs, endMs: next?.startMs, evidence }];
 }
 
-/** Nodes that others cannot reach and that log nothing meanwhile. One that reports losses itself is running. */
+/**
+ * Nodes that their peers cannot reach and that log nothing meanwhile. A quiet node may be healthy and its peer
+ * isolated, so one that has a log counts only if its host refuses connections.
+ */
 function ofUnreachable({ activity }: ClusterTimeline, losses: readonly ContactLoss[]): Absence[] {
-  const unexplained = losses.filter(({ during, subject }) => during?.node !== subject);
-  const byObserver = groupBy(losses, ({ observer }) => observer);
+  const unexplained = losses.filter(({ during, observer, subject }) => during?.node !== subject && arePeers(observer, subject));
   return [...groupBy(unexplained, ({ subject }) => subject)].flatMap(([node, about]): Absence[] => {
-    const reports: Observation[] = about.map(({ line }) => line);
-    const startMs = reports[0]?.timeMs ?? 0;
+    const reports = about.map(({ line }) => line);
     const log = activity.get(node);
-    const endMs = log ? log.firstAfter(startMs) : reports.at(-1)?.timeMs;
-    const isRunning = byObserver.get(node)?.some(({ timeMs }) => Math.abs(timeMs - startMs) <= REACTION_MS);
-    if (isRunning || (endMs ?? Infinity) - startMs < MIN_OUTAGE_MS) return [];
-    return [{ node, kind: 'unresponsive', startMs, endMs, evidence: citeAll(reports, WEIGHT.supporting) }];
+    const first = log ? reports.find(({ signal }) => signal === 'connection-refused') : reports[0];
+    if (first === undefined) return [];
+    const endMs = log ? log.firstAfter(first.timeMs) : reports.at(-1)?.timeMs;
+    return [{ node, kind: 'unresponsive', startMs: first.timeMs, endMs, evidence: citeAll(reports, WEIGHT.supporting) }];
   });
 }

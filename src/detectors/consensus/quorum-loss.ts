@@ -1,7 +1,7 @@
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
 import {
-  AFTERMATH_MS,
+  LONG_TIMEOUT_MS,
   contains,
   type Interval,
   MIN_OUTAGE_MS,
@@ -14,9 +14,9 @@ import {
 } from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
 import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../../timeline/episodes.ts';
-import { isInMaintenance } from '../../timeline/maintenance.ts';
+import { isInMaintenance, type MaintenanceWindow } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import type { Node } from '../../topology/node.ts';
+import { hasOwnLog, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, type Detector, ramp, WEIGHT } from '../detector.ts';
 import { isExcerpt } from '../stated-fault.ts';
 import { type Absence, type Cluster, clustersOf } from './members.ts';
@@ -97,7 +97,7 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
         votes: cluster.voters.size > 0,
         leaderElected: elections.some(({ timeMs }) => timeMs >= (reports.at(-1)?.timeMs ?? 0)),
         planned: isPlanned,
-        duration: ramp(untilMs - startMs, MIN_OUTAGE_MS, QUIET_GAP_MS),
+        sustained: ramp(untilMs - startMs, MIN_OUTAGE_MS, QUIET_GAP_MS),
       },
       caveats: { ambiguous: cluster.voters.size === 0 },
     },
@@ -117,7 +117,7 @@ function leaderlessPeriods({ observations }: ClusterTimeline, { name }: Cluster)
   const periods: LeaderlessPeriod[] = [];
   let reports: Observation[] = [];
   const close = (recovery?: Observation): void => {
-    const episodes = episodesOf(reports, AFTERMATH_MS);
+    const episodes = episodesOf(reports, LONG_TIMEOUT_MS);
     for (const one of episodes)
       periods.push({ reports: one, recovery: one === episodes.at(-1) ? recovery : undefined });
     reports = [];
@@ -130,33 +130,30 @@ function leaderlessPeriods({ observations }: ClusterTimeline, { name }: Cluster)
   return periods;
 }
 
-function leaderless(
-  timeline: ClusterTimeline,
-  cluster: Cluster,
-  { reports, recovery }: LeaderlessPeriod,
-): Candidate[] {
+function leaderless(timeline: ClusterTimeline, cluster: Cluster, { reports, recovery }: LeaderlessPeriod): Candidate[] {
   const startMs = reports[0].timeMs;
   const untilMs = recovery?.timeMs ?? lastOf(reports).timeMs;
-  const isSaid = reports.some(isStated);
-  if (untilMs - startMs < MIN_OUTAGE_MS && (recovery !== undefined || !(isSaid || isExcerpt(timeline))))
-    return [];
-  const period = { startMs, endMs: untilMs };
-  const reporters = distinct(reports.map(({ observer }) => observer));
+  const stated = reports.some(isStated);
+  const mayBeOngoing = recovery === undefined && (stated || isExcerpt(timeline));
+  if (untilMs - startMs < MIN_OUTAGE_MS && !mayBeOngoing) return [];
   const absences = cluster.absences.filter((one) => contains(one, (startMs + untilMs) / 2, REACTION_MS));
   const absent = distinct(absences.map(({ node }) => node));
-  const running = [...cluster.voters].filter((node) => !absent.includes(node));
-  const isEveryMember = running.every((node) => reporters.includes(node));
-  const lost = lostBy(timeline, reporters, period);
+  const running = electorateOf(cluster).filter((node) => hasOwnLog(node) && !absent.includes(node));
+  const reporters = distinct(reports.map(({ observer }) => observer));
+  const everyMember = areAllLeaderless(running, reports, untilMs);
+  const lost = lostBy(timeline, reporters, { startMs, endMs: untilMs });
   const unreachable = distinct(lost.flatMap(({ subjects }) => subjects.slice(0, 1)));
-  const isPartitioned = isEveryMember && running.length >= MIN_MEMBERS && unreachable.length > 0;
-  const isPlanned = (line: Observation): boolean =>
-    cluster.members.some((node) => isInMaintenance(timeline.maintenance, node, line.timeMs));
+  // A member that loses its peers while they notice nothing is the one that is isolated.
+  const missing = everyMember ? unreachable : reporters;
+  const isPartitioned = everyMember && running.length > 1 && unreachable.some((node) => running.includes(node));
+  const isDuring = (kind: MaintenanceWindow['kind']): boolean =>
+    reports.every(({ timeMs }) => cluster.members.some((node) => isInMaintenance(timeline.maintenance, node, timeMs, [kind])));
   return [
     {
       pattern: 'quorum-loss',
-      message: { id: isPartitioned ? 'no-majority' : 'reported', data: { reporters } },
-      culprits: absent.length > 0 ? absent : unreachable,
-      affected: distinct(reporters, cluster.members),
+      message: { id: isPartitioned ? 'no-majority' : 'reported', data: { reporters, missing: distinct(absent, unreachable) } },
+      culprits: absent.length > 0 && !isPartitioned ? absent : distinct(absent, missing),
+      affected: cluster.members,
       interval: { startMs, endMs: recovery?.timeMs ?? endOf(timeline, reports) },
       evidence: [
         ...citeReports(reports),
@@ -164,14 +161,27 @@ function leaderless(
         ...absences.flatMap(({ evidence }) => evidence),
       ],
       features: {
-        stated: isSaid,
-        everyMember: isEveryMember,
-        duration: ramp(untilMs - startMs, MIN_OUTAGE_MS, STARTUP_MS),
+        stated,
+        everyMember,
+        sustained: reports[0].untimed ? 0 : ramp(untilMs - startMs, MIN_OUTAGE_MS, STARTUP_MS),
         repeats: ramp(lineCount(reports), 1, 10),
-        duringMaintenance: reports.every(isPlanned),
+        duringStartup: isDuring('startup'),
+        duringRestart: isDuring('restart') || isDuring('shutdown'),
       },
     },
   ];
+}
+
+/** The members that vote. Where enough of them log elections, the others are agents or observers without a vote. */
+function electorateOf({ members, voters }: Cluster): readonly Node[] {
+  return voters.size >= MIN_MEMBERS ? [...voters] : members;
+}
+
+/** Whether every member reports early in a period. An isolated member that returns also disturbs the others, but only then. */
+function areAllLeaderless(members: readonly Node[], reports: Episode, untilMs: number): boolean {
+  const middleMs = (reports[0].timeMs + untilMs) / 2;
+  const early = new Set(reports.filter(({ timeMs }) => timeMs <= middleMs).map(({ observer }) => observer));
+  return members.every((node) => early.has(node));
 }
 
 /** The records in which some members report that they cannot reach a peer during a period. */

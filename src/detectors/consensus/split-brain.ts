@@ -83,7 +83,7 @@ function overlappingTerms(
         ...citeAll(lost, WEIGHT.context),
       ],
       features: {
-        duration: ramp(untilMs - startMs, SUSTAINED_MS, LONG_TIMEOUT_MS),
+        sustained: ramp(untilMs - startMs, SUSTAINED_MS, LONG_TIMEOUT_MS),
         conflictingWrites: conflicts.length > 0,
         previousActive:
           (activity.get(previous)?.count(startMs + SAME_MOMENT_MS, untilMs - SAME_MOMENT_MS) ?? 0) > 0,
