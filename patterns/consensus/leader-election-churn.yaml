@@ -163,7 +163,7 @@ expects:
 contradicts:
   - one election after one fault, and then a stable leader
   - no leader is ever elected
-causes: [latency-spike, consensus-timeout, throughput-collapse, stale-leader]
+causes: [state-divergence, lost-update, replication-lag, latency-spike, consensus-timeout, throughput-collapse, stale-leader]
 confusable:
   - { pattern: quorum-loss, tell: 'Without a quorum, terms increase but no candidate wins.' }
   - { pattern: slow-disk, tell: 'If the leader''s disk is slow before each loss, the disk is the cause.' }

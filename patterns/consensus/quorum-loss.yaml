@@ -202,7 +202,7 @@ advice:
     - spread the members so that no single failure takes down a majority
 findings:
   members-down:
-    score: { base: 0, majority: 0.3, stated: 0.25, leaderless: 0.15, votes: 0.15, sustained: 0.15, leaderElected: -0.4, planned: -0.2 }
+    score: { base: 0, majority: 0.3, stated: 0.25, leaderless: 0.15, votes: 0.15, sustained: 0.15, leaderElected: -0.4, planned: -0.2, duringStartup: -0.4 }
     includes: [node-crash, process-pause, network-partition, asymmetric-partition]
     title:
       - 'quorum lost: <absent> unavailable, <left> of <total> left'
@@ -216,14 +216,14 @@ findings:
       leaderElected: the remaining members elected a leader
       no-majority: most members were still available
   no-majority:
-    score: { base: 0.2, stated: 0.1, everyMember: 0.1, sustained: 0.45, repeats: 0.05, duringStartup: -0.6, duringRestart: -0.4 }
-    includes: [network-partition, asymmetric-partition, membership-flapping]
+    score: { base: 0.2, stated: 0.1, everyMember: 0.1, sustained: 0.45, repeats: 0.05, duringStartup: -0.6, briefRestart: -0.4 }
+    includes: [node-crash, network-partition, asymmetric-partition, membership-flapping]
     title: ['quorum lost: no leader for <duration>', 'quorum lost: no member can reach a majority']
     summary:
       - <reporters> were running but had no leader <during>.
       - They lost contact with <missing>, and no group that could still communicate had a majority.
   reported:
-    score: { base: -0.05, stated: 0.25, everyMember: 0.25, sustained: 0.25, repeats: 0.1, duringStartup: -0.6, duringRestart: -0.25 }
+    score: { base: -0.05, stated: 0.25, everyMember: 0.25, sustained: 0.25, repeats: 0.1, duringStartup: -0.6, briefRestart: -0.25 }
     title: ['<stated?><reporters> reported too few members for a quorum', '<reporters> had no leader']
     summary:
       - <lines>.

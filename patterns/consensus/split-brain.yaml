@@ -205,7 +205,7 @@ advice:
     - make a leader reject writes when it loses its majority, or fence it before another is promoted
 findings:
   two-leaders:
-    score: { base: 0.05, sustained: 0.15, conflictingWrites: 0.3, previousActive: 0.2, ownClaim: 0.15, elected: -0.25, failover: -0.1 }
+    score: { base: 0.1, sustained: 0.2, conflictingWrites: 0.25, previousActive: 0.2, ownClaim: 0.2, elected: -0.3, failover: -0.3, requested: -0.5 }
     title:
       - <previous> and <leader> were both leader for <duration>
       - <leader> became leader, and <previous> may also still be leader

@@ -14,7 +14,8 @@ export const replication: Detector = {
   id: 'replication',
   patterns: ['replication-lag', 'state-divergence', 'lost-update', 'stale-read'],
   detect: (timeline) => [
-    ...[LAG, LOG_PURGED, REPLAY_STOPPED, DIVERGED, DISCARDED_WRITES, STALE_READS].flatMap((fault) =>
+    ...statedFaults(timeline, LAG).map(asSymptom),
+    ...[LOG_PURGED, REPLAY_STOPPED, DIVERGED, DISCARDED_WRITES, STALE_READS].flatMap((fault) =>
       statedFaults(timeline, fault),
     ),
     ...resyncLoops(timeline),
@@ -74,6 +75,11 @@ const STALE_READS: StatedFault = {
   culprit: 'subject',
   minLines: 2,
 };
+
+/** Any fault of a replica, its source or the link between them delays replication. */
+function asSymptom(candidate: Candidate): Candidate {
+  return { ...candidate, caveats: { ...candidate.caveats, nonspecific: true } };
+}
 
 /** Copies are missing during a planned restart, and not every line says whose. */
 function isPeerRestarting({ nodes, maintenance }: ClusterTimeline, episode: Episode): boolean {

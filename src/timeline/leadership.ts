@@ -118,10 +118,17 @@ function handoversOf(observed: Observed, terms: readonly LeaderTerm[]): Handover
     if (from === undefined || from === term.leader || term.isIncumbent) continue;
     // The connections that the previous handover closed are no sign of a failure.
     const fromMs = Math.max(term.startMs - QUIET_GAP_MS, (handovers.at(-1)?.timeMs ?? -Infinity) + SETTLE_MS);
-    if (tookPart(observed, from, term) && !followsFailure(observed, from, term, fromMs))
-      handovers.push({ from, to: term.leader, timeMs: term.startMs });
+    const isPlanned =
+      wasRequested(observed, term) ||
+      (tookPart(observed, from, term) && !followsFailure(observed, from, term, fromMs));
+    if (isPlanned) handovers.push({ from, to: term.leader, timeMs: term.startMs });
   }
   return handovers;
+}
+
+/** Whether a term began right after a node logged a deliberate transfer of the role. */
+export function wasRequested({ observations }: Observed, { startMs }: LeaderTerm): boolean {
+  return observations.has(['leadership-transferred'], { fromMs: startMs - REACTION_MS, toMs: startMs });
 }
 
 /** The likely leader before the first logged term: the first peer that becomes a follower. */

@@ -1,5 +1,12 @@
 import { UNREACHABLE } from '../../evidence/signal-groups.ts';
-import { AFTERMATH_MS, MIN_OUTAGE_MS, overlap, SETTLE_MS } from '../../evidence/time.ts';
+import {
+  AFTERMATH_MS,
+  MIN_OUTAGE_MS,
+  overlap,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+} from '../../evidence/time.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { durationOf, lastOf } from '../../timeline/episodes.ts';
 import type { LeaderTerm } from '../../timeline/leadership.ts';
@@ -99,7 +106,13 @@ function unplannedChanges(timeline: ClusterTimeline, terms: readonly LeaderTerm[
     node !== undefined && isInMaintenance(timeline.maintenance, node, timeMs);
   return terms.flatMap((term, i) => {
     const before = terms[i - 1];
-    if (term.isIncumbent || [before?.leader, term.leader].some((node) => isPlanned(node, term.startMs)))
+    // Nodes may disagree for a moment about who won.
+    const isSuperseded = (terms[i + 1]?.startMs ?? Infinity) - term.startMs < SAME_MOMENT_MS;
+    if (
+      term.isIncumbent ||
+      isSuperseded ||
+      [before?.leader, term.leader].some((node) => isPlanned(node, term.startMs))
+    )
       return [];
     const change = changeOf(timeline, before, term);
     return before || change.stalled ? [change] : [];
@@ -108,7 +121,7 @@ function unplannedChanges(timeline: ClusterTimeline, terms: readonly LeaderTerm[
 
 /** Finds out whether the previous leader was lost. If the logs do not name it, any peer that was lost just then counts. */
 function changeOf(timeline: ClusterTimeline, before: LeaderTerm | undefined, term: LeaderTerm): LeaderChange {
-  const { observations, downtime, nodes } = timeline;
+  const { observations, downtime, nodes, activity } = timeline;
   const fromMs = before?.startMs ?? term.startMs - SETTLE_MS;
   const range = { fromMs: Math.max(fromMs, term.startMs - AFTERMATH_MS), toMs: term.startMs + MIN_OUTAGE_MS };
   for (const node of (before ? [before.leader] : nodes).filter((one) => arePeers(one, term.leader))) {
@@ -119,7 +132,10 @@ function changeOf(timeline: ClusterTimeline, before: LeaderTerm | undefined, ter
     const losses = observations.find(UNREACHABLE, { ...range, subject: node });
     const isolated = observations.find(['quorum-lost', 'leader-stepped-down'], { ...range, observer: node });
     const observers = new Set(losses.map(({ observer }) => observer));
-    if (observers.size > 1 || isolated.length > 0 || down.length > 0)
+    const missedElection =
+      before !== undefined &&
+      activity.get(node)?.count(term.startMs - REACTION_MS, term.startMs + SAME_MOMENT_MS) === 0;
+    if (observers.size > 1 || isolated.length > 0 || down.length > 0 || missedElection)
       return { term, stalled: node, evidence: citeAll([...isolated, ...losses], WEIGHT.supporting) };
   }
   return { term, stalled: undefined, evidence: [] };

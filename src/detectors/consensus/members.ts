@@ -1,5 +1,5 @@
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
-import type { Interval } from '../../evidence/time.ts';
+import { type Interval, MIN_OUTAGE_MS } from '../../evidence/time.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import type { Downtime } from '../../timeline/downtime.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
@@ -72,7 +72,10 @@ function ofDowntime(downtime: Downtime, losses: readonly ContactLoss[]): Absence
   const { node, endMs } = downtime;
   const reports = losses.map(({ line }) => line);
   const reportedMs = reports[0]?.timeMs ?? -Infinity;
-  const startMs = Math.max(downtime.startMs, reportedMs < (endMs ?? Infinity) ? reportedMs : -Infinity);
+  const startMs = Math.max(
+    downtime.startMs,
+    reportedMs < (endMs ?? Infinity) - MIN_OUTAGE_MS ? reportedMs : -Infinity,
+  );
   const evidence = citeAll(reports, WEIGHT.supporting);
   if (downtime.kind === 'exit') {
     const { endLine, lastLine } = downtime.incarnation;
@@ -97,13 +100,23 @@ function ofShutdown({ node, ending, endLine, endMs, next }: Incarnation): Absenc
  * isolated, so one that has a log counts only if its host refuses connections.
  */
 function ofUnreachable({ activity }: ClusterTimeline, losses: readonly ContactLoss[]): Absence[] {
-  const unexplained = losses.filter(({ during, observer, subject }) => during?.node !== subject && arePeers(observer, subject));
+  const unexplained = losses.filter(
+    ({ during, observer, subject }) => during?.node !== subject && arePeers(observer, subject),
+  );
   return [...groupBy(unexplained, ({ subject }) => subject)].flatMap(([node, about]): Absence[] => {
     const reports = about.map(({ line }) => line);
     const log = activity.get(node);
     const first = log ? reports.find(({ signal }) => signal === 'connection-refused') : reports[0];
     if (first === undefined) return [];
     const endMs = log ? log.firstAfter(first.timeMs) : reports.at(-1)?.timeMs;
-    return [{ node, kind: 'unresponsive', startMs: first.timeMs, endMs, evidence: citeAll(reports, WEIGHT.supporting) }];
+    return [
+      {
+        node,
+        kind: 'unresponsive',
+        startMs: first.timeMs,
+        endMs,
+        evidence: citeAll(reports, WEIGHT.supporting),
+      },
+    ];
   });
 }

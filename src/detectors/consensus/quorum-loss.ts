@@ -1,9 +1,10 @@
+import { placeOf, placesOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
 import {
-  LONG_TIMEOUT_MS,
   contains,
   type Interval,
+  LONG_TIMEOUT_MS,
   MIN_OUTAGE_MS,
   overlap,
   QUIET_GAP_MS,
@@ -25,12 +26,19 @@ import { type Absence, type Cluster, clustersOf } from './members.ts';
 export const quorumLoss: Detector = {
   id: 'quorum-loss',
   patterns: ['quorum-loss'],
-  detect: (timeline) =>
-    clustersOf(timeline).flatMap((cluster) => [
-      ...overlappingAbsences(cluster.absences).flatMap((group) => membersDown(timeline, cluster, group)),
-      ...leaderlessPeriods(timeline, cluster).flatMap((period) => leaderless(timeline, cluster, period)),
-    ]),
+  detect: (timeline) => clustersOf(timeline).flatMap((cluster) => candidatesOf(timeline, cluster)),
 };
+
+function candidatesOf(timeline: ClusterTimeline, cluster: Cluster): Candidate[] {
+  const counted = overlappingAbsences(cluster.absences).flatMap((group) =>
+    membersDown(timeline, cluster, group),
+  );
+  const quoted = placesOf(counted.flatMap(({ evidence }) => evidence));
+  const reported = leaderlessPeriods(timeline, cluster)
+    .filter(({ reports }) => !quoted.has(placeOf(reports[0])))
+    .flatMap((period) => leaderless(timeline, cluster, period));
+  return [...counted, ...reported];
+}
 
 /** A smaller cluster has no majority that survives a failure. */
 const MIN_MEMBERS = 3;
@@ -97,6 +105,7 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
         votes: cluster.voters.size > 0,
         leaderElected: elections.some(({ timeMs }) => timeMs >= (reports.at(-1)?.timeMs ?? 0)),
         planned: isPlanned,
+        duringStartup: isDuring(timeline, cluster, untilMs, ['startup']),
         sustained: ramp(untilMs - startMs, MIN_OUTAGE_MS, QUIET_GAP_MS),
       },
       caveats: { ambiguous: cluster.voters.size === 0 },
@@ -130,7 +139,11 @@ function leaderlessPeriods({ observations }: ClusterTimeline, { name }: Cluster)
   return periods;
 }
 
-function leaderless(timeline: ClusterTimeline, cluster: Cluster, { reports, recovery }: LeaderlessPeriod): Candidate[] {
+function leaderless(
+  timeline: ClusterTimeline,
+  cluster: Cluster,
+  { reports, recovery }: LeaderlessPeriod,
+): Candidate[] {
   const startMs = reports[0].timeMs;
   const untilMs = recovery?.timeMs ?? lastOf(reports).timeMs;
   const stated = reports.some(isStated);
@@ -145,13 +158,15 @@ function leaderless(timeline: ClusterTimeline, cluster: Cluster, { reports, reco
   const unreachable = distinct(lost.flatMap(({ subjects }) => subjects.slice(0, 1)));
   // A member that loses its peers while they notice nothing is the one that is isolated.
   const missing = everyMember ? unreachable : reporters;
-  const isPartitioned = everyMember && running.length > 1 && unreachable.some((node) => running.includes(node));
-  const isDuring = (kind: MaintenanceWindow['kind']): boolean =>
-    reports.every(({ timeMs }) => cluster.members.some((node) => isInMaintenance(timeline.maintenance, node, timeMs, [kind])));
+  const isPartitioned =
+    everyMember && running.length > 1 && unreachable.some((node) => running.includes(node));
   return [
     {
       pattern: 'quorum-loss',
-      message: { id: isPartitioned ? 'no-majority' : 'reported', data: { reporters, missing: distinct(absent, unreachable) } },
+      message: {
+        id: isPartitioned ? 'no-majority' : 'reported',
+        data: { reporters, missing: distinct(absent, unreachable) },
+      },
       culprits: absent.length > 0 && !isPartitioned ? absent : distinct(absent, missing),
       affected: cluster.members,
       interval: { startMs, endMs: recovery?.timeMs ?? endOf(timeline, reports) },
@@ -165,8 +180,9 @@ function leaderless(timeline: ClusterTimeline, cluster: Cluster, { reports, reco
         everyMember,
         sustained: reports[0].untimed ? 0 : ramp(untilMs - startMs, MIN_OUTAGE_MS, STARTUP_MS),
         repeats: ramp(lineCount(reports), 1, 10),
-        duringStartup: isDuring('startup'),
-        duringRestart: isDuring('restart') || isDuring('shutdown'),
+        duringStartup: isDuring(timeline, cluster, recovery ? startMs : untilMs, ['startup']),
+        briefRestart:
+          isDuring(timeline, cluster, untilMs, ['restart', 'shutdown']) && untilMs - startMs < SETTLE_MS,
       },
     },
   ];
@@ -192,6 +208,16 @@ function lostBy({ outages }: ClusterTimeline, members: readonly Node[], period: 
     .filter(({ observer, timeMs }) => members.includes(observer) && contains(period, timeMs, TIMEOUT_MS))
     .filter(({ observer, subject }) => subject.cluster === observer.cluster || subject.streams.length === 0)
     .map(({ line }) => line);
+}
+
+/** Whether any member is in some kind of maintenance at a time. */
+function isDuring(
+  { maintenance }: ClusterTimeline,
+  { members }: Cluster,
+  timeMs: number,
+  kinds: readonly MaintenanceWindow['kind'][],
+): boolean {
+  return members.some((node) => isInMaintenance(maintenance, node, timeMs, kinds));
 }
 
 function isStated({ signal }: Observation): boolean {

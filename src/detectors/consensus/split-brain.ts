@@ -10,7 +10,7 @@ import {
   SUSTAINED_MS,
 } from '../../evidence/time.ts';
 import { groupBy } from '../../statistics/collections.ts';
-import { type LeaderTerm, STEPPED_DOWN, shardOf } from '../../timeline/leadership.ts';
+import { type LeaderTerm, STEPPED_DOWN, shardOf, wasRequested } from '../../timeline/leadership.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
@@ -86,10 +86,11 @@ function overlappingTerms(
         sustained: ramp(untilMs - startMs, SUSTAINED_MS, LONG_TIMEOUT_MS),
         conflictingWrites: conflicts.length > 0,
         previousActive:
-          (activity.get(previous)?.count(startMs + SAME_MOMENT_MS, untilMs - SAME_MOMENT_MS) ?? 0) > 0,
+          (activity.get(previous)?.count(startMs + SAME_MOMENT_MS, (startMs + untilMs) / 2) ?? 0) > 0,
         ownClaim: term.lines.some(({ signal }) => signal === 'role-primary'),
         elected: observations.has(['election-started'], { ...justBefore, observer: leader }),
         failover: lost.length > 0,
+        requested: wasRequested(timeline, term),
       },
     },
   ];
