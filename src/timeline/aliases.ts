@@ -1,40 +1,117 @@
 import type { Observation } from '../evidence/observation.ts';
-import { UNREACHABLE } from '../evidence/signal-groups.ts';
+import { RECONNECTED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
+import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { distinct, groupBy, soleItem } from '../statistics/collections.ts';
 import { isAddress } from '../topology/address.ts';
-import { isPod } from '../topology/family-of.ts';
+import { isPod, workloadOf } from '../topology/family-of.ts';
 import type { Node } from '../topology/node.ts';
-import { type LogGaps, silentDuring } from './log-gaps.ts';
+import { isOpaqueId } from '../topology/opaque-ids.ts';
+import { episodesOf } from './episodes.ts';
+import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
 
 /** The share of the failures of an address that must name its owner as well. */
 const MIN_NAMED_SHARE = 0.5;
 
-/** Re-points the observations about an address that no log claims at the node that evidently owns it. */
-export function resolveAliases({ observations }: Observed, gaps: LogGaps): Observation[] {
-  const mentions = observations
-    .find(UNREACHABLE, { keywords: true })
-    .flatMap((failure) => failure.subjects.filter(isUnclaimed).map((alias) => ({ alias, failure })));
+/**
+ * Re-points the observations that name a node by an alias: an address or a member id that no log claims, or the name of
+ * the service in front of a pod. Most programs log their own address and id only at their start, if at all.
+ */
+export function resolveAliases(observed: Observed, gaps: LogGaps): Observation[] {
+  const failures = observed.observations.find(UNREACHABLE, { keywords: true });
   const owners = new Map<Node, Node>();
-  for (const [alias, own] of groupBy(mentions, ({ alias }) => alias)) {
-    const failures = own.map(({ failure }) => failure);
-    const owner = namedAlongside(failures) ?? soleItem(silentDuring(gaps, failures).filter(mayOwnAddress));
+  const pods = new Map<Observation, Node>();
+  const workloads = groupBy(
+    observed.nodes.filter(({ name }) => isPod(name)),
+    ({ name }) => workloadOf(name),
+  );
+  for (const [alias, own] of failuresByAlias(failures)) {
+    const owner = isAddress(alias.name) ? ownerOfAddress(observed, gaps, own) : undefined;
     if (owner) owners.set(alias, owner);
+    const replicas = new Set(workloads.get(alias.name));
+    for (const episode of replicas.size > 0 ? episodesOf(own) : []) {
+      const pod = unavailableDuring(gaps, episode, (node) => replicas.has(node));
+      if (pod) for (const failure of episode) pods.set(failure, pod);
+    }
   }
-  return observations.all.map((observation) => withOwners(observation, owners));
+  const members = ownersOfIds(observed, failures);
+  return observed.observations.all.map((observation) => {
+    const { signal, subjects, attrs } = observation;
+    const isAboutLink = UNREACHABLE.includes(signal) || RECONNECTED.includes(signal);
+    const member = isAboutLink && subjects.length === 0 ? members.get(attrs.peer) : undefined;
+    const subject = pods.get(observation) ?? member;
+    return subject && subject !== observation.observer
+      ? { ...observation, subjects: [subject], named: [subject] }
+      : withOwners(observation, owners);
+  });
 }
 
-function isUnclaimed({ name, streams }: Node): boolean {
-  return streams.length === 0 && isAddress(name);
+/** The failures that name each node without a log. */
+function failuresByAlias(failures: readonly Observation[]): Map<Node, Observation[]> {
+  const byAlias = new Map<Node, Observation[]>();
+  for (const failure of failures)
+    for (const alias of failure.subjects.filter((node) => !hasLog(node))) {
+      const own = byAlias.get(alias);
+      if (own) own.push(failure);
+      else byAlias.set(alias, [failure]);
+    }
+  return byAlias;
 }
 
+function hasLog({ streams }: Node): boolean {
+  return streams.length > 0;
+}
+
+function ownerOfAddress(
+  observed: Observed,
+  gaps: LogGaps,
+  failures: readonly Observation[],
+): Node | undefined {
+  return (
+    namedAlongside(failures) ??
+    unavailableDuring(gaps, failures, mayOwnAddress) ??
+    isolatedDuring(observed, failures)
+  );
+}
+
+/** A node with a known address has no other, unless it is a pod: pods move, and are called through services. */
 function mayOwnAddress({ hosts, name, podsBeganMs }: Node): boolean {
   return hosts.size === 0 || isPod(name) || podsBeganMs !== undefined;
 }
 
+/** The node that the failures of an address also call by its name. */
 function namedAlongside(failures: readonly Observation[]): Node | undefined {
-  const named = failures.flatMap(({ subjects }) => subjects.filter(({ streams }) => streams.length > 0));
+  const named = failures.flatMap(({ subjects }) => subjects.filter(hasLog));
   return named.length >= failures.length * MIN_NAMED_SHARE ? soleItem(named) : undefined;
+}
+
+/** The only node without a known address whose own connections time out while those to the address do. */
+function isolatedDuring({ observations }: Observed, failures: readonly Observation[]): Node | undefined {
+  const [fromMs = 0, toMs = 0] = [failures[0]?.timeMs, failures.at(-1)?.timeMs];
+  if (toMs - fromMs < MIN_OUTAGE_MS || failures.some(({ signal }) => signal === 'connection-refused'))
+    return undefined;
+  const observers = new Set(failures.map(({ observer }) => observer));
+  const others = observations
+    .find([...TIMED_OUT, 'no-route'], { fromMs, toMs: toMs + TIMEOUT_MS })
+    .map(({ observer }) => observer)
+    .filter((node) => !observers.has(node) && node.hosts.size === 0);
+  return soleItem(others);
+}
+
+/** No member reports itself as lost, so an id that all members of a cluster but one report belongs to that one. */
+function ownersOfIds({ nodes }: Observed, failures: readonly Observation[]): Map<string | undefined, Node> {
+  const clusters = groupBy(nodes, ({ cluster }) => cluster);
+  const unresolved = failures.filter(
+    ({ subjects, attrs }) => subjects.length === 0 && isOpaqueId(attrs.peer ?? ''),
+  );
+  const owners = new Map<string | undefined, Node>();
+  for (const [id, own] of groupBy(unresolved, ({ attrs }) => attrs.peer)) {
+    const observers = new Set(own.map(({ observer }) => observer));
+    const members = clusters.get(own[0]?.observer.cluster ?? '') ?? [];
+    const owner = soleItem(members.filter((member) => !observers.has(member)));
+    if (owner && observers.size > 1) owners.set(id, owner);
+  }
+  return owners;
 }
 
 function withOwners(observation: Observation, owners: ReadonlyMap<Node, Node>): Observation {

@@ -1,22 +1,16 @@
-import type { ClusterEvidence } from '../evidence/evidence.ts';
-import { byTime, type Observation, ObservationIndex } from '../evidence/observation.ts';
+import { byTime, type Observation } from '../evidence/observation.ts';
 import { resolveAliases } from './aliases.ts';
-import { placeBanners } from './banner-times.ts';
 import { classifyLookups } from './failed-lookups.ts';
+import type { Incarnations } from './incarnations.ts';
 import { logGapsOf } from './log-gaps.ts';
 import { memberListChanges } from './member-lists.ts';
-import type { Observed } from './observed.ts';
+import { type Observed, withObservations } from './observed.ts';
 import { inferSubjects } from './subjects.ts';
 
 /** The observations in time order, with subjects inferred for the records that name no known node. */
-export function attributeObservations(evidence: ClusterEvidence): readonly Observation[] {
-  const indexed = (observations: readonly Observation[]): Observed => ({
-    ...evidence,
-    observations: new ObservationIndex(observations),
-  });
-  const timed = indexed(placeBanners(indexed(evidence.observations)));
-  const gaps = logGapsOf(timed);
-  const resolved = indexed(resolveAliases(timed, gaps));
-  const classified = indexed(classifyLookups(resolved, gaps));
+export function attributeObservations(observed: Observed, incarnations: Incarnations): Observation[] {
+  const gaps = logGapsOf(observed, incarnations);
+  const resolved = withObservations(observed, resolveAliases(observed, gaps));
+  const classified = withObservations(observed, classifyLookups(resolved, gaps));
   return [...inferSubjects(classified, gaps), ...memberListChanges(classified.observations)].sort(byTime);
 }

@@ -1,10 +1,10 @@
+import type { ClusterEvidence } from '../evidence/evidence.ts';
 import { byTime, type Observation } from '../evidence/observation.ts';
 import { SAME_MOMENT_MS } from '../evidence/time.ts';
+import { FIRST_LINES_AGAIN } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { START_SIGNALS } from './log-gaps.ts';
-import type { Observed } from './observed.ts';
 
-const BANNERS = [...START_SIGNALS, 'process-ready'];
+const BANNERS = ['process-started', 'process-ready', FIRST_LINES_AGAIN];
 /** A banner belongs to a timestamped start line at most this many lines further down. */
 const MAX_LINES_APART = 3;
 
@@ -12,9 +12,12 @@ const MAX_LINES_APART = 3;
  * Moves start banners without a timestamp to the start that follows them. Such a line inherits the time of the record
  * before it, which after a crash is the last record of the previous process.
  */
-export function placeBanners({ observations, activity }: Observed): Observation[] {
+export function placeBanners({ observations, activity }: ClusterEvidence): Observation[] {
+  const startLines = observations.filter(
+    ({ signal, match }) => match === 'phrase' && BANNERS.includes(signal),
+  );
   const moved = new Map<Observation, Observation>();
-  for (const lines of groupBy(observations.find(BANNERS), ({ file }) => file).values()) {
+  for (const lines of groupBy(startLines, ({ file }) => file).values()) {
     let next: Observation | undefined;
     for (const line of lines.toSorted((a, b) => b.position - a.position)) {
       if (!line.untimed) next = line;
@@ -29,7 +32,7 @@ export function placeBanners({ observations, activity }: Observed): Observation[
       }
     }
   }
-  return observations.all.map((observation) => moved.get(observation) ?? observation).sort(byTime);
+  return observations.map((observation) => moved.get(observation) ?? observation).sort(byTime);
 }
 
 /** Whether no record with a timestamp stands between a banner and a start line. */

@@ -1,11 +1,12 @@
-import { type ClusterEvidence, placeOf, placesOf } from '../evidence/evidence.ts';
-import { type Observation, ObservationIndex } from '../evidence/observation.ts';
+import { placeOf, placesOf } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
 import { GENERIC_FAILURE, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, STARTUP_MS } from '../evidence/time.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { addressesIn } from '../topology/address.ts';
 import type { Node } from '../topology/node.ts';
 import { lineCount } from './episodes.ts';
+import type { Incarnations } from './incarnations.ts';
 import type { Observed } from './observed.ts';
 
 /** Errors that a healthy system logs all day about scanners, probes, forgotten jobs and optional services. */
@@ -35,10 +36,13 @@ const MEMBERSHIP = [
 ];
 
 /** The observations, with `isBaseline` set on the errors that are part of the system's normal. */
-export function markBaseline(evidence: ClusterEvidence): readonly Observation[] {
-  const observed = { ...evidence, observations: new ObservationIndex(evidence.observations) };
-  const noise = new Set([...chronicErrors(observed), ...hangUps(observed)]);
-  return evidence.observations.map((one) => (noise.has(one) ? { ...one, isBaseline: true } : one));
+export function markBaseline(observed: Observed, incarnations: Incarnations): Observation[] {
+  const noise = new Set([
+    ...chronicErrors(observed),
+    ...hangUps(observed),
+    ...startupNotices(observed, incarnations),
+  ]);
+  return observed.observations.all.map((one) => (noise.has(one) ? { ...one, isBaseline: true } : one));
 }
 
 /** Errors about outsiders or about no node that continue at an even rate from the start of the logs to their end. */
@@ -124,4 +128,42 @@ function areShortInboundConnections(lines: readonly Observation[]): boolean {
 
 function portOfSubject({ text, head = '', subjects }: Observation): number | undefined {
   return addressesIn(`${head} ${text}`).find(({ host }) => host === subjects[0]?.name)?.port;
+}
+
+/** Settings and tuning advice that a process prints at its start use the words of these. */
+const SHORTAGES = [
+  'out-of-memory',
+  'oom-killed',
+  'memory-pressure',
+  'connections-exhausted',
+  'pool-exhausted',
+  'limit-reached',
+  'deadlock',
+];
+
+/**
+ * Lines that belong to a normal start: limits and tuning advice that read like a shortage, and one failed attempt to reach
+ * an optional service. Their template appears once in a start and at no other time, and the process keeps running.
+ */
+function startupNotices({ observations }: Observed, incarnations: Incarnations): Observation[] {
+  const aboutOutsiders = observations
+    .find(UNREACHABLE, { keywords: true })
+    .filter(({ subjects }) => subjects.length > 0 && subjects.every(({ streams }) => streams.length === 0));
+  const lines = [...observations.find(SHORTAGES, { keywords: true }), ...aboutOutsiders];
+  const templates = groupBy(lines, ({ signal, templateId }) => `${signal} ${templateId}`);
+  return [...templates.values()].filter((own) => isStartupNotice(own, incarnations)).flat();
+}
+
+function isStartupNotice(lines: readonly Observation[], incarnations: Incarnations): boolean {
+  const starts = distinct(
+    lines.flatMap(({ observer, timeMs }) => {
+      const run = incarnations.get(observer)?.findLast(({ startMs }) => startMs <= timeMs);
+      return run?.startLine && timeMs <= Math.max(run.readyMs ?? 0, run.startMs + MIN_OUTAGE_MS) ? run : [];
+    }),
+  );
+  if (starts.length < lines.length) return false;
+  const survived = starts.filter(({ ending }) => ending !== 'fatal' && ending !== 'failed-start');
+  if (lines.every(({ level }) => level === 'info' || level === 'debug')) return survived.length > 0;
+  // An error that appears only after a restart may be why the node restarted.
+  return survived.length > 1 && survived.some((run) => run === incarnations.get(run.node)?.[0]);
 }

@@ -4,7 +4,7 @@ import { UNREACHABLE } from '../evidence/signal-groups.ts';
 import { groupBy, soleItem } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import { episodesOf } from './episodes.ts';
-import { type LogGaps, silentDuring } from './log-gaps.ts';
+import { gapsAround, type LogGaps } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
 
 /**
@@ -16,7 +16,7 @@ export function classifyLookups({ observations }: Observed, gaps: LogGaps): Obse
   const vanished = new Map<Observation, Node>();
   for (const [node, own] of groupBy(lookups, nameSought))
     for (const episode of episodesOf(own))
-      if (node && silentDuring(new Map([[node, gaps.get(node) ?? []]]), episode).length > 0)
+      if (node && gapsAround(gaps.get(node) ?? [], episode).length > 0)
         for (const lookup of episode) vanished.set(lookup, node);
   const unresolved = placesOf(lookups.filter((lookup) => !vanished.has(lookup)));
   return observations.all.flatMap((observation) => {

@@ -1,80 +1,96 @@
 import { factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
-import { CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
-import { FIRST_LINES_AGAIN, NEW_PROCESS } from '../scan/unworded-excerpt.ts';
+import { CONNECTION_CLOSED } from '../evidence/signal-groups.ts';
+import { CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, MIN_OUTAGE_MS, REACTION_MS } from '../evidence/time.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
+import type { Incarnations } from './incarnations.ts';
 import type { Observed } from './observed.ts';
 
-/**
- * A period in which a node logged nothing. Attribution runs before incarnations and downtime are known, and uses these as
- * a rough sign of which node was unavailable.
- */
+/** A period in which a node logged nothing, planned or not. It shows which node a failure can be about. */
 export interface LogGap {
   readonly node: Node;
   readonly startMs: number;
   readonly endMs: number;
-  /** `restart`: a start follows. `silence`: the same process continues. `end`: the log does not continue. */
-  readonly kind: 'restart' | 'silence' | 'end';
+  /** `exit`: the process ended. `silence`: it logged nothing for unusually long and then continued. */
+  readonly kind: 'exit' | 'silence';
 }
-
-/** The signals that show a process starting. */
-export const START_SIGNALS: readonly string[] = ['process-started', FIRST_LINES_AGAIN, NEW_PROCESS];
-
-const MIN_SURPRISE = 1.5;
-/** The share of some failures that a node's gaps must contain to explain them. */
-const MIN_COVERAGE = 0.8;
 
 /** The gaps in the log of each node. */
 export type LogGaps = ReadonlyMap<Node, readonly LogGap[]>;
 
-/** Finds the gaps before restarts, the unusually long silences and the logs that end early. */
-export function logGapsOf(observed: Observed): LogGaps {
-  const restarts = observed.observations
-    .find(START_SIGNALS, { keywords: true })
-    .flatMap((start): LogGap[] => {
-      const { observer: node, timeMs } = start;
-      const startMs = observed.activity.get(node)?.lastBefore(timeMs - SAME_MOMENT_MS);
-      return startMs === undefined ? [] : [{ node, startMs, endMs: timeMs, kind: 'restart' }];
+/** A silence must be about twice the longest usual gap. */
+const MIN_SURPRISE = 1.5;
+/** The share of some failures that a node's gaps must contain to explain them. */
+const MIN_COVERAGE = 0.8;
+/** The nodes that waited for a paused one log at least this long after it resumes. */
+const MIN_LEAD_MS = 250;
+/** Of many failures, this many are compared with the gaps. */
+const SAMPLE_SIZE = 40;
+
+/** Finds the time between the incarnations of each node, and its unusually long silences. */
+export function logGapsOf(observed: Observed, incarnations: Incarnations): LogGaps {
+  const exits = [...incarnations.values()]
+    .flat()
+    .filter(({ ending }) => ending !== 'running')
+    .map(({ node, endMs, endLine, next }): LogGap => {
+      const startMs = Math.min(endMs, endLine?.timeMs ?? endMs);
+      return { node, startMs, endMs: next ? (next.readyMs ?? next.startMs) : observed.endMs, kind: 'exit' };
     });
   const silences = factsOf(observed, 'silence')
-    .filter(({ surprise, after }) => surprise >= MIN_SURPRISE && after !== undefined)
-    .map(({ node, startMs, endMs }): LogGap => ({ node, startMs, endMs, kind: 'silence' }));
-  const ends = factsOf(observed, 'silence')
-    .filter(({ surprise, after }) => surprise >= MIN_SURPRISE && after === undefined)
-    .map(({ node, startMs }): LogGap => ({ node, startMs, endMs: observed.endMs, kind: 'end' }));
-  return groupBy([...restarts, ...silences, ...ends], ({ node }) => node);
+    .filter(({ surprise, gapMs }) => surprise >= MIN_SURPRISE && gapMs >= MIN_OUTAGE_MS)
+    .map(
+      ({ node, startMs, endMs, after }): LogGap => ({
+        node,
+        startMs,
+        endMs,
+        kind: after ? 'silence' : 'exit',
+      }),
+    );
+  return groupBy([...exits, ...silences], ({ node }) => node);
 }
 
-/**
- * The nodes that logged nothing while some failures were reported, and that did not report any of them. Nodes that
- * restarted take precedence: a node can be silent only because it waits for the one that failed.
- */
-export function silentDuring(gaps: LogGaps, failures: readonly Observation[]): Node[] {
-  const observers = new Set(failures.map(({ observer }) => observer));
-  const matching = [...gaps].flatMap(([node, own]) => (observers.has(node) ? [] : gapsAround(own, failures)));
-  const restarts = matching.filter(({ kind }) => kind === 'restart');
-  return distinct((restarts.length > 0 ? restarts : matching).map(({ node }) => node));
-}
-
-/** The gaps of one node in which the failures lie, or none if too many lie outside. */
-function gapsAround(gaps: readonly LogGap[], failures: readonly Observation[]): LogGap[] {
-  const sample = evenSample(failures);
+/** The gaps of one node in which some failures lie; none if too many of the failures lie outside them. */
+export function gapsAround(gaps: readonly LogGap[], failures: readonly Observation[]): LogGap[] {
+  const step = Math.ceil(failures.length / SAMPLE_SIZE);
+  const sample = Array.from(
+    { length: Math.ceil(failures.length / step) },
+    (_, i) => failures[i * step] ?? [],
+  ).flat();
   const around = sample.flatMap(({ timeMs }) => gaps.find((gap) => isWithin(gap, timeMs)) ?? []);
-  const [first] = around;
-  const firstMs = failures[0]?.timeMs ?? 0;
-  if (first === undefined || around.length < sample.length * MIN_COVERAGE) return [];
-  // A node that fell silent long before the failures began was merely idle.
-  return first.kind === 'restart' || firstMs - first.startMs <= LONG_TIMEOUT_MS ? around : [];
+  return around.length >= sample.length * MIN_COVERAGE ? distinct(around) : [];
 }
 
 function isWithin({ startMs, endMs }: LogGap, timeMs: number): boolean {
   return timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS;
 }
 
-const SAMPLE_SIZE = 40;
-
-function evenSample(failures: readonly Observation[]): Observation[] {
-  const step = Math.ceil(failures.length / SAMPLE_SIZE);
-  return Array.from({ length: Math.ceil(failures.length / step) }, (_, i) => failures[i * step] ?? []).flat();
+/**
+ * The one of some candidates whose log stopped when some failures began and resumed when they ended. Nodes also fall
+ * silent because they wait for the one that failed, so an exit outranks a silence, and of several silent nodes the one
+ * that clearly resumes first is taken.
+ */
+export function unavailableDuring(
+  gaps: LogGaps,
+  failures: readonly Observation[],
+  isCandidate: (node: Node) => boolean,
+): Node | undefined {
+  const observers = new Set(failures.map(({ observer }) => observer));
+  // A paused process leaves its sockets open.
+  const isClosed =
+    failures.filter(({ signal }) => CONNECTION_CLOSED.includes(signal)).length > failures.length / 2;
+  const [firstMs = 0, lastMs = 0] = [failures[0]?.timeMs, failures.at(-1)?.timeMs];
+  const matches = [...gaps].flatMap(([node, own]) => {
+    if (observers.has(node) || !isCandidate(node)) return [];
+    const around = gapsAround(own, failures);
+    const [first, last] = [around[0], around.at(-1)];
+    if (first === undefined || last === undefined || firstMs - first.startMs > LONG_TIMEOUT_MS) return [];
+    if (first.kind === 'exit') return last;
+    return around.length === 1 && !isClosed && last.endMs - lastMs <= LONG_TIMEOUT_MS ? last : [];
+  });
+  const exits = matches.filter(({ kind }) => kind === 'exit');
+  const [first, second] = (exits.length > 0 ? exits : matches).toSorted((a, b) => a.endMs - b.endMs);
+  return first && (second === undefined || second.endMs - first.endMs >= MIN_LEAD_MS)
+    ? first.node
+    : undefined;
 }

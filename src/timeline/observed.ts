@@ -1,7 +1,15 @@
 import type { ClusterEvidence } from '../evidence/evidence.ts';
-import type { ObservationIndex } from '../evidence/observation.ts';
+import { type Observation, ObservationIndex } from '../evidence/observation.ts';
 
-/** The evidence once subjects are inferred and baseline noise is marked: the input of every part of the timeline. */
+/** The evidence with its observations indexed: the input of every part of the timeline. */
 export interface Observed extends Omit<ClusterEvidence, 'observations'> {
   readonly observations: ObservationIndex;
+}
+
+/** The same evidence with other observations, given in time order. */
+export function withObservations(
+  evidence: Omit<ClusterEvidence, 'observations'>,
+  observations: readonly Observation[],
+): Observed {
+  return { ...evidence, observations: new ObservationIndex(observations) };
 }

@@ -1,12 +1,14 @@
 import { placeOf } from '../evidence/evidence.ts';
 import { isAfter, type Observation, recordOf } from '../evidence/observation.ts';
-import { CONNECTION_CLOSED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
-import { LONG_TIMEOUT_MS, SETTLE_MS } from '../evidence/time.ts';
+import { CONNECTION_CLOSED, PEER_SUSPECTED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
+import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS } from '../evidence/time.ts';
 import { groupBy, soleItem } from '../statistics/collections.ts';
-import { mayBeCalled } from '../topology/client-libraries.ts';
+import { mayBeCalled, protocolCalledIn } from '../topology/client-libraries.ts';
 import { arePeers, type Node } from '../topology/node.ts';
-import { episodesOf } from './episodes.ts';
-import { type LogGaps, silentDuring } from './log-gaps.ts';
+import { type Dependencies, dependenciesOf, dependsOn } from './dependencies.ts';
+import { type Episode, episodesOf, lastOf } from './episodes.ts';
+import { leadershipOf } from './leadership.ts';
+import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
 
 /** Infers the subject of a record that names no node. */
@@ -20,7 +22,16 @@ const REPLICATION = ['replication-broken', 'replication-resumed'];
 const CONNECT_FAILURES = ['connection-refused', 'connection-timeout', 'no-route', 'connect-unanswered'];
 
 /** From the most direct evidence to the most circumstantial. */
-export const RULES: readonly Rule[] = [sameRecord, precedingAttempt, replicationSource, onlyPeer, silentNode];
+export const RULES: readonly Rule[] = [
+  sameRecord,
+  precedingAttempt,
+  replicationSource,
+  onlyPeer,
+  sameMoment,
+  otherEnd,
+  calledPrimary,
+  silentNode,
+];
 
 /** Fills in the subject of the records that name no other node, by the first rule that finds one. */
 export function inferSubjects(observed: Observed, gaps: LogGaps): Observation[] {
@@ -93,18 +104,87 @@ function onlyPeer({ observations, knownNodes }: Observed): Inference {
   };
 }
 
+/** The observer reports one node as lost at the same moment: a database names a process, its supervisor the standby. */
+function sameMoment({ observations }: Observed): Inference {
+  return ({ signal, observer, timeMs, untimed }) => {
+    if (signal !== 'connection-timeout' || untimed) return undefined;
+    const moment = { observer, fromMs: timeMs - SAME_MOMENT_MS, toMs: timeMs + SAME_MOMENT_MS };
+    return soleItem(
+      observations.find([...PEER_SUSPECTED, 'member-left'], moment).flatMap(({ subjects }) => subjects),
+    );
+  };
+}
+
+/** Both ends of a broken link time out together, and the other end names the observer. */
+function otherEnd({ observations }: Observed): Inference {
+  return ({ signal, observer, timeMs, untimed }) => {
+    if (signal !== 'connection-timeout' || untimed) return undefined;
+    const moment = { subject: observer, fromMs: timeMs - SAME_MOMENT_MS, toMs: timeMs + SAME_MOMENT_MS };
+    const other = soleItem(observations.find([signal], moment).map((line) => line.observer));
+    return other && arePeers(other, observer) ? other : undefined;
+  };
+}
+
+/** A client library waits for the only server of its protocol, or for the one that led when the timeouts began. */
+function calledPrimary(observed: Observed): Inference {
+  const timeouts = observed.observations
+    .find(TIMED_OUT)
+    .filter(({ subjects, observer }) => subjects.length === 0 && observer.kind === undefined);
+  const byProtocol = groupBy(timeouts, protocolCalledIn);
+  byProtocol.delete(undefined);
+  const terms = byProtocol.size > 0 ? leadershipOf(observed).terms : [];
+  const subjects = new Map<Observation, Node | undefined>();
+  for (const [protocol, own] of byProtocol) {
+    const onlyServer = soleItem(observed.knownNodes.filter((node) => node.protocol === protocol));
+    for (const episode of episodesOf(own)) {
+      const term = terms.findLast(
+        ({ leader, startMs }) => leader.protocol === protocol && startMs <= episode[0].timeMs,
+      );
+      for (const timeout of episode) subjects.set(timeout, onlyServer ?? term?.leader);
+    }
+  }
+  return (observation) => subjects.get(observation);
+}
+
 const MIN_FAILURES = 3;
 
 /** Failures that begin when one node's log stops, and end when it resumes, are about that node. */
-function silentNode({ observations }: Observed, gaps: LogGaps): Inference {
-  const unnamed = observations
+function silentNode(observed: Observed, gaps: LogGaps): Inference {
+  const unnamed = observed.observations
     .find([...TIMED_OUT, ...CONNECTION_CLOSED, 'peer-unreachable'])
     .filter(({ subjects, untimed }) => subjects.length === 0 && !untimed);
-  const subjects = new Map<Observation, Node>();
-  for (const own of groupBy(unnamed, ({ observer }) => observer).values())
-    for (const episode of episodesOf(own).filter(({ length }) => length >= MIN_FAILURES)) {
-      const node = soleItem(silentDuring(gaps, episode).filter((each) => mayBeCalled(each, episode)));
-      if (node) for (const failure of episode) subjects.set(failure, node);
-    }
+  const episodes = [...groupBy(unnamed, ({ observer }) => observer).values()]
+    .flatMap((own) => episodesOf(own))
+    .filter(({ length }) => length >= MIN_FAILURES);
+  const dependencies = dependenciesOf(observed);
+  const subjects = new Map<Observation, Node | undefined>();
+  for (const episode of episodes) {
+    const isPlausible = plausibleSubjects(observed, dependencies, episode);
+    const node = unavailableDuring(gaps, episode, isPlausible);
+    for (const failure of episode) subjects.set(failure, node);
+  }
   return (observation) => subjects.get(observation);
+}
+
+/**
+ * Returns a test for the nodes that some failures can be about. It rules out the observer's own callers, and any node in
+ * whose place another is reported by name at that time: by the observer, or from the node's own cluster.
+ */
+function plausibleSubjects(
+  { observations }: Observed,
+  dependencies: Dependencies,
+  episode: Episode,
+): (node: Node) => boolean {
+  const { observer, timeMs } = episode[0];
+  const reports = observations.find(UNREACHABLE, {
+    fromMs: timeMs - REACTION_MS,
+    toMs: lastOf(episode).timeMs + REACTION_MS,
+  });
+  const reported = new Set(reports.flatMap(({ subjects }) => subjects));
+  const reportedClusters = new Set([...reported].map(({ cluster }) => cluster));
+  const namesAnother = reports.some((report) => report.observer === observer && report.subjects.length > 0);
+  return (node) =>
+    mayBeCalled(node, episode) &&
+    !dependsOn(dependencies, node, observer) &&
+    (reported.has(node) || !(namesAnother || reportedClusters.has(node.cluster)));
 }

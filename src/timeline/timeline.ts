@@ -1,13 +1,13 @@
 import type { ClusterEvidence } from '../evidence/evidence.ts';
-import { ObservationIndex } from '../evidence/observation.ts';
 import { attributeObservations } from './attribution.ts';
+import { placeBanners } from './banner-times.ts';
 import { markBaseline } from './baseline.ts';
 import { type Dependencies, dependenciesOf } from './dependencies.ts';
 import { type Downtime, downtimeOf } from './downtime.ts';
 import { type Incarnations, incarnationsOf } from './incarnations.ts';
 import { type Leadership, leadershipOf } from './leadership.ts';
 import { type Maintenance, maintenanceOf } from './maintenance.ts';
-import type { Observed } from './observed.ts';
+import { type Observed, withObservations } from './observed.ts';
 import { type Outage, outagesOf } from './reachability.ts';
 
 /** One system over time. It is built once and never changed. */
@@ -22,9 +22,7 @@ export interface ClusterTimeline extends Observed {
 
 /** Builds the timeline. Each part reads only the parts before it. */
 export function buildTimeline(evidence: ClusterEvidence): ClusterTimeline {
-  const attributed = attributeObservations(evidence);
-  const observations = new ObservationIndex(markBaseline({ ...evidence, observations: attributed }));
-  const observed = { ...evidence, observations };
+  const observed = interpret(evidence);
   const incarnations = incarnationsOf(observed);
   const leadership = leadershipOf(observed);
   const maintenance = maintenanceOf(observed, incarnations, leadership);
@@ -32,4 +30,12 @@ export function buildTimeline(evidence: ClusterEvidence): ClusterTimeline {
   const outages = outagesOf(observed, incarnations, maintenance, downtime);
   const dependencies = dependenciesOf(observed);
   return { ...observed, incarnations, leadership, maintenance, downtime, outages, dependencies };
+}
+
+/** Dates banners, infers subjects and marks baseline noise. The last two need a first estimate of the incarnations. */
+function interpret(evidence: ClusterEvidence): Observed {
+  const dated = withObservations(evidence, placeBanners(evidence));
+  const incarnations = incarnationsOf(dated);
+  const attributed = withObservations(evidence, attributeObservations(dated, incarnations));
+  return withObservations(evidence, markBaseline(attributed, incarnations));
 }
