@@ -225,6 +225,37 @@ findings:
     score: { base: 0.88 }
     title: <node> crashed with the same error <crashes:count:time>
     summary: <node> exited repeatedly with <quote>.
+  unit-restarts:
+    score: { base: 0.85 }
+    title: <node> crashes on every start
+    summary:
+      - From <time> to <lastRestart:time>, systemd restarted <node> repeatedly.
+      - It was ready again at <end>.
+  back-off:
+    score: { base: 0.88 }
+    title:
+      - <byProbe?><node> is restarted repeatedly by its liveness probe
+      - <node> exits repeatedly
+    summary:
+      - <node> has been restarting with increasing back-off since <time> or earlier.
+      - <byProbe?>Kubernetes stops the container because its liveness probe fails.
+      - <oomKilled?>The last exit, the only one with a recorded reason, was an OOM kill.
+    advice:
+      lasting:
+        - <byProbe?>check why the liveness probe of <node> fails (its events show the response), and whether it allows enough time for startup
+        - 'read the last lines of <node> before it exited (for a pod: kubectl logs --previous) to find the cause'
+  unstarted:
+    score: { base: 0.85 }
+    title: <node> cannot be started
+    summary: Kubernetes fails to start a container of <node>. The program never runs, so its log does not show why.
+    advice:
+      lasting: fix what the events of <node> report (kubectl describe pod), or roll back the last release
+  unscheduled:
+    score: { base: 0.85 }
+    title: <node> cannot be scheduled
+    summary: The scheduler found no node that meets the requirements of <node>, and lists what the nodes lack. The pod has not run and has no log.
+    advice:
+      lasting: compare the requests, selectors, tolerations and volumes of <node> with what the nodes have available (kubectl describe nodes); if a node is being added, wait for it
 verify:
   - the process runs under load without a restart for ten times the period of the loop
   - changes or data lost in the rollback or rebuild; a missing alert for the next crash loop

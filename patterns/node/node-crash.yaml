@@ -251,6 +251,23 @@ findings:
       logging: <node> kept logging meanwhile
       reportsLoss: <node> itself reported losing its peers, so it was running
       no-refused: no connection to <node> was refused
+  container-exit:
+    score: { base: 0.8 }
+    title:
+      - <byProbe?><node> was restarted by its liveness probe
+      - <node> crashed
+    summary:
+      - At <time>, the container platform reported <quote>.
+      - It was started again at <end>.
+  not-ready:
+    score: { base: 0.85 }
+    title: node <node> was not ready
+    summary:
+      - Kubernetes marked <node> not ready at <time> and evicts its pods if that lasts.
+      - A failed or removed host, a hung kubelet and a partition look the same.
+    advice:
+      lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
+      over: read the kernel and kubelet logs of <node> at <time>
 verify:
   - the node serves its share of traffic, has caught up, and has had no further unclean restart
   - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'

@@ -228,6 +228,14 @@ findings:
       reportsLoss: <node> itself reported losing its peers, so it was running
       noRoute: there was no route to <node>, and the host of a paused process still answers
       refused: connections were refused, and a paused process still accepts them
+  unit-hung:
+    score: { base: 0.55, callersTimedOut: 0.35 }
+    title: <node> did not respond to systemd in time and was killed
+    summary:
+      - At <end>, systemd gave up waiting for <node> and killed it.
+      - Calls from <affected> timed out from <time> on. systemd runs on the same host, so the network was not the cause.
+    advice:
+      over: 'find what <node> was waiting for (its last lines, its disk; a stack dump next time): systemd only reacted to that'
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
   - actions taken under an expired lease; slower crash detection if leases were lengthened

@@ -20,6 +20,7 @@ import { cascade } from './requests/cascade.ts';
 import { latency } from './requests/latency.ts';
 import { load } from './requests/load.ts';
 import { upstreams } from './requests/upstreams.ts';
+import { supervisor } from './supervisor.ts';
 import { tasks } from './tasks/tasks.ts';
 
 /** All detectors. Their order does not matter. */
@@ -27,6 +28,7 @@ export const DETECTORS: readonly Detector[] = [
   availability,
   clockSkew,
   // Processes
+  supervisor,
   // Consensus and replication
   quorumLoss,
   splitBrain,

@@ -6,6 +6,7 @@ import {
   SAME_MOMENT_MS,
 } from '../evidence/time.ts';
 import { groupBy } from '../statistics/collections.ts';
+import type { Node } from '../topology/node.ts';
 import { type Ending, recoversAfter } from './endings.ts';
 import type { Run } from './node-log.ts';
 
@@ -60,7 +61,7 @@ function isQuick({ run, downMs, upMs }: Restart): boolean {
 /** Splits restarts, in time order, into rounds in which each node is back before the next one goes down. */
 function roundsOf(restarts: readonly Restart[]): Restart[][] {
   const rounds: Restart[][] = [];
-  let nodes = new Set<unknown>();
+  let nodes = new Set<Node>();
   for (const restart of restarts) {
     const round = rounds.at(-1);
     const last = round?.at(-1);

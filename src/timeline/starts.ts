@@ -7,6 +7,7 @@ import {
   SETTLE_MS,
   STARTUP_MS,
   SUSTAINED_MS,
+  TIMEOUT_MS,
 } from '../evidence/time.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS, START_TOLD } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
@@ -35,7 +36,10 @@ const POINTS = {
   ready: 1,
   recovery: 1,
   unitStarted: 2,
-  newPid: 2,
+  newProcess: 1.5,
+  otherPid: 1,
+  /** Routine logging stops for long, and the log's very first line follows. */
+  interruptsRoutine: 1.5,
   samePid: -3,
   /** For each template that the log also begins with. */
   firstLine: 1,
@@ -48,14 +52,14 @@ const POINTS = {
   unreachable: 1,
 };
 const POINTS_NEEDED = 4;
-/** Keywords alone count for at most this many steps, and a log that begins with the lower number begins with a start. */
-const KEYWORD_STEPS = { max: 6, opening: 2 };
+/** Keywords alone count for at most this many steps, and the lower number is enough to suggest a start. */
+const KEYWORD_STEPS = { max: 6, enough: 2 };
 /** A restart leaves at least this gap in a log. */
 const MIN_GAP_MS = 300;
 /** In a container, every start gets the same small process ids. */
 const MAX_REUSED_PID = 10;
 /** A log can have this many records before the banner of its first start. */
-const MAX_PREAMBLE_RECORDS = 20;
+const MAX_PREAMBLE_RECORDS = 40;
 /** A template that recurs more often is routine, unless most occurrences have another sign of a start. */
 const MAX_RARE_REPEATS = 2;
 
@@ -111,11 +115,12 @@ function hasOtherSign(log: NodeLog, line: Observation): boolean {
   const { timeMs } = line;
   if (log.lines(STATED, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
   const { previousMs = timeMs } = startAt(log, line);
+  if (timeMs - previousMs < MIN_GAP_MS) return false;
   return (
-    timeMs - previousMs >= MIN_GAP_MS &&
-    (hasNewPid(line) ||
-      exitBefore(log, line, previousMs - REACTION_MS) !== undefined ||
-      isRefused(log.reports(previousMs, timeMs)))
+    keywordSteps(log.hints([START_TOLD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS)) >=
+      KEYWORD_STEPS.enough ||
+    exitBefore(log, line, previousMs - REACTION_MS) !== undefined ||
+    (timeMs - previousMs >= REACTION_MS && log.reports(previousMs, timeMs).length > 0)
   );
 }
 
@@ -129,11 +134,14 @@ function belongsTo(log: NodeLog, burst: Burst, line: Observation): boolean {
   return !exitsBetween(log, last, line);
 }
 
-/** The last exit line from a time up to a line. */
+/** The last exit line from a time up to a line. An error that other records follow at once was survived. */
 function exitBefore(log: NodeLog, line: Observation, fromMs: number): Observation | undefined {
+  const isExit = ({ signal, untimed, timeMs, subjects }: Observation): boolean =>
+    signal === 'process-stopping' ||
+    (subjects.length === 0 && (signal !== 'startup-failed' || untimed || line.timeMs - timeMs >= MIN_GAP_MS));
   return log
     .lines(EXIT_SIGNALS, fromMs, line.timeMs)
-    .findLast((exit) => !isAfter(exit, line) && placeOf(exit) !== placeOf(line));
+    .findLast((exit) => !isAfter(exit, line) && placeOf(exit) !== placeOf(line) && isExit(exit));
 }
 
 function exitsBetween(log: NodeLog, first: Observation, last: Observation): boolean {
@@ -150,11 +158,11 @@ function opensLog(log: NodeLog, burst: Burst): boolean {
     sinceMs < MIN_OUTAGE_MS ||
     (sinceMs < SETTLE_MS &&
       count(firstMs, first.timeMs - 1) <= MAX_PREAMBLE_RECORDS &&
-      !has(burst, FIRST_LINES_AGAIN));
+      first.signal !== FIRST_LINES_AGAIN);
   const isStart =
     has(burst, 'process-started') ||
     has(burst, 'process-ready') ||
-    keywordSteps(burst) >= KEYWORD_STEPS.opening;
+    keywordSteps(burst) >= KEYWORD_STEPS.enough;
   const hasRun = (): boolean =>
     log.lines(RUNNING_SIGNALS, firstMs, first.timeMs).some((line) => !line.untimed && isAfter(first, line));
   return isEarly && isStart && !hasRun();
@@ -169,10 +177,11 @@ function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
     exitsBetween(log, start[0], burst[0])
   )
     return false;
-  const banner = start.find(({ signal }) => signal === 'process-started');
-  const beginning = banner
-    ? [banner]
-    : [start[0], ...log.lines([FIRST_LINES], log.activity.firstMs, start[0].timeMs + REACTION_MS)];
+  const banners = start.filter(({ signal }) => signal === 'process-started');
+  const beginning =
+    banners.length > 0
+      ? banners
+      : [start[0], ...log.lines([FIRST_LINES], log.activity.firstMs, start[0].timeMs + REACTION_MS)];
   const isRepeated = burst.some((line) => beginning.some(({ templateId }) => templateId === line.templateId));
   return !isRepeated && !(has(burst, FIRST_LINES_AGAIN) && hasNewPid(burst[0]));
 }
@@ -189,7 +198,12 @@ function pointsOf(log: NodeLog, burst: Burst, lastStart: Observation | undefined
     ['ready', has(burst, 'process-ready')],
     ['recovery', has(burst, 'unclean-shutdown-recovery')],
     ['unitStarted', has(burst, 'unit-started')],
-    ['newPid', has(burst, NEW_PROCESS) || firstLines.some(hasNewPid)],
+    ['newProcess', has(burst, NEW_PROCESS)],
+    ['otherPid', firstLines.some(hasNewPid)],
+    [
+      'interruptsRoutine',
+      firstLines.some(({ before }) => before === 'talk') && timeMs - previousMs >= TIMEOUT_MS,
+    ],
     ['samePid', !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid)],
     ['firstLine', new Set(firstLines.map(({ templateId }) => templateId)).size],
     ['keywordStep', Math.min(KEYWORD_STEPS.max, keywordSteps(burst))],
@@ -217,12 +231,12 @@ function isRefused(reports: readonly Observation[]): boolean {
   return reports.some(({ signal }) => signal === 'connection-refused');
 }
 
-function keywordSteps(burst: Burst): number {
+function keywordSteps(burst: readonly Observation[]): number {
   return new Set(burst.filter(({ signal }) => signal === START_TOLD).map(({ step }) => step)).size;
 }
 
 /** A start at the end of the gap before a line. A few records of the new process may precede the first known one. */
-export function startAt(log: NodeLog, line: Observation): Start {
+function startAt(log: NodeLog, line: Observation): Start {
   const { activity } = log;
   const { timeMs } = line;
   const inSameFile = Math.min(timeMs, line.previous?.timeMs ?? timeMs);

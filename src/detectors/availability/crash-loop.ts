@@ -69,7 +69,10 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
     message: { id: 'restarts', data: { starts, crashes: series.length, lastCrash: last.timeMs, isOver } },
     culprits: distinct(incarnations.map(({ node }) => node)),
     affected: series.flatMap(({ reports }) => reports.map(({ observer }) => observer)),
-    interval: { startMs: first.onset?.latestMs ?? first.timeMs, endMs: isOver ? last.downtime.endMs : undefined },
+    interval: {
+      startMs: first.onset?.latestMs ?? first.timeMs,
+      endMs: isOver ? last.downtime.endMs : undefined,
+    },
     onset: first.onset,
     evidence,
     features: {

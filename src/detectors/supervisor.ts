@@ -1,0 +1,168 @@
+import { isStatusReport, type Observation } from '../evidence/observation.ts';
+import { TIMED_OUT } from '../evidence/signal-groups.ts';
+import { AFTERMATH_MS, contains, LONG_TIMEOUT_MS, MAX_BACKOFF_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import { SYSTEMD } from '../scan/programs.ts';
+import { CRASH_REPORT } from '../scan/unworded-excerpt.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { type Candidate, citeAll, type Detector, WEIGHT } from './detector.ts';
+
+/** systemd logs every restart. Kubernetes reports a back-off only after several. */
+const MIN_UNIT_RESTARTS = 3;
+/** A machine that was cordoned this long before it went away was taken down on purpose. */
+const MAX_DRAIN_MS = 1_800_000;
+
+/** What Kubernetes, Docker and systemd report about the processes and machines that they manage. */
+export const supervisor: Detector = {
+  id: 'supervisor',
+  patterns: ['crash-loop', 'node-crash', 'process-pause'],
+  detect(timeline) {
+    const loops = restartLoops(timeline);
+    return [
+      ...loops,
+      ...containerExits(timeline, loops),
+      ...unstartedPods(timeline),
+      ...unreadyMachines(timeline),
+      ...hungUnits(timeline),
+    ];
+  },
+};
+
+function statusReports({ observations }: ClusterTimeline, signals: readonly string[]): Observation[] {
+  return observations.find(signals, { baseline: true }).filter(isStatusReport);
+}
+
+function episodesByNode(lines: readonly Observation[], gapMs: number): Episode[] {
+  return [...groupBy(lines, ({ observer }) => observer).values()].flatMap((own) => episodesOf(own, gapMs));
+}
+
+/** The fields that all candidates of this detector have in common. A status report is filed under the node that it describes. */
+function about(episode: Episode, endMs: number | undefined): Omit<Candidate, 'pattern' | 'message'> {
+  const [first] = episode;
+  const startMs = (episode.find(({ untimed }) => !untimed) ?? first).timeMs;
+  return {
+    culprits: [first.observer],
+    affected: [],
+    interval: { startMs, endMs },
+    evidence: citeAll(episode, WEIGHT.key),
+    features: {},
+  };
+}
+
+/** When the node of an episode first logged one of some signals after it. */
+function timeOfNext({ observations }: ClusterTimeline, episode: Episode, signal: string): number | undefined {
+  const { observer, timeMs } = lastOf(episode);
+  return observations
+    .find([signal], { observer, fromMs: timeMs, baseline: true })
+    .find(({ untimed }) => !untimed)?.timeMs;
+}
+
+/** A container or a unit that is restarted again and again. */
+function restartLoops(timeline: ClusterTimeline): Candidate[] {
+  const { observations } = timeline;
+  const byUnit = observations.find(['crash-loop-noted']).filter(({ program }) => program === SYSTEMD);
+  const units = episodesByNode(byUnit, AFTERMATH_MS)
+    .filter((episode) => lineCount(episode) >= MIN_UNIT_RESTARTS)
+    .map((episode) => ({
+      ...about(episode, timeOfNext(timeline, episode, 'process-ready')),
+      pattern: 'crash-loop',
+      message: { id: 'unit-restarts', data: { lastRestart: lastOf(episode).timeMs } },
+    }));
+  const containers = episodesByNode(statusReports(timeline, ['crash-loop-noted']), MAX_BACKOFF_MS);
+  return [...units, ...containers.map((episode) => backOff(timeline, episode))];
+}
+
+function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
+  const common = about(episode, endOf(timeline, episode, MAX_BACKOFF_MS));
+  const exits = timeline.observations
+    .find([CRASH_REPORT, 'killed-by-probe', 'oom-killed'], { observer: episode[0].observer, baseline: true })
+    .filter((line) => isStatusReport(line) && contains(common.interval, line.timeMs, MAX_BACKOFF_MS));
+  const probe = exits.find(({ signal }) => signal === 'killed-by-probe');
+  const oomKilled = exits.some(({ signal }) => signal === 'oom-killed');
+  return {
+    ...common,
+    pattern: 'crash-loop',
+    message: { id: 'back-off', data: { byProbe: probe !== undefined && !oomKilled, oomKilled } },
+    interval: { ...common.interval, startMs: Math.min(common.interval.startMs, probe?.timeMs ?? Infinity) },
+    evidence: [...citeAll(exits, WEIGHT.cause), ...common.evidence],
+  };
+}
+
+/** A container that exited with an error or was restarted by its liveness probe, outside a loop. */
+function containerExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Candidate[] {
+  const loopsOfNode = groupBy(loops, ({ culprits }) => culprits[0]);
+  const exits = statusReports(timeline, [CRASH_REPORT, 'killed-by-probe']).filter(
+    ({ observer, timeMs }) =>
+      !loopsOfNode.get(observer)?.some(({ interval }) => contains(interval, timeMs, MAX_BACKOFF_MS)),
+  );
+  // Events and tables give rounded ages, so reports of one exit differ in time.
+  return episodesByNode(exits, AFTERMATH_MS).map((episode) => ({
+    ...about(episode, timeOfNext(timeline, episode, 'process-started')),
+    pattern: 'node-crash',
+    message: {
+      id: 'container-exit',
+      data: { byProbe: episode.some(({ signal }) => signal === 'killed-by-probe') },
+    },
+  }));
+}
+
+/** A pod that Kubernetes cannot schedule or start (no room, image, secret or volume), and that has not run since. */
+function unstartedPods(timeline: ClusterTimeline): Candidate[] {
+  return episodesByNode(statusReports(timeline, ['startup-failed', 'pod-unplaced']), Infinity).flatMap(
+    (episode) => {
+      const { observer, timeMs, signal } = lastOf(episode);
+      const hasRun =
+        timeOfNext(timeline, episode, 'process-started') !== undefined ||
+        (timeline.activity.get(observer)?.lastMs ?? 0) > timeMs;
+      // A status without a timestamp describes the present.
+      if (hasRun && episode.every(({ untimed }) => !untimed)) return [];
+      const id = signal === 'pod-unplaced' ? 'unscheduled' : 'unstarted';
+      return { ...about(episode, undefined), pattern: 'crash-loop', message: { id } };
+    },
+  );
+}
+
+/** A machine that Kubernetes marks as not ready, unless it was drained or its kubelet was just starting. */
+function unreadyMachines(timeline: ClusterTimeline): Candidate[] {
+  return episodesByNode(statusReports(timeline, ['node-not-ready']), 2 * AFTERMATH_MS).flatMap((episode) => {
+    const [{ observer, timeMs }] = episode;
+    const readyMs = timeOfNext(timeline, [episode[0]], 'peer-reachable');
+    const wasDrained = timeline.observations.has(['node-cordoned'], {
+      observer,
+      fromMs: timeMs - MAX_DRAIN_MS,
+      toMs: timeMs,
+    });
+    if (wasDrained || (readyMs ?? Infinity) - timeMs < LONG_TIMEOUT_MS) return [];
+    return {
+      ...about(episode, readyMs),
+      pattern: 'node-crash',
+      message: { id: 'not-ready' },
+      onset: { earliestMs: undefined, latestMs: timeMs },
+      caveats: { ambiguous: true },
+    };
+  });
+}
+
+/** A unit that systemd killed because it did not stop or missed its watchdog. A large server may just be slow to stop. */
+function hungUnits({ observations }: ClusterTimeline): Candidate[] {
+  return episodesByNode(observations.find(['unit-hung']), AFTERMATH_MS).map((episode) => {
+    const [{ observer, timeMs }] = episode;
+    const endMs = lastOf(episode).timeMs;
+    const timeouts = observations.find(TIMED_OUT, {
+      subject: observer,
+      fromMs: timeMs - 2 * AFTERMATH_MS,
+      toMs: endMs + SAME_MOMENT_MS,
+    });
+    const common = about(episode, endMs);
+    return {
+      ...common,
+      pattern: 'process-pause',
+      message: { id: 'unit-hung' },
+      affected: timeouts.map((line) => line.observer),
+      interval: { startMs: Math.min(timeMs, timeouts[0]?.timeMs ?? timeMs), endMs },
+      evidence: [...common.evidence, ...citeAll(timeouts, WEIGHT.supporting)],
+      features: { callersTimedOut: timeouts.length > 0 },
+    };
+  });
+}
