@@ -137,7 +137,7 @@ expects:
 contradicts:
   - the address is resolved and the connection then fails
   - the same name is resolved at the same moment on the same host by another process
-causes: [cascading-failure, retry-storm, latency-spike, connection-exhaustion, split-brain-recovery]
+causes: [cascading-failure, retry-storm, latency-spike, connection-exhaustion, split-brain-recovery, network-partition, asymmetric-partition, node-crash, crash-loop, quorum-loss, replication-lag]
 confusable:
   - { pattern: network-partition, tell: 'If all names fail on one host and its resolver is unreachable, the network of that host is the cause.' }
   - { pattern: node-crash, tell: 'Orchestrators remove the name of a crashed instance; then the crash is the cause.' }
@@ -160,16 +160,17 @@ advice:
 findings:
   lookups-fail:
     score:
-      base: 0.42
+      base: 0.4
       repeats: 0.25
       sustained: 0.1
       severalObservers: 0.08
       errorLevel: 0.05
       infoOnly: -0.05
-      duringMaintenance: -0.1
+      duringMaintenance: -0.35
       severalNames: 0.05
       targetDown: -0.45
       contactLostFirst: -0.3
+      sinceRestart: 0.4
     title:
       - DNS lookups from <observers> to <server> fail
       - <observers> cannot resolve <name>

@@ -154,7 +154,7 @@ contradicts:
   - errors are timeouts or refused connections only
   - occasional failed user logins among many successful ones
   - the same two components talk to each other over the same port at that moment
-causes: [quorum-loss, replication-lag, node-crash, crash-loop, cascading-failure, membership-flapping]
+causes: [quorum-loss, replication-lag, node-crash, crash-loop, cascading-failure, membership-flapping, network-partition, asymmetric-partition]
 confusable:
   - { pattern: clock-skew, tell: 'If only one host finds the certificate expired or not yet valid, look at its clock.' }
   - { pattern: network-partition, tell: 'In a partition the TCP connection fails.' }
@@ -247,7 +247,7 @@ findings:
       severalObservers: 0.05
       errorLevel: 0.05
       infoOnly: -0.05
-      duringMaintenance: -0.4
+      duringMaintenance: -0.5
       attempts: 0.35
       betweenNodes: 0.12
       badCertificate: 0.15

@@ -154,7 +154,7 @@ expects:
 contradicts:
   - the server itself was paused, down or locked when the pool ran out (then the pool is a consequence)
   - connections are refused while the count is far below every limit
-causes: [cascading-failure, latency-spike, throughput-collapse, retry-storm, node-crash]
+causes: [cascading-failure, latency-spike, throughput-collapse, retry-storm, node-crash, crash-loop, network-partition, asymmetric-partition]
 confusable:
   - { pattern: cascading-failure, tell: 'If queries were slow first and the pool filled behind them, the slow component is the cause.' }
   - { pattern: process-pause, tell: 'A pool that times out while the server is silent points to the server.' }

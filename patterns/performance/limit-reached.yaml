@@ -86,8 +86,8 @@ reasons:
 findings:
   fixed-limit:
     score:
-      base: 0.42
-      repeats: 0.3
+      base: 0.38
+      repeats: 0.34
       sustained: 0.1
       severalObservers: 0.03
       errorLevel: 0.1
@@ -104,14 +104,14 @@ findings:
       over: <!node?>find out which server <observers> calls, and add that server's log
   rate-limit:
     score:
-      base: 0.25
+      base: 0.22
       repeats: 0.07
       sustained: 0.05
       severalObservers: 0
-      errorLevel: 0.33
+      errorLevel: 0.25
       infoOnly: -0.1
       duringMaintenance: -0.1
-      backlog: 0.33
+      backlog: 0.3
     title: calls from <observers> are rate-limited
     summary:
       - <lines>.

@@ -212,13 +212,13 @@ reasons:
 findings:
   out-of-memory:
     score:
-      base: 0.68
-      repeats: 0.1
-      sustained: 0.06
+      base: 0.66
+      repeats: 0.12
+      sustained: 0.08
       severalObservers: 0.04
       errorLevel: 0.05
-      infoOnly: -0.35
-      duringMaintenance: 0
+      infoOnly: -0.45
+      duringMaintenance: -0.05
       allocationFailed: 0.1
       exited: 0.1
     title:

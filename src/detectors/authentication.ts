@@ -9,11 +9,13 @@ import { isPublicAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
 import { type Candidate, type Detector, ramp } from './detector.ts';
 import {
+  isError,
   isExcerpt,
   type StatedFault,
   statedCandidate,
   statedEpisodes,
   statedFaults,
+  transientInMaintenance,
 } from './stated-fault.ts';
 
 /** Both ends log a rejection, so the lines of all nodes form one episode. The end at fault is chosen afterwards. */
@@ -26,6 +28,7 @@ const REJECTED: StatedFault = {
   gapMs: 45_000,
   accepts: (line, { maintenance }) => !isInMaintenance(maintenance, line.observer, line.timeMs, ['shutdown']),
   features: ({ episode }, timeline) => ({
+    duringMaintenance: transientInMaintenance(episode, timeline),
     attempts: isExcerpt(timeline) ? 1 : ramp(attemptsIn(episode), 1, MANY_ATTEMPTS),
     betweenNodes: episode.some(({ subjects }) => subjects.some(hasOwnLog)),
     badCertificate: timeline.observations.has(CERTIFICATE_FAULTS, spanOf(episode)),
@@ -57,7 +60,7 @@ const MANY_STRANGERS = 5;
 /** Points that make a node the end at fault, in addition to one for each node that it fails with. */
 const BLAME = {
   /** It was restarted or reloaded just before, which is when credentials are read. */
-  changed: 1.2,
+  changed: 0.6,
   /** It is told that its login or certificate is not accepted. */
   refused: 0.6,
   /** It finds fault with the certificate of the other end. */
@@ -66,6 +69,8 @@ const BLAME = {
   peersAccepted: 0.4,
   /** It cannot replicate, so it is the end that logs in. */
   replica: 0.4,
+  /** It logs them as errors; a server takes a rejected client less seriously than the client does. */
+  logsErrors: 0.1,
   /** Times the share of lines that name it. */
   named: 0.3,
 };
@@ -95,7 +100,7 @@ function withoutStartup(episode: Episode, { maintenance }: ClusterTimeline): Epi
   return first ? [first, ...rest] : episode;
 }
 
-/** The end that the rejections have in common. Between two ends, the points in `BLAME` decide. */
+/** The one node that was just changed, or else the end that the rejections have in common. `BLAME` decides between two ends. */
 function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefined {
   const { observations, nodes } = timeline;
   const span = spanOf(episode);
@@ -104,10 +109,8 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
   const linesAbout = groupBy(episode, ({ subjects }) => subjects[0]);
   const brokenReplication = placesOf(observations.find(['replication-broken'], span));
   const changed = nodes.filter((node) => wasChanged(node, span.fromMs, timeline));
-  // A server often names the client that it rejects by an unknown address, or not at all.
-  const [unnamed] =
-    changed.length === 1 && !episode.some(({ subjects }) => subjects.some(hasOwnLog)) ? changed : [];
-  if (unnamed) return unnamed;
+  const [onlyChanged] = changed.length === 1 ? changed : [];
+  if (onlyChanged && mayBeEnd(onlyChanged, episode)) return onlyChanged;
 
   return maxBy(partners.keys(), (node) => {
     const own = linesBy.get(node) ?? [];
@@ -118,6 +121,7 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
       refuses: logs('certificate-rejected'),
       peersAccepted: nodes.some((peer) => arePeers(peer, node) && !partners.has(peer)),
       replica: own.some((line) => line.signal === 'auth-failure' && brokenReplication.has(placeOf(line))),
+      logsErrors: own.some((line) => line.match === 'phrase' && isError(line)),
       named: (linesAbout.get(node)?.length ?? 0) / episode.length,
     };
     const names = Object.keys(BLAME) as (keyof typeof BLAME)[];
@@ -128,16 +132,26 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
   });
 }
 
+/** Whether a node takes part in the rejections, or may be the client that a server names by an unknown address or not at all. */
+function mayBeEnd(node: Node, episode: Episode): boolean {
+  return (
+    episode.some((line) => endsOf(line).includes(node)) ||
+    !episode.some(
+      ({ observer, subjects }) => subjects.some(hasOwnLog) || (arePeers(observer, node) && !observer.kind),
+    )
+  );
+}
+
 /** For each node, the nodes with which it fails to authenticate. */
 function partnersOf(episode: Episode): Map<Node, Set<Node>> {
   const partners = new Map(episode.flatMap(endsOf).map((node) => [node, new Set<Node>()]));
   const clientsOf = groupBy(episode, ({ subjects }) => subjects[0]);
-  for (const {
-    observer,
-    subjects: [subject],
-  } of episode) {
-    // An unknown address in a server's log is a client that reports the same rejection by name.
-    if (subject === undefined || (!hasOwnLog(subject) && clientsOf.has(observer))) continue;
+  for (const { observer, subjects } of episode) {
+    // An unknown address may be that of any node, such as a client that reports the same rejection by name.
+    const subject =
+      subjects.slice(0, 2).find(hasOwnLog) ?? (clientsOf.has(observer) ? undefined : subjects[0]);
+    if (subject === undefined) continue;
+    if (!partners.has(subject)) partners.set(subject, new Set());
     partners.get(observer)?.add(subject);
     partners.get(subject)?.add(observer);
   }

@@ -4,6 +4,7 @@ import {
   contains,
   LONG_TIMEOUT_MS,
   overlap,
+  QUIET_GAP_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
   TIMEOUT_MS,
@@ -15,7 +16,7 @@ import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isAddress } from '../topology/address.ts';
 import { hasOwnLog, type Node } from '../topology/node.ts';
 import type { Candidate, Detector } from './detector.ts';
-import { type StatedFault, statedCandidate, statedEpisodes } from './stated-fault.ts';
+import { type StatedFault, statedCandidate, statedEpisodes, transientInMaintenance } from './stated-fault.ts';
 
 /** The lookups of all nodes form one episode, because resolvers are shared. */
 const LOOKUPS: StatedFault = {
@@ -25,6 +26,8 @@ const LOOKUPS: StatedFault = {
   culprit: () => undefined,
   gapMs: LONG_TIMEOUT_MS,
   features: ({ episode }, timeline) => ({
+    duringMaintenance: transientInMaintenance(episode, timeline),
+    sinceRestart: beginsWithRestart(episode, timeline),
     severalNames: namesSought(episode).length > 1,
     targetDown: episode.filter((line) => seeksStoppedNode(line, timeline)).length / episode.length,
     contactLostFirst: lostContactFirst(episode, timeline),
@@ -103,14 +106,27 @@ function seeksStoppedNode({ subjects, timeMs }: Observation, timeline: ClusterTi
   );
 }
 
+/** Whether the first lookup fails right after a restart of its node, which may have brought a wrong name or resolver. */
+function beginsWithRestart([{ observer, timeMs }]: Episode, { incarnations }: ClusterTimeline): boolean {
+  return (incarnations.get(observer) ?? []).some(
+    ({ ending, next }) =>
+      ending === 'graceful' &&
+      next &&
+      contains({ startMs: next.startMs, endMs: next.startMs + QUIET_GAP_MS }, timeMs, SAME_MOMENT_MS),
+  );
+}
+
 /** Whether a node had lost contact with another before its first lookup failed: then the network is the cause of both. */
-function lostContactFirst(episode: Episode, { observations }: ClusterTimeline): boolean {
-  const { timeMs } = episode[0];
+function lostContactFirst(episode: Episode, { outages }: ClusterTimeline): boolean {
+  const before = { startMs: episode[0].timeMs - LONG_TIMEOUT_MS, endMs: episode[0].timeMs - SAME_MOMENT_MS };
   const clients = new Set(episode.map(({ observer }) => observer));
-  return observations
-    .find(CONTACT_LOST, { fromMs: timeMs - LONG_TIMEOUT_MS, toMs: timeMs - SAME_MOMENT_MS })
+  return outages
+    .filter((outage) => overlap(outage, before))
+    .flatMap(({ losses }) => losses)
     .some(
-      ({ observer, subjects }) =>
-        subjects.length > 0 && [observer, ...subjects].some((node) => clients.has(node)),
+      ({ observer, subject, timeMs, line }) =>
+        contains(before, timeMs) &&
+        CONTACT_LOST.includes(line.signal) &&
+        (clients.has(observer) || clients.has(subject)),
     );
 }

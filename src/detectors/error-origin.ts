@@ -91,6 +91,11 @@ function sourceOf(
   const source =
     namedOrigin(report, reports) ?? firstHand.find((other) => isUpstream(other, report, timeline))?.observer;
   if (source) return source;
+  // Another client may name the server that both call.
+  const named = isClient
+    ? [...reports.values()].find((other) => namedOrigin(other, reports))?.named
+    : undefined;
+  if (named && isServer(named)) return named;
   // An application serves others and is a client all the same.
   const callsServer = isClient || (!isServer(observer) && protocolCalledIn(first) !== undefined);
   return isQuote && callsServer ? likelyServer(first, timeline) : observer;
@@ -120,19 +125,26 @@ function isUpstream(other: Report, report: Report, { dependencies }: ClusterTime
     server.cluster !== caller.cluster &&
     (dependsOn(dependencies, caller, server) ||
       (isServer(server) && !isServer(caller)) ||
-      (report.isClient && !other.isClient))
+      (report.isClient && (!other.isClient || other.first.timeMs < report.first.timeMs)))
   );
 }
 
-/** The server that a client most likely called: the leader of the time, or the only server that speaks its protocol. */
-function likelyServer(line: Observation, { nodes, leadership }: ClusterTimeline): Node | undefined {
+/** The server that a client most likely called: of those that speak its protocol, the leader or the source of replication. */
+function likelyServer(
+  line: Observation,
+  { nodes, leadership, observations }: ClusterTimeline,
+): Node | undefined {
   const protocol = protocolCalledIn(line);
-  const fits = (node: Node): boolean => protocol === undefined || (node.protocol ?? protocol) === protocol;
+  const servers = nodes.filter((node) =>
+    protocol === undefined ? isServer(node) && node.kind !== 'proxy' : node.protocol === protocol,
+  );
+  if (servers.length === 1) return servers[0];
+  const fits = (node: Node): boolean => protocol === undefined || servers.includes(node);
   const term = leadership.terms.findLast(
     ({ leader, startMs, isIncumbent }) => fits(leader) && (isIncumbent || startMs <= line.timeMs),
   );
-  const servers = nodes.filter((node) => isServer(node) && node.kind !== 'proxy' && fits(node));
-  return term?.leader ?? (servers.length === 1 ? servers[0] : undefined);
+  const followed = observations.find(['replication-resumed'], { toMs: line.timeMs });
+  return term?.leader ?? followed.flatMap(({ subjects }) => subjects.slice(0, 1)).findLast(fits);
 }
 
 /** The nodes that a proxy or an application names. A server's mention of a node may be that of a client. */

@@ -1,17 +1,10 @@
 import { factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
-import { AFTERMATH_MS, contains, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
-import { distinct } from '../statistics/collections.ts';
+import { AFTERMATH_MS, contains, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, citeFact, type Detector, WEIGHT } from './detector.ts';
-import {
-  type StatedEpisode,
-  type StatedFault,
-  statedCandidate,
-  statedEpisodes,
-  statedFaults,
-} from './stated-fault.ts';
+import { type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** A server or a machine has no connections, descriptors or workers left. */
 const CONNECTIONS: StatedFault = {
@@ -40,18 +33,17 @@ const FIXED_LIMIT: StatedFault = {
   gapMs: AFTERMATH_MS,
 };
 
-/** A rate limit belongs to an account, so all callers share one episode. */
+/** A rate limit belongs to an account, so the callers of one server share an episode. */
 const RATE_LIMIT: StatedFault = {
   pattern: 'limit-reached',
   message: 'rate-limit',
   signals: ['rate-limited'],
-  culprit: () => undefined,
+  culprit: ({ subjects }) => subjects[0],
   minLines: 8,
   features: (stated, timeline) => ({ backlog: fallsBehind(stated, timeline) }),
 };
 
 const CONNECT_FAILED = ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'];
-const TOO_MANY_REQUESTS = 429;
 
 /** Connections, pools, quotas and rate limits that are used up. */
 export const limits: Detector = {
@@ -61,7 +53,7 @@ export const limits: Detector = {
     ...statedFaults(timeline, CONNECTIONS).map((candidate) => sinceFlood(candidate, timeline)),
     ...statedFaults(timeline, POOL),
     ...statedFaults(timeline, FIXED_LIMIT),
-    ...statedEpisodes(timeline, RATE_LIMIT).map((stated) => rateLimitOf(stated, timeline)),
+    ...statedFaults(timeline, RATE_LIMIT),
   ],
 };
 
@@ -94,23 +86,6 @@ function sinceFlood(candidate: Candidate, timeline: ClusterTimeline): Candidate 
     ...candidate,
     interval: { ...interval, startMs: flood.startMs },
     evidence: [...evidence, ...citeFact(flood, WEIGHT.supporting).slice(0, 1)],
-  };
-}
-
-/** Blames the server whose access log shows the rejections, or else the callers. */
-function rateLimitOf(stated: StatedEpisode, timeline: ClusterTimeline): Candidate {
-  const candidate = statedCandidate(timeline, RATE_LIMIT, stated);
-  const rejections = factsOf(timeline, 'bad-requests').filter(
-    (fact) => fact.status === TOO_MANY_REQUESTS && overlap(fact, candidate.interval),
-  );
-  const blamed =
-    rejections.length > 0
-      ? rejections.map(({ node }) => node)
-      : stated.episode.map(({ observer }) => observer);
-  return {
-    ...candidate,
-    culprits: distinct(blamed),
-    evidence: [...candidate.evidence, ...rejections.flatMap((fact) => citeFact(fact, WEIGHT.supporting))],
   };
 }
 

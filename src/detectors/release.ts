@@ -16,7 +16,7 @@ import {
   WEIGHT,
 } from './detector.ts';
 import { type Rollout, rolloutsOf } from './rollouts.ts';
-import { isError, isInfo, type StatedFault, statedFaults } from './stated-fault.ts';
+import { isError, isInfo, type StatedFault, statedFaults, transientInMaintenance } from './stated-fault.ts';
 
 const VERSION_MISMATCH: StatedFault = {
   pattern: 'version-skew',
@@ -30,8 +30,9 @@ const SCHEMA_MISMATCH: StatedFault = {
   pattern: 'version-skew',
   message: 'schema-mismatch',
   signals: ['schema-mismatch'],
-  culprit: ({ observer }) => observer,
+  culprit: 'observer',
   minLines: 3,
+  features: ({ episode }, timeline) => ({ duringMaintenance: transientInMaintenance(episode, timeline) }),
   // A database logs the bad queries of its clients. The client is the better lead if it logs them too.
   accepts: ({ observer, signal, timeMs }, { observations }) =>
     observer.kind !== 'database' ||

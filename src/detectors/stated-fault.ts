@@ -11,7 +11,7 @@ import {
 import { isProblem } from '../logs/is-problem.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { durationOf, type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
-import { isInMaintenance } from '../timeline/maintenance.ts';
+import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, cite, type EvidenceLine, type MessageData, ramp, WEIGHT } from './detector.ts';
@@ -87,6 +87,7 @@ export function statedEpisodes(timeline: ClusterTimeline, fault: StatedFault): S
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
   const lines = timeline.observations
     .find(signals, { keywords: true, baseline: true })
+    .filter((line) => !isStartupChatter(line, timeline))
     .filter((line) => fault.accepts?.(line, timeline) ?? true);
   if (lines.length === 0) return [];
   const neededLines = isExcerpt(timeline) ? 1 : minLines;
@@ -126,21 +127,14 @@ export function statedCandidate(
 }
 
 /** The common features of some lines, of which at least `minLines` are needed. */
-export function commonFeatures(
-  { maintenance }: ClusterTimeline,
-  episode: Episode,
-  minLines = 1,
-): CommonFeatures {
-  const expected = episode.filter(({ observer, subjects, timeMs }) =>
-    [observer, ...subjects.slice(0, 1)].some((node) => isInMaintenance(maintenance, node, timeMs)),
-  );
+export function commonFeatures(timeline: ClusterTimeline, episode: Episode, minLines = 1): CommonFeatures {
   return {
     repeats: ramp(lineCount(episode), minLines, minLines * MANY_LINES_FACTOR),
     sustained: ramp(durationOf(episode), SAME_MOMENT_MS, QUIET_GAP_MS),
     severalObservers: episode.some(({ observer }) => observer !== episode[0].observer),
     errorLevel: episode.some(isError),
     infoOnly: episode.every(isInfo),
-    duringMaintenance: expected.length / episode.length,
+    duringMaintenance: shareInMaintenance(episode, timeline),
   };
 }
 
@@ -150,6 +144,26 @@ export function exitsDuring({ episode, culprit }: StatedEpisode, { downtime }: C
   return downtime.some(
     ({ kind, node, startMs }) => kind === 'exit' && node === culprit && contains(period, startMs),
   );
+}
+
+/**
+ * Replaces `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting. A first start excuses
+ * its lines, but a restart only if they soon stop.
+ */
+export function transientInMaintenance(episode: Episode, timeline: ClusterTimeline): number {
+  if (durationOf(episode) <= TIMEOUT_MS) return shareInMaintenance(episode, timeline);
+  return shareInMaintenance(episode, timeline, ['startup']);
+}
+
+function shareInMaintenance(
+  episode: Episode,
+  { maintenance }: ClusterTimeline,
+  kinds?: readonly MaintenanceWindow['kind'][],
+): number {
+  const expected = episode.filter(({ observer, subjects, timeMs }) =>
+    [observer, ...subjects.slice(0, 1)].some((node) => isInMaintenance(maintenance, node, timeMs, kinds)),
+  );
+  return expected.length / episode.length;
 }
 
 /** Whether a line is an error or fatal. */
@@ -167,6 +181,12 @@ export function isExcerpt({ activity, observations }: ClusterTimeline): boolean 
   let records = 0;
   for (const log of activity.values()) records += log.count(log.firstMs, log.lastMs + SAME_MOMENT_MS);
   return records <= EXCERPT_RECORDS && observations.all.every(({ line }) => line <= EXCERPT_RECORDS * 10);
+}
+
+/** A starting process prints its settings and probes its environment, in words that also name faults. */
+function isStartupChatter(line: Observation, { maintenance }: ClusterTimeline): boolean {
+  const { match, observer, timeMs } = line;
+  return match === 'keyword' && !isError(line) && isInMaintenance(maintenance, observer, timeMs);
 }
 
 function blameOf(
