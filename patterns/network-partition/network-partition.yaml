@@ -258,6 +258,28 @@ findings:
       - <lines>.
       - <peersUnaffected?><unaffected> carried on.
       - <!linkDown?>These lines do not name the other end.
+  no-traffic:
+    score:
+      base: 0.28
+      connectTimeouts: 0.38
+      noRoute: 0.3
+      lostOthersFirst: 0.08
+      stillUnreachable: 0.1
+      ownLosses: 0.03
+      refused: -0.15
+      lostTime: -0.2
+      backlog: -0.1
+    title: <node> was partitioned from <observers>
+    summary:
+      - <observers> could not reach <node> from <noticedAt:time> on.
+      - It logged nothing after <silentFrom:time>, most likely because no traffic reached it.
+      - <connectTimeouts?>New connections to it timed out; the host of a paused process would have accepted them.
+      - <noRoute?>There was no route to or from it.
+    against:
+      lostTime: <node> reported lost time on resuming
+      refused: the host of <node> refused connections, so it was reachable
+      backlog: <node> worked off a backlog at once, so traffic had reached its host
+      no-ownLosses: <node> did not report losing the others, as a running process would
 verify:
   - every node lists all others as reachable, and all replicas have caught up
   - writes accepted on both sides; clients left on the wrong side; a repeat with the next firewall change

@@ -268,6 +268,18 @@ findings:
     advice:
       lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
       over: read the kernel and kubelet logs of <node> at <time>
+  log-stopped:
+    score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.2 }
+    title:
+      - <resumed?><node> was down for about <duration>
+      - <node> stopped logging and did not come back
+    summary:
+      - <node> logged nothing after <silentFrom:time>, and <observers> could not reach it from <noticedAt:time> on.
+      - <refused?>Its host refused connections, so the process was not running.
+      - Its log continues at <end> without a recognized restart.
+    against:
+      resumed: the log of <node> continues without a restart
+      no-refused: no connection to <node> was refused
 verify:
   - the node serves its share of traffic, has caught up, and has had no further unclean restart
   - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'

@@ -236,6 +236,124 @@ findings:
       - Calls from <affected> timed out from <time> on. systemd runs on the same host, so the network was not the cause.
     advice:
       over: 'find what <node> was waiting for (its last lines, its disk; a stack dump next time): systemd only reacted to that'
+  silent-and-unreachable:
+    score:
+      base: -0.05
+      unusualGap: 0.12
+      long: 0.18
+      noticedLate: 0.2
+      severalPeers: 0.26
+      timeouts: 0.16
+      lostTime: 0.22
+      backlog: 0.15
+      foundClosed: 0.15
+      replaced: 0.05
+      lostOthersFirst: -0.2
+      stillUnreachable: -0.16
+      starting: -0.16
+      refused: -0.2
+      connectTimeouts: -0.35
+      noRoute: -0.25
+      peersSilentToo: -0.15
+    title:
+      - <isConfirmed?><node> was paused for about <duration>
+      - <node> was paused or unreachable for about <duration>
+      - <node> stopped logging and does not respond
+    summary:
+      - <node> logged nothing from <silentFrom:time> to <end>, then resumed without a recognized restart.
+      - '<!end?><node> logged nothing after <silentFrom:time>.'
+      - <observers> could not reach it from <noticedAt:time> on.
+      - Its own log reports a stall of about <lostMs:duration>.
+    against:
+      lostOthersFirst: <node> reported timeouts or lost contact itself before it fell silent
+      stillUnreachable: contact was still lost after <node> resumed logging
+      refused: connections to <node> were refused, but the host of a paused process accepts them
+      connectTimeouts: new connections to <node> timed out, but the host of a paused process accepts them
+      noRoute: there was no route to or from <node>, which a pause does not cause
+      no-noticedLate: <node> logged again as soon as the others lost contact with it
+  silent:
+    score:
+      base: -0.15
+      unusualGap: 0.12
+      long: 0.3
+      lostTime: 0.35
+      backlog: 0.15
+      replaced: 0.12
+      falseTimeout: 0.22
+      wholeCluster: 0.28
+      peersWorking: 0.14
+      peersBusier: 0.08
+      othersTimedOut: 0.15
+      waiting: -0.1
+      otherFault: -0.24
+      errorsBefore: -0.08
+      lostOthersFirst: -0.13
+      stillUnreachable: -0.06
+      starting: -0.1
+    title:
+      - <isConfirmed?><node> was paused for about <duration>
+      - <node> logged nothing for <duration>
+    summary:
+      - <node> logged nothing from <silentFrom:time> to <end>, then resumed without a recognized restart.
+      - Its own log reports a stall of about <lostMs:duration>.
+      - <replaced?>On resuming, it found that its role or task had been reassigned.
+      - Calls from <observers> timed out during that time.
+      - '<!isConfirmed?>No node reported it unreachable, so it was paused or received no traffic.'
+    against:
+      waiting: <node> was waiting for <waitsFor>
+      otherFault: another failure at that time could have left <node> without work
+      lostOthersFirst: <node> reported timeouts or lost contact itself before it fell silent
+      stillUnreachable: contact was still lost after <node> resumed logging
+  shared:
+    score:
+      base: 0.05
+      clients: 0.08
+      long: 0.15
+      backlog: 0.18
+      timeouts: 0.1
+      oneServer: 0.1
+      othersWorking: -0.25
+      otherFault: -0.25
+    title:
+      - <node> was paused or unreachable for <duration>
+      - a shared dependency was paused or unreachable for <duration>
+    summary:
+      - <clients> stopped logging at <time> and resumed <duration> later.
+      - <node> is the only server that logged nothing in that period.
+      - '<!node?>No log shows what they waited for: a shared server, the network or their host.'
+    advice:
+      lasting: '<!node?>find what <clients> share (a server, a host, a network), and add its log or metrics'
+      over: '<!node?>find what <clients> share (a server, a host, a network), and add its log or metrics for <time>'
+    against:
+      otherFault: a process was down at that time, which could have left <clients> without work
+      no-backlog: <clients> had no backlog on resuming, so they may have been idle
+  stalling:
+    score:
+      base: 0.1
+      long: 0.35
+      unreachable: 0.25
+      repeats: 0.12
+      sustained: 0.1
+      onlyHeartbeats: -0.25
+      severalObservers: 0.02
+      errorLevel: 0.03
+      infoOnly: -0.1
+      duringMaintenance: -0.3
+    title:
+      - <node> stalled for up to <longest:duration>
+      - <node> reports stalls
+    summary:
+      - <lines>.
+      - <observers> could not reach it at that time, and a network fault would not cause such stalls.
+    against:
+      no-unreachable: no node lost contact with <node> during the stalls
+  blocked:
+    score: { base: 0.8, repeats: 0.1, sustained: 0.05, severalObservers: 0.05, errorLevel: 0.02, infoOnly: -0.1, duringMaintenance: -0.3 }
+    title: a long-running command blocked <node>
+    summary: [<lines>., The server runs one command at a time and served nothing else meanwhile.]
+    advice:
+      lasting: find the command or script that <node> runs and who sent it; kill it if it has not written yet
+      over: find the command or script that <node> ran at <time> and who sent it, and split its work into batches
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
   - actions taken under an expired lease; slower crash detection if leases were lengthened

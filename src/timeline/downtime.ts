@@ -1,6 +1,6 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
-import { type Interval, overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import { type Interval, MIN_OUTAGE_MS, overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import { longestDurationMs } from '../signals/durations.ts';
 import { groupBy } from '../statistics/collections.ts';
@@ -30,6 +30,8 @@ export interface SilentDowntime extends Interval {
   readonly onResume: readonly Observation[];
   /** How unusual the gap is for this log: 0 if not at all, 4 if it is ten times the longest usual one. */
   readonly surprise: number;
+  /** The usual time between two of its records, by which it may have outlived the last one. 0 if it reports the start. */
+  readonly usualGapMs: number;
 }
 
 /** A process noticed that time passed without it. */
@@ -40,6 +42,8 @@ export const LOST_TIME: readonly string[] = [
   'time-jump',
   'stale-leader',
 ];
+/** The times of a node's activity are exact to this much. */
+export const BIN_MS = 250;
 /** A gap must be about three times the longest usual one. */
 const MIN_SURPRISE = 2;
 
@@ -67,42 +71,43 @@ function exitsOf(incarnations: Incarnations): ExitDowntime[] {
 }
 
 /** The gaps in a node's log that are unusual, or that end with a report of lost time. */
-function silencesOf(observed: Observed, node: Node, gaps: readonly FactOf<'silence'>[]): SilentDowntime[] {
-  const reports = observed.observations.find(LOST_TIME, { observer: node });
-  const silences = gaps
-    .map(({ startMs, endMs, before, after, surprise }): SilentDowntime => {
+function silencesOf(observed: Observed, node: Node, facts: readonly FactOf<'silence'>[]): SilentDowntime[] {
+  const reports = observed.observations.find(LOST_TIME, { observer: node }).filter(showsLostTime);
+  const unusual = facts
+    .filter(({ surprise, gapMs }) => surprise >= MIN_SURPRISE && gapMs >= MIN_OUTAGE_MS)
+    .map(({ startMs, endMs, before, after, surprise, typicalGapMs: usualGapMs }): SilentDowntime => {
       const onResume = reports.filter(({ timeMs }) => Math.abs(timeMs - endMs) <= SAME_MOMENT_MS);
-      return { kind: 'silence', node, startMs, endMs: after && endMs, before, after, onResume, surprise };
-    })
-    .filter(
-      ({ surprise, startMs, endMs = observed.endMs }) =>
-        surprise >= MIN_SURPRISE && endMs - startMs >= REACTION_MS,
-    );
-  let last: SilentDowntime | undefined;
+      const interval = { startMs, endMs: after === undefined ? undefined : endMs };
+      return { kind: 'silence', node, ...interval, before, after, onResume, surprise, usualGapMs };
+    });
   const reported: SilentDowntime[] = [];
-  for (const report of reports) {
-    const silence = reportedSilence(observed, report);
-    if (silence === undefined || (last && overlap(last, silence, -1))) continue;
-    if (silences.some((other) => overlap(other, silence, -1))) continue;
-    reported.push(silence);
-    last = silence;
+  for (const silence of reports.flatMap((report) => silenceBefore(observed, report))) {
+    // Several threads report the same pause.
+    const known = [...unusual, ...reported.slice(-1)];
+    if (!known.some((other) => overlap(other, silence, -BIN_MS))) reported.push(silence);
   }
-  return [...silences, ...reported];
+  return [...unusual, ...reported];
 }
 
-/** The time that a record says was lost. */
+/** The duration that a record reports: lost time, a wait or a clock difference. */
 export function reportedMs({ attrs, text }: Observation): number | undefined {
   return attrs.ms ?? longestDurationMs(text);
 }
 
-/** The time before a report of lost time, if the node logged nothing in it. */
-function reportedSilence({ activity }: Observed, report: Observation): SilentDowntime | undefined {
-  const { observer: node, timeMs: endMs, previous: before } = report;
-  const startMs = endMs - (reportedMs(report) ?? endMs - (before?.timeMs ?? endMs));
-  if (report.untimed || endMs - startMs < SAME_MOMENT_MS) return undefined;
-  const [fromMs, toMs] = [startMs + SAME_MOMENT_MS, endMs - SAME_MOMENT_MS];
-  if (fromMs < toMs && (activity.get(node)?.count(fromMs, toMs) ?? 0) > 0) return undefined;
-  return { kind: 'silence', node, startMs, endMs, before, after: report, onResume: [report], surprise: 0 };
+/** Whether a record reports lost time, and more of it than a busy machine causes now and then. */
+export function showsLostTime(line: Observation): boolean {
+  return LOST_TIME.includes(line.signal) && (reportedMs(line) ?? Infinity) >= SAME_MOMENT_MS;
+}
+
+/** The time before a report of lost time, if the node logged nothing in it. Other threads may resume a moment earlier. */
+function silenceBefore({ activity }: Observed, report: Observation): SilentDowntime[] {
+  const { observer: node, timeMs: endMs, previous, untimed } = report;
+  const startMs = endMs - (reportedMs(report) ?? endMs - (previous?.timeMs ?? endMs));
+  if (untimed || endMs - startMs < REACTION_MS) return [];
+  if (activity.get(node)?.count(startMs + SAME_MOMENT_MS, endMs - SAME_MOMENT_MS) !== 0) return [];
+  const before = (previous?.timeMs ?? endMs) <= startMs + SAME_MOMENT_MS ? previous : undefined;
+  const lines = { before, after: report, onResume: [report] };
+  return [{ kind: 'silence', node, startMs, endMs, ...lines, surprise: 0, usualGapMs: 0 }];
 }
 
 /** Whether a gap in a node's log is the time between two incarnations or after the last, or planned downtime. */
