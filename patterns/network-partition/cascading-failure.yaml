@@ -188,6 +188,7 @@ findings:
       - '<!unknownCallee?><during>, <count:count:request> to <node> failed with server errors.'
       - <unknownCallee?><lines>. These lines do not name the service that was called.
       - Requests on <affected> failed at the same time, and <node> appears to be deepest in the call chain.
+      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - <healthy> showed no such errors.
       - <isProxy?>A proxy logs the errors of its upstream servers as its own.
       - <noLog?>No log of <node> was given.
@@ -202,17 +203,18 @@ findings:
     title: <reporter> gets server errors from <upstream>
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> failed.
+      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - Its other servers show no such problem (<spared>).
       - Another server answered <retried> of them.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       no-typical: the requests got no response, not an error response
   route:
-    score: { base: 0.5, otherRoutesFail: -0.25 }
+    score: { base: 0.5 }
     title: <route> fails on <reporter>
     summary:
       - <during>, <count> of <among> requests for <route> got a server error.
-      - <others:count:other route was:other routes were> served normally.
+      - <otherRoutes:count:other route was:other routes were> served normally.
     advice:
       lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
       over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>

@@ -204,6 +204,7 @@ findings:
       - '<!slowdown?><lines>.'
       - <slowdown?><waiting> logged <timeoutCount:count:timeout> waiting for it.
       - '<!waiting?>Calls from <callers> wait for it.'
+      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - <several?>Several instances were affected alike, which points to something they share.
       - '<!slowdown?><!slowOperations?><timeouts?>A paused or partitioned server looks the same to its callers.'
     advice:
@@ -223,11 +224,12 @@ findings:
       - <slow?><during>, <count> of <among> requests from <reporter> to <upstream> took about <tookMs:duration>.
       - <slow?>They normally take <usualMs:duration>.
       - <timeout?><during>, <count> of <among> requests from <reporter> to <upstream> timed out. A paused or partitioned server looks the same.
+      - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - Its other servers show no such problem (<spared>).
       - Another server answered <retried> of them.
       - '<!named?>The access log does not name the upstream; check the error log.'
   route:
-    score: { base: 0.5, otherRoutesFail: -0.25 }
+    score: { base: 0.5 }
     title:
       - <slow?><route> became slow on <reporter>
       - <route> times out on <reporter>
@@ -235,7 +237,7 @@ findings:
       - <slow?><during>, <count> of <among> requests for <route> took about <tookMs:duration>.
       - <slow?>They normally take <usualMs:duration>.
       - <timeout?><during>, <count> of <among> requests for <route> timed out.
-      - <others:count:other route was:other routes were> served normally.
+      - <otherRoutes:count:other route was:other routes were> served normally.
     advice:
       lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
       over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>

@@ -1,14 +1,7 @@
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { TIMED_OUT } from '../../evidence/signal-groups.ts';
-import {
-  LONG_TIMEOUT_MS,
-  MIN_OUTAGE_MS,
-  overlap,
-  QUIET_GAP_MS,
-  REACTION_MS,
-  SUSTAINED_MS,
-} from '../../evidence/time.ts';
+import { LONG_TIMEOUT_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS } from '../../evidence/time.ts';
 import { distinct, maxBy } from '../../statistics/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { protocolCalledIn } from '../../topology/client-libraries.ts';
@@ -22,6 +15,7 @@ import {
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
+  isLasting,
   isPlanned,
   lengthOf,
   namesUpstream,
@@ -33,6 +27,7 @@ import {
   symptomOf,
   symptomsIn,
   totalOf,
+  worstRoute,
 } from './symptoms.ts';
 
 /** `responses`: a node's own request log shows server errors. `calls`: callers log that a callee returned errors. */
@@ -73,7 +68,7 @@ function serverErrors(timeline: ClusterTimeline): Failure[] {
         fact.trouble === 'error' &&
         !namesUpstream(fact) &&
         fact.count >= Math.max(MIN_SERVER_ERRORS.count, fact.among * MIN_SERVER_ERRORS.share) &&
-        lengthOf(fact) >= SUSTAINED_MS &&
+        isLasting(fact) &&
         !isPlanned(timeline, [fact.node], fact),
     )
     .map((fact) => ({
@@ -85,8 +80,10 @@ function serverErrors(timeline: ClusterTimeline): Failure[] {
 function failedCalls(timeline: ClusterTimeline): Failure[] {
   const { observations } = timeline;
   const notReached = placesOf(observations.find(NOT_REACHED));
+  // The access log of a proxy shows its failed calls more exactly.
   const lines = observations
     .find(CALL_FAILED)
+    .filter(({ observer }) => observer.kind !== 'proxy' || !timeline.serving.has(observer))
     .filter((line) => !notReached.has(placeOf(line)) && !arePeers(calleeOrObserver(line), line.observer));
   return symptomsIn(timeline, lines, {
     kind: 'calls',
@@ -145,6 +142,7 @@ function cascadingFailure(timeline: ClusterTimeline, group: readonly Failure[]):
     message: {
       id: 'errors',
       data: {
+        ...worstRoute(timeline, period),
         count,
         unknownCallee: own.some(hasUnknownCallee),
         noLog: !culprits.some(hasOwnLog),

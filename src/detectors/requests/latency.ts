@@ -15,9 +15,11 @@ import {
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
+  isLasting,
   isPlanned,
   lengthOf,
   loadFactor,
+  NOTICEABLE_MS,
   namesUpstream,
   nodesOf,
   preferred,
@@ -27,6 +29,7 @@ import {
   symptomOf,
   symptomsIn,
   totalOf,
+  worstRoute,
 } from './symptoms.ts';
 
 /** `durations`: the times that a node logs have risen. The others are episodes of lines. */
@@ -52,7 +55,11 @@ export const latency: Detector = {
   id: 'latency',
   patterns: ['latency-spike'],
   detect(timeline) {
-    const symptoms = [...risingDurations(timeline), ...reportedSlowness(timeline)];
+    const symptoms = [
+      ...risingDurations(timeline),
+      ...slowResponses(timeline),
+      ...reportedSlowness(timeline),
+    ];
     return groupConcurrent(symptoms.filter((symptom) => !isChronic(timeline, symptom))).flatMap(
       (group) => latencySpike(timeline, group) ?? [],
     );
@@ -73,6 +80,14 @@ function risingDurations(timeline: ClusterTimeline): Slowness[] {
     const startMs = fact.startMs - Math.min(fact.openingMs / unit, AFTERMATH_MS);
     return { ...symptomOf('durations', fact), startMs, usualMs, slowMs };
   });
+}
+
+/** Slow responses in a node's own request log. */
+function slowResponses(timeline: ClusterTimeline): Slowness[] {
+  return factsOf(timeline, 'bad-requests')
+    .filter((fact) => fact.trouble === 'slow' && !namesUpstream(fact))
+    .filter((fact) => isLasting(fact) && !isPlanned(timeline, [fact.node], fact))
+    .map((fact) => ({ ...symptomOf('durations', fact), usualMs: fact.usualMs ?? 0, slowMs: fact.tookMs }));
 }
 
 /** A number without a unit is read as milliseconds. If that makes operations outlast the logs, it is nanoseconds. */
@@ -178,6 +193,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
     message: {
       id: 'slow',
       data: {
+        ...worstRoute(timeline, period),
         usualMs: measured?.usualMs,
         slowMs: measured?.slowMs,
         timeoutCount: totalOf(timeouts) || undefined,
@@ -192,7 +208,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
     evidence: [...citeSymptoms(group, own), ...accessLogs.flatMap((fact) => citeFact(fact, WEIGHT.context))],
     support: totalOf(group),
     features: {
-      slowdown: ramp((measured?.slowMs ?? 0) - (measured?.usualMs ?? 0), MIN_SHIFT.ms, 1_000),
+      slowdown: ramp((measured?.slowMs ?? 0) - (measured?.usualMs ?? 0), MIN_SHIFT.ms, NOTICEABLE_MS),
       timeouts: ramp(totalOf(ofKind('timeouts', [...group])), 2, 100),
       slowOperations: ramp(totalOf(ofKind('slow-operations')), 4, 50),
       heldWorkers: ofKind('held-workers').length > 0,
@@ -201,6 +217,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
       // A proxy is as slow as its backends, and its access log says which of them is.
       onlyProxy: accessLogs.some((fact) => namesUpstream(fact) && culprits.includes(fact.node)),
     },
-    caveats: { nonspecific: true },
+    // Callers time out whatever is wrong with their callee.
+    caveats: { nonspecific: own.length === timeouts.length },
   };
 }

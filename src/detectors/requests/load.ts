@@ -87,6 +87,8 @@ function retryStorms(timeline: ClusterTimeline): Candidate[] {
     if (source === undefined || count < MIN_STORM.lines || rate < MIN_STORM.perSecond) return [];
     const range = { fromMs: period.startMs, toMs: period.endMs };
     const refused = timeline.observations.find(['connection-refused', 'no-route', 'dns-failure'], range);
+    // Retries put no load on a server that they do not reach.
+    const unreachable = lineCount(refused) >= count / 4;
     return {
       pattern: 'retry-storm',
       message: {
@@ -103,10 +105,10 @@ function retryStorms(timeline: ClusterTimeline): Candidate[] {
         retries: group.some(({ kind }) => kind === 'retries'),
         rejections: group.some(({ kind }) => kind === 'rejections'),
         severalCallers: source.reporters.length > 1,
-        // Retries put no load on a server that they do not reach.
-        unreachable: lineCount(refused) >= count / 4,
+
+        unreachable,
       },
-      caveats: { nonspecific: true },
+      caveats: { nonspecific: unreachable },
     };
   });
 }

@@ -1,15 +1,22 @@
 // What the request detectors share: a fault in a call chain shows at every tier above it, so its symptoms are grouped by
 // time and blamed on the deepest service.
-import type { FactOf, NodeFact } from '../../evidence/evidence.ts';
+import { type FactOf, factsOf, type NodeFact } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
-import { type Interval, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import { distinct, groupBy } from '../../statistics/collections.ts';
+import {
+  type Interval,
+  overlap,
+  QUIET_GAP_MS,
+  SETTLE_MS,
+  SUSTAINED_MS,
+  TIMEOUT_MS,
+} from '../../evidence/time.ts';
+import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { deepestOf, dependsOn } from '../../timeline/dependencies.ts';
 import { endOf, episodesOf, lastOf, lineCount } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
-import { citeAll, citeFact, type EvidenceLine, WEIGHT } from '../detector.ts';
+import { citeAll, citeFact, type EvidenceLine, type MessageData, WEIGHT } from '../detector.ts';
 
 /** An interval with a known end. */
 export interface Period {
@@ -33,12 +40,29 @@ export interface Symptom<Kind extends string = string> extends Period {
 /** A fact about the requests in an access log. */
 export type AccessFact = FactOf<'bad-requests' | 'bad-route'>;
 
+/** Users notice a response that takes this long. */
+export const NOTICEABLE_MS = 1_000;
 /** Fewer records do not show a rate. */
 const MIN_RECORDS_FOR_RATE = 15;
 
 /** Whether an access log says where it sent the requests. */
 export function namesUpstream({ service, servers }: AccessFact): boolean {
   return service !== undefined || servers.length > 0;
+}
+
+/** Shorter problems are restarts and hiccups. Responses that are only a little late must be so for longer. */
+export function isLasting(fact: AccessFact): boolean {
+  const isMild = fact.trouble === 'slow' && fact.tookMs < NOTICEABLE_MS;
+  return lengthOf(fact) >= (isMild ? QUIET_GAP_MS : SUSTAINED_MS);
+}
+
+/** Message data on the route that suffered most in a period, if others were served normally. */
+export function worstRoute(timeline: ClusterTimeline, period: Period): MessageData {
+  const routes = factsOf(timeline, 'bad-route').filter(
+    (fact) => fact.wellRoutes > 0 && fact.trouble !== 'rejected' && overlap(fact, period),
+  );
+  const worst = maxBy(routes, ({ count }) => count);
+  return { route: worst?.route, routeOn: worst?.node, otherRoutes: worst?.wellRoutes };
 }
 
 /** The callee that a line names, otherwise its writer, which then waits for a callee that is unknown. */

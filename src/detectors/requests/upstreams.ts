@@ -1,5 +1,5 @@
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
-import { overlap, QUIET_GAP_MS, SAME_MOMENT_MS, SETTLE_MS, SUSTAINED_MS } from '../../evidence/time.ts';
+import { overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { upstreamsOf } from '../../timeline/dependencies.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
@@ -10,12 +10,14 @@ import {
   type AccessFact,
   groupConcurrent,
   intervalOf,
+  isLasting,
   isPlanned,
   lengthOf,
   loadFactor,
   namesUpstream,
   spanOf,
   totalOf,
+  worstRoute,
 } from './symptoms.ts';
 
 type BadRequests = FactOf<'bad-requests'>;
@@ -70,12 +72,6 @@ function failingUpstreams(timeline: ClusterTimeline): Candidate[] {
   });
 }
 
-/** Shorter problems are restarts and hiccups. Responses that are only a little late must be so for longer. */
-function isLasting(fact: BadRequests): boolean {
-  const isMild = fact.trouble === 'slow' && fact.tookMs < SAME_MOMENT_MS;
-  return lengthOf(fact) >= (isMild ? SETTLE_MS : SUSTAINED_MS);
-}
-
 /** Errors and durations say nothing about another server unless the log names one; gateway failures always do. */
 function isAboutUpstream(fact: BadRequests): boolean {
   return namesUpstream(fact) || (fact.trouble !== 'error' && fact.trouble !== 'slow');
@@ -105,7 +101,10 @@ function upstreamCandidates(
   const keptLogging = culprits.length > 0 && culprits.every((node) => logsDuring(timeline, node, source));
   return (UPSTREAM_PATTERNS[source.trouble] ?? []).map((pattern, rank) => ({
     pattern,
-    message: { id: 'upstream', data: { ...describe(source), upstream: name ?? 'a server' } },
+    message: {
+      id: 'upstream',
+      data: { ...describe(source), ...worstRoute(timeline, source), upstream: name ?? 'a server' },
+    },
     culprits,
     affected: group.map(({ node }) => node),
     interval: intervalOf(timeline, spanOf(same)),
@@ -162,28 +161,39 @@ function describe(fact: AccessFact): MessageData {
 /** A route whose requests mostly fail or are slow while other routes are served normally. */
 function failingRoutes(timeline: ClusterTimeline): Candidate[] {
   const facts = factsOf(timeline, 'bad-route').filter(
-    (fact) => isMostOfRoute(fact) && !isPlanned(timeline, serversOf(timeline, fact), fact),
+    (fact) =>
+      isMostOfRoute(fact) &&
+      !isServiceWide(timeline, fact) &&
+      !isPlanned(timeline, serversOf(timeline, fact), fact),
   );
   return [...groupBy(facts, ({ route }) => route).values()].flatMap(groupConcurrent).flatMap((group) => {
     const worst = maxBy(group, ({ count }) => count);
     const pattern = worst && ROUTE_PATTERNS[worst.trouble];
     if (worst === undefined || pattern === undefined) return [];
     const servers = distinct(group.flatMap((fact) => serversOf(timeline, fact)));
-    const isWider = factsOf(timeline, 'bad-requests').some(
-      (fact) => fact.node === worst.node && overlap(fact, worst) && fact.count > 2 * worst.count,
-    );
+
     return {
       pattern,
-      message: { id: 'route', data: { ...describe(worst), route: worst.route, others: worst.wellRoutes } },
+      message: {
+        id: 'route',
+        data: { ...describe(worst), route: worst.route, otherRoutes: worst.wellRoutes },
+      },
       culprits: servers.filter(({ kind }) => kind !== 'proxy'),
       affected: group.map(({ node }) => node),
       interval: intervalOf(timeline, spanOf(group)),
       evidence: group.flatMap((fact) => citeFact(fact, fact === worst ? WEIGHT.key : WEIGHT.context)),
       support: worst.count,
-      features: { otherRoutesFail: isWider },
+      features: {},
       caveats: { nonspecific: true },
     };
   });
+}
+
+/** Whether a route's problem shows in the totals of its service. It is then reported for the service. */
+function isServiceWide(timeline: ClusterTimeline, route: AccessFact): boolean {
+  return factsOf(timeline, 'bad-requests').some(
+    (fact) => fact.node === route.node && overlap(fact, route) && lengthOf(fact) >= lengthOf(route) / 2,
+  );
 }
 
 /** Requests beyond the usual number do not count: they may come from one client that repeats a failing request. */
