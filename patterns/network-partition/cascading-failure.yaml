@@ -179,7 +179,7 @@ advice:
     - put circuit breakers in front of it, so that its callers stay up without it
 findings:
   errors:
-    score: { base: 0.25, errors: 0.12, sustained: 0.14, propagates: 0.08, timeouts: -0.2 }
+    score: { base: 0.25, errors: 0.12, sustained: 0.14, propagates: 0.08, timeouts: -0.2, stopped: -0.2 }
     title:
       - <unknownCallee?>calls from <node> to another service fail
       - failures cascade from <node> to <affected>
@@ -197,6 +197,7 @@ findings:
         - <unknownCallee?>find which service the failing calls of <node> go to, and add its log
         - compare <node> with <healthy> (release, configuration, network), and find the errors behind these responses
     against:
+      stopped: <node> logged nothing for most of that time
       timeouts: most of the errors are timeouts
   upstream:
     score: { base: 0.14, typical: 0.24, named: 0.14, rare: -0.15, keptLogging: 0.1 }

@@ -191,6 +191,8 @@ findings:
       callersWait: 0.07
       sustained: 0.14
       onlyProxy: -0.25
+      stopped: -0.25
+      unreachable: -0.15
     title:
       - <node> became slow under <load> times the normal load
       - <slowdown?><node> became slow, along with <affected>
@@ -214,6 +216,8 @@ findings:
         - <several?>find what <node> all wait for from <time> on (a database, a cache, another service), and add its log
     against:
       onlyProxy: <node> only waits for its backends
+      stopped: <node> logged nothing for most of that time
+      unreachable: connections from or to <node> also failed
       no-slowdown: no logged duration rose
   upstream:
     score: { base: 0.22, typical: 0.2, named: 0.12, rare: -0.15, keptLogging: 0.03 }

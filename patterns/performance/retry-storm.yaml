@@ -169,7 +169,7 @@ advice:
     - reject early and cheaply when overloaded
 findings:
   retries:
-    score: { base: 0.3, rate: 0.15, retries: 0.18, rejections: 0.1, severalCallers: 0.1, unreachable: -0.3 }
+    score: { base: 0.3, rate: 0.12, retries: 0.38, rejections: 0.05, severalCallers: 0.1, unreachable: -0.3 }
     title: retries multiplied the load on <node>
     summary: <during>, <reporters> logged <rate> retries and rejections per second.
     against:

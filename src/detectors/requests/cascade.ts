@@ -27,6 +27,7 @@ import {
   symptomOf,
   symptomsIn,
   totalOf,
+  wasDown,
   worstRoute,
 } from './symptoms.ts';
 
@@ -83,7 +84,7 @@ function failedCalls(timeline: ClusterTimeline): Failure[] {
   // The access log of a proxy shows its failed calls more exactly.
   const lines = observations
     .find(CALL_FAILED)
-    .filter(({ observer }) => observer.kind !== 'proxy' || !timeline.serving.has(observer))
+    .filter(({ observer }) => !(observer.kind === 'proxy' && observer.datesByRequest))
     .filter((line) => !notReached.has(placeOf(line)) && !arePeers(calleeOrObserver(line), line.observer));
   return symptomsIn(timeline, lines, {
     kind: 'calls',
@@ -161,6 +162,7 @@ function cascadingFailure(timeline: ClusterTimeline, group: readonly Failure[]):
       propagates: affected.length > culprits.length,
       // Errors that are timeouts point to slowness or to a lost connection.
       timeouts: timeouts.length >= count / 2,
+      stopped: culprits.every((node) => wasDown(timeline, node, period)),
     },
     caveats: { nonspecific: true },
   };

@@ -1,9 +1,10 @@
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
-import { CONNECTION_CLOSED } from '../../evidence/signal-groups.ts';
+import { PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
 import { AFTERMATH_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { isBareDuration, isWaitName } from '../../facts/field-role.ts';
 import { maxBy } from '../../statistics/collections.ts';
+import { lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { familyOf } from '../../topology/family-of.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
@@ -15,6 +16,7 @@ import {
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
+  isExpected,
   isLasting,
   isPlanned,
   lengthOf,
@@ -22,6 +24,7 @@ import {
   NOTICEABLE_MS,
   namesUpstream,
   nodesOf,
+  type Period,
   preferred,
   type Symptom,
   spanOf,
@@ -29,6 +32,7 @@ import {
   symptomOf,
   symptomsIn,
   totalOf,
+  wasDown,
   worstRoute,
 } from './symptoms.ts';
 
@@ -36,14 +40,14 @@ import {
 type Kind = 'durations' | 'timeouts' | 'slow-operations' | 'held-workers';
 type Slowness = Symptom<Kind> & { readonly usualMs?: number; readonly slowMs?: number };
 
+const NOT_CONNECTED = ['connection-refused', 'connect-unanswered', 'no-route', 'dns-failure'];
 /** A rise in logged durations that matters. */
 const MIN_SHIFT = { factor: 3, ms: 50, records: 5 };
 /** Every system has a few timeouts and slow operations. */
-const MIN_LINES = { timeouts: 8, slowOperations: 8, heldWorkers: 4 };
+const MIN_LINES = { timeouts: 8, slowOperations: 8, heldWorkers: 4, connectionFailures: 3 };
 /** Some servers report operations as slow that no user would notice. */
 const MIN_SLOW_OPERATION_MS = 250;
-/** What lasts for this share of the logs, and from their beginning, is normal for the system. */
-const CHRONIC_SHARE = 0.6;
+
 /** Instances are equally affected if their slowdowns differ by at most this factor. */
 const ALIKE_FACTOR = 2;
 /** From this many times the normal rate of records on, the load is worth mentioning. */
@@ -60,9 +64,7 @@ export const latency: Detector = {
       ...slowResponses(timeline),
       ...reportedSlowness(timeline),
     ];
-    return groupConcurrent(symptoms.filter((symptom) => !isChronic(timeline, symptom))).flatMap(
-      (group) => latencySpike(timeline, group) ?? [],
-    );
+    return groupConcurrent(symptoms).flatMap((group) => latencySpike(timeline, group) ?? []);
   },
 };
 
@@ -75,7 +77,7 @@ function risingDurations(timeline: ClusterTimeline): Slowness[] {
     const hasRisen = slowMs > Math.max(usualMs * MIN_SHIFT.factor, usualMs + MIN_SHIFT.ms);
     if (!hasRisen || isRounding || fact.count < MIN_SHIFT.records) return [];
     // Time spent in a queue is a delay of messages, not of the service that logs it.
-    if (isWaitName(fact.field) || isPlanned(timeline, [fact.node], fact)) return [];
+    if (isWaitName(fact.field) || isExpected(timeline, [fact.node], fact)) return [];
     // An operation is logged when it ends, so the first slow one began earlier.
     const startMs = fact.startMs - Math.min(fact.openingMs / unit, AFTERMATH_MS);
     return { ...symptomOf('durations', fact), startMs, usualMs, slowMs };
@@ -126,21 +128,12 @@ function reportedSlowness(timeline: ClusterTimeline): Slowness[] {
 
 /** Requests that reached their server and got no response in time. Between peers that is a loss of contact. */
 function requestTimeouts({ observations }: ClusterTimeline): Observation[] {
-  const unconnected = placesOf(
-    observations.find([...CONNECTION_CLOSED, 'connect-unanswered', 'no-route', 'dns-failure']),
-  );
+  const unconnected = placesOf(observations.find([...NOT_CONNECTED, 'connection-reset']));
   return observations
     .find(['request-timeout'])
     .filter(
       (line) => !unconnected.has(placeOf(line)) && !line.subjects.some((one) => arePeers(one, line.observer)),
     );
-}
-
-function isChronic(timeline: ClusterTimeline, symptom: Slowness): boolean {
-  return (
-    symptom.startMs - timeline.startMs < QUIET_GAP_MS &&
-    lengthOf(symptom) > lengthOf(timeline) * CHRONIC_SHARE
-  );
 }
 
 /** Databases and caches are at the end of a call chain, whether or not the logs show the calls. */
@@ -158,36 +151,56 @@ function sourceOf(timeline: ClusterTimeline, group: readonly Slowness[]): Slowne
     ({ kind }) => kind !== 'durations',
   ]);
   // For the same reason, the service that is normally the fastest is the deepest.
-  return maxBy(closest, ({ usualMs, count }) => (usualMs === undefined ? count : -usualMs));
+  const deepest = maxBy(closest, ({ usualMs, count }) => (usualMs === undefined ? count : -usualMs));
+  return maxBy(
+    closest.filter((symptom) => deepest && isOfSameService(symptom, deepest)),
+    severityOf,
+  );
 }
 
-/** Whether a symptom shows the same slowdown as the source, on its node or on another instance of its service. */
-function isAlike(symptom: Slowness, source: Slowness): boolean {
-  const ratio = (symptom.slowMs ?? symptom.count) / (source.slowMs ?? source.count);
-  return (
-    symptom.kind === source.kind &&
-    symptom.suspect.cluster === source.suspect.cluster &&
-    familyOf(symptom.suspect.name) === familyOf(source.suspect.name) &&
-    Math.max(ratio, 1 / ratio) <= ALIKE_FACTOR
-  );
+function isOfSameService(a: Slowness, b: Slowness): boolean {
+  return a.kind === b.kind && familyOf(a.suspect.name) === familyOf(b.suspect.name);
+}
+
+/** Comparable only between symptoms of one kind. */
+function severityOf({ slowMs, count }: Slowness): number {
+  return slowMs ?? count;
 }
 
 function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Candidate | undefined {
   const source = sourceOf(timeline, group);
   if (source === undefined) return undefined;
-  const culprits = suspectsOf(deepestSymptoms(timeline, group).filter((symptom) => isAlike(symptom, source)));
+  const culprits = suspectsOf(
+    deepestSymptoms(timeline, group).filter(
+      (symptom) =>
+        isOfSameService(symptom, source) && severityOf(symptom) * ALIKE_FACTOR >= severityOf(source),
+    ),
+  );
   const own = group.filter(({ suspect }) => culprits.includes(suspect));
-  const ofKind = (kind: Kind, symptoms = own): Slowness[] => symptoms.filter((one) => one.kind === kind);
   const period = spanOf(own);
-  const measured = maxBy(ofKind('durations'), ({ count }) => count);
-  const timeouts = ofKind('timeouts');
-  const waiting = timeouts.flatMap(({ reporters }) => reporters).filter((node) => !culprits.includes(node));
+  const measured = maxBy(ofKind('durations', own), ({ count }) => count);
+  const timeouts = ofKind('timeouts', own);
   const callers = callersIn(timeline, group, culprits);
   const load = loadFactor(timeline, source.suspect, period) ?? 1;
   // The access logs of the tiers above show the same requests.
   const accessLogs = factsOf(timeline, 'bad-requests').filter(
     (fact) => (fact.trouble === 'slow' || fact.trouble === 'timeout') && overlap(fact, period),
   );
+  const features = {
+    slowdown: ramp((measured?.slowMs ?? 0) - (measured?.usualMs ?? 0), MIN_SHIFT.ms, NOTICEABLE_MS),
+    timeouts: ramp(totalOf(ofKind('timeouts', group)), 2, 100),
+    slowOperations: ramp(totalOf(ofKind('slow-operations', own)), 4, 50),
+    heldWorkers: ofKind('held-workers', own).length > 0,
+    callersWait: callers.length > 0,
+    sustained: ramp(lengthOf(period), MIN_OUTAGE_MS, QUIET_GAP_MS),
+    // A proxy is as slow as its backends, and its access log says which of them is.
+    onlyProxy: accessLogs.some((fact) => namesUpstream(fact) && culprits.includes(fact.node)),
+    stopped: culprits.every((node) => wasDown(timeline, node, period)),
+    unreachable: wasUnreachable(timeline, culprits, period),
+  };
+  // Any fault of a callee makes its callers wait. Only the culprit's own log can show that it worked, but slowly.
+  const isSlowItself =
+    features.slowOperations > 0 || features.heldWorkers || (measured !== undefined && features.callersWait);
   return {
     pattern: 'latency-spike',
     message: {
@@ -197,7 +210,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
         usualMs: measured?.usualMs,
         slowMs: measured?.slowMs,
         timeoutCount: totalOf(timeouts) || undefined,
-        waiting,
+        waiting: nodesOf(timeouts).filter((node) => !culprits.includes(node)),
         callers,
         load: measured && load >= HIGH_LOAD_FACTOR ? Math.round(load) : undefined,
       },
@@ -207,17 +220,19 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
     interval: intervalOf(timeline, period),
     evidence: [...citeSymptoms(group, own), ...accessLogs.flatMap((fact) => citeFact(fact, WEIGHT.context))],
     support: totalOf(group),
-    features: {
-      slowdown: ramp((measured?.slowMs ?? 0) - (measured?.usualMs ?? 0), MIN_SHIFT.ms, NOTICEABLE_MS),
-      timeouts: ramp(totalOf(ofKind('timeouts', [...group])), 2, 100),
-      slowOperations: ramp(totalOf(ofKind('slow-operations')), 4, 50),
-      heldWorkers: ofKind('held-workers').length > 0,
-      callersWait: callers.length > 0,
-      sustained: ramp(lengthOf(period), MIN_OUTAGE_MS, QUIET_GAP_MS),
-      // A proxy is as slow as its backends, and its access log says which of them is.
-      onlyProxy: accessLogs.some((fact) => namesUpstream(fact) && culprits.includes(fact.node)),
-    },
-    // Callers time out whatever is wrong with their callee.
-    caveats: { nonspecific: own.length === timeouts.length },
+    features,
+    caveats: { nonspecific: !isSlowItself || features.stopped },
   };
+}
+
+function ofKind(kind: Kind, symptoms: readonly Slowness[]): Slowness[] {
+  return symptoms.filter((symptom) => symptom.kind === kind);
+}
+
+/** Whether connections from or to some nodes failed in a period. A slow server still accepts them. */
+function wasUnreachable({ observations }: ClusterTimeline, nodes: readonly Node[], period: Period): boolean {
+  const failures = observations
+    .find([...NOT_CONNECTED, ...PEER_SUSPECTED], { fromMs: period.startMs, toMs: period.endMs })
+    .filter(({ observer, subjects }) => [observer, ...subjects].some((node) => nodes.includes(node)));
+  return lineCount(failures) >= MIN_LINES.connectionFailures;
 }

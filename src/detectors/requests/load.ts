@@ -115,9 +115,10 @@ function retryStorms(timeline: ClusterTimeline): Candidate[] {
 
 /** A caller that fails many times as often as it normally logs at all is retrying, whether or not it says so. */
 function unloggedRetries(timeline: ClusterTimeline): Candidate[] {
+  // A server logs a failure for each request that it gets, so there the retries are those of its clients.
   const lines = timeline.observations
     .find(CALL_FAILED)
-    .filter(({ caller, observer }) => caller === undefined && !timeline.serving.has(observer));
+    .filter(({ caller, observer }) => !caller && !observer.datesByRequest && !timeline.serving.has(observer));
   const suspectOf = ({ observer }: Observation): Node => observer;
   return symptomsIn(timeline, lines, { kind: 'failures', minLines: MIN_STORM.lines, suspectOf }).flatMap(
     (failures) => {

@@ -42,6 +42,8 @@ export type AccessFact = FactOf<'bad-requests' | 'bad-route'>;
 
 /** Users notice a response that takes this long. */
 export const NOTICEABLE_MS = 1_000;
+/** What lasts for this share of the logs, and from their beginning, is normal for the system. */
+const CHRONIC_SHARE = 0.6;
 /** Fewer records do not show a rate. */
 const MIN_RECORDS_FOR_RATE = 15;
 
@@ -70,7 +72,7 @@ export function calleeOrObserver({ subjects, observer, caller }: Observation): N
   return subjects.find((node) => node !== caller) ?? observer;
 }
 
-/** The episodes of at least `minLines` lines about each suspect, outside planned work. */
+/** The episodes of at least `minLines` lines about each suspect, unless they are expected. */
 export function symptomsIn<Kind extends string>(
   timeline: ClusterTimeline,
   lines: readonly Observation[],
@@ -92,7 +94,7 @@ export function symptomsIn<Kind extends string>(
         lines: episode,
       })),
     )
-    .filter((symptom) => symptom.count >= minLines && !isPlanned(timeline, [symptom.suspect], symptom));
+    .filter((symptom) => symptom.count >= minLines && !isExpected(timeline, [symptom.suspect], symptom));
 }
 
 /** A structural fact as a symptom of the node whose log shows it. */
@@ -104,6 +106,15 @@ export function symptomOf<Kind extends string>(
   return { kind, suspect: node, reporters: [node], startMs, endMs, count, lines: [], fact };
 }
 
+/** Whether a problem of some nodes is normal for the system or comes from planned work. */
+export function isExpected(timeline: ClusterTimeline, nodes: readonly Node[], period: Period): boolean {
+  const isChronic =
+    !timeline.onlyErrors &&
+    period.startMs - timeline.startMs < QUIET_GAP_MS &&
+    lengthOf(period) > lengthOf(timeline) * CHRONIC_SHARE;
+  return isChronic || isPlanned(timeline, nodes, period);
+}
+
 /** Whether one of some nodes, or a node that it calls, was starting or stopped on purpose for most of a period. */
 export function isPlanned(
   { maintenance, dependencies }: ClusterTimeline,
@@ -113,6 +124,14 @@ export function isPlanned(
   return nodes
     .flatMap((node) => [node, ...(dependencies.get(node) ?? [])])
     .some((node) => [startMs, (startMs + endMs) / 2].every((ms) => isInMaintenance(maintenance, node, ms)));
+}
+
+/** Whether a node was down or silent for at least half of a period. */
+export function wasDown({ downtime }: ClusterTimeline, node: Node, period: Period): boolean {
+  return downtime.some(({ node: down, startMs, endMs = Infinity }) => {
+    const sharedMs = Math.min(endMs, period.endMs) - Math.max(startMs, period.startMs);
+    return down === node && sharedMs >= lengthOf(period) / 2;
+  });
 }
 
 /** Groups periods that overlap or follow each other within a timeout. Groups and their members are in time order. */
