@@ -206,7 +206,7 @@ advice:
     - look for the write or upgrade at which they diverged
 findings:
   diverged:
-    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.05, stopsReplica: 0.3 }
+    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.05, stopsReplica: 0.3, afterOutage: -0.2 }
     title: data on <node> diverged from its peers
     summary:
       - <lines>.

@@ -58,7 +58,10 @@ const DIVERGED: StatedFault = {
   message: 'diverged',
   signals: ['replication-diverged'],
   culprit: divergedNode,
-  features: (stated, timeline) => ({ stopsReplica: stopsReplica(timeline, stated) }),
+  features: (stated, timeline) => ({
+    stopsReplica: stopsReplica(timeline, stated),
+    afterOutage: followsOutage(timeline, stated),
+  }),
 };
 
 const DISCARDED_WRITES: StatedFault = {
@@ -112,6 +115,18 @@ function stopsReplica({ observations }: ClusterTimeline, { episode, culprit }: S
   const around = { observer: culprit, fromMs: timeMs - QUIET_GAP_MS, toMs: timeMs + MIN_OUTAGE_MS };
   const [first] = observations.find(REPLICATION_STOPPED, around);
   return first !== undefined && first.timeMs >= timeMs;
+}
+
+/** Copies that were out of contact are expected to differ until they are reconciled. */
+function followsOutage(
+  { outages }: ClusterTimeline,
+  { episode: [{ timeMs }], culprit }: StatedEpisode,
+): boolean {
+  return outages.some(
+    (outage) =>
+      contains({ startMs: outage.startMs, endMs: outage.endMs + QUIET_GAP_MS }, timeMs) &&
+      outage.losses.some(({ observer, subject }) => observer === culprit || subject === culprit),
+  );
 }
 
 const MIN_RESYNCS = 4;

@@ -1,8 +1,10 @@
+import { byTime } from '../../evidence/observation.ts';
 import { UNREACHABLE } from '../../evidence/signal-groups.ts';
 import {
   AFTERMATH_MS,
   MIN_OUTAGE_MS,
   overlap,
+  QUIET_GAP_MS,
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
@@ -123,7 +125,7 @@ function unplannedChanges(timeline: ClusterTimeline, terms: readonly LeaderTerm[
 function changeOf(timeline: ClusterTimeline, before: LeaderTerm | undefined, term: LeaderTerm): LeaderChange {
   const { observations, downtime, nodes, activity } = timeline;
   const fromMs = before?.startMs ?? term.startMs - SETTLE_MS;
-  const range = { fromMs: Math.max(fromMs, term.startMs - AFTERMATH_MS), toMs: term.startMs + MIN_OUTAGE_MS };
+  const range = { fromMs: Math.max(fromMs, term.startMs - QUIET_GAP_MS), toMs: term.startMs + MIN_OUTAGE_MS };
   for (const node of (before ? [before.leader] : nodes).filter((one) => arePeers(one, term.leader))) {
     const down = downtime.filter(
       (one) => one.node === node && overlap(one, { startMs: range.fromMs, endMs: term.startMs }),
@@ -136,7 +138,11 @@ function changeOf(timeline: ClusterTimeline, before: LeaderTerm | undefined, ter
       before !== undefined &&
       activity.get(node)?.count(term.startMs - REACTION_MS, term.startMs + SAME_MOMENT_MS) === 0;
     if (observers.size > 1 || isolated.length > 0 || down.length > 0 || missedElection)
-      return { term, stalled: node, evidence: citeAll([...isolated, ...losses], WEIGHT.supporting) };
+      return {
+        term,
+        stalled: node,
+        evidence: citeAll([...isolated, ...losses].sort(byTime), WEIGHT.supporting),
+      };
   }
   return { term, stalled: undefined, evidence: [] };
 }
@@ -159,6 +165,7 @@ function churn(run: readonly LeaderChange[]): Candidate[] {
   const terms = run.map(({ term }) => term);
   const leaders = distinct(terms.map(({ leader }) => leader));
   const stalls = run.flatMap(({ stalled }) => stalled ?? []);
+  const onsets = run.map(({ term, evidence }) => Math.min(term.startMs, evidence[0]?.timeMs ?? Infinity));
   const followsRole = distinct(stalls).length > 1;
   return [
     {
@@ -169,7 +176,7 @@ function churn(run: readonly LeaderChange[]): Candidate[] {
       },
       culprits: followsRole ? distinct(stalls) : leaders,
       affected: distinct(leaders, ...terms.map(({ lines }) => lines.map(({ observer }) => observer))),
-      interval: { startMs: terms[0]?.startMs ?? 0, endMs: terms.at(-1)?.startMs },
+      interval: { startMs: Math.min(...onsets), endMs: terms.at(-1)?.startMs },
       evidence: run.flatMap(({ term, evidence }) => [
         ...term.lines.map((line, i) => cite(line, i === 0 ? WEIGHT.key : WEIGHT.context)),
         ...evidence,

@@ -71,22 +71,19 @@ function absencesOf(timeline: ClusterTimeline): Absence[] {
 function ofDowntime(downtime: Downtime, losses: readonly ContactLoss[]): Absence[] {
   const { node, endMs } = downtime;
   const reports = losses.map(({ line }) => line);
-  const reportedMs = reports[0]?.timeMs ?? -Infinity;
-  const startMs = Math.max(
-    downtime.startMs,
-    reportedMs < (endMs ?? Infinity) - MIN_OUTAGE_MS ? reportedMs : -Infinity,
+  const first = reports.find(
+    ({ timeMs }) => timeMs >= downtime.startMs && timeMs < (endMs ?? Infinity) - MIN_OUTAGE_MS,
   );
+  const startMs = first?.timeMs ?? downtime.startMs;
   const evidence = citeAll(reports, WEIGHT.supporting);
-  if (downtime.kind === 'exit') {
-    const { endLine, lastLine } = downtime.incarnation;
-    const last = endLine
-      ? [cite(endLine, WEIGHT.key)]
-      : citeLine(lastLine, node, WEIGHT.supporting, 'last line');
-    return [{ node, kind: 'down', startMs, endMs, evidence: [...last, ...evidence] }];
-  }
-  if (reports.length + downtime.onResume.length === 0) return [];
-  const onResume = citeAll(downtime.onResume, WEIGHT.supporting);
-  return [{ node, kind: 'unresponsive', startMs, endMs, evidence: [...evidence, ...onResume] }];
+  // A gap in a log is no absence unless somebody missed the node.
+  if (downtime.kind === 'silence')
+    return first ? [{ node, kind: 'unresponsive', startMs, endMs, evidence }] : [];
+  const { endLine, lastLine } = downtime.incarnation;
+  const last = endLine
+    ? [cite(endLine, WEIGHT.key)]
+    : citeLine(lastLine, node, WEIGHT.supporting, 'last line');
+  return [{ node, kind: 'down', startMs, endMs, evidence: [...last, ...evidence] }];
 }
 
 function ofShutdown({ node, ending, endLine, endMs, next }: Incarnation): Absence[] {

@@ -54,8 +54,7 @@ function overlappingTerms(
   const { leader, startMs } = term;
   const previous = before?.leader ?? originalPrimary(timeline, term);
   if (previous === undefined || previous === leader || (before && !canBothCommit(before, term))) return [];
-  if (isInMaintenance(maintenance, leader, startMs, ['startup']) || !isRunning(timeline, previous, startMs))
-    return [];
+  if (isInMaintenance(maintenance, leader, startMs) || !isRunning(timeline, previous, startMs)) return [];
   const sinceMs = before ? before.startMs + SAME_MOMENT_MS : startMs - SETTLE_MS;
   const resignation = resignationOf(timeline, previous, sinceMs, term);
   const retreat = observations.find(STEPPED_DOWN, { observer: leader, fromMs: startMs + SAME_MOMENT_MS })[0];
