@@ -171,7 +171,7 @@ findings:
     title: a replaced leader was still active (<node>)
     summary: <lines>.
   writes-rejected:
-    score: { base: 0.2, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.25, repeats: 0.1, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: writes were sent to a read-only server (<node>)
     summary: <lines>.
     advice:

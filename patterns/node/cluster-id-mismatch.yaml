@@ -71,7 +71,7 @@ advice:
     - 'check whether clients reached it in that time: their writes are not in the cluster'
 findings:
   other-cluster:
-    score: { base: 0.55, repeats: 0.05, sustained: 0.25, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.15 }
+    score: { base: 0.55, repeats: 0.05, sustained: 0.25, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.15, ongoing: 0.05 }
     title: <node> has the identity of another cluster
     summary:
       - <lines>.

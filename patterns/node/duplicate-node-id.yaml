@@ -64,14 +64,14 @@ advice:
     - compare the data of both nodes with their peers, since each may have missed updates that the other received
 findings:
   same-id:
-    score: { base: 0.55, repeats: 0.05, sustained: 0.25, severalObservers: 0.05, errorLevel: 0.1, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.15 }
+    score: { base: 0.2, repeats: 0.1, sustained: 0.35, severalObservers: 0.05, errorLevel: 0.35, infoOnly: -0.2, duringMaintenance: 0, justStarted: 0.1, ongoing: 0.3 }
     title: <node> has the ID of another node
     summary:
       - <lines>.
       - <justStarted?><node> had started shortly before.
       - 'A restart will not help: the cause is in its data or configuration.'
   sessions-replaced:
-    score: { base: 0.45, repeats: 0.2, sustained: 0.2, severalObservers: 0, errorLevel: 0, infoOnly: 0, duringMaintenance: 0, justStarted: 0.05 }
+    score: { base: 0.45, repeats: 0.2, sustained: 0.2, severalObservers: 0, errorLevel: 0, infoOnly: 0, duringMaintenance: 0, justStarted: 0.05, ongoing: 0.05 }
     title: connections with the same client ID evict each other (<node>)
     summary: <lines>.
     advice:

@@ -50,7 +50,11 @@ function conflicts(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
     return {
       ...candidate,
       affected: distinct(candidate.affected, peers),
-      features: { ...candidate.features, justStarted: newcomer !== undefined },
+      features: {
+        ...candidate.features,
+        justStarted: newcomer !== undefined,
+        ongoing: candidate.interval.endMs === undefined,
+      },
     };
   });
 }

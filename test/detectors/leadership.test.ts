@@ -47,8 +47,8 @@ describeDetector(leadership, {
       startS: 57,
     },
     {
-      name: 'a node keeps losing its leadership',
-      logs: logging(every(6, 60, 120, 'error "leader election lost"')),
+      name: 'a monitor starts one failover after another',
+      logs: logging(every(6, 60, 120, 'error "promoting standby to primary"')),
       pattern: 'leader-election-churn',
       startS: 60,
       first: false,
