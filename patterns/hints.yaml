@@ -189,7 +189,7 @@
   says: [the client limit of 60 is hit]
   silent: [the client limit is 60]
 
-# Before the next: an error in reading may be one of what was read.
+# Must precede the next rule: a read error may be about the data that was read.
 - signal: data-corruption
   words:
     - [invalid page, bad page, invalid block, bad block]
@@ -459,7 +459,7 @@
   says: ["depot didn't respond to PING", 'Full -> Deleted (InactivityTimer)']
   silent: ['depot responded to PING, timeouts=0']
 
-# Before the next: who shuts down has lost nobody.
+# Must precede the next rule: a node that shuts down has not lost a peer.
 - signal: process-stopping
   words:
     - [shutting down]

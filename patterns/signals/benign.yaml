@@ -42,7 +42,7 @@
       - 'health check failed for backend api'
 
 - signal: planned-maintenance
-  summary: A person or a controller does planned work on the system.
+  summary: An operator or a controller performs planned work.
   tone: neutral
   about: either
   phrases:
@@ -101,7 +101,7 @@
     systemd:
       - 'systemd[1]: Reached target Shutdown'
       - 'Reached target Reboot'
-      # The first word of a shutdown; rsyslog may be stopped before any unit's is written.
+      # The first line of a shutdown; rsyslog may stop before any unit's line is written.
       - 'Stopped target {multi-user.target|Multi-User System}'
     mysql:
       - 'Received SHUTDOWN from user'
@@ -136,7 +136,7 @@
       - 'systemd[1]: etcd.service: Scheduled restart job, restart counter is at 1.'
 
 - signal: config-reloaded
-  summary: A process read its configuration again.
+  summary: A process reloaded its configuration.
   tone: neutral
   about: self
   phrases:

@@ -179,7 +179,7 @@
       - 'the clock difference against peer is too high'
 
 - signal: clock-set-back
-  summary: The clock of a node went back. Unlike a jump forward, no pause looks so.
+  summary: A node's clock went backward. Unlike a forward jump, this cannot be a pause.
   tone: bad
   about: self
   phrases:

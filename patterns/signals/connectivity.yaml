@@ -725,17 +725,17 @@
     ruby:
       - 'Could not establish TCP connection to <peer>'
   unless:
-    # That one has answered: it is still starting itself.
+    # The peer answered: it is still starting.
     - 'tables_not_present'
-    # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
+    # This is how HAProxy finds the master: a replica answers with something other than the expected string.
     - 'expect string ''role:master'''
-    # Said by PostgreSQL of a caller that did not wait for its answer.
+    # PostgreSQL logs this about a client that did not wait for the answer.
     - 'connection to client lost'
-    # BIND tries each address of a zone, those of IPv6 too, and goes on to the next.
+    # BIND tries each address of a zone, including IPv6, and moves on to the next.
     - 'network unreachable resolving'
-    # Gossip that is passed on: after a cut it is what the lost one thought of all the others.
+    # Relayed gossip: after a partition it is the isolated node's view of all the others.
     - 'reported node ... as not reachable'
-    # It names those that are left.
+    # It names the remaining members.
     - 'down, quorum'
     - 'waiting until'
     - '] Node <n> disconnected.'
@@ -744,7 +744,7 @@
     - 'unreachable:NoExecute op=Exists'
     - 'marking unavailable shards as stale'
     - 'since group is rebalancing'
-    # A backend that is being set up or discarded has not been asked.
+    # A backend that is being created or removed was not called.
     - 'sick -------H'
     - '{destination|gateway|backend|upstream|endpoint|member|replica|broker|host} down: {0|false|none}'
     - 'health check cleared'
@@ -763,11 +763,11 @@
     - 'dead because all references to the actor were removed'
     - 'are dead but not yet removable'
     - 'lookup failed for ... falling back'
-    # A server that passes on what it was told, or knows no leader, has answered.
+    # A server that relays an error, or has no leader, did answer.
     - 'rpc error making call: {rpc error|No cluster leader}'
-    # Of a worker process, on the same machine.
+    # About a worker process on the same machine.
     - 'Worker <n> has no heartbeat (<n> seconds)'
-    # A frame of SQLAlchemy, under any error at connecting.
+    # A SQLAlchemy frame that appears under any connection error.
     - '_handle_dbapi_exception_noconnection'
   cases:
     says:
@@ -855,7 +855,7 @@
       - 'contact with customer 812 was not lost'
 
 - signal: peer-reachable
-  summary: Another member is reachable again or has become so.
+  summary: A peer is reachable.
   tone: good
   about: peer
   phrases:
@@ -1146,7 +1146,7 @@
       - '1798329420: Socket error on client north: Broken pipe.'
 
 - signal: connection-reset
-  summary: An established connection was cut by the other side or by something between.
+  summary: The peer or a middlebox closed an established connection.
   tone: bad
   about: peer
   phrases:
@@ -1339,11 +1339,11 @@
       - '断开的管道'
       - '파이프가 깨어짐'
   unless:
-    # A list of members has dropped one, perhaps for want of heartbeats.
+    # A member was dropped from a list, perhaps after missed heartbeats.
     - 'node <any> disconnected unexpectedly'
-    # Said by PostgreSQL of a caller that did not wait for its answer.
+    # PostgreSQL logs this about a client that did not wait for the answer.
     - 'connection to client lost'
-    # A browser has left, or a scanner: no server is gone.
+    # A browser or a scanner disconnected; no server is down.
     - 'ClientAbortException'
     - 'kex_exchange_identification'
     - '{connectionType=JVM|type=NONE}...] closed. Reason: Connection closed by the other side'
@@ -1356,7 +1356,7 @@
     - 'shim disconnected'
     - 'operation was canceled'
     - 'authentication handshake failed: context canceled'
-    # Apache says so after any wait in vain, too.
+    # Apache also logs this after any timeout.
     - 'AH00898: Error reading from remote server'
   cases:
     says:
@@ -1387,7 +1387,7 @@
       - 'grpc: createTransport failed to connect to {Addr: "10.0.0.7:2379"}. Err: connection error: desc = "transport: Error while dialing: dial tcp 10.0.0.7:2379: operation was canceled"'
 
 - signal: connect-unanswered
-  summary: A call for a new connection got no answer from the machine; one whose process stands still would have taken it.
+  summary: A connection attempt got no answer. The kernel of a paused process would have accepted it.
   tone: bad
   about: peer
   phrases:
@@ -1412,7 +1412,7 @@
       - 'Can''t connect to ... server on ... (timed out)'
     rdkafka:
       - 'Connection setup timed out in state CONNECT'
-    # Not Net::OpenTimeout alone: that also ends a TLS handshake with a process that stands still.
+    # Not Net::OpenTimeout alone: a TLS handshake with a paused process also ends in it.
     ruby:
       - 'Failed to open TCP connection to <any> ({Connection timed out|execution expired}'
       - 'Could not establish TCP connection to <any> {Bunny::ClientTimeout|Connection timed out}'
@@ -1442,7 +1442,7 @@
       - 'lost connection with hub[10.0.0.3]: timed out while receiving the initial server greeting'
 
 - signal: read-unanswered
-  summary: What timed out was the wait for an answer on a connection that had come about.
+  summary: A read timed out on an established connection.
   tone: neutral
   about: peer
   phrases:
@@ -1675,7 +1675,7 @@
     apache:
       - '{timeout specified has expired|Connection timed out}: ... attempt to connect to <peer>'
   unless:
-    # HAProxy finds the master so: a replica answers, in other words than those that it waits for.
+    # This is how HAProxy finds the master: a replica answers with something other than the expected string.
     - 'expect string ''role:master'''
     - 'waiting for reply of binlog'
     - 'timeout has different value'
@@ -1773,7 +1773,7 @@
       - 'ネットワークに届きません'
       - '네트워크가 접근 불가능합니다'
   unless:
-    # BIND tries each address of a zone, those of IPv6 too, and goes on to the next.
+    # BIND tries each address of a zone, including IPv6, and moves on to the next.
     - 'network unreachable resolving'
     - 'Netlink reports veth<any> down'
     - '{veth|cali|lxc}<any>: {Lost carrier|Link DOWN}'
@@ -1836,7 +1836,7 @@
       - 'Keepalived_vrrp[63]: Netlink reports eth0 down'
 
 - signal: partition-detected
-  summary: The system itself names a partition of the network or of the cluster.
+  summary: The system itself reports a network partition.
   tone: bad
   about: either
   phrases:
@@ -1925,7 +1925,7 @@
       - '[GridDiscoveryManager] Topology snapshot [ver=3, locNode=af27, servers=3, clients=0, state=ACTIVE]'
 
 - signal: hung-up-on-purpose
-  summary: A member drops a connection that works, so that all see the same partition.
+  summary: A member closes a working connection so that all members see the same partition.
   tone: neutral
   about: peer
   phrases:
@@ -2039,22 +2039,22 @@
     java:
       - 'DnsNameResolverTimeoutException'
   unless:
-    # The name of a caller, or that of its own machine which sudo only prints.
+    # A client's name, or the local host name, which sudo only prints.
     - 'does not resolve to address'
     - 'sudo ... unable to resolve host'
-    # systemd-resolved says so of every name that does not exist.
+    # systemd-resolved logs this for every name that does not exist.
     - 'mitigating potential DNS violation'
     - 'unknown host {header|key}'
-    # The name of a caller is looked up by its address; most have none.
+    # A reverse lookup of a client; most have no name.
     - 'IP address <any> could not be resolved'
     - '{reverse lookup|reverse DNS|reverse mapping|PTR lookup}'
     - 'in-addr.arpa'
-    # The program itself gave the lookup up, as one does that stops.
+    # The program canceled the lookup, as it does on shutdown.
     - 'lookup ... operation was canceled'
     - '{user|customer|product|display} name lookup failed'
     - '{shipping|billing|postal|email} address lookup failed'
     - 'failed to resolve reference'
-    # A name server tells its fellows of a change: it looks nothing up.
+    # A name server notifies its peers of a change; this is no lookup.
     - 'notify for zone'
   cases:
     says:
@@ -2075,7 +2075,7 @@
       - 'lookup kv-1.internal on 10.0.0.53:53: dial udp 10.0.0.53:53: operation was canceled'
 
 - signal: name-unknown
-  summary: A name server answered that there is no such name. So it was reached.
+  summary: A name server answered that the name does not exist, so it was reachable.
   tone: neutral
   about: either
   phrases:
@@ -2269,7 +2269,7 @@
     varnish:
       - 'FetchError ... first byte timeout'
   unless:
-    # The server has answered, and says what it waited for.
+    # The server answered, and says what it was waiting for.
     - 'Lock wait timeout exceeded'
     - 'being disconnected (elapsed time since creation'
     - 'waiting for reply of binlog'
@@ -2312,7 +2312,7 @@
       - 'psycopg2.OperationalError: connection to server at "pool1" (10.90.1.2), port 6432 failed: timeout expired'
 
 - signal: upstream-failed
-  summary: A component that was called answered with an error, or none was there to answer.
+  summary: An upstream returned an error, or no upstream was available.
   tone: bad
   about: peer
   phrases:
@@ -2440,7 +2440,7 @@
       - 'unhealthy TCP increment'
       - 'unhealthy TIMEOUT increment'
     pgbouncer:
-      # Its last try failed, and it turns clients away until the next (pgbouncer#582).
+      # Its last attempt failed, and it rejects clients until the next (pgbouncer#582).
       - 'pgbouncer cannot connect to server'
       - 'server login has been failing'
   unless:
@@ -2523,7 +2523,7 @@
       - 'connection refused'
       - 'Error: 14 UNAVAILABLE: No connection established'
 - signal: connection-attempt
-  summary: A node begins to connect to another; what fails next may not repeat the name.
+  summary: A node starts to connect to another. The error that follows may not name it again.
   tone: neutral
   about: peer
   phrases:
@@ -2547,7 +2547,7 @@
       - '1798329420: Bridge to-centre sending CONNECT'
 
 - signal: repeats-suppressed
-  summary: A program no longer writes an error each time that it occurs.
+  summary: A program rate-limits a repeated error.
   tone: neutral
   about: self
   phrases:

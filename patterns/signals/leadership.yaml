@@ -353,7 +353,7 @@
       - '# +vote-for-leader 4d05a69d 1'
 
 - signal: leader-lost
-  summary: This member knows of no leader any more.
+  summary: This member has no leader.
   tone: bad
   about: self
   phrases:
@@ -588,7 +588,7 @@
       - '[2026-11-22 10:00:42,841] INFO [QuorumController id=2] In the new epoch 9, the leader is 3. (org.apache.kafka.controller.QuorumController)'
 
 - signal: leader-stepped-down
-  summary: A leader gave up its role because it had to.
+  summary: A leader was forced to step down.
   tone: bad
   about: self
   phrases:
@@ -853,7 +853,7 @@
       - 'file transfer finished'
 
 - signal: quorum-lost
-  summary: Too few members or copies are there to decide or to accept writes.
+  summary: Too few members or replicas are available to decide or to accept writes.
   tone: bad
   about: self
   phrases:
@@ -1084,7 +1084,7 @@
     - 'space of <bytes>'
     - 'creating='
     - 'no quorum defined in config'
-    # What would be done then.
+    # Describes what would happen in that case.
     - '{on|upon|in case of} loss of quorum'
   cases:
     says:
@@ -1115,7 +1115,7 @@
       - 'WARN [main:QuorumPeerMain@138] - Either no config or no quorum defined in config, running in standalone mode'
 
 - signal: quorum-regained
-  summary: Enough members are there again to decide.
+  summary: A quorum is available again.
   tone: good
   about: self
   phrases:
@@ -1528,7 +1528,7 @@
       - '10:00:06 agent: reload done, old process shutting down, child 96 is taking over'
 
 - signal: higher-term-seen
-  summary: A member met a term or epoch higher than its own.
+  summary: A member saw a term or epoch higher than its own.
   tone: neutral
   about: either
   phrases:
@@ -1571,7 +1571,7 @@
       - 'long term storage is configured'
 
 - signal: vote-refused
-  summary: A member heard a candidate and did not give it its vote, mostly because it still hears a leader.
+  summary: A member rejected a vote request, usually because it still has a leader.
   tone: neutral
   about: peer
   phrases:
@@ -1793,7 +1793,7 @@
       - 'level=warning msg="Failed heartbeat" err="dial tcp 10.0.0.2:8443: i/o timeout" remote="10.0.0.2:8443"'
 
 - signal: stale-leader
-  summary: A member that is no longer leader goes on acting as one, or was fenced for it.
+  summary: A deposed leader still acts as leader, or was fenced.
   tone: bad
   about: either
   phrases:
@@ -1844,7 +1844,7 @@
       - 'leader lease is fresh'
 
 - signal: rival-leaders
-  summary: Whoever watches over a group finds two that lead, or a service active twice that may run but once.
+  summary: A monitor found two leaders, or two active copies of a singleton service.
   tone: bad
   about: either
   phrases:
@@ -1904,7 +1904,7 @@
       - '+vote-for-leader 72b8f988c01ca4a6b52d2d2d05f426f0b0be1980 1'
 
 - signal: leader-seen
-  summary: Somebody who asks a node for its role is told that it leads.
+  summary: A role check found a node to be the leader.
   tone: neutral
   about: peer
   phrases:
@@ -1923,7 +1923,7 @@
       - 'granted role to primary_admin'
 
 - signal: follower-seen
-  summary: Somebody who asks a node for its role is told that it follows another.
+  summary: A role check found a node to be a follower.
   tone: neutral
   about: peer
   phrases:

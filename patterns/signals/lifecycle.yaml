@@ -1,5 +1,5 @@
 - signal: process-started
-  summary: A process starts and introduces itself.
+  summary: A process logs its startup banner.
   tone: neutral
   about: self
   phrases:
@@ -155,7 +155,7 @@
     hbase:
       - 'STARTING executorService HRegionServer'
     pm2:
-      # Its other processes start beside the first, not in its place; in cluster mode a new one does so at each reload.
+      # Its other processes start alongside the first; in cluster mode a new one starts at each reload.
       - 'App [<any>:0] starting in -fork mode-'
       - 'New PM2 Daemon started'
     pgbouncer:
@@ -218,7 +218,7 @@
       - 'node2 asked for version 12 before starting the copy'
 
 - signal: process-ready
-  summary: A process is up and serves.
+  summary: A process is ready to serve.
   tone: good
   about: self
   phrases:
@@ -376,7 +376,7 @@
       - 'pod is not ready to serve'
 
 - signal: process-stopping
-  summary: A process stops in an orderly way.
+  summary: A process shuts down gracefully.
   tone: neutral
   about: self
   phrases:
@@ -626,14 +626,14 @@
       - 'Gracefully shutting down workers'
       - 'Gracefully stopping, waiting for requests to finish'
     php:
-      # The master runs itself anew.
+      # The master re-executes itself.
       - 'reloading: execvp('
       - 'exiting, bye-bye!'
   unless:
     - 'Parent changed, shutting down'
-    # What a client of sshd says as it leaves.
+    # An SSH client disconnects.
     - 'Received disconnect from'
-    # What the kernel keeps of a boot.
+    # Kernel messages about a previous boot.
     - '] systemd[1]: Stopping'
     - 'lost connection to ... shutting down'
     - 'Stopping container with container Id'
@@ -712,7 +712,7 @@
       - 'systemd[2305]: Stopping D-Bus User Message Bus...'
 
 - signal: stops-unannounced
-  summary: The banner of software that may write nothing when it is stopped on purpose.
+  summary: The banner of software that may log nothing on a graceful shutdown.
   tone: neutral
   about: self
   phrases:
@@ -720,7 +720,7 @@
     zookeeper:
       - 'Starting quorum peer'
       - 'Server environment:zookeeper.version'
-    # It tells of the signal only where it keeps a pid file.
+    # It logs the signal only if it has a pid file.
     tarantool:
       - 'C> Tarantool <any>'
     # kube-proxy
@@ -737,7 +737,7 @@
       - 'Using iptables to block the port'
 
 - signal: application-framework
-  summary: The banner of a framework or a server that runs any application; what different services on it write is much alike.
+  summary: The banner of a framework or application server. Different services on it log much the same.
   tone: neutral
   about: self
   phrases:
@@ -767,7 +767,7 @@
       - 'systemd[1]: Stopping gunicorn daemon...'
 
 - signal: unclean-shutdown-recovery
-  summary: A process starts and finds that it was not stopped in an orderly way.
+  summary: A starting process finds that it was not shut down cleanly.
   tone: bad
   about: self
   phrases:
@@ -854,7 +854,7 @@
       - '2026-12-31 17:22:02 0 [Note] WSREP: Found saved state: 2f3ebae6-0536-11f2-add3-1f85c0c70615:80, safe_to_bootstrap: 0'
 
 - signal: panic
-  summary: A process ended by itself because of an error it could not handle.
+  summary: A process exited on an unhandled error.
   tone: bad
   about: self
   phrases:
@@ -1054,7 +1054,7 @@
     hbase:
       - 'ABORTING region server'
     gunicorn:
-      # Workers whose master has died.
+      # Workers whose master crashed.
       - 'Parent changed, shutting down'
     puma:
       - 'Detected parent died, dying'
@@ -1382,11 +1382,11 @@
       - 'Container killed by YARN for exceeding memory limits'
       - 'Container killed by YARN for exceeding physical memory limits'
   unless:
-    # The kernel says so at each suspend.
+    # The kernel logs this at each suspend.
     - 'OOM killer {disabled|enabled}'
     - '] OOM killer enabled'
     - 'kernel: OOM killer enabled'
-    # A list of what may have happened.
+    # A list of possible causes.
     - '{possible|likely|potential} {reasons|causes}'
     - '{setting|set} oom_score_adj'
     - 'oom-killer disabled'
@@ -1441,12 +1441,12 @@
     spark:
       - 'killed by YARN for exceeding'
   unless:
-    # What is left of a session when its user logs out.
+    # The remaining processes of a session are killed at logout.
     - 'user@<n>.service: Killing process'
     - 'pid=<n> msg=process killed'
     - 'killed at line <n>: {MCP request|Found stopfile|Stop sync request}'
     - 'OnOutOfMemoryError=kill'
-    # A list of what may have happened.
+    # A list of possible causes.
     - '{possible|likely|potential} {reasons|causes}'
     - 'thread was killed'
   cases:
@@ -1574,7 +1574,7 @@
       - '10:00:06 super: worker finished'
 
 - signal: node-not-ready
-  summary: Kubernetes says of a machine that it no longer reports, or cannot run pods.
+  summary: Kubernetes reports that a node stopped reporting or cannot run pods.
   tone: bad
   about: self
   phrases:
@@ -1590,7 +1590,7 @@
       - 'Ready=True KubeletReady kubelet is posting ready status'
 
 - signal: node-cordoned
-  summary: Kubernetes gives a machine no more pods, since somebody is about to take it away.
+  summary: A Kubernetes node was cordoned.
   tone: neutral
   about: self
   phrases:
@@ -1603,7 +1603,7 @@
       - '4m  Normal  NodeSchedulable  node/worker3  Node worker3 status is now: NodeSchedulable'
 
 - signal: pod-unplaced
-  summary: The scheduler of Kubernetes finds no machine for a pod.
+  summary: The Kubernetes scheduler finds no node for a pod.
   tone: neutral
   about: self
   phrases:
@@ -1616,7 +1616,7 @@
       - '75s  Normal  Scheduled  pod/gates-1  Successfully assigned default/gates-1 to worker1'
 
 - signal: killed-by-probe
-  summary: A supervisor restarts a process because it does not answer its check as it should.
+  summary: A supervisor restarts a process that failed its health check.
   tone: bad
   about: self
   phrases:
@@ -1629,7 +1629,7 @@
       - 'Warning  Unhealthy  12s  kubelet  Readiness probe failed: HTTP probe failed with statuscode: 503'
 
 - signal: unit-started
-  summary: systemd has started a unit, whichever it is.
+  summary: systemd started a unit.
   tone: neutral
   about: self
   phrases:
@@ -1647,7 +1647,7 @@
       - 'Dec 31 15:43:17 db1 systemd[1]: Starting etcd.service - etcd - highly-available key value store...'
 
 - signal: unit-hung
-  summary: systemd ends a service that does not stop, or no longer feeds its watchdog.
+  summary: systemd kills a service that does not stop or that missed its watchdog.
   tone: bad
   about: self
   phrases:
@@ -1666,7 +1666,7 @@
       - 'systemd[1]: Set hardware watchdog to 10min.'
 
 - signal: machine-booted
-  summary: A machine starts, with all that runs on it.
+  summary: A machine boots.
   tone: neutral
   about: self
   phrases:
@@ -1684,7 +1684,7 @@
       - 'INFO Server environment: Linux version 6.1.0'
 
 - signal: schema-mismatch
-  summary: A program asks its database for a table or a column that is not there, as a release does whose migration was forgotten.
+  summary: A query uses a table or column that does not exist, as after a missed migration.
   tone: bad
   about: either
   phrases:
@@ -1717,7 +1717,7 @@
       - 'relation "coupons" created'
 
 - signal: version-mismatch
-  summary: Two components run versions that do not understand each other, or a process does not understand stored data.
+  summary: Two components, or a process and its stored data, have incompatible versions.
   tone: bad
   about: either
   phrases:
@@ -1766,7 +1766,7 @@
     - 'ssl'
     # Clients ask for these to see whether a server has them.
     - '{grpc.health|grpc.reflection}'
-    # Tomcat does without it.
+    # Tomcat works without it.
     - 'Apache Tomcat Native library'
   cases:
     says:

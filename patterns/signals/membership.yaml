@@ -416,7 +416,7 @@
     - 'removing member (replica) on node'
     - 'Cancelling deletion of Pod'
     - 'on LeaveGroup'
-    # One asks another to say which ones it has put aside.
+    # A request for the list of excluded members.
     - 'asking to inform about quarantined'
   cases:
     says:
@@ -435,7 +435,7 @@
       - '10:00:06 shop: the order was removed from the basket'
 
 - signal: accusation-heard
-  summary: A member hears another call it dead, and answers that it lives; so that other's messages do arrive.
+  summary: A member refutes a claim that it is dead, so the accuser's messages do reach it.
   tone: neutral
   about: peer
   phrases:
@@ -453,7 +453,7 @@
       - '2026/11/02 10:00:00 [INFO] memberlist: Suspect elm has failed, no acks received'
 
 - signal: session-replaced
-  summary: A second connection came under a name that was connected already, and the older one was closed.
+  summary: A second connection with the same client id replaced the first.
   tone: bad
   about: peer
   phrases:
@@ -578,7 +578,7 @@
       - 'mirroring topic orders to a different cluster'
       - 'cluster version mismatch'
 - signal: members-listed
-  summary: A member tells who belongs to the cluster, view or quorum at this time.
+  summary: A member lists the current members of the cluster, view or quorum.
   tone: neutral
   about: either
   phrases:
@@ -622,7 +622,7 @@
       - 'the view of the map changed'
 
 - signal: clusters-merging
-  summary: Groups that had gone apart found each other and one joins the other.
+  summary: Groups that were partitioned merge.
   tone: neutral
   about: either
   phrases:
@@ -656,7 +656,7 @@
       - 'Autoheal finished according to all nodes.'
 
 - signal: group-rebalanced
-  summary: The work of a group is shared out anew among its members.
+  summary: A group's work is rebalanced among its members.
   tone: neutral
   about: self
   phrases:
@@ -673,7 +673,7 @@
       - 'INFO rebalanced 3 shards'
       - '[GroupCoordinator 1]: Stabilized group orders generation 15 with 3 members'
 - signal: id-in-use
-  summary: A node finds that another one that runs has its id or its name.
+  summary: Another running node has this node's id or name.
   tone: bad
   about: either
   phrases:

@@ -1,5 +1,5 @@
 - signal: pause-noted
-  summary: A process or its watchdog noticed that it stood still for a while.
+  summary: A process or its watchdog detected a pause.
   tone: bad
   about: self
   phrases:
@@ -220,7 +220,7 @@
       - 'starting log GC of old segments'
 
 - signal: timeout-agreed
-  summary: A process tells after how long a silence its session ends.
+  summary: A process logs its session timeout.
   tone: neutral
   about: self
   phrases:
@@ -234,7 +234,7 @@
       - 'INFO Established session 0x10001830d9b0002 with negotiated timeout 6000 for client /10.0.0.2:50366'
       - 'INFO Expiring session 0x10001830d9b0002, timeout of 6000ms exceeded'
 - signal: blocked-by-command
-  summary: A server that does one thing at a time is kept from all else by one long command or script.
+  summary: A single-threaded server is blocked by a long command or script.
   tone: bad
   about: self
   phrases:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../signals.schema.json
 # These signals are not faults on their own. Each identifies the variant of a fault in the same record (a pattern's `reasons`).
 - signal: descriptors-exhausted
-  summary: What has run out are file descriptors.
+  summary: File descriptors ran out.
   tone: neutral
   about: self
   phrases:
@@ -23,7 +23,7 @@
       - 'Increased maximum number of open files to 10032'
 
 - signal: ports-exhausted
-  summary: What has run out are the local ports from which connections are made.
+  summary: Ephemeral ports ran out.
   tone: neutral
   about: self
   phrases:
@@ -39,7 +39,7 @@
       - 'Error: listen EADDRNOTAVAIL: address not available 10.0.3.4:80'
 
 - signal: heap-exhausted
-  summary: The memory that has run out is what a runtime allows itself, whatever the machine has left.
+  summary: A runtime reached its heap limit.
   tone: neutral
   about: self
   phrases:
@@ -61,7 +61,7 @@
       - '-XX:MaxMetaspaceSize=256m'
 
 - signal: threads-exhausted
-  summary: What could not be had is one more thread or process.
+  summary: A thread or process could not be created.
   tone: neutral
   about: self
   phrases:
@@ -80,7 +80,7 @@
       - 'created new native thread'
 
 - signal: data-limit-reached
-  summary: The memory that has run out is what a store is set to hold.
+  summary: A store reached its configured memory limit.
   tone: neutral
   about: either
   phrases:
@@ -97,7 +97,7 @@
       - 'maxmemory-policy noeviction'
 
 - signal: backend-quota-reached
-  summary: The space that has run out is the quota of etcd's database.
+  summary: etcd reached its database quota.
   tone: neutral
   about: either
   phrases:
@@ -115,7 +115,7 @@
       - 'enabled backend quota with default value'
 
 - signal: quota-exceeded
-  summary: The space that has run out is a quota of the file system.
+  summary: A file system quota was exceeded.
   tone: neutral
   about: either
   phrases:
@@ -131,7 +131,7 @@
       - 'memory quota exceeded'
 
 - signal: watermark-reached
-  summary: A disk has room, but less than its software is set to keep free.
+  summary: Free disk space is below a configured watermark.
   tone: neutral
   about: either
   phrases:
@@ -147,7 +147,7 @@
       - 'write /data/wal: no space left on device'
 
 - signal: name-not-certified
-  summary: A certificate was not accepted because it is not for the name that was called.
+  summary: A certificate does not match the host name.
   tone: neutral
   about: either
   phrases:
@@ -211,7 +211,7 @@
       - 'found PEM data in key input'
 
 - signal: no-access-rule
-  summary: A login was refused for where it came from, before any password was looked at.
+  summary: A login was rejected because of its source, before the password was checked.
   tone: neutral
   about: either
   phrases:
@@ -228,7 +228,7 @@
       - 'FATAL: password authentication failed for user "copy"'
 
 - signal: token-expired
-  summary: A login was refused because the time of its token or key has passed.
+  summary: A login was rejected because its token or key expired.
   tone: neutral
   about: either
   phrases:
@@ -246,7 +246,7 @@
       - 'the token expires in 20 minutes'
 
 - signal: cluster-secret-differs
-  summary: Members do not accept each other because the secret that all must share is not the same.
+  summary: Members reject each other because their shared secret differs.
   tone: neutral
   about: either
   phrases:
@@ -279,7 +279,7 @@
       - 'invalid credentials'
       - 'using password: YES'
   unless:
-    # Kafka's clients list all that may have closed a connection.
+    # Kafka clients list every possible reason for a closed connection.
     - 'may happen due to'
   cases:
     says:
@@ -293,7 +293,7 @@
       - 'Connection to node 2 terminated during authentication. This may happen due to any of the following reasons: (1) Authentication failed due to invalid credentials'
 
 - signal: port-taken
-  summary: A process cannot listen because another has its port.
+  summary: A process cannot listen because its port is in use.
   tone: neutral
   about: self
   phrases:
@@ -310,7 +310,7 @@
       - 'the name is already in use'
 
 - signal: address-not-own
-  summary: A process is to listen on an address that its machine does not have.
+  summary: A process is configured to listen on an address that its machine does not have.
   tone: neutral
   about: self
   phrases:
@@ -350,7 +350,7 @@
       - 'ERROR: permission denied for table orders'
 
 - signal: setting-refused
-  summary: A process cannot make sense of its configuration.
+  summary: A process has an invalid configuration.
   tone: neutral
   about: self
   phrases:
@@ -398,7 +398,7 @@
       - 'open /srv/data/db: no such file or directory'
 
 - signal: temporary-file
-  summary: What could not be written is a temporary file of a query.
+  summary: A query's temporary file could not be written.
   tone: neutral
   about: self
   phrases:
@@ -414,7 +414,7 @@
       - 'removed 3 temporary files'
 
 - signal: request-over-memory
-  summary: One request needed more memory than one is allowed.
+  summary: A request exceeded the per-request memory limit.
   tone: neutral
   about: either
   phrases:
@@ -434,7 +434,7 @@
       - 'Memory limit (total) exceeded: would use 9.31 GiB'
 
 - signal: session-limit-reached
-  summary: What has run out is something within connections, such as channels or subscriptions.
+  summary: A per-connection limit was reached, such as channels or subscriptions.
   tone: neutral
   about: either
   phrases:
@@ -452,7 +452,7 @@
       - 'connection refused: node connection limit (60) is reached'
 
 - signal: watches-exhausted
-  summary: What has run out are the kernel's watches on files (inotify), for which it gives the error of a full disk.
+  summary: inotify watches ran out. The kernel reports this with the error of a full disk.
   tone: neutral
   about: self
   phrases:
@@ -475,7 +475,7 @@
       - 'inotify watches set up for 12 folders'
 
 - signal: shared-memory-full
-  summary: The space that has run out is that of /dev/shm.
+  summary: /dev/shm is full.
   tone: neutral
   about: self
   phrases:
@@ -490,7 +490,7 @@
       - 'could not extend file "base/16384/2619": No space left on device'
 
 - signal: inodes-exhausted
-  summary: What a file system has run out of are inodes.
+  summary: A file system ran out of inodes.
   tone: neutral
   about: self
   phrases:
@@ -506,7 +506,7 @@
       - 'no space left on device; 91 % of the inodes are free'
 
 - signal: stale-handle
-  summary: A file of a network file system is no longer the one that was opened.
+  summary: A file handle on a network file system is stale.
   tone: neutral
   about: self
   phrases:
@@ -520,7 +520,7 @@
       - 'closed a stale handle of the pool'
 
 - signal: lock-table-full
-  summary: The memory that has run out is a database's table of locks.
+  summary: A database's lock table is full.
   tone: neutral
   about: self
   phrases:
@@ -536,7 +536,7 @@
       - 'parameter "max_locks_per_transaction" cannot be changed without restarting the server'
 
 - signal: conntrack-full
-  summary: What has run out is the kernel's table of tracked connections.
+  summary: The kernel's connection tracking table is full.
   tone: neutral
   about: self
   phrases:
@@ -562,7 +562,7 @@
       - 'The TCP backlog setting of 511 cannot be enforced'
 
 - signal: host-blocked
-  summary: A server turns an address away because too many of its handshakes were broken off.
+  summary: A server blocks a host after too many aborted handshakes.
   tone: neutral
   about: either
   phrases:
@@ -575,7 +575,7 @@
       - 'Host ''10.0.0.7'' is not allowed to connect to this MariaDB server'
 
 - signal: declared-otherwise
-  summary: A client declares a queue or an exchange otherwise than it exists.
+  summary: A client declares an existing queue or exchange with different properties.
   tone: neutral
   about: either
   phrases:
@@ -588,7 +588,7 @@
       - 'PRECONDITION_FAILED - unknown delivery tag 7'
 
 - signal: recovery-conflict
-  summary: A standby ends a query that stands in the way of its replay.
+  summary: A standby cancels a query that conflicts with replay.
   tone: neutral
   about: either
   phrases:
@@ -601,7 +601,7 @@
       - 'ERROR:  canceling statement due to statement timeout'
 
 - signal: revision-compacted
-  summary: A reader asks for a history that has been thrown away.
+  summary: A reader asks for a revision that was compacted.
   tone: neutral
   about: either
   phrases:
@@ -614,7 +614,7 @@
       - 'finished scheduled compaction'
 
 - signal: right-lacking
-  summary: One that has logged in lacks the right to what it asks of a server.
+  summary: An authenticated client lacks a permission.
   tone: bad
   about: self
   phrases:
@@ -654,7 +654,7 @@
       - 'user ''shop'' authenticated and granted access to vhost ''/'''
 
 - signal: mappings-exhausted
-  summary: What has run out are the areas that one process may map into its memory.
+  summary: A process reached its limit of memory mappings.
   tone: neutral
   about: self
   phrases:
@@ -669,7 +669,7 @@
       - 'java.lang.OutOfMemoryError: Java heap space'
 
 - signal: fork-refused
-  summary: The kernel does not promise the memory for a copy of a process that would write a snapshot.
+  summary: A fork for a snapshot failed for lack of memory.
   tone: neutral
   about: self
   phrases:
@@ -682,7 +682,7 @@
       - 'WARNING Memory overcommit must be enabled! Without it, a background save or replication may fail'
 
 - signal: data-locked
-  summary: A process finds its data in the hands of another.
+  summary: Another process holds the lock on this process's data.
   tone: neutral
   about: self
   phrases:
@@ -700,7 +700,7 @@
       - 'failed to acquire lock on order 41'
 
 - signal: membership-lost
-  summary: A member cannot start as what the cluster knows, or no longer knows, it to be.
+  summary: A member cannot start because its state conflicts with the cluster's member list.
   tone: neutral
   about: self
   phrases:
@@ -715,7 +715,7 @@
       - 'bootstrapping an etcd server'
 
 - signal: not-last-to-leave
-  summary: A member is to found its cluster anew, and may lack the last changes.
+  summary: A member is told to bootstrap its cluster, but may lack the latest changes.
   tone: neutral
   about: self
   phrases:
@@ -728,7 +728,7 @@
       - 'WSREP: Found saved state: 5f1a:41, safe_to_bootstrap: 1'
 
 - signal: own-certificate-refused
-  summary: The other end answers that it does not accept the speaker's certificate (an alert, RFC 8446, 6.2).
+  summary: The peer rejected this node's certificate with an alert (RFC 8446, 6.2).
   tone: neutral
   about: either
   phrases:
@@ -745,7 +745,7 @@
       - 'remote error: tls: handshake failure'
 
 - signal: transaction-ids-exhausted
-  summary: What runs out are the transaction ids of PostgreSQL, for want of a vacuum.
+  summary: PostgreSQL is running out of transaction ids and needs a vacuum.
   tone: neutral
   about: either
   phrases:
@@ -762,7 +762,7 @@
       - 'ERROR:  nextval: reached maximum value of sequence "objects_id_seq" (2147483647)'
 
 - signal: sequence-exhausted
-  summary: What has run out are the values of a column that counts up.
+  summary: A sequence or auto-increment column reached its maximum.
   tone: neutral
   about: either
   phrases:
@@ -773,7 +773,7 @@
       - 'Duplicate entry ''{2147483647|4294967295}'' for key'
       - '(167, "Out of range value'
       - '167 (22003): Out of range value'
-      # Most drivers leave out the number of the error.
+      # Most drivers omit the error number.
       - 'Out of range value for column ''id'''
     sqlserver:
       - 'Arithmetic overflow error converting IDENTITY'
@@ -788,7 +788,7 @@
       - 'ERROR:  database is not accepting commands to avoid wraparound data loss in database "orders"'
 
 - signal: workers-exhausted
-  summary: What has run out are the worker processes or threads of a web server.
+  summary: A web server has no free workers.
   tone: neutral
   about: self
   phrases:
@@ -803,7 +803,7 @@
       - 'NOTICE: pm.max_children = 5'
 
 - signal: account-used-up
-  summary: What has run out is the credit or the quota of an account with a provider.
+  summary: An account with a provider ran out of credit or quota.
   tone: neutral
   about: either
   phrases:
@@ -821,7 +821,7 @@
       - 'RateLimitError: 429 Rate limit reached for requests'
 
 - signal: addresses-exhausted
-  summary: What has run out are the IP addresses of a range.
+  summary: An IP address range is exhausted.
   tone: neutral
   about: either
   phrases:
@@ -844,7 +844,7 @@
       - 'Validation Failed: 1: this action would add [16] shards, but this cluster currently has [993]/[1000] maximum normal shards open'
 
 - signal: data-of-other-version
-  summary: A process finds its stored data in a form that its own version does not write.
+  summary: A process finds stored data in the format of another version.
   tone: neutral
   about: self
   phrases:
@@ -865,7 +865,7 @@
       - 'Loading RDB produced by version 7.0.15'
 
 - signal: killed-from-outside
-  summary: What ends a process is SIGKILL, which it does not send itself.
+  summary: A process was ended by SIGKILL.
   tone: neutral
   about: self
   phrases:
@@ -878,7 +878,7 @@
       - 'systemd[1]: redis-server.service: Main process exited, code=killed, status=11/SEGV'
 
 - signal: key-taken
-  summary: What came twice is the key of a row, and the database refused it.
+  summary: A database rejected a duplicate key.
   tone: neutral
   about: either
   phrases:

@@ -232,7 +232,7 @@
       - 'server.go:703] "Failed to apply OOMScore" err="write /proc/self/oom_score_adj: permission denied"'
 
 - signal: log-removed
-  summary: A replica finds that its source has removed the changes that it lacks; only a new copy helps.
+  summary: The source has removed log entries that a replica needs, so it must resync fully.
   tone: bad
   about: either
   phrases:
@@ -258,7 +258,7 @@
       - '2026-11-22 14:24:26 [31] ERROR:  requested WAL segment 000000010000000000000003 has already been removed'
 
 - signal: writes-locked
-  summary: Somebody locked a node against writes, mostly for a backup.
+  summary: A node was locked against writes, usually for a backup.
   tone: bad
   about: self
   phrases:
@@ -481,7 +481,7 @@
       - '[Note] Slave SQL thread exiting, replication stopped in log ''binlog.000001'' at position 49850'
 
 - signal: copy-begun
-  summary: A replica says that it begins to take a full copy of its source.
+  summary: A replica starts a full resync.
   tone: neutral
   about: self
   phrases:
@@ -720,7 +720,7 @@
       - 'Partial resynchronization not accepted: Replication ID mismatch (Replica asked for ''a1'', my replication IDs are ''b2'' and ''c3'')'
 
 - signal: writes-discarded
-  summary: Writes that were made are thrown away.
+  summary: Writes are rolled back or discarded.
   tone: bad
   about: self
   phrases:
@@ -887,7 +887,7 @@
     bookkeeper:
       - 'BKDigestMatchException'
   unless:
-    # The kernel says so at its start.
+    # The kernel logs this at boot.
     - 'for low memory corruption'
     - 'decrypt integrity check failed'
     - '{message|packet|frame|datagram} received from ... bad magic'

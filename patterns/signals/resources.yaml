@@ -199,17 +199,17 @@
       - 'space usage 100.0% matches resource limit'
   unless:
     - 'Storage resources are insufficient for the {read|write} operation'
-    # Its end.
+    # The end of the condition.
     - 'watermark ... no longer exceeded'
-    # Addresses of a bus, at the start of many virtual machines.
+    # Bus addresses, logged at boot by many virtual machines.
     - 'BAR <n>: no space for'
-    # What would be done then.
+    # Describes what would happen in that case.
     - '{if|when|whenever} {disk|the disk} is full'
-    # Limits of the kernel with the error of a full disk: control groups, semaphores, keys.
+    # Kernel limits that use the error of a full disk: control groups, semaphores, keys.
     - 'mkdir /sys/fs/cgroup'
     - 'could not create semaphores'
     - 'unable to create session key'
-    # The kernel says so when it has no watch left (inotify_add_watch(2)).
+    # The kernel returns this when inotify watches run out (inotify_add_watch(2)).
     - 'inotify_add_watch ... {no space left on device|ENOSPC}'
     - '{add_watch|addWatch} ... {no space left on device|ENOSPC}'
     - '{cannot|could not|failed to|unable to} {watch|create watch|add watch} ... no space left on device'
@@ -333,9 +333,9 @@
     drbd:
       - 'Local IO failed'
   unless:
-    # Virtual machines have drives for floppies and CDs, without one in them.
+    # Virtual machines have empty floppy and CD drives.
     - 'dev {fd0|sr0}'
-    # Sockets, terminals, lookups and file systems in user space fail with the same number.
+    # Sockets, terminals, lookups and FUSE file systems fail with the same error number.
     - '{socket|readv on|getaddrinfo|tty|pty|fuse|ssl|tls}'
     # A container may not write there.
     - '{/proc/|/sys/|/etc/}'
@@ -451,14 +451,14 @@
   unless:
     - 'write error looks solved'
     - '{read|write} error on {connection|socket}'
-    # Virtual machines have drives for floppies and CDs, without one in them.
+    # Virtual machines have empty floppy and CD drives.
     - 'dev {fd0|sr0}'
     - 'fuse'
     - 'Opts: ...errors=remount-ro'
     - 'I/O error trying to sync with {MASTER|PRIMARY}'
     - 'I/O error reading from MASTER'
     - 'packets received'
-    # Spring's words for any call that failed.
+    # Spring's message for any failed call.
     - 'I/O error on {GET|POST|PUT|PATCH|DELETE|HEAD} request'
   cases:
     says:
@@ -693,7 +693,7 @@
     spark:
       - 'SparkOutOfMemoryError'
   unless:
-    # Cassandra's cache of chunks is full, as a cache is.
+    # Cassandra's chunk cache is full, which is normal.
     - 'cannot allocate chunk of'
     - 'Unable to lock JVM memory'
     - 'nodes are available:'
@@ -831,9 +831,9 @@
     greenplum:
       - 'because of high VMEM usage'
   unless:
-    # Cassandra's cache of chunks is full, as a cache is.
+    # Cassandra's chunk cache is full, which is normal.
     - 'cannot allocate chunk of'
-    # The kernel says so at its start.
+    # The kernel logs this at boot.
     - 'for low memory corruption'
     - 'connection.blocked ... low on disk'
     - 'memory limit: 0'
@@ -1071,10 +1071,10 @@
     hadoop:
       - 'exceeds the limit of concurrent {xcievers|xceivers}'
   unless:
-    # urllib3 has opened one more than it keeps.
+    # urllib3 opened more connections than it keeps; nothing waits.
     - 'pool is full, discarding connection'
     - 'can''t connect to TCP port <n> on'
-    # An address to listen at that is not the machine's own.
+    # A listen address that the machine does not have.
     - '{bind|binding|listen|listening} ... cannot assign requested address'
     - 'BindException: Cannot assign requested address'
     - 'max file descriptors [4096] for elasticsearch process is too low'
@@ -1120,7 +1120,7 @@
       - 'listen tcp 10.0.1.1:8300: bind: cannot assign requested address'
 
 - signal: pool-exhausted
-  summary: A client waits in vain for a connection or worker from its own pool.
+  summary: A client timed out waiting for a connection or worker from its own pool.
   tone: bad
   about: self
   phrases:
@@ -1235,7 +1235,7 @@
     tomcat:
       - 'PoolExhaustedException'
   unless:
-    # urllib3 has opened one more than it keeps: nobody waits.
+    # urllib3 opened more connections than it keeps; nothing waits.
     - 'pool is full, discarding connection'
     - 'thread pool is full of'
     - 'NetworkInterfaceExceededTimeLimit'
@@ -1264,7 +1264,7 @@
       - '{"msg":"Host failed in replica set","attr":{"replicaSet":"rs","host":"db2:27017","error":{"codeName":"NetworkInterfaceExceededTimeLimit","errmsg":"Couldn''t get a connection within the time limit of 1000ms"}}}'
 
 - signal: overload
-  summary: A component turns work away or holds it back because there is too much of it.
+  summary: A component rejects or throttles work because it is overloaded.
   tone: bad
   about: self
   phrases:
@@ -1439,10 +1439,10 @@
     - 'method overload'
     - 'not rate limited'
     - 'is deprecated'
-    # An executor that has been shut down takes no work either.
+    # An executor that was shut down also rejects work.
     - 'event executor terminated'
     - 'RejectedExecutionException ... {[Terminated|[Shutting down}'
-    # Why RocksDB flushes, all day.
+    # A routine reason for a RocksDB flush.
     - 'reason: Write Buffer Full'
     - 'flush_reason ... Write Buffer Full'
   cases:
@@ -1643,7 +1643,7 @@
       - 'Took <ms> to send a batch of'
     kafka:
       - 'Exceptionally slow controller event <any> took <ms>'
-    # The end of a slow query's record; a verbose log calls every query slow.
+    # The end of a slow query record; a verbose log reports every query as slow.
     mongodb:
       - '"workingMillis":<n>,"durationMillis":<ms>'
       - '"protocol":"op_msg","durationMillis":<ms>'
@@ -1732,7 +1732,7 @@
       - 'LOG:  restored log file "00000001000000000000000A" from archive'
       - 'archive_command = test ! -f /archive/%f'
 - signal: server-answer
-  summary: What the record tells is the answer of a server that refuses work or dies, whoever wrote it down.
+  summary: The record is a server's error response, whichever node logged it.
   tone: neutral
   about: self
   phrases:
@@ -1792,7 +1792,7 @@
       - 'No space left on device'
 
 - signal: server-quoted
-  summary: A client's library introduces what its server has answered, whatever that is.
+  summary: A client library quotes its server's response.
   tone: neutral
   about: self
   phrases:
@@ -1845,7 +1845,7 @@
       - 'MongoNetworkError: connection 4 to db:27017 closed'
 
 - signal: no-socket
-  summary: The speaker's own machine gave it no socket for a call, whomever it meant to call.
+  summary: The local machine could not create a socket for a call.
   tone: neutral
   about: self
   phrases:
@@ -1867,7 +1867,7 @@
       - 'listen tcp 10.0.1.1:8300: bind: cannot assign requested address'
 
 - signal: rate-limited
-  summary: A provider turns a call away since its account calls more often than it may.
+  summary: A provider rejected a call because of a rate limit.
   tone: neutral
   about: self
   phrases:
@@ -1892,7 +1892,7 @@
       - 'rate limiter set to 100 requests a second'
 
 - signal: limit-reached
-  summary: A count has reached its fixed limit (ids, addresses, shards, series, a quota of objects), and nothing new is taken.
+  summary: A fixed limit was reached (ids, addresses, shards, series, objects), and nothing new is accepted.
   tone: bad
   about: self
   phrases:
@@ -1912,7 +1912,7 @@
       - 'Duplicate entry ''{2147483647|4294967295}'' for key'
       - '(167, "Out of range value'
       - '167 (22003): Out of range value'
-      # Most drivers leave out the number of the error.
+      # Most drivers omit the error number.
       - 'Out of range value for column ''id'''
     sqlserver:
       - 'Arithmetic overflow error converting IDENTITY'

@@ -212,32 +212,32 @@
     nut:
       - 'ERR ACCESS-DENIED'
   unless:
-    # ZooKeeper's client goes on without; a call that was given up was not refused.
+    # ZooKeeper's client continues without authentication; a canceled call was not rejected.
     - 'No JAAS configuration section named'
     - 'handshake failed: context canceled'
-    # Tokens run out, and are renewed.
+    # Tokens expire and are renewed routinely.
     - 'expired ... {refreshing|renewing|re-authenticating|reauthenticating}'
     - 'expired ... {requesting|fetching|getting} {a new|new}'
     - '{SSLZeroReturnError|SSLEOFError}'
     - 'Vault is sealed'
     - 'authentication session abandoned'
     - '{authenticate|authentication} ... client {disconnected|closed the connection|went away}'
-    # Nobody was asked.
+    # No login was attempted.
     - '{failed to|did not} respond'
     - 'account locked after'
     - 'Can''t contact'
     - 'credentials inherited from'
     - 'too many connections'
     - 'max number of clients'
-    # A client that went away before it had to say who it is.
+    # A client disconnected before authenticating.
     - 'closed normally without authentication'
     - 'authentication required: no'
-    # Kerberos answers every first request so.
+    # Kerberos gives this answer to every first request.
     - '{pre-authentication|preauthentication} required'
-    # It did not come to a login.
+    # The connection failed before the login.
     - '{login|authentication|auth} ... failed ... {ConnectionError|ConnectionRefusedError|ConnectTimeout|ECONNREFUSED|ECONNRESET|ETIMEDOUT|connection refused|connection reset|timed out|no route to host|internal server error|InternalServerError|service unavailable|bad gateway}'
     - 'I> failed to authenticate'
-    # People, and those who guess their passwords, at a shell or a mail box: every machine on a network refuses them.
+    # Interactive logins and password guessing: every networked machine rejects some.
     - 'rhost='
     - 'ssh2'
     - '[preauth]'
@@ -291,7 +291,7 @@
       - 'Authentication to db2 failed: connection refused'
 
 - signal: certificate-expired
-  summary: The reason for which a certificate was not accepted is that its last day has passed.
+  summary: A certificate has expired.
   tone: neutral
   about: either
   phrases:
@@ -301,7 +301,7 @@
       - 'expired {certificate|cert}'
       - '{certificate_expired|cert_expired|CERT_HAS_EXPIRED|CertificateExpiredException}'
   unless:
-    # Go has one sentence for both ends of the time of validity.
+    # Go uses one message for both expired and not yet valid.
     - 'current time <any> is before'
   cases:
     says:
@@ -312,7 +312,7 @@
       - 'the certificate expires in 20 days'
 
 - signal: certificate-rejected
-  summary: A component looked at the certificate of the other end and did not accept it.
+  summary: A component rejected its peer's certificate.
   tone: bad
   about: peer
   phrases:
@@ -340,7 +340,7 @@
       - 'SSLPeerUnverifiedException'
       - 'certificate invalid (valid from'
   unless:
-    # What the other end found, told by the one whose certificate it is (an alert, RFC 8446, 6.2).
+    # The peer's verdict, logged by the certificate's owner (an alert, RFC 8446, 6.2).
     - 'remote error: tls'
     - 'tlsv1 alert'
     - '{sslv3|ssl/tls} alert'
@@ -452,9 +452,9 @@
     cassandra:
       - 'Failed to handshake with peer'
   unless:
-    # A caller that opens the port and leaves; one that refuses sends an alert.
+    # A client that connects and leaves; one that rejects the certificate sends an alert.
     - 'could not accept SSL connection: {EOF detected|Success}'
-    # The connection under it ended, or the other end did not answer: nobody found anything wanting.
+    # The underlying connection closed or timed out; nothing was rejected.
     - 'unexpected eof while reading'
     - '{TLS|SSL} handshake {timeout|timed out}'
     - 'SSL SYSCALL error'
@@ -462,7 +462,7 @@
     - 'shutdown while in init'
     - '{SSL_ERROR_ZERO_RETURN|SSLZeroReturnError|SSLEOFError}'
     - '{SSL|TLS|OpenSSL|SSL_read|SSL_write} ... {connection reset by peer|broken pipe}'
-    # Said of no handshake that failed.
+    # Not about a failed handshake.
     - 'failed to send closeNotify alert'
     - 'SSL_ERROR_NONE'
     - 'TLS handshake error ... EOF'
@@ -496,7 +496,7 @@
       - 'Handshake with 10.0.0.3:10000 done, 2 common methods'
 
 - signal: permission-denied
-  summary: An operation was refused for lack of rights.
+  summary: An operation was denied for lack of permission.
   tone: bad
   about: self
   phrases:

@@ -1,5 +1,5 @@
 - signal: retry
-  summary: Something is tried again after a failure.
+  summary: An operation is retried.
   tone: bad
   about: self
   phrases:
@@ -81,7 +81,7 @@
       - 'request completed'
 
 - signal: reconnecting
-  summary: What is tried again is a connection that was lost, and not a piece of work.
+  summary: The retry is of a lost connection, not of a piece of work.
   tone: neutral
   about: peer
   phrases:
@@ -98,7 +98,7 @@
       - 'reconnect.backoff.ms = 50'
 
 - signal: retries-exhausted
-  summary: Something was given up after several attempts.
+  summary: An operation failed after all its retries.
   tone: bad
   about: self
   phrases:
@@ -150,7 +150,7 @@
     - 'giving up ownership'
     - 'giving up leadership'
     - 'succeeded after'
-    # What Python's requests say of each failed call, tried again or not: by default they try once.
+    # Python's requests logs this for every failed call, even without retries.
     - 'max retries exceeded with url'
   cases:
     says:
@@ -166,7 +166,7 @@
       - 'max 8 retries configured'
 
 - signal: unreadable-data
-  summary: A message, record or field has a form that whoever takes it cannot read.
+  summary: A message, record or field cannot be parsed.
   tone: bad
   about: self
   phrases:
@@ -230,7 +230,7 @@
       - '10:00:05 error worker: failed to parse configuration file /etc/worker.yaml'
 
 - signal: program-error
-  summary: A program's own code fails at a value, a name or a type that it does not expect, or writes one that its table does not take.
+  summary: Application code failed on an unexpected value, name or type, or violated a constraint.
   tone: bad
   about: self
   phrases:
@@ -526,7 +526,7 @@
       - '10:00:06 relay: dropped 0 messages'
 
 - signal: backlog-dropped
-  summary: Messages that waited for a slow reader are thrown away in bulk; it is told once, not for each.
+  summary: The backlog of a slow consumer was dropped in bulk, and logged once.
   tone: bad
   about: self
   phrases:
@@ -634,7 +634,7 @@
       - '[Locked by thread'
       - 'BLOCKED (on object monitor)'
   unless:
-    # Who leaves the work to the holder of the lock does not wait.
+    # A worker that leaves the work to the lock holder does not wait.
     - 'skipping {vacuum|analyze} of'
     - 'lock ... skipping'
     - 'Unable to lock JVM memory'
@@ -667,7 +667,7 @@
       - '[0.011s][warning][perf,memops] Cannot use file /tmp/hsperfdata_root/22 because it is locked by another process (errno = 11)'
 
 - signal: deadlock
-  summary: Work waits in a circle.
+  summary: A deadlock was detected.
   tone: bad
   about: self
   phrases:
@@ -734,7 +734,7 @@
       - '10:00:06 store: locks taken in the order of their ids to avoid deadlocks'
 
 - signal: conflict
-  summary: Two changes to the same thing met, and one was refused.
+  summary: One of two concurrent changes was rejected.
   tone: bad
   about: either
   phrases:
@@ -921,7 +921,7 @@
     spark:
       - 'Initial job has not accepted any resources'
   unless:
-    # The kernel tells of one that stands still, not of one that tries in vain.
+    # The kernel reports a blocked task, not one that retries without progress.
     - 'soft lockup'
     - 'stuck to'
     - 'no progress bar'
@@ -1176,7 +1176,7 @@
     repmgr:
       - 'unable to promote server from standby to primary'
   unless:
-    # It names those that are left.
+    # It names the remaining members.
     - 'down, quorum'
     - 'Client was shutdown before response was read'
     - 'loopyWriter.run returning. connection error: desc = ...transport is closing'
@@ -1313,7 +1313,7 @@
       - 'negative duration ... {span|trace}'
   unless:
     - 'missing dependency injection'
-    # The end of something that is forgotten already is told late, not too early.
+    # A completion for something already forgotten is late, not early.
     - '{complete|completed|completion|finished|exit|exited|close|closed|delete|remove|release|expiry} {event|message} for {unknown|an unknown}'
   cases:
     says:
@@ -1325,7 +1325,7 @@
       - 'ERROR RMContainerAllocator: Container complete event for unknown container id container_1445144423722_0020_01_000008'
 
 - signal: task-lease-expired
-  summary: The claim of a worker on a task ran out without the task being finished.
+  summary: A worker's lease on a task expired before the task finished.
   tone: bad
   about: either
   phrases:
@@ -1345,7 +1345,7 @@
       - 'expired leases are collected every 60 s'
 
 - signal: claim-lost
-  summary: A worker finds that the piece of work it held was taken from it, or given to another, meanwhile.
+  summary: A worker finds that its task was revoked or reassigned.
   tone: bad
   about: either
   phrases:
@@ -1452,7 +1452,7 @@
       - 'Invalid receive (size = 1195725856 larger than 104857600)'
       - '[parent] Data too large, data for [<http_request>] would be [1024mb]'
 - signal: handled-too-slowly
-  summary: A consumer took longer for its messages than it may, so that they were taken from it.
+  summary: A consumer exceeded its processing time limit and lost its messages.
   tone: bad
   about: either
   phrases:
@@ -1471,7 +1471,7 @@
       - 'max.poll.interval.ms = 300000'
       - 'consumer_timeout = 1800000'
 - signal: messages-gone
-  summary: Messages that had been acknowledged to their writers are gone for good.
+  summary: Acknowledged messages are permanently lost.
   tone: bad
   about: self
   phrases:
