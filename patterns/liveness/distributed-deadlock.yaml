@@ -182,13 +182,15 @@ findings:
     title: transactions deadlock on <node>
     summary: <lines>.
   wait-cycle:
-    score: { base: 0.8, repeats: 0.12 }
+    score: { base: 0.72, repeats: 0.2, singleLock: -0.75 }
     title:
       - <betweenNodes?><node> wait for each other
       - lock waits form a cycle on <node>
     summary:
       - <lines>.
       - The holders of these locks wait for each other.
+    against:
+      singleLock: All wait for the same lock, so they take turns holding it.
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

@@ -185,6 +185,14 @@ advice:
     - add jitter and a limit to retries, then a dead-letter queue
     - let one participant win (priorities, ordered locks)
 findings:
+  wait-cycle:
+    score: { base: 0.15, repeats: 0.6, singleLock: -0.75 }
+    title: <node> repeatedly yield to each other
+    summary:
+      - <lines>.
+      - Each wants a lock that another holds, releases its own and retries.
+    against:
+      singleLock: All wait for the same lock, so they take turns holding it.
   stalled-counter:
     score: { base: 0.4, countsAttempts: 0.5 }
     title: <node> stayed busy without progress

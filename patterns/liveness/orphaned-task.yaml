@@ -150,7 +150,7 @@ findings:
     against:
       no-othersCompleted: Few other tasks were completed either.
   lease-expired:
-    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: <observers> reported tasks abandoned by their workers
     summary: <lines>.
 verify:

@@ -174,7 +174,7 @@ findings:
     against:
       failsToStart: The error occurs before the process is ready, so it concerns its own files.
   bad-input:
-    score: { base: 0.1, repeats: 0.1, sustained: 0.03, severalObservers: 0, errorLevel: 0.03, infoOnly: 0, duringMaintenance: -0.3, workedBefore: 0.36 }
+    score: { base: -0.15, frequent: 0.25, repeats: 0.1, sustained: 0.03, severalObservers: 0, errorLevel: 0.03, infoOnly: 0, duringMaintenance: -0.3, workedBefore: 0.36 }
     title: code on <node> throws exceptions on unexpected input
     summary:
       - <lines>.

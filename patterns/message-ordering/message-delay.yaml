@@ -175,16 +175,17 @@ advice:
     - drop or expire what is too old to matter
 findings:
   late-arrivals:
-    score: { base: 0.2, delay: 0.15, sustained: 0.25, oneSender: 0.15, requestIds: -0.15, slowReceiver: -0.4, reordered: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.2, delay: 0.15, sustained: 0.25, oneSender: 0.1, betweenPeers: -0.3, requestIds: -0.15, slowReceiver: -0.4, reordered: -0.15, duringMaintenance: -0.3 }
     title: messages from <from> reach <receiver> late
     summary:
       - <during>, <count:count:message> took about <late:duration> from <from> to <receiver>, measured between lines with the same ID. Normally they take <usual:duration>.
       - <oneSender?>Messages from another sender arrived in time.
     against:
+      betweenPeers: Sender and receiver are members of one cluster, so this is replication.
       slowReceiver: The receiver itself took that long to process each message.
       duringMaintenance: A node was being started or stopped on purpose at the time.
   backlog:
-    score: { base: 0.5, longWait: 0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
+    score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title:
       - <isFlood?>messages arrived faster than <node> could process them
       - a message backlog built up for <node>

@@ -216,17 +216,18 @@ findings:
       failedInstead: About as many errors were logged, so the messages arrived and failed.
       sharedCounter: Numbers are missing from the start of the log, so other nodes may draw from the same counter.
   unhandled:
-    score: { base: 0.3, many: 0.3, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
+    score: { base: 0.3, many: 0.3, betweenPeers: -0.25, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
     title: <receiver> left requests or messages unhandled (<missing> in total)
     summary:
       - <during>, <missing> of <total:count:ID> logged by <senders> never appeared in the lines that normally follow on <receiver>.
       - The IDs are in the field "<field>".
       - <ofSender?>Those from another sender arrived.
     against:
+      betweenPeers: Sender and receiver are members of one cluster, so this is replication.
       failedInstead: About as many requests failed with an error, so they were not lost silently.
       duringMaintenance: A node was being started or stopped on purpose at the time.
   skipped:
-    score: { base: 0.5, longWait: 0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
+    score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title: messages from <senders> never reached <node>
     summary:
       - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.

@@ -246,17 +246,13 @@ findings:
       lasting: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
       over: find what only <route> depends on (a query, a call, a flag), and what changed there at <time>
   blocked-by-lock:
-    score: { base: 0.45, repeats: 0.12, sustained: 0.08, severalObservers: 0.03, errorLevel: 0.05, infoOnly: 0, duringMaintenance: -0.3 }
+    score: { base: 0.45, repeats: 0.1, sustained: 0.08, severalObservers: 0, errorLevel: 0.02, infoOnly: 0, duringMaintenance: -0.3 }
     title:
       - work on <node> was blocked by locks
       - work on <observers> was blocked by locks
     summary:
       - <lines>.
       - The longest reported wait is <longest:duration>.
-      - No line shows a cycle, so a holder was slow to release its lock.
-    advice:
-      lasting: find what held the locks that <observers> waited for at <time>, such as a long transaction, a migration or a forgotten session
-      over: find what held the locks that <observers> waited for at <time>, such as a long transaction, a migration or a forgotten session
 verify:
   - the slow operation is back at its usual percentiles under the same load, at the component and at the edge
   - 'more errors and retries, if timeouts were shortened'

@@ -193,7 +193,7 @@ findings:
       - <lessWork?>Meanwhile <node> logged much less work than before.
       - "<!lessWork?>No log shows lower throughput: load may exceed capacity, or the consumer's log is missing."
   stalled-consumer:
-    score: { base: 0.5, longWait: 0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
+    score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title: <node> consumed no messages while more arrived
     summary:
       - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.

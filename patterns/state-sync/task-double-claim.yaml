@@ -144,7 +144,7 @@ findings:
     against:
       no-exclusiveBefore: Tasks overlapped from the start, so the system may run them twice on purpose.
   shared-ids:
-    score: { base: 0.6, many: 0.2, replicas: -0.6, memberJoining: -0.6 }
+    score: { base: 0.58, many: 0.17, replicas: -0.6, memberJoining: -0.6 }
     title: <node> processed the same tasks
     summary:
       - <during>, both logged the same <ids:count:ID>, typically <apart:duration> apart. Previously each appeared on only one of them.

@@ -1,7 +1,7 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
-import { MIN_OUTAGE_MS, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { Said } from '../facts/excerpt.ts';
-import { isRequestName } from '../facts/field-role.ts';
+import { isRequestName, isWaitName } from '../facts/field-role.ts';
 import { isStalled, type Pace } from '../facts/flows/queue.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -116,6 +116,10 @@ function measureQueue(
     support: depth,
     features: {
       longWait: ramp(longestWaitMs, TIMEOUT_MS, 2 * QUIET_GAP_MS),
+      // Then the slowdown is the fault, and the backlog its symptom.
+      slowerHandler: factsOf(timeline, 'latency-shift').some(
+        (shift) => consumers.includes(shift.node) && !isWaitName(shift.field) && overlap(shift, queue),
+      ),
       absorbedBurst: isFlood && fate === 'drained',
       logEndsEarly: fate === 'growing' && consumers.every(endsEarly),
       duringMaintenance:

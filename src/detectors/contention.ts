@@ -1,9 +1,9 @@
-import { type FactOf, factsOf } from '../evidence/evidence.ts';
-import type { Observation } from '../evidence/observation.ts';
-import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS } from '../evidence/time.ts';
+import { type FactOf, factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
+import type { Observation, ObservationFilter } from '../evidence/observation.ts';
+import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
 import { isIdName } from '../facts/field-role.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
-import { type Episode, endOf, episodesOf, lineCount } from '../timeline/episodes.ts';
+import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
@@ -15,6 +15,7 @@ export const contention: Detector = {
   id: 'contention',
   patterns: [
     'distributed-deadlock',
+    'livelock',
     'latency-spike',
     'concurrent-update-conflict',
     'lost-update',
@@ -63,31 +64,30 @@ function clientOfDatabase(
   return near.find((line) => line.observer.kind !== 'database')?.observer ?? observer;
 }
 
-/** Lock waits are a deadlock if they form a cycle. Otherwise a holder is slow. */
+/** Lock waits that no software has called a deadlock. They are one if they form a cycle; otherwise a holder is slow. */
 function lockWaits(timeline: ClusterTimeline): Candidate[] {
   const { observations } = timeline;
-  const isDiagnosed = (episode: Episode): boolean =>
-    observations.has(['deadlock'], {
-      fromMs: episode[0].timeMs - QUIET_GAP_MS,
-      toMs: (episode.at(-1)?.timeMs ?? 0) + QUIET_GAP_MS,
-    });
+  const isUndiagnosed = (waits: Episode): boolean => !observations.has(['deadlock'], around(waits));
   const cycles = episodesOf(observations.find(['lock-wait']))
-    .filter((episode) => !isDiagnosed(episode))
-    .flatMap((episode) => waitCycle(timeline, episode));
+    .filter(isUndiagnosed)
+    .flatMap((waits) => waitCycle(timeline, waits));
   const blocked = statedEpisodes(timeline, BLOCKED)
-    .filter(({ episode }) => isSerious(episode) && !isDiagnosed(episode))
-    .filter(
-      ({ episode }) => !cycles.some(({ interval }) => contains(interval, episode[0].timeMs, QUIET_GAP_MS)),
-    )
+    .filter(({ episode }) => isSerious(episode) && isUndiagnosed(episode))
     .map((stated) => statedCandidate(timeline, BLOCKED, stated));
-  return [...cycles, ...blocked];
+  const isPartOfCycle = ({ interval }: Candidate): boolean =>
+    cycles.some((cycle) => !cycle.features.singleLock && overlap(cycle.interval, interval));
+  return [...cycles, ...blocked.filter((candidate) => !isPartOfCycle(candidate))];
 }
 
 const MIN_WAITS = 4;
 
-/** Short waits for locks are normal. */
+/** A few short waits for locks are normal. */
 function isSerious(waits: Episode): boolean {
   return lineCount(waits) >= MIN_WAITS || waits.some(({ attrs }) => (attrs.ms ?? 0) >= MIN_OUTAGE_MS);
+}
+
+function around(episode: Episode): ObservationFilter {
+  return { fromMs: episode[0].timeMs - QUIET_GAP_MS, toMs: lastOf(episode).timeMs + QUIET_GAP_MS };
 }
 
 /** An edge of the wait-for graph. Waiters and holders are transactions, sessions or nodes. */
@@ -100,28 +100,36 @@ interface Wait {
 /** The holder in `held by t-9`, `"heldBy":"t-9"` or `blocked by process 9`. */
 const HOLDER =
   /(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i;
-/** The lock in `lock=orders` or `"resource":"account/7"`. */
-const LOCK = /(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i;
+/** The lock in `lock=orders`, `"resource":"account/7"` or `account/7 is held by`. */
+const LOCK = [
+  /(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i,
+  /(?<![^\s"])([^\s"]{1,80}\d) is (?:held|locked) by/,
+];
+const MANY_WAITS = 30;
 const NAME = /[\w-]{1,40}/g;
 
-/** A deadlock that no software has detected: a cycle in the wait-for graph (Coffman, Elphick and Shoshani 1971). */
+/** A cycle in the wait-for graph (Coffman, Elphick and Shoshani 1971). */
 function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
   const cycle = withoutAcyclic(waitsIn(episode));
   const lines = distinct(cycle.map(({ line }) => line));
   const [first] = lines;
   if (first === undefined) return [];
-  const locks = new Set(lines.map(({ text }) => LOCK.exec(text)?.[1]));
-  // Those who all wait for the same lock take turns holding it.
-  if (locks.size === 1 && !locks.has(undefined)) return [];
   const holders = nodesNamed(
     timeline,
     cycle.map(({ holder }) => holder),
   );
   // A caller repeats the error of the node that it names.
   const lockOwners = distinct(lines.map(({ observer, subjects }) => subjects[0] ?? observer));
+  // Waiters that release their locks and retry at once are not stuck, but they may collide again and again.
+  const retries = placesOf(timeline.observations.find(['retry'], around(episode)));
+  const isYielding =
+    lines.filter((line) => retries.has(placeOf(line)) && !line.attrs.ms).length > lines.length / 2;
+  const locks = new Set(
+    lines.flatMap(({ text }) => LOCK.flatMap((pattern) => pattern.exec(text)?.[1] ?? [])),
+  );
   return [
     {
-      pattern: 'distributed-deadlock',
+      pattern: isYielding ? 'livelock' : 'distributed-deadlock',
       message: { id: 'wait-cycle', data: { betweenNodes: holders.length > 1 } },
       culprits: holders.length > 1 ? holders : lockOwners,
       affected: episode.map(({ observer }) => observer),
@@ -130,7 +138,11 @@ function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
         endMs: endOf(timeline, lines),
       },
       evidence: [...citeAll(lines, WEIGHT.cause), ...citeAll(episode, WEIGHT.context)],
-      features: { repeats: ramp(lines.length, 2, 10) },
+      features: { repeats: ramp(lines.length, 2, MANY_WAITS), singleLock: locks.size === 1 },
+      // The requests that queued up during a downtime all contend at once when it ends.
+      caveats: {
+        nonspecific: isYielding || timeline.downtime.some((down) => contains(down, first.timeMs, SETTLE_MS)),
+      },
     },
   ];
 }

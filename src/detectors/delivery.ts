@@ -5,6 +5,7 @@ import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SAME_MOMENT_MS } from '../evidenc
 import { isIdName, isRequestName, isWaitName } from '../facts/field-role.ts';
 import { lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { arePeers } from '../topology/node.ts';
 import { type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
 import { fromFact, nodesNamed } from './fact-candidate.ts';
 import { type StatedFault, statedFaults } from './stated-fault.ts';
@@ -145,6 +146,7 @@ function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'missing-answer'>)
       support: missing,
       features: {
         many: ramp(missing, MIN_IDS, MANY_IDS),
+        betweenPeers: senders.some((sender) => arePeers(sender, node)),
         momentary: endMs - startMs < SAME_MOMENT_MS,
         // A request that ends early never reaches the later services, and its caller knows.
         requestIds: isRequestName(field),
@@ -201,6 +203,7 @@ function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'late-transfer'>):
         delay: ramp(lateMs, SAME_MOMENT_MS, MIN_OUTAGE_MS),
         sustained: ramp(endMs - startMs, MIN_OUTAGE_MS, QUIET_GAP_MS),
         oneSender: ofSender,
+        betweenPeers: senders.some((sender) => arePeers(sender, node)),
         requestIds: isRequestName(field),
         // A receiver logs a message when it is done with it, so its own processing time looks like a delay.
         slowReceiver: factsOf(timeline, 'latency-shift').some(

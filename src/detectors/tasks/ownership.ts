@@ -121,11 +121,13 @@ function sharedIds(timeline: ClusterTimeline, fact: FactOf<'shared-id'>): Candid
       support: 2 * ids,
       features: {
         many: ramp(ids, MIN_OVERLAPS, 10 * MIN_OVERLAPS),
-        replicas: workers.some((observer) =>
-          timeline.observations.has(['role-replica', 'role-primary'], { observer }),
-        ),
+        replicas:
+          timeline.leadership.terms.some(({ leader }) => leader.cluster === node.cluster) ||
+          workers.some((observer) => timeline.observations.has(['role-replica'], { observer })),
         memberJoining: timeline.nodes.some(isJoining),
       },
+      // Another worker also repeats the work of one that is slow or unavailable.
+      caveats: { nonspecific: true },
     },
   ];
 }

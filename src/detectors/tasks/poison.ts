@@ -1,7 +1,7 @@
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import { type Observation, recordOf } from '../../evidence/observation.ts';
 import { UNREACHABLE } from '../../evidence/signal-groups.ts';
-import { SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import { MIN_OUTAGE_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { durationOf, type Episode, episodesOf, lineCount } from '../../timeline/episodes.ts';
@@ -166,7 +166,11 @@ function badInput(timeline: ClusterTimeline, episode: Episode): Candidate[] {
     {
       ...stated,
       culprits: distinct(episode.map((line) => line.observer)),
-      features: { ...stated.features, workedBefore },
+      features: {
+        ...stated.features,
+        workedBefore,
+        frequent: durationOf(episode) / lineCount(episode) <= MIN_OUTAGE_MS,
+      },
       caveats: { ...stated.caveats, nonspecific: true },
     },
   ];
