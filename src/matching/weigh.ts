@@ -25,9 +25,18 @@ const HALVING_GAP = 5;
  */
 const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, asked: -3, without: -0.8 };
 
+/** The highest score of a pattern without specific evidence: just short of a clear match. */
+const UNSPECIFIC_SCORE = 0.55;
+/**
+ * Evidence is specific if it is worth this many units of information, and this share of the best supported pattern's.
+ * Below that share, the first pattern was right in only 9 of 15 labelled reports.
+ */
+const SPECIFIC = { units: 2, share: 0.75 };
+
 /**
  * Adds up what speaks for each pattern. A pattern with evidence of its own is lifted by a consequence that is met
  * too (the full disk above the crash). The score is how likely it is that something failed and that it was this.
+ * Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it a clear match.
  * @param fits see `WordFit.fit`; a pattern that has neither a fit nor evidence is left out
  * @param asked share of an account's sentences that ask for something rather than tell what happened
  */
@@ -63,7 +72,9 @@ export function weigh(
   return totals.map(([pattern, total]) => {
     const failed = logistic((FAILURE.evidence * (most + (sums.get(pattern) ?? 0))) / 2 - doubt);
     const led = 1 - 0.5 ** (Math.max(0, total - typical) / EVEN_LEAD);
-    last = Math.min(last, failed * led * 0.5 ** ((first - total) / HALVING_GAP));
+    const isSpecific = (sums.get(pattern) ?? 0) >= Math.max(SPECIFIC.units, SPECIFIC.share * most);
+    const score = failed * led * 0.5 ** ((first - total) / HALVING_GAP);
+    last = Math.min(last, score, isSpecific ? 1 : UNSPECIFIC_SCORE);
     const sorted = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
     return { pattern, score: last, evidence: sorted };
   });

@@ -19,6 +19,22 @@ const FLAPPING = [
 
 describe('matchPatterns', () => {
   it.each([
+    { symptoms: 'node is up but does not take part, the log shows java.net.UnknownHostException' },
+    {
+      symptoms: 'The process is alive and passes health checks but does not participate in the quorum',
+      logs: 'java.net.UnknownHostException: zk-1.zk',
+    },
+    { symptoms: 'Requests time out' },
+  ])('has no clear match where only the wording fits the first pattern: $symptoms', (request) => {
+    expect(match(request).verdict).toBe('weak');
+  });
+
+  it('has a clear match for an error that names the failure', () => {
+    const { verdict, matches } = match({ logs: 'java.net.UnknownHostException: zk-1.zk' });
+    expect([verdict, matches?.[0]?.pattern]).toEqual(['match', 'dns-failure']);
+  });
+
+  it.each([
     [
       'a process that takes the lease of its group',
       [
