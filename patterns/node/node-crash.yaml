@@ -182,7 +182,7 @@ advice:
     - if it crashes again, keep it out of service and investigate the exit reason
 findings:
   exited:
-    score: { base: 0.46, fatal: 0.25, recovery: 0.15, reported: 0.17, closed: 0.1, sideEffects: 0.12, longDown: 0.12, atEndOfLogs: -0.38 }
+    score: { base: 0.46, fatal: 0.25, recovery: 0.15, reported: 0.17, closed: 0.1, sideEffects: 0.12, longDown: 0.12, replaced: 0.18, atEndOfLogs: -0.38 }
     title:
       - <replacement?><!fatal?><node> crashed or was deleted
       - <mayBePlanned?><node> crashed or was restarted

@@ -109,7 +109,7 @@ function containerExits(timeline: ClusterTimeline, loops: readonly Candidate[]):
 
 /** A pod that Kubernetes cannot schedule or start (no room, image, secret or volume), and that has not run since. */
 function unstartedPods(timeline: ClusterTimeline): Candidate[] {
-  return episodesByNode(statusReports(timeline, ['startup-failed', 'pod-unplaced']), Infinity).flatMap(
+  return episodesByNode(statusReports(timeline, ['startup-failed', 'pod-unplaced']), MAX_BACKOFF_MS).flatMap(
     (episode) => {
       const { observer, timeMs, signal } = lastOf(episode);
       const hasRun =

@@ -47,7 +47,7 @@ function failureAfterShutdown(exits: readonly Observation[]): Observation[] {
   const isLater = (line: Observation): boolean =>
     shutdown !== undefined &&
     isAfter(line, shutdown) &&
-    (line.untimed || line.timeMs - shutdown.timeMs >= SAME_MOMENT_MS);
+    (line.untimed || line.head !== undefined || line.timeMs - shutdown.timeMs >= SAME_MOMENT_MS);
   return exits.filter((line) => line.signal === 'startup-failed' && isLater(line)).slice(0, 1);
 }
 

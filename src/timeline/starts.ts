@@ -38,6 +38,7 @@ const POINTS = {
   unitStarted: 2,
   newProcess: 1.5,
   otherPid: 1,
+  repeatsFirstStart: 1,
   /** Routine logging stops for long, and the log's very first line follows. */
   interruptsRoutine: 1.5,
   samePid: -3,
@@ -73,14 +74,25 @@ export function startsOf(log: NodeLog): Start[] {
     starts.push({ timeMs: log.activity.firstMs, line, previousMs: undefined });
   }
   let current = opening && ([...opening] as Burst);
+  let rejected: Burst | undefined;
   for (const burst of bursts.slice(opening ? bursts.indexOf(opening) + 1 : 0)) {
     if (current && continuesStart(log, current, burst)) current.push(...burst);
-    else if (pointsOf(log, burst, current?.[0]) >= POINTS_NEEDED) {
-      starts.push(startAt(log, burst[0]));
-      current = [...burst];
+    else if (pointsOf(log, burst, current?.[0]) < POINTS_NEEDED) rejected = burst;
+    else {
+      starts.push(earliestStart(log, burst, rejected));
+      [current, rejected] = [[...burst], undefined];
     }
   }
   return starts;
+}
+
+/** A slow process logs a few weak signs of its start some seconds before the strong ones. The longer gap is the downtime. */
+function earliestStart(log: NodeLog, burst: Burst, before: Burst | undefined): Start {
+  const start = startAt(log, burst[0]);
+  if (!before || start.timeMs - before[0].timeMs > TIMEOUT_MS || exitsBetween(log, before[0], burst[0]))
+    return start;
+  const earlier = startAt(log, before[0]);
+  return gapOf(earlier) > Math.max(TIMEOUT_MS, gapOf(start)) ? earlier : start;
 }
 
 function burstsOf(log: NodeLog): Burst[] {
@@ -117,10 +129,24 @@ function hasOtherSign(log: NodeLog, line: Observation): boolean {
   const { previousMs = timeMs } = startAt(log, line);
   if (timeMs - previousMs < MIN_GAP_MS) return false;
   return (
+    repeatsFirstStart(log, line) ||
     keywordSteps(log.hints([START_TOLD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS)) >=
       KEYWORD_STEPS.enough ||
     exitBefore(log, line, previousMs - REACTION_MS) !== undefined ||
     (timeMs - previousMs >= REACTION_MS && log.reports(previousMs, timeMs).length > 0)
+  );
+}
+
+/** Whether a line's template opened its file, just before a banner or a ready line. */
+function repeatsFirstStart(log: NodeLog, { templateId, file }: Observation): boolean {
+  const first = log
+    .lines([FIRST_LINES], log.activity.firstMs, log.activity.firstMs + SETTLE_MS)
+    .find((line) => line.templateId === templateId && line.file === file);
+  return (
+    first !== undefined &&
+    log
+      .lines(STATED, first.timeMs, first.timeMs + REACTION_MS)
+      .some((line) => line.file === file && isAfter(line, first))
   );
 }
 
@@ -158,7 +184,7 @@ function opensLog(log: NodeLog, burst: Burst): boolean {
     sinceMs < MIN_OUTAGE_MS ||
     (sinceMs < SETTLE_MS &&
       count(firstMs, first.timeMs - 1) <= MAX_PREAMBLE_RECORDS &&
-      first.signal !== FIRST_LINES_AGAIN);
+      (first.signal !== FIRST_LINES_AGAIN || has(burst, 'process-started')));
   const isStart =
     has(burst, 'process-started') ||
     has(burst, 'process-ready') ||
@@ -170,20 +196,26 @@ function opensLog(log: NodeLog, burst: Burst): boolean {
 
 /** A slow start, or a start of several programs, logs in several bursts. A restart would repeat the beginning. */
 function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
-  const ready = start.findLast(({ signal }) => signal === 'process-ready');
-  const untilMs = ready ? ready.timeMs + SUSTAINED_MS : start[0].timeMs + STARTUP_MS;
-  if (
-    burst[0].timeMs > Math.min(untilMs, start[0].timeMs + STARTUP_MS) ||
-    exitsBetween(log, start[0], burst[0])
-  )
-    return false;
+  const [first] = burst;
+  const sinceMs = first.timeMs - start[0].timeMs;
+  if (sinceMs > STARTUP_MS || exitsBetween(log, start[0], first)) return false;
+  if (sinceMs < SAME_MOMENT_MS) return true;
+  const readyMs = start.findLast(({ signal }) => signal === 'process-ready')?.timeMs ?? first.timeMs;
   const banners = start.filter(({ signal }) => signal === 'process-started');
   const beginning =
     banners.length > 0
       ? banners
       : [start[0], ...log.lines([FIRST_LINES], log.activity.firstMs, start[0].timeMs + REACTION_MS)];
-  const isRepeated = burst.some((line) => beginning.some(({ templateId }) => templateId === line.templateId));
-  return !isRepeated && !(has(burst, FIRST_LINES_AGAIN) && hasNewPid(burst[0]));
+  const templates = new Set(beginning.map(({ templateId }) => templateId));
+  const isRepeated = burst.some(({ templateId }) => templates.has(templateId));
+  const wasAway =
+    has(burst, FIRST_LINES_AGAIN) &&
+    (hasNewPid(first) || (gapOf(startAt(log, first)) > SETTLE_MS && has(burst, 'process-started')));
+  return first.timeMs - readyMs <= SUSTAINED_MS && !isRepeated && !wasAway;
+}
+
+function gapOf({ timeMs, previousMs = timeMs }: Start): number {
+  return timeMs - previousMs;
 }
 
 function pointsOf(log: NodeLog, burst: Burst, lastStart: Observation | undefined): number {
@@ -200,6 +232,7 @@ function pointsOf(log: NodeLog, burst: Burst, lastStart: Observation | undefined
     ['unitStarted', has(burst, 'unit-started')],
     ['newProcess', has(burst, NEW_PROCESS)],
     ['otherPid', firstLines.some(hasNewPid)],
+    ['repeatsFirstStart', firstLines.some((line) => repeatsFirstStart(log, line))],
     [
       'interruptsRoutine',
       firstLines.some(({ before }) => before === 'talk') && timeMs - previousMs >= TIMEOUT_MS,

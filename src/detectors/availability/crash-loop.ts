@@ -53,6 +53,8 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
   const last = series.at(-1) ?? first;
   const incarnations = series.map(({ downtime }) => downtime.incarnation);
   const { next } = last.downtime.incarnation;
+  // Exit lines without timestamps all have the time of the record before them; peers report the last of these exits.
+  const dated = series.find(({ downtime }) => downtime.endMs !== downtime.startMs) ?? first;
   const isOver = next !== undefined && hasOutlasted(timeline, next, series);
   // The first crash often hits a process that had been running, and only the starts after it belong to the loop.
   const starts = [...incarnations.filter((one, i) => i > 0 || isShortLived(one)), ...(next ? [next] : [])]
@@ -70,10 +72,10 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
     culprits: distinct(incarnations.map(({ node }) => node)),
     affected: series.flatMap(({ reports }) => reports.map(({ observer }) => observer)),
     interval: {
-      startMs: first.onset?.latestMs ?? first.timeMs,
+      startMs: dated.onset?.latestMs ?? dated.timeMs,
       endMs: isOver ? last.downtime.endMs : undefined,
     },
-    onset: first.onset,
+    onset: dated.onset,
     evidence,
     features: {
       fatal: incarnations.some(({ ending }) => ending !== 'abrupt'),

@@ -1,7 +1,15 @@
 import type { Observation } from '../../evidence/observation.ts';
 import { CONNECTION_CLOSED, TIMED_OUT } from '../../evidence/signal-groups.ts';
-import { MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import {
+  MIN_OUTAGE_MS,
+  overlap,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  TIMEOUT_MS,
+} from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
+import type { MaintenanceWindow } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers } from '../../topology/node.ts';
 import { type Candidate, citeAll, WEIGHT } from '../detector.ts';
@@ -56,6 +64,7 @@ function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
         next !== undefined &&
         next.startMs - timeMs >= MIN_OUTAGE_MS &&
         (isNoticed || wasActive(timeline, exit)),
+      replaced: replacement !== undefined,
       // When a whole system is stopped, its last seconds are full of errors.
       atEndOfLogs: !next && !isNoticed && timeline.nodes.length > 1 && timeline.endMs - timeMs < REACTION_MS,
     },
@@ -84,8 +93,24 @@ function looksPlanned(timeline: ClusterTimeline, exit: Exit): boolean {
   return (
     incarnation.next.startMs - exit.timeMs < MIN_OUTAGE_MS ||
     (!isNoticed && !wasActive(timeline, exit)) ||
-    (neverLogsShutdown && !onlyTimedOut(exit))
+    (neverLogsShutdown && !onlyTimedOut(exit)) ||
+    isAmidPlannedWork(timeline, exit)
   );
+}
+
+/** Whether other services were restarted on purpose at that time, and nothing shows that this one would log a shutdown. */
+function isAmidPlannedWork(
+  { maintenance, incarnations }: ClusterTimeline,
+  { downtime, timeMs }: Exit,
+): boolean {
+  const { cluster } = downtime.node;
+  const logsShutdowns = [...incarnations].some(
+    ([node, own]) =>
+      node.cluster === cluster && own.some(({ ending, endLine }) => ending === 'graceful' && endLine),
+  );
+  const isNear = (window: MaintenanceWindow): boolean =>
+    window.kind === 'restart' && overlap(window, { startMs: timeMs, endMs: downtime.endMs }, SETTLE_MS);
+  return !logsShutdowns && [...maintenance.values()].some((windows) => windows.some(isNear));
 }
 
 /** Whether it logged often enough for the gap in its log to show how long it was down. */

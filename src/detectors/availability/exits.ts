@@ -6,6 +6,7 @@ import {
   MIN_OUTAGE_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
+  STARTUP_MS,
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
 import { groupBy } from '../../statistics/collections.ts';
@@ -65,43 +66,47 @@ function sideEffectsOf(
           observer !== node &&
           !untimed &&
           subjects.every(({ streams }) => streams.length === 0) &&
-          !isInMaintenance(maintenance, observer, timeMs),
+          ![observer, node].some((one) => isInMaintenance(maintenance, one, timeMs)),
       );
   const usual = new Set(unnamed(startMs - SETTLE_MS, startMs - CLOCK_TOLERANCE_MS).map(keyOf));
   return unnamed(startMs - SAME_MOMENT_MS / 2, endMs).filter((line) => !usual.has(keyOf(line)));
 }
 
 /**
- * A process that left no last words exited between its last record and the first sign that it was gone. A busy log
- * dates that by its end, a sparse one by what the other nodes report.
+ * A process that left no last words exited between its last record and the first sign that it was gone. Timeouts are
+ * logged late, so the end of a busy log is the better estimate unless the sign is a closed connection.
  */
 function timeOf(
-  { activity }: ClusterTimeline,
-  { node, startMs, incarnation }: ExitDowntime,
+  timeline: ClusterTimeline,
+  downtime: ExitDowntime,
   reports: readonly Observation[],
   sideEffects: readonly Observation[],
 ): Pick<Exit, 'timeMs' | 'onset'> {
-  const { endLine, next } = incarnation;
-  if (endLine && !endLine.untimed)
-    return { timeMs: Math.max(endLine.timeMs, incarnation.startMs), onset: undefined };
+  const {
+    startMs,
+    incarnation: { endLine, next },
+  } = downtime;
+  if (endLine && !endLine.untimed) return { timeMs: endLine.timeMs, onset: undefined };
   const isDown = ({ timeMs }: Observation): boolean => timeMs <= (next?.startMs ?? Infinity);
   const report = reports.find(isDown);
-  const sign =
-    sideEffects.find(
-      (line) =>
-        isDown(line) && (!report || (line.timeMs < report.timeMs && line.timeMs > report.timeMs - SETTLE_MS)),
-    ) ?? report;
+  // A failure detector names a node some time after the first errors.
+  const leadsUp = ({ timeMs }: Observation): boolean =>
+    !report || (timeMs < report.timeMs && timeMs > report.timeMs - TIMEOUT_MS);
+  const sign = sideEffects.find((line) => isDown(line) && leadsUp(line)) ?? report;
   const latestMs = Math.max(startMs, sign?.timeMs ?? next?.startMs ?? startMs);
-  const onset = latestMs - startMs > TIMEOUT_MS ? { earliestMs: startMs, latestMs } : undefined;
   if (sign?.signal === 'connection-reset') return { timeMs: latestMs, onset: undefined };
-  const wasBusy = [1, 2, 3].every(
-    (step) =>
-      (activity
-        .get(node)
-        ?.count(startMs - (step + 0.2) * MIN_OUTAGE_MS, startMs - (step - 0.8) * MIN_OUTAGE_MS) ?? 0) > 0,
-  );
-  if (wasBusy && sign?.signal !== 'connection-refused') return { timeMs: startMs, onset: undefined };
+  if (sign?.signal !== 'connection-refused' && wasBusy(timeline, downtime))
+    return { timeMs: startMs, onset: undefined };
+  const onset = latestMs - startMs > TIMEOUT_MS ? { earliestMs: startMs, latestMs } : undefined;
   return { timeMs: sign ? latestMs : startMs, onset };
+}
+
+/** Whether the node was logging steadily until its last record. Even a quiet one logs much while it starts. */
+function wasBusy({ activity }: ClusterTimeline, { node, startMs, incarnation }: ExitDowntime): boolean {
+  if (incarnation.startLine && startMs - incarnation.startMs < STARTUP_MS) return false;
+  for (let toMs = startMs - SAME_MOMENT_MS; toMs > startMs - SETTLE_MS; toMs -= MIN_OUTAGE_MS)
+    if (!activity.get(node)?.count(toMs - MIN_OUTAGE_MS, toMs)) return false;
+  return true;
 }
 
 /** The lines around an exit: its last words, the restart, and what the others logged. */
