@@ -189,13 +189,14 @@ findings:
       - <node> crashed
     summary:
       - <fatal?><node> crashed <onset>.
-      - '<!fatal?><node> stopped <onset> without logging a shutdown.'
+      - '<!fatal?><!precedesLog?><node> stopped <onset> without logging a shutdown.'
+      - <precedesLog?><node> went down <onset>. Its log begins only after that, so how it exited is unknown.
       - <restarted?>It was back at <end>.
       - <replacement> replaced it at <end>; the pod's events show whether it was evicted or deleted, or its host was lost.
       - <stillDown?>It was still down when the logs end.
       - <witnesses> lost contact with it.
       - '<timedOut?>The first errors were timeouts, not closed connections: it may have hung before it exited, or its host was down.'
-      - <mayBePlanned?>Some software logs nothing on a planned restart either; ask whether this was one.
+      - <mayBePlanned?><!precedesLog?>Some software logs nothing on a planned restart either; ask whether this was one.
     against:
       atEndOfLogs: The logs end at that moment, so the whole system may have been stopped.
       no-reported: No other node reports losing contact with <node>.

@@ -1,6 +1,13 @@
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { TIMED_OUT } from '../evidence/signal-groups.ts';
-import { AFTERMATH_MS, contains, LONG_TIMEOUT_MS, MAX_BACKOFF_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import {
+  AFTERMATH_MS,
+  contains,
+  LONG_TIMEOUT_MS,
+  MAX_BACKOFF_MS,
+  MIN_OUTAGE_MS,
+  SAME_MOMENT_MS,
+} from '../evidence/time.ts';
 import { SYSTEMD } from '../scan/programs.ts';
 import { CRASH_REPORT } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
@@ -60,17 +67,32 @@ function timeOfNext({ observations }: ClusterTimeline, episode: Episode, signal:
 
 /** A container or a unit that is restarted again and again. */
 function restartLoops(timeline: ClusterTimeline): Candidate[] {
-  const { observations } = timeline;
-  const byUnit = observations.find(['crash-loop-noted']).filter(({ program }) => program === SYSTEMD);
+  const byUnit = timeline.observations
+    .find(['crash-loop-noted'])
+    .filter(({ program }) => program === SYSTEMD);
   const units = episodesByNode(byUnit, AFTERMATH_MS)
     .filter((episode) => lineCount(episode) >= MIN_UNIT_RESTARTS)
-    .map((episode) => ({
-      ...about(episode, timeOfNext(timeline, episode, 'process-ready')),
-      pattern: 'crash-loop',
-      message: { id: 'unit-restarts', data: { lastRestart: lastOf(episode).timeMs } },
-    }));
+    .map((episode) => unitRestarts(timeline, episode));
   const containers = episodesByNode(statusReports(timeline, ['crash-loop-noted']), MAX_BACKOFF_MS);
   return [...units, ...containers.map((episode) => backOff(timeline, episode))];
+}
+
+/** systemd restarts within a tenth of a second, so the server's own lines do not show how often it exited, only why. */
+function unitRestarts(timeline: ClusterTimeline, episode: Episode): Candidate {
+  const [{ observer, timeMs }] = episode;
+  const lastRestart = lastOf(episode).timeMs;
+  const errors = timeline.observations.find(['startup-failed', 'panic', CRASH_REPORT], {
+    observer,
+    fromMs: timeMs - MIN_OUTAGE_MS,
+    toMs: lastRestart + MIN_OUTAGE_MS,
+  });
+  const common = about(episode, timeOfNext(timeline, episode, 'process-ready'));
+  return {
+    ...common,
+    pattern: 'crash-loop',
+    message: { id: 'unit-restarts', data: { lastRestart } },
+    evidence: [...citeAll(errors, WEIGHT.cause), ...common.evidence],
+  };
 }
 
 function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {

@@ -75,9 +75,10 @@ function isAnotherExit(before: Observation | undefined, line: Observation): bool
 function isSilentBetween(
   { activity }: NodeLog,
   { timeMs: fromMs }: Observation,
-  { timeMs: toMs }: Observation,
+  { timeMs: toMs, untimed }: Observation,
 ): boolean {
   const stepMs = toMs - fromMs;
-  if (stepMs < REACTION_MS) return stepMs === 0 || activity.count(fromMs + 1, toMs) <= MAX_RECORDS;
+  if (untimed) return stepMs < MIN_STEP_MS;
+  if (stepMs < REACTION_MS) return activity.count(fromMs + 1, toMs) <= MAX_RECORDS;
   return activity.count(fromMs + stepMs / 3, fromMs + stepMs / 2) === 0;
 }

@@ -38,6 +38,8 @@ export interface Run {
   readonly endMs: number;
 }
 
+/** A restart leaves at least this gap in a log. */
+export const MIN_GAP_MS = 300;
 /** A process died. */
 export const FATAL_SIGNALS: readonly string[] = ['panic', 'oom-killed', 'process-killed', CRASH_REPORT];
 /** A process ends, for any reason. */
@@ -72,7 +74,7 @@ export function runsOf(log: NodeLog, starts: readonly Start[]): Run[] {
   const beginsWithStart = starts[0] !== undefined && starts[0].previousMs === undefined;
   return (beginsWithStart ? starts : [undefined, ...starts]).map((start, i, all) => {
     const nextStart = all[i + 1];
-    const startMs = start?.timeMs ?? log.activity.firstMs;
+    const startMs = start?.timeMs ?? Math.min(log.activity.firstMs, nextStart?.previousMs ?? Infinity);
     const endMs = Math.max(startMs, nextStart?.previousMs ?? log.activity.lastMs);
     return { log, start, nextStart, startMs, endMs };
   });
@@ -82,10 +84,10 @@ export function runsOf(log: NodeLog, starts: readonly Start[]): Run[] {
 export function linesOf(
   { log, start, nextStart, startMs }: Run,
   signals: readonly string[],
-  fromMs = startMs,
+  fromMs = -Infinity,
 ): Observation[] {
   return log
-    .lines(signals, Math.max(startMs, fromMs), nextStart?.timeMs)
+    .lines(signals, Math.max(startMs - MIN_GAP_MS, fromMs), nextStart?.timeMs)
     .filter(
       (line) =>
         (start?.previousMs === undefined || !precedes(line, start)) &&
@@ -93,8 +95,13 @@ export function linesOf(
     );
 }
 
-/** Of lines with the timestamp of a start, line order decides in the same file. In another file, only a shutdown came first. */
-function precedes(line: Observation, start: Start): boolean {
-  if (line.timeMs !== start.timeMs || start.timeMs !== start.line.timeMs) return line.timeMs < start.timeMs;
-  return line.file === start.line.file ? isAfter(start.line, line) : line.signal === 'process-stopping';
+/**
+ * After a gap, the lines just before the first known one are from the new process too. Without a gap, line order decides
+ * in the same file; in another file, only a shutdown came first.
+ */
+function precedes(line: Observation, { timeMs, previousMs = timeMs, line: first }: Start): boolean {
+  if (timeMs - previousMs >= MIN_GAP_MS && line.signal !== 'process-stopping')
+    return line.timeMs <= timeMs - MIN_GAP_MS;
+  if (line.timeMs !== timeMs || timeMs !== first.timeMs) return line.timeMs < timeMs;
+  return line.file === first.file ? isAfter(first, line) : line.signal === 'process-stopping';
 }

@@ -1,6 +1,7 @@
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import {
+  MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
   REACTION_MS,
   SAME_MOMENT_MS,
@@ -11,7 +12,7 @@ import {
 } from '../evidence/time.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS, START_TOLD } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { EXIT_SIGNALS, type NodeLog, type Start } from './node-log.ts';
+import { EXIT_SIGNALS, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
 
 /** Consecutive startup lines, in time order. */
 type Burst = [Observation, ...Observation[]];
@@ -20,15 +21,8 @@ type Burst = [Observation, ...Observation[]];
 const STATED = ['process-started', 'process-ready', 'unit-started', 'unclean-shutdown-recovery'];
 /** These suggest one: the first lines of the log recur, or keywords match. */
 const SUGGESTED = [FIRST_LINES_AGAIN, START_TOLD];
-/** Only a process that has been running for a while logs these. */
-const RUNNING_SIGNALS = [
-  ...EXIT_SIGNALS,
-  'member-left',
-  'pause-noted',
-  'leader-stepped-down',
-  'leader-lost',
-  'replication-broken',
-];
+/** A process that resumes after a pause logs these. A new one has no connection or role to lose yet. */
+const RESUME_SIGNALS = ['pause-noted', 'connection-timeout', 'connection-reset', 'leader-stepped-down'];
 
 /** No single sign proves a restart: a component can log a banner, and a log can begin with a routine line. */
 const POINTS = {
@@ -46,17 +40,19 @@ const POINTS = {
   firstLine: 1,
   /** For each startup step that keywords suggest. */
   keywordStep: 0.5,
+  /** The log begins with a start, and these lines repeat neither its first line nor a banner. */
+  unlikeFirstStart: -2,
+  wasRunning: -2.5,
   gap: 1,
   longGap: 0.5,
   exitBefore: 2,
-  refused: 1.5,
+  refused: 1,
   unreachable: 1,
 };
 const POINTS_NEEDED = 4;
 /** Keywords alone count for at most this many steps, and the lower number is enough to suggest a start. */
 const KEYWORD_STEPS = { max: 6, enough: 2 };
-/** A restart leaves at least this gap in a log. */
-const MIN_GAP_MS = 300;
+
 /** In a container, every start gets the same small process ids. */
 const MAX_REUSED_PID = 10;
 /** A log can have this many records before the banner of its first start. */
@@ -71,19 +67,30 @@ export function startsOf(log: NodeLog): Start[] {
   const starts: Start[] = [];
   if (opening) {
     const line = opening.find(({ signal }) => signal === 'process-started') ?? opening[0];
-    starts.push({ timeMs: log.activity.firstMs, line, previousMs: undefined });
+    starts.push({ timeMs: log.activity.firstMs, line, previousMs: lostBeforeLog(log) });
   }
   let current = opening && ([...opening] as Burst);
+  const signature = opening ? signatureOf(log, opening) : undefined;
   let rejected: Burst | undefined;
   for (const burst of bursts.slice(opening ? bursts.indexOf(opening) + 1 : 0)) {
     if (current && continuesStart(log, current, burst)) current.push(...burst);
-    else if (pointsOf(log, burst, current?.[0]) < POINTS_NEEDED) rejected = burst;
+    else if (pointsOf(log, burst, current?.[0], signature) < POINTS_NEEDED) rejected = burst;
     else {
       starts.push(earliestStart(log, burst, rejected));
       [current, rejected] = [[...burst], undefined];
     }
   }
   return starts;
+}
+
+/** A log may hold only the latest run. A connection that a peer lost before it begins shows that there was an earlier one. */
+function lostBeforeLog({ activity: { firstMs }, reports }: NodeLog): number | undefined {
+  const earlier = reports(firstMs - MAX_BACKOFF_MS, firstMs - REACTION_MS);
+  const refused = placesOf(earlier.filter(({ signal }) => signal === 'connection-refused'));
+  const first = earlier.filter((line) => line.timeMs <= (earlier[0]?.timeMs ?? 0) + SAME_MOMENT_MS);
+  return first.find(
+    (line) => line.signal === 'connection-reset' && !line.untimed && !refused.has(placeOf(line)),
+  )?.timeMs;
 }
 
 /** A slow process logs a few weak signs of its start some seconds before the strong ones. The longer gap is the downtime. */
@@ -93,6 +100,16 @@ function earliestStart(log: NodeLog, burst: Burst, before: Burst | undefined): S
     return start;
   const earlier = startAt(log, before[0]);
   return gapOf(earlier) > Math.max(TIMEOUT_MS, gapOf(start)) ? earlier : start;
+}
+
+/** The templates by which a restart is recognized: those that the first start begins with, and its ready lines. */
+function signatureOf(log: NodeLog, opening: Burst): Set<number> {
+  const firstLines = log.lines([FIRST_LINES], log.activity.firstMs, opening[0].timeMs + REACTION_MS);
+  const firstOfFile = [...groupBy(firstLines, ({ stream }) => stream).values()].flatMap(
+    (lines) => lines[0] ?? [],
+  );
+  const stated = opening.filter(({ signal }) => STATED.includes(signal));
+  return new Set([...firstOfFile, ...stated].map(({ templateId }) => templateId));
 }
 
 function burstsOf(log: NodeLog): Burst[] {
@@ -190,7 +207,9 @@ function opensLog(log: NodeLog, burst: Burst): boolean {
     has(burst, 'process-ready') ||
     keywordSteps(burst) >= KEYWORD_STEPS.enough;
   const hasRun = (): boolean =>
-    log.lines(RUNNING_SIGNALS, firstMs, first.timeMs).some((line) => !line.untimed && isAfter(first, line));
+    log
+      .lines([...EXIT_SIGNALS, 'leader-stepped-down'], firstMs, first.timeMs)
+      .some((line) => !line.untimed && isAfter(first, line));
   return isEarly && isStart && !hasRun();
 }
 
@@ -218,7 +237,12 @@ function gapOf({ timeMs, previousMs = timeMs }: Start): number {
   return timeMs - previousMs;
 }
 
-function pointsOf(log: NodeLog, burst: Burst, lastStart: Observation | undefined): number {
+function pointsOf(
+  log: NodeLog,
+  burst: Burst,
+  lastStart: Observation | undefined,
+  signature: ReadonlySet<number> | undefined,
+): number {
   const [first] = burst;
   const { timeMs, previousMs = timeMs } = startAt(log, first);
   const reports = timeMs - previousMs >= MIN_GAP_MS ? log.reports(previousMs, timeMs) : [];
@@ -240,6 +264,19 @@ function pointsOf(log: NodeLog, burst: Burst, lastStart: Observation | undefined
     ['samePid', !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid)],
     ['firstLine', new Set(firstLines.map(({ templateId }) => templateId)).size],
     ['keywordStep', Math.min(KEYWORD_STEPS.max, keywordSteps(burst))],
+    [
+      'unlikeFirstStart',
+      signature !== undefined &&
+        !has(burst, 'process-started') &&
+        !burst.some(({ templateId }) => signature.has(templateId)),
+    ],
+    [
+      'wasRunning',
+      !has(burst, 'process-started') &&
+        log
+          .lines(RESUME_SIGNALS, timeMs - MIN_GAP_MS, first.timeMs + SAME_MOMENT_MS)
+          .some((line) => line.timeMs > previousMs),
+    ],
     ['gap', timeMs - previousMs >= MIN_GAP_MS],
     ['longGap', timeMs - previousMs >= MIN_OUTAGE_MS],
     [

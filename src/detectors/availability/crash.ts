@@ -53,7 +53,10 @@ function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
     return { ...common, message: { id: 'failed-start', data }, features: { reported: reports.length > 0 } };
   return {
     ...common,
-    message: { id: 'exited', data: { ...data, mayBePlanned, timedOut: onlyTimedOut(exit) } },
+    message: {
+      id: 'exited',
+      data: { ...data, mayBePlanned, precedesLog: precedesLog(timeline, exit), timedOut: onlyTimedOut(exit) },
+    },
     features: {
       fatal: ending === 'fatal',
       recovery: recovery.length > 0,
@@ -65,6 +68,7 @@ function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
         next.startMs - timeMs >= MIN_OUTAGE_MS &&
         (isNoticed || wasActive(timeline, exit)),
       replaced: replacement !== undefined,
+
       // When a whole system is stopped, its last seconds are full of errors.
       atEndOfLogs: !next && !isNoticed && timeline.nodes.length > 1 && timeline.endMs - timeMs < REACTION_MS,
     },
@@ -86,6 +90,7 @@ function recoveryLines({ observations }: ClusterTimeline, { downtime }: Exit): O
 function looksPlanned(timeline: ClusterTimeline, exit: Exit): boolean {
   const { node, incarnation } = exit.downtime;
   if (incarnation.next === undefined) return false;
+  if (precedesLog(timeline, exit)) return true;
   const isNoticed = exit.reports.length + exit.sideEffects.length > 0;
   const neverLogsShutdown =
     timeline.observations.has(['stops-unannounced'], { observer: node }) &&
@@ -96,6 +101,11 @@ function looksPlanned(timeline: ClusterTimeline, exit: Exit): boolean {
     (neverLogsShutdown && !onlyTimedOut(exit)) ||
     isAmidPlannedWork(timeline, exit)
   );
+}
+
+/** Whether the node's log begins only after the exit. */
+function precedesLog({ activity }: ClusterTimeline, { downtime: { node, startMs } }: Exit): boolean {
+  return startMs < (activity.get(node)?.firstMs ?? 0);
 }
 
 /** Whether other services were restarted on purpose at that time, and nothing shows that this one would log a shutdown. */
