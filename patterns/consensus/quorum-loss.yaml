@@ -221,7 +221,7 @@ findings:
     title: ['quorum lost: no leader for <duration>', 'quorum lost: no member can reach a majority']
     summary:
       - <reporters> were running but had no leader <during>.
-      - They lost contact with <missing>, and no group that could still communicate had a majority.
+      - They lost contact with each other, and no group that could still communicate elected one.
   reported:
     score: { base: -0.05, stated: 0.25, everyMember: 0.25, sustained: 0.25, repeats: 0.1, duringStartup: -0.6, briefRestart: -0.25 }
     title: ['<stated?><reporters> reported too few members for a quorum', '<reporters> had no leader']

@@ -210,12 +210,6 @@ findings:
     summary: <lines>.
     advice:
       lasting: check the log of <node> for what stopped replay (a pause command, a backup lock, a conflict, an error)
-  resync-loop:
-    score: { base: 0.2, repeats: 0.15, breaksEachTime: 0.55 }
-    title: <node> is fully resynced repeatedly
-    summary: <node> began <count> full syncs <during>, without a restart or a new source.
-    advice:
-      lasting: compare the volume written during one full sync of <node> with the log or buffer that its source keeps, and increase that (pattern snapshot-loop)
 verify:
   - the replica has caught up with its source and keeps up at peak write rate
   - replicas still excluded from reads and failover; incomplete data on a rebuilt replica

@@ -116,6 +116,16 @@ mitigations:
   - throttle writers, or take the copy at a quiet time or from another replica
   - make the copy faster or smaller
   - prevent the source from truncating the log while a snapshot is in transit
+advice:
+  lasting: compare the volume written during one full sync of <node> with the log or buffer that its source keeps for it, and increase that
+  over:
+    - compare the volume written during the full sync of <node> at <time> with the log or buffer that its source keeps for it
+    - increase that limit so that it covers a full sync at peak write load
+findings:
+  repeated-resyncs:
+    score: { base: 0.2, repeats: 0.15, breaksEachTime: 0.55 }
+    title: <node> is fully resynced repeatedly
+    summary: <node> began <count> full syncs <during>, without a restart or a new source.
 verify:
   - the replica completes one snapshot and then follows the log
   - 'higher disk usage on the source from a longer log or backlog'

@@ -12,7 +12,7 @@ import { type StatedEpisode, type StatedFault, statedFaults } from './stated-fau
 /** Replicas that fall behind or differ, writes that are discarded, and reads that return outdated data. */
 export const replication: Detector = {
   id: 'replication',
-  patterns: ['replication-lag', 'state-divergence', 'lost-update', 'stale-read'],
+  patterns: ['replication-lag', 'snapshot-loop', 'state-divergence', 'lost-update', 'stale-read'],
   detect: (timeline) => [
     ...statedFaults(timeline, LAG).map(asSymptom),
     ...[LOG_PURGED, REPLAY_STOPPED, DIVERGED, DISCARDED_WRITES, STALE_READS].flatMap((fault) =>
@@ -159,8 +159,8 @@ function resyncLoop(timeline: ClusterTimeline, copies: Episode): Candidate {
     .find(LINK_BROKEN, { fromMs: timeMs, toMs: lastOf(copies).timeMs })
     .filter(({ observer, subjects }) => observer === replica || subjects.includes(replica));
   return {
-    pattern: 'replication-lag',
-    message: { id: 'resync-loop', data: { count: copies.length } },
+    pattern: 'snapshot-loop',
+    message: { id: 'repeated-resyncs', data: { count: copies.length } },
     culprits: [replica],
     affected: breaks.map(({ observer }) => observer),
     interval: { startMs: timeMs, endMs: endOf(timeline, copies) },

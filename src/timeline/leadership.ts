@@ -65,9 +65,9 @@ export function leadershipOf(observed: Observed): Leadership {
   };
 }
 
-/** The term of a node's cluster that is current at a time. */
-export function termAt({ terms }: Leadership, member: Node, timeMs: number): LeaderTerm | undefined {
-  return terms.findLast(({ leader, startMs }) => leader.cluster === member.cluster && startMs <= timeMs);
+/** The term of a cluster that is current at a time. */
+export function termAt({ terms }: Leadership, cluster: string, timeMs: number): LeaderTerm | undefined {
+  return terms.findLast(({ leader, startMs }) => leader.cluster === cluster && startMs <= timeMs);
 }
 
 /** The node that a record declares leader; undefined if it only says that an election is over. */

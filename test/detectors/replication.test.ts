@@ -63,7 +63,7 @@ describeDetector(replication, {
     {
       name: 'a replica begins one full sync after another',
       logs: caches(every(6, 53, 110, 'M # Connection with replica cache2:6379 lost.'), fullSyncs),
-      pattern: 'replication-lag',
+      pattern: 'snapshot-loop',
       culprits: ['cache2'],
       startS: 50,
     },

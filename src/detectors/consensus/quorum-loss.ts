@@ -9,12 +9,14 @@ import {
   overlap,
   QUIET_GAP_MS,
   REACTION_MS,
+  SAME_MOMENT_MS,
   SETTLE_MS,
   STARTUP_MS,
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
 import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../../timeline/episodes.ts';
+import { termAt } from '../../timeline/leadership.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { hasOwnLog, type Node } from '../../topology/node.ts';
@@ -22,13 +24,14 @@ import { type Candidate, citeAll, type Detector, ramp, WEIGHT } from '../detecto
 import { isExcerpt } from '../stated-fault.ts';
 import { type Absence, type Cluster, clustersOf } from './members.ts';
 
-/** Too few members are left to elect a leader or accept writes: counted from who was unavailable, or reported by the rest. */
+/** Too few members are left to elect a leader or accept writes. */
 export const quorumLoss: Detector = {
   id: 'quorum-loss',
   patterns: ['quorum-loss'],
   detect: (timeline) => clustersOf(timeline).flatMap((cluster) => candidatesOf(timeline, cluster)),
 };
 
+/** Counts the unavailable members; reports of no leader that this does not explain are candidates of their own. */
 function candidatesOf(timeline: ClusterTimeline, cluster: Cluster): Candidate[] {
   const counted = overlappingAbsences(cluster.absences).flatMap((group) =>
     membersDown(timeline, cluster, group),
@@ -82,7 +85,13 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
     timeline.observations
       .find(signals, { fromMs, toMs })
       .filter(({ observer }) => survivors.includes(observer));
-  const reports = loggedBySurvivors(LEADERLESS, firstMs - TIMEOUT_MS, untilMs);
+  // The election that chose the current leader is not a sign of this loss.
+  const electedMs = termAt(timeline.leadership, cluster.name, startMs + REACTION_MS)?.startMs ?? -Infinity;
+  const reports = loggedBySurvivors(
+    LEADERLESS,
+    Math.max(firstMs - TIMEOUT_MS, electedMs + SAME_MOMENT_MS),
+    untilMs,
+  );
   const elections = loggedBySurvivors(HAS_LEADER, startMs + REACTION_MS, untilMs - MIN_OUTAGE_MS);
   const isMajority = absent.length >= survivors.length;
   const isPlanned = absences.every(({ kind }) => kind === 'stopped');
@@ -139,6 +148,7 @@ function leaderlessPeriods({ observations }: ClusterTimeline, { name }: Cluster)
   return periods;
 }
 
+/** A period without a leader. If running members also lost each other, a partition left no group with a majority. */
 function leaderless(
   timeline: ClusterTimeline,
   cluster: Cluster,
@@ -152,12 +162,13 @@ function leaderless(
   const absences = cluster.absences.filter((one) => contains(one, (startMs + untilMs) / 2, REACTION_MS));
   const absent = distinct(absences.map(({ node }) => node));
   const running = electorateOf(cluster).filter((node) => hasOwnLog(node) && !absent.includes(node));
+  if (running.length === 0) return [];
   const reporters = distinct(reports.map(({ observer }) => observer));
   const everyMember = areAllLeaderless(running, reports, untilMs);
   const lost = lostBy(timeline, reporters, { startMs, endMs: untilMs });
   const unreachable = distinct(lost.flatMap(({ subjects }) => subjects.slice(0, 1)));
   // A member that loses its peers while they notice nothing is the one that is isolated.
-  const missing = everyMember ? unreachable : reporters;
+  const suspects = everyMember ? unreachable : reporters;
   const isPartitioned =
     everyMember && running.length > 1 && unreachable.some((node) => running.includes(node));
   return [
@@ -167,7 +178,7 @@ function leaderless(
         id: isPartitioned ? 'no-majority' : 'reported',
         data: { reporters, missing: distinct(absent, unreachable) },
       },
-      culprits: absent.length > 0 && !isPartitioned ? absent : distinct(absent, missing),
+      culprits: absent.length > 0 && !isPartitioned ? absent : distinct(absent, suspects),
       affected: cluster.members,
       interval: { startMs, endMs: recovery?.timeMs ?? endOf(timeline, reports) },
       evidence: [
@@ -195,6 +206,8 @@ function electorateOf({ members, voters }: Cluster): readonly Node[] {
 
 /** Whether every member reports early in a period. An isolated member that returns also disturbs the others, but only then. */
 function areAllLeaderless(members: readonly Node[], reports: Episode, untilMs: number): boolean {
+  // Without timestamps, nothing shows that the reports coincide.
+  if (members.length > 1 && reports[0].untimed) return false;
   const middleMs = (reports[0].timeMs + untilMs) / 2;
   const early = new Set(reports.filter(({ timeMs }) => timeMs <= middleMs).map(({ observer }) => observer));
   return members.every((node) => early.has(node));
