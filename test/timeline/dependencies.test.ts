@@ -1,0 +1,35 @@
+import { describe, expect, it } from 'vitest';
+import { dependsOn } from '../../src/timeline/dependencies.ts';
+import { type Logs, timelineOf } from '../synthetic/diagnose-logs.ts';
+import { member } from '../synthetic/members.ts';
+import { every } from '../synthetic/write-log.ts';
+
+/** A node that fails to call another some number of times. */
+const calling = (callee: string, times = 5): string =>
+  member(every(1, 50, 50 + times, `ERROR call to ${callee}:8000 failed: Connection refused`));
+
+/** All dependencies, as `caller>callee`. */
+function dependenciesIn(logs: Logs): string[] {
+  const { nodes, dependencies } = timelineOf(logs);
+  return nodes
+    .flatMap((caller) =>
+      nodes.filter((callee) => dependsOn(dependencies, caller, callee)).map(({ name }) => `${caller.name}>${name}`),
+    )
+    .sort();
+}
+
+describe('dependencies', () => {
+  it('follow failed calls, also through another node', () => {
+    const logs = { 'shop.log': calling('orders'), 'orders.log': calling('stock'), 'stock.log': member() };
+    expect(dependenciesIn(logs)).toEqual(['orders>stock', 'shop>orders', 'shop>stock']);
+  });
+
+  it('need more than one report', () =>
+    expect(dependenciesIn({ 'shop.log': calling('orders', 1), 'orders.log': member() })).toEqual([]));
+
+  it('do not hold between nodes that report each other equally', () =>
+    expect(dependenciesIn({ 'shop.log': calling('orders'), 'orders.log': calling('shop') })).toEqual([]));
+
+  it('do not hold within a cluster', () =>
+    expect(dependenciesIn({ 'kv1.log': calling('kv2'), 'kv2.log': member() })).toEqual([]));
+});
