@@ -10,6 +10,9 @@ import { episodesOf } from './episodes.ts';
 import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
 
+/** An address that is rejected at times when a node is down is not that node's, so these count among its failures. */
+const REJECTED = ['auth-failure', 'tls-failure'];
+const NO_ANSWER = [...TIMED_OUT, 'no-route'];
 /** The share of the failures of an address that must name its owner as well. */
 const MIN_NAMED_SHARE = 0.5;
 
@@ -18,7 +21,7 @@ const MIN_NAMED_SHARE = 0.5;
  * the service in front of a pod. Most programs log their own address and id only at their start, if at all.
  */
 export function resolveAliases(observed: Observed, gaps: LogGaps): Observation[] {
-  const failures = observed.observations.find(UNREACHABLE, { keywords: true });
+  const failures = observed.observations.find([...UNREACHABLE, ...REJECTED], { keywords: true });
   const owners = new Map<Node, Node>();
   const pods = new Map<Observation, Node>();
   const workloads = groupBy(
@@ -88,11 +91,11 @@ function namedAlongside(failures: readonly Observation[]): Node | undefined {
 /** The only node without a known address whose own connections time out while those to the address do. */
 function isolatedDuring({ observations }: Observed, failures: readonly Observation[]): Node | undefined {
   const [fromMs = 0, toMs = 0] = [failures[0]?.timeMs, failures.at(-1)?.timeMs];
-  if (toMs - fromMs < MIN_OUTAGE_MS || failures.some(({ signal }) => signal === 'connection-refused'))
+  if (toMs - fromMs < MIN_OUTAGE_MS || !failures.some(({ signal }) => NO_ANSWER.includes(signal)))
     return undefined;
   const observers = new Set(failures.map(({ observer }) => observer));
   const others = observations
-    .find([...TIMED_OUT, 'no-route'], { fromMs, toMs: toMs + TIMEOUT_MS })
+    .find(NO_ANSWER, { fromMs, toMs: toMs + TIMEOUT_MS })
     .map(({ observer }) => observer)
     .filter((node) => !observers.has(node) && node.hosts.size === 0);
   return soleItem(others);

@@ -147,7 +147,7 @@ const SHORTAGES = [
  */
 function startupNotices({ observations }: Observed, incarnations: Incarnations): Observation[] {
   const aboutOutsiders = observations
-    .find(UNREACHABLE, { keywords: true })
+    .find([...UNREACHABLE, 'dns-failure'], { keywords: true })
     .filter(({ subjects }) => subjects.length > 0 && subjects.every(({ streams }) => streams.length === 0));
   const lines = [...observations.find(SHORTAGES, { keywords: true }), ...aboutOutsiders];
   const templates = groupBy(lines, ({ signal, templateId }) => `${signal} ${templateId}`);
@@ -158,7 +158,7 @@ function isStartupNotice(lines: readonly Observation[], incarnations: Incarnatio
   const starts = distinct(
     lines.flatMap(({ observer, timeMs }) => {
       const run = incarnations.get(observer)?.findLast(({ startMs }) => startMs <= timeMs);
-      return run?.startLine && timeMs <= Math.max(run.readyMs ?? 0, run.startMs + MIN_OUTAGE_MS) ? run : [];
+      return run?.startLine && timeMs <= Math.max(run.readyMs ?? 0, run.startMs + STARTUP_MS) ? run : [];
     }),
   );
   if (starts.length < lines.length) return false;

@@ -1,7 +1,7 @@
 import { factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { CONNECTION_CLOSED } from '../evidence/signal-groups.ts';
-import { CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, MIN_OUTAGE_MS, REACTION_MS } from '../evidence/time.ts';
+import { CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, MIN_OUTAGE_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Incarnations } from './incarnations.ts';
@@ -51,7 +51,7 @@ export function logGapsOf(observed: Observed, incarnations: Incarnations): LogGa
 }
 
 /** The gaps of one node in which some failures lie; none if too many of the failures lie outside them. */
-export function gapsAround(gaps: readonly LogGap[], failures: readonly Observation[]): LogGap[] {
+function gapsAround(gaps: readonly LogGap[], failures: readonly Observation[]): LogGap[] {
   const step = Math.ceil(failures.length / SAMPLE_SIZE);
   const sample = Array.from(
     { length: Math.ceil(failures.length / step) },
@@ -85,6 +85,8 @@ export function unavailableDuring(
     const around = gapsAround(own, failures);
     const [first, last] = [around[0], around.at(-1)];
     if (first === undefined || last === undefined || firstMs - first.startMs > LONG_TIMEOUT_MS) return [];
+    // One burst of failures can fall into a gap by chance, unless the gap begins with it.
+    if (lastMs - firstMs < REACTION_MS && firstMs - first.startMs > TIMEOUT_MS) return [];
     if (first.kind === 'exit') return last;
     return around.length === 1 && !isClosed && last.endMs - lastMs <= LONG_TIMEOUT_MS ? last : [];
   });

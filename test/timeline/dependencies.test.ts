@@ -6,7 +6,7 @@ import { every } from '../synthetic/write-log.ts';
 
 /** A node that fails to call another some number of times. */
 const calling = (callee: string, times = 5): string =>
-  member(every(1, 50, 50 + times, `ERROR call to ${callee}:8000 failed: Connection refused`));
+  member(every(1, 50, 50 + times, `ERROR ${callee}:8000: Connection refused`));
 
 /** All dependencies, as `caller>callee`. */
 function dependenciesIn(logs: Logs): string[] {
