@@ -25,7 +25,9 @@ export function classifyLookups(observed: Observed, gaps: LogGaps): Observation[
   for (const [node, own] of groupBy(lookups, nameSought))
     for (const episode of episodesOf(own)) {
       const loss = node && lossBehind(observed, gaps, node, episode);
-      if (loss) for (const lookup of [...episode, ...unnamedAround(observed, node, episode)]) losses.set(lookup, loss);
+      if (loss)
+        for (const lookup of [...episode, ...unnamedAround(observed, node, episode)])
+          losses.set(lookup, loss);
     }
   const unresolved = placesOf(lookups.filter((lookup) => !losses.has(lookup)));
   return observed.observations.all
@@ -58,12 +60,16 @@ function timedOutBefore({ observations }: Observed, node: Node, timeMs: number):
   const signals = [...TIMED_OUT, 'no-route'];
   return (
     observations.has(['name-unknown'], { subject: node, fromMs: timeMs, toMs: timeMs + QUIET_GAP_MS }) &&
-    (observations.has(signals, { ...before, subject: node }) || observations.has(signals, { ...before, observer: node }))
+    (observations.has(signals, { ...before, subject: node }) ||
+      observations.has(signals, { ...before, observer: node }))
   );
 }
 
 function lookupsAround({ observations }: Observed, lookups: Episode): Observation[] {
-  const span = { fromMs: lookups[0].timeMs - CLOCK_TOLERANCE_MS, toMs: lastOf(lookups).timeMs + CLOCK_TOLERANCE_MS };
+  const span = {
+    fromMs: lookups[0].timeMs - CLOCK_TOLERANCE_MS,
+    toMs: lastOf(lookups).timeMs + CLOCK_TOLERANCE_MS,
+  };
   return observations.find(['dns-failure'], span);
 }
 

@@ -1,7 +1,13 @@
 import { factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { CONNECTION_CLOSED } from '../evidence/signal-groups.ts';
-import { CLOCK_TOLERANCE_MS, LONG_TIMEOUT_MS, MIN_OUTAGE_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import {
+  CLOCK_TOLERANCE_MS,
+  LONG_TIMEOUT_MS,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Incarnations } from './incarnations.ts';

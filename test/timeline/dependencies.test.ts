@@ -13,7 +13,9 @@ function dependenciesIn(logs: Logs): string[] {
   const { nodes, dependencies } = timelineOf(logs);
   return nodes
     .flatMap((caller) =>
-      nodes.filter((callee) => dependsOn(dependencies, caller, callee)).map(({ name }) => `${caller.name}>${name}`),
+      nodes
+        .filter((callee) => dependsOn(dependencies, caller, callee))
+        .map(({ name }) => `${caller.name}>${name}`),
     )
     .sort();
 }

@@ -53,7 +53,8 @@ describe('endOf', () => {
   const endAt = (logEndS: number, ...seconds: number[]): number | undefined =>
     endOf({ endMs: atSecond(logEndS) }, errorsAt(...seconds));
 
-  it('is the last record if the logs continue long after it', () => expect(endAt(60, 5, 10)).toBe(atSecond(10)));
+  it('is the last record if the logs continue long after it', () =>
+    expect(endAt(60, 5, 10)).toBe(atSecond(10)));
 
   it('is unknown if the logs end soon after it', () => expect(endAt(20, 5, 10)).toBeUndefined());
 
