@@ -1,6 +1,6 @@
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { quoteEvidence } from '../safety/quote-line.ts';
-import type { PatternMatch } from './match-patterns.ts';
+import type { PatternMatch } from './answer.ts';
 import type { Matcher } from './matcher.ts';
 import { type Passage, readText } from './read-text.ts';
 import type { Weighed } from './weigh.ts';

@@ -1,5 +1,5 @@
 import { plural } from '../logs/plural.ts';
-import type { MatchAnswer, PatternMatch } from './match-patterns.ts';
+import type { MatchAnswer, PatternMatch } from './answer.ts';
 
 /** Room for what comes after fitting: a mask longer than what it masks. */
 const MARGIN_BYTES = 300;

@@ -1,5 +1,5 @@
 import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
-import type { MatchAnswer, PatternMatch } from './match-patterns.ts';
+import type { MatchAnswer, PatternMatch } from './answer.ts';
 
 const VERDICTS: Readonly<Record<MatchAnswer['verdict'], string>> = {
   match: '**Match**: the first pattern is well supported.',
