@@ -190,7 +190,7 @@ findings:
       - <isFlood?>messages arrived faster than <node> could process them
       - a message backlog built up for <node>
     summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done>, versus <expected> at the earlier rate.
       - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
       - The backlog drained by <drained:time>.
       - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.

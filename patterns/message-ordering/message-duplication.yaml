@@ -198,7 +198,7 @@ reasons:
       - rejected work that was never resent; the sequences of other tables from the same import
 findings:
   repeated-ids:
-    score: { base: 0.25, many: 0.3, namedAsId: 0.08, redelivered: 0.25, retriedRequests: -0.35, duringMaintenance: -0.25 }
+    score: { base: 0.25, many: 0.3, namedAsId: 0.12, redelivered: 0.25, retriedRequests: -0.35, duringMaintenance: -0.25 }
     title: <node> processed the same messages more than once
     summary:
       - <during>, it repeated the same step for <ids:count:ID>, <extra:count:extra time> in total. Normally each appears once.

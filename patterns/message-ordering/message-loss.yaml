@@ -230,7 +230,7 @@ findings:
     score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title: messages from <senders> never reached <node>
     summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done>, versus <expected> at the earlier rate.
       - About <depth:count:message> never arrived, though later ones did.
   reported:
     score: { base: 0.3, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.1, infoOnly: -0.15, duringMaintenance: -0.3 }

@@ -196,7 +196,7 @@ findings:
     score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title: <node> consumed no messages while more arrived
     summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> of the <expected> expected at the earlier rate.
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done>, versus <expected> at the earlier rate.
       - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
       - The backlog drained by <drained:time>.
       - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.

@@ -2,6 +2,7 @@ id: lost-update
 title: Lost update
 status: stable
 severity: critical
+role: local
 summary: An acknowledged write is missing, or was overwritten by a writer that had not seen it.
 aliases: [lost write, overwritten update, data loss, missing acknowledged write]
 symptoms:

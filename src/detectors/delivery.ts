@@ -90,7 +90,7 @@ function repeatedIds(timeline: ClusterTimeline, fact: FactOf<'duplicate'>): Cand
         many: ramp(extra, MIN_IDS, MANY_IDS),
         namedAsId: isIdName(field),
         redelivered: redeliveries.length > 0,
-        retriedRequests: isRequestName(field) || lineCount(timeouts) >= extra / 2,
+        retriedRequests: isRequestName(field) || (!isIdName(field) && lineCount(timeouts) >= extra / 2),
         duringMaintenance: isDuringMaintenance(timeline, fact),
       },
     },
