@@ -89,7 +89,7 @@ findings:
       sustained: 0.1
       severalObservers: 0.03
       errorLevel: 0.1
-      infoOnly: -0.25
+      infoOnly: -0.15
       duringMaintenance: -0.2
       exited: 0.25
     title:

@@ -166,11 +166,13 @@ findings:
       severalObservers: 0.08
       errorLevel: 0.05
       infoOnly: -0.05
-      duringMaintenance: -0.35
+      duringMaintenance: -0.25
       severalNames: 0.05
       targetDown: -0.45
       contactLostFirst: -0.3
-      sinceRestart: 0.4
+      sinceRestart: 0.3
+      sinceFirstStart: -0.35
+      exited: 0.25
     title:
       - DNS lookups from <observers> to <server> fail
       - <observers> cannot resolve <name>

@@ -53,8 +53,8 @@ advice:
 findings:
   since-change:
     score:
-      base: 0.22
-      failures: 0.1
+      base: 0.17
+      failures: 0.15
       specificError: 0.17
       ownErrors: 0.12
       newVersion: 0.08

@@ -247,7 +247,7 @@ findings:
       severalObservers: 0.05
       errorLevel: 0.05
       infoOnly: -0.05
-      duringMaintenance: -0.5
+      duringMaintenance: -0.6
       attempts: 0.35
       betweenNodes: 0.12
       badCertificate: 0.15

@@ -238,6 +238,7 @@ findings:
       errorLevel: 0.05
       infoOnly: -0.1
       duringMaintenance: -0.05
+      exited: 0.25
     title:
       - <node> ran out of connections
       - a server that <observers> calls ran out of connections

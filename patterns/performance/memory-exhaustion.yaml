@@ -217,7 +217,7 @@ findings:
       sustained: 0.08
       severalObservers: 0.04
       errorLevel: 0.05
-      infoOnly: -0.45
+      infoOnly: -0.4
       duringMaintenance: -0.05
       allocationFailed: 0.1
       exited: 0.1

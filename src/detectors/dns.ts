@@ -9,14 +9,21 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { distinct } from '../statistics/collections.ts';
+import { distinct, groupBy } from '../statistics/collections.ts';
 import { type Episode, lastOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isAddress } from '../topology/address.ts';
 import { hasOwnLog, type Node } from '../topology/node.ts';
 import type { Candidate, Detector } from './detector.ts';
-import { type StatedFault, statedCandidate, statedEpisodes, transientInMaintenance } from './stated-fault.ts';
+import {
+  exitsDuring,
+  type StatedEpisode,
+  type StatedFault,
+  statedCandidate,
+  statedEpisodes,
+  transientInMaintenance,
+} from './stated-fault.ts';
 
 /** The lookups of all nodes form one episode, because resolvers are shared. */
 const LOOKUPS: StatedFault = {
@@ -25,13 +32,7 @@ const LOOKUPS: StatedFault = {
   signals: ['dns-failure'],
   culprit: () => undefined,
   gapMs: LONG_TIMEOUT_MS,
-  features: ({ episode }, timeline) => ({
-    duringMaintenance: transientInMaintenance(episode, timeline),
-    sinceRestart: beginsWithRestart(episode, timeline),
-    severalNames: namesSought(episode).length > 1,
-    targetDown: episode.filter((line) => seeksStoppedNode(line, timeline)).length / episode.length,
-    contactLostFirst: lostContactFirst(episode, timeline),
-  }),
+  features: featuresOf,
 };
 
 /** These need a working network, not a working resolver. */
@@ -60,6 +61,20 @@ function candidateOf(episode: Episode, timeline: ClusterTimeline): Candidate {
     shared: !culprit && !nameUnknown,
   };
   return statedCandidate(timeline, { ...LOOKUPS, data: () => data }, { episode, culprit });
+}
+
+function featuresOf({ episode }: StatedEpisode, timeline: ClusterTimeline): Candidate['features'] {
+  const sinceFirstStart = hasAlwaysFailed(episode, timeline);
+  const sinceRestart = !sinceFirstStart && beginsWithRestart(episode, timeline);
+  return {
+    duringMaintenance: transientInMaintenance(episode, timeline),
+    sinceFirstStart,
+    sinceRestart,
+    exited: exitsDuring({ episode, culprit: lastOf(episode).observer }, timeline),
+    severalNames: namesSought(episode).length > 1,
+    targetDown: episode.filter((line) => seeksStoppedNode(line, timeline)).length / episode.length,
+    contactLostFirst: !sinceRestart && lostContactFirst(episode, timeline),
+  };
 }
 
 /** The host names that were looked up. An address in such a line is that of the name server. */
@@ -106,13 +121,25 @@ function seeksStoppedNode({ subjects, timeMs }: Observation, timeline: ClusterTi
   );
 }
 
-/** Whether the first lookup fails right after a restart of its node, which may have brought a wrong name or resolver. */
-function beginsWithRestart([{ observer, timeMs }]: Episode, { incarnations }: ClusterTimeline): boolean {
-  return (incarnations.get(observer) ?? []).some(
-    ({ ending, next }) =>
-      ending === 'graceful' &&
-      next &&
-      contains({ startMs: next.startMs, endMs: next.startMs + QUIET_GAP_MS }, timeMs, SAME_MOMENT_MS),
+/** Whether a name outside the system has failed since the first start, as that of an update check does behind a firewall. */
+function hasAlwaysFailed(episode: Episode, { observations, incarnations }: ClusterTimeline): boolean {
+  const [{ observer, signal, templateId }] = episode;
+  const [firstRun] = incarnations.get(observer) ?? [];
+  if (firstRun?.startLine === undefined || episode.some(({ subjects }) => subjects.some(hasOwnLog)))
+    return false;
+  return observations
+    .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, keywords: true, baseline: true })
+    .some((line) => line.templateId === templateId);
+}
+
+/** Whether each node fails from its own restart on, which may have brought a wrong name or resolver. */
+function beginsWithRestart(episode: Episode, { incarnations }: ClusterTimeline): boolean {
+  return [...groupBy(episode, ({ observer }) => observer)].every(([node, [first = episode[0]]]) =>
+    (incarnations.get(node) ?? [])
+      .slice(1)
+      .some(({ startMs }) =>
+        contains({ startMs, endMs: startMs + QUIET_GAP_MS }, first.timeMs, SAME_MOMENT_MS),
+      ),
   );
 }
 

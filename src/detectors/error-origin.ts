@@ -143,8 +143,16 @@ function likelyServer(
   const term = leadership.terms.findLast(
     ({ leader, startMs, isIncumbent }) => fits(leader) && (isIncumbent || startMs <= line.timeMs),
   );
-  const followed = observations.find(['replication-resumed'], { toMs: line.timeMs });
-  return term?.leader ?? followed.flatMap(({ subjects }) => subjects.slice(0, 1)).findLast(fits);
+  const sources = observations
+    .find(['replication-resumed'], { toMs: line.timeMs })
+    .flatMap(({ subjects }) => subjects.slice(0, 1).filter(fits));
+  return (
+    term?.leader ??
+    maxBy(
+      groupBy(sources, (node) => node),
+      ([, mentions]) => mentions.length,
+    )?.[0]
+  );
 }
 
 /** The nodes that a proxy or an application names. A server's mention of a node may be that of a client. */

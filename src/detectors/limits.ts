@@ -4,7 +4,7 @@ import { AFTERMATH_MS, contains, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '..
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, citeFact, type Detector, WEIGHT } from './detector.ts';
-import { type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
+import { exitsDuring, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** A server or a machine has no connections, descriptors or workers left. */
 const CONNECTIONS: StatedFault = {
@@ -13,6 +13,7 @@ const CONNECTIONS: StatedFault = {
   signals: ['connections-exhausted'],
   recovery: ['overload-relieved'],
   culprit: 'origin',
+  features: (stated, timeline) => ({ exited: exitsDuring(stated, timeline) }),
 };
 
 /** A client waits in vain for a connection from its own pool. */

@@ -1,7 +1,7 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
-import { AFTERMATH_MS, QUIET_GAP_MS } from '../evidence/time.ts';
+import { AFTERMATH_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { type Candidate, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
+import { type Candidate, cite, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
 import { exitsDuring, type StatedFault, statedFaults } from './stated-fault.ts';
 
 type Growth = FactOf<'growth'>;
@@ -37,12 +37,27 @@ export const memory: Detector = {
   id: 'memory',
   patterns: ['memory-exhaustion', 'memory-leak'],
   detect: (timeline) => [
-    ...statedFaults(timeline, EXHAUSTED),
+    ...statedFaults(timeline, EXHAUSTED).map((candidate) => datedByPeers(candidate, timeline)),
     ...factsOf(timeline, 'growth')
       .filter((growth) => isMemoryGrowth(growth) && !isWarmUp(growth, timeline))
       .map((growth) => leakOf(growth, timeline)),
   ],
 };
+
+/** A runtime's last message has no timestamp, and the record before it may be old. The first peer to lose contact dates it. */
+function datedByPeers(candidate: Candidate, { outages }: ClusterTimeline): Candidate {
+  const { culprits, interval, evidence, features } = candidate;
+  if (!features.exited || evidence.some(({ timeMs }) => timeMs !== undefined)) return candidate;
+  const loss = outages
+    .flatMap(({ losses }) => losses)
+    .find(({ subject, timeMs }) => culprits.includes(subject) && contains(interval, timeMs));
+  if (loss === undefined) return candidate;
+  return {
+    ...candidate,
+    interval: { ...interval, startMs: loss.timeMs },
+    evidence: [...evidence, cite(loss.line, WEIGHT.context)],
+  };
+}
 
 function isMemoryGrowth({ field, from, to, monotone, inBytes }: Growth): boolean {
   const unitsPerMegabyte = inBytes ? 1e6 : Number(MEGABYTES_FIELD.test(field));

@@ -85,10 +85,10 @@ export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Can
 /** The first half of `statedFaults`, for a detector that filters or regroups the episodes. */
 export function statedEpisodes(timeline: ClusterTimeline, fault: StatedFault): StatedEpisode[] {
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
-  const lines = timeline.observations
-    .find(signals, { keywords: true, baseline: true })
-    .filter((line) => !isStartupChatter(line, timeline))
-    .filter((line) => fault.accepts?.(line, timeline) ?? true);
+  const matches = timeline.observations.find(signals, { keywords: true, baseline: true });
+  const lines = withoutStartupChatter(matches, timeline).filter(
+    (line) => fault.accepts?.(line, timeline) ?? true,
+  );
   if (lines.length === 0) return [];
   const neededLines = isExcerpt(timeline) ? 1 : minLines;
   return [...groupBy(lines, blameOf(fault, lines, timeline))].flatMap(([culprit, blaming]) =>
@@ -183,10 +183,17 @@ export function isExcerpt({ activity, observations }: ClusterTimeline): boolean 
   return records <= EXCERPT_RECORDS && observations.all.every(({ line }) => line <= EXCERPT_RECORDS * 10);
 }
 
-/** A starting process prints its settings and probes its environment, in words that also name faults. */
-function isStartupChatter(line: Observation, { maintenance }: ClusterTimeline): boolean {
-  const { match, observer, timeMs } = line;
-  return match === 'keyword' && !isError(line) && isInMaintenance(maintenance, observer, timeMs);
+/** Drops the keyword matches of templates that a process logs as it starts: settings and probes use the words of faults too. */
+function withoutStartupChatter(
+  lines: readonly Observation[],
+  { maintenance }: ClusterTimeline,
+): Observation[] {
+  const isWeak = (line: Observation): boolean => line.match === 'keyword' && !isError(line);
+  const atStart = lines.filter(
+    (line) => isWeak(line) && isInMaintenance(maintenance, line.observer, line.timeMs, ['startup']),
+  );
+  const chatter = new Set(atStart.map(({ templateId }) => templateId));
+  return lines.filter((line) => !(isWeak(line) && chatter.has(line.templateId)));
 }
 
 function blameOf(
