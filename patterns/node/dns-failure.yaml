@@ -169,7 +169,7 @@ findings:
       duringMaintenance: -0.25
       severalNames: 0.05
       targetDown: -0.45
-      contactLostFirst: -0.3
+      contactLostFirst: -0.35
       sinceRestart: 0.3
       sinceFirstStart: -0.35
       exited: 0.25

@@ -1,6 +1,7 @@
 import type { Observation } from '../evidence/observation.ts';
 import { PEER_SUSPECTED, TIMED_OUT } from '../evidence/signal-groups.ts';
 import {
+  AFTERMATH_MS,
   contains,
   LONG_TIMEOUT_MS,
   overlap,
@@ -144,16 +145,16 @@ function beginsWithRestart(episode: Episode, { incarnations }: ClusterTimeline):
 }
 
 /** Whether a node had lost contact with another before its first lookup failed: then the network is the cause of both. */
-function lostContactFirst(episode: Episode, { outages }: ClusterTimeline): boolean {
-  const before = { startMs: episode[0].timeMs - LONG_TIMEOUT_MS, endMs: episode[0].timeMs - SAME_MOMENT_MS };
+function lostContactFirst(episode: Episode, { observations, maintenance }: ClusterTimeline): boolean {
+  const [{ timeMs: firstMs }] = episode;
   const clients = new Set(episode.map(({ observer }) => observer));
-  return outages
-    .filter((outage) => overlap(outage, before))
-    .flatMap(({ losses }) => losses)
-    .some(
-      ({ observer, subject, timeMs, line }) =>
-        contains(before, timeMs) &&
-        CONTACT_LOST.includes(line.signal) &&
-        (clients.has(observer) || clients.has(subject)),
-    );
+  return observations
+    .find(CONTACT_LOST, { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - SAME_MOMENT_MS })
+    .some(({ observer, subjects, timeMs }) => {
+      const ends = [observer, ...subjects];
+      return (
+        ends.some((node) => clients.has(node)) &&
+        !ends.some((node) => isInMaintenance(maintenance, node, timeMs))
+      );
+    });
 }
