@@ -25,7 +25,7 @@ const REJECTED: StatedFault = {
   signals: ['tls-failure', 'auth-failure'],
   recovery: ['peer-reachable', 'replication-resumed', 'member-joined'],
   culprit: () => undefined,
-  gapMs: 45_000,
+  gapMs: AFTERMATH_MS,
   accepts: (line, { maintenance }) => !isInMaintenance(maintenance, line.observer, line.timeMs, ['shutdown']),
   features: ({ episode }, timeline) => ({
     duringMaintenance: transientInMaintenance(episode, timeline),

@@ -1,7 +1,7 @@
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import {
-  AFTERMATH_MS,
   contains,
+  MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
   QUIET_GAP_MS,
   SAME_MOMENT_MS,
@@ -72,8 +72,8 @@ export type CommonFeatures = {
 };
 
 const MANY_LINES_FACTOR = 10;
-/** Logs with at most this many records were picked by someone, so repeats cannot be expected. */
-const EXCERPT_RECORDS = 30;
+/** Logs this small were picked by someone. Repeats cannot be expected, so a single line gets this value for them. */
+const EXCERPT = { nodes: 2, records: 30, lines: 300, repeats: 0.5 };
 /** An error that repeats this often for `SUSTAINED_MS` would have been logged again if the fault had lasted. */
 const STEADY_LINES = 5;
 
@@ -129,7 +129,10 @@ export function statedCandidate(
 /** The common features of some lines, of which at least `minLines` are needed. */
 export function commonFeatures(timeline: ClusterTimeline, episode: Episode, minLines = 1): CommonFeatures {
   return {
-    repeats: ramp(lineCount(episode), minLines, minLines * MANY_LINES_FACTOR),
+    repeats: Math.max(
+      ramp(lineCount(episode), minLines, minLines * MANY_LINES_FACTOR),
+      isExcerpt(timeline) ? EXCERPT.repeats : 0,
+    ),
     sustained: ramp(durationOf(episode), SAME_MOMENT_MS, QUIET_GAP_MS),
     severalObservers: episode.some(({ observer }) => observer !== episode[0].observer),
     errorLevel: episode.some(isError),
@@ -177,10 +180,12 @@ export function isInfo({ level, head }: Observation): boolean {
 }
 
 /** Whether the logs are only a few records, such as a pasted error. */
-export function isExcerpt({ activity, observations }: ClusterTimeline): boolean {
+export function isExcerpt({ nodes, activity, observations }: ClusterTimeline): boolean {
+  if (nodes.length > EXCERPT.nodes) return false;
   let records = 0;
   for (const log of activity.values()) records += log.count(log.firstMs, log.lastMs + SAME_MOMENT_MS);
-  return records <= EXCERPT_RECORDS && observations.all.every(({ line }) => line <= EXCERPT_RECORDS * 10);
+  // Records without timestamps are not counted in the activity.
+  return records <= EXCERPT.records && observations.all.every(({ line }) => line <= EXCERPT.lines);
 }
 
 /** Drops the keyword matches of templates that a process logs as it starts: settings and probes use the words of faults too. */
@@ -252,7 +257,7 @@ function recoveryOf(
   const isOfCulprit = ({ observer, subjects }: Observation): boolean =>
     observer === culprit || subjects.includes(culprit);
   const line = observations
-    .find(recovery, { fromMs: last.timeMs, toMs: last.timeMs + 10 * AFTERMATH_MS, keywords: true })
+    .find(recovery, { fromMs: last.timeMs, toMs: last.timeMs + MAX_BACKOFF_MS, keywords: true })
     .find((one) => !one.untimed && isAfter(one, last) && isOfCulprit(one));
   const between = { fromMs: last.timeMs + MIN_OUTAGE_MS, toMs: line?.timeMs };
   return line && !observations.find(signals, between).some(isOfCulprit) ? line : undefined;
