@@ -61,6 +61,7 @@ findings:
       rolledBack: 0.08
       outlastsRollout: 0.15
     title:
+      - <ownErrors?><several?><node> have been failing since a <change>
       - <ownErrors?><node> has been failing since a <change>
       - requests have been failing since a <change> of <node>
     summary:

@@ -241,15 +241,15 @@ reasons:
 findings:
   rejected:
     score:
-      base: 0.25
+      base: 0.21
       repeats: 0.05
-      sustained: 0.12
+      sustained: 0.07
       severalObservers: 0.05
       errorLevel: 0.05
       infoOnly: -0.05
       duringMaintenance: -0.6
-      attempts: 0.35
-      betweenNodes: 0.12
+      attempts: 0.42
+      betweenNodes: 0.14
       badCertificate: 0.15
       fromOutside: -0.6
       afterOutage: -0.35

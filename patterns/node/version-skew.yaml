@@ -145,14 +145,14 @@ reasons:
 findings:
   incompatible-version:
     score:
-      base: 0.38
+      base: 0.42
       repeats: 0.25
       sustained: 0.1
       severalObservers: 0.03
       errorLevel: 0.1
       infoOnly: -0.15
       duringMaintenance: -0.2
-    title: <observers> reports an incompatible version
+    title: incompatible version reported by <observers>
     summary:
       - <lines>.
   schema-mismatch:
@@ -176,13 +176,13 @@ findings:
       newVersion: 0.08
       rolledBack: 0.08
       outlastsRollout: 0.15
-    title: <node> has been incompatible with the rest since a <change>
+    title: incompatible data or versions since a <change> of <node>
     summary:
       - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was not seen before.
       - The version changed from <from> to <to>.
       - What came with the <change> does not fit the data, the schema or the other services.
     advice:
-      lasting: compare what <node> sends and expects since the <change> with the first error, and roll back if they differ
+      lasting: compare the first error with what the <change> of <node> changed (messages, queries, stored data), and roll back if they match
 verify:
   - all nodes report one version, and no message is rejected for its version
   - after a rollback, data written by the newer version that the older one cannot read

@@ -15,10 +15,12 @@ import { type Episode, lastOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isAddress } from '../topology/address.ts';
-import { hasOwnLog, type Node } from '../topology/node.ts';
+import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
 import type { Candidate, Detector } from './detector.ts';
 import {
   exitsDuring,
+  isError,
+  isExcerpt,
   type StatedEpisode,
   type StatedFault,
   statedCandidate,
@@ -111,8 +113,18 @@ function nameServerAtFault(
   return suspects.find((some) => some.length === 1)?.[0];
 }
 
-/** A container or pod that is not running has no DNS name. */
-function seeksStoppedNode({ subjects, timeMs }: Observation, timeline: ClusterTimeline): boolean {
+/** A container or pod that is not running has no DNS name. A line that names no host may be about any peer. */
+function seeksStoppedNode(
+  { observer, subjects, attrs, timeMs }: Observation,
+  timeline: ClusterTimeline,
+): boolean {
+  const isUnnamed = subjects.length === 0 && attrs.peer === undefined;
+  if (isUnnamed)
+    return timeline.nodes.some(
+      (node) =>
+        arePeers(node, observer) &&
+        isInMaintenance(timeline.maintenance, node, timeMs, ['restart', 'shutdown']),
+    );
   return subjects.some(
     (target) =>
       hasOwnLog(target) &&
@@ -123,11 +135,13 @@ function seeksStoppedNode({ subjects, timeMs }: Observation, timeline: ClusterTi
 }
 
 /** Whether a name outside the system has failed since the first start, as that of an update check does behind a firewall. */
-function hasAlwaysFailed(episode: Episode, { observations, incarnations }: ClusterTimeline): boolean {
+function hasAlwaysFailed(episode: Episode, timeline: ClusterTimeline): boolean {
+  const { observations, incarnations } = timeline;
   const [{ observer, signal, templateId }] = episode;
   const [firstRun] = incarnations.get(observer) ?? [];
-  if (firstRun?.startLine === undefined || episode.some(({ subjects }) => subjects.some(hasOwnLog)))
-    return false;
+  if (firstRun === undefined || episode.some(({ subjects }) => subjects.some(hasOwnLog))) return false;
+  // A log that begins with errors and without a start may begin in the middle of an incident.
+  if (firstRun.startLine === undefined && (episode.some(isError) || isExcerpt(timeline))) return false;
   return observations
     .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, keywords: true, baseline: true })
     .some((line) => line.templateId === templateId);
