@@ -1,3 +1,4 @@
+import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { type Observation, recordOf } from '../evidence/observation.ts';
 import { AFTERMATH_MS } from '../evidence/time.ts';
 import { groupBy, maxBy } from '../statistics/collections.ts';
@@ -38,6 +39,8 @@ export function originsOf(
   const quoted = new Set(
     quotes.filter(({ signal, observer }) => signal === 'server-quoted' || !isServer(observer)).map(recordOf),
   );
+  // A call that got no socket failed before it left its machine, whichever node it names.
+  const local = placesOf(timeline.observations.find(['no-socket'], { baseline: true }));
   const called = calledNodes(timeline);
   const origins = new Map<Observation, Node | undefined>();
   for (const incident of episodesOf(lines, AFTERMATH_MS)) {
@@ -49,9 +52,10 @@ export function originsOf(
       [...reports].map(([node, report]) => [node, sourceOf(report, reports, firstHand, timeline)]),
     );
     for (const line of incident) {
+      const isLocal = local.has(placeOf(line)) && !quoted.has(recordOf(line));
       // The source may be a proxy that relays the error in turn.
       const source = sources.get(line.observer);
-      origins.set(line, source && (sources.get(source) ?? source));
+      origins.set(line, isLocal ? line.observer : source && (sources.get(source) ?? source));
     }
   }
   return origins;

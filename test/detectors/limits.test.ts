@@ -32,6 +32,19 @@ describeDetector(limits, {
       },
     },
     {
+      name: 'the client that gets no socket, not the server that it calls',
+      pattern: 'connection-exhaustion',
+      culprits: ['api'],
+      startS: 45,
+      logs: {
+        'postgres.log': database(),
+        'api.log': app(
+          'api',
+          every(1, 45, 75, 'error "dial tcp postgres:5432: socket: too many open files"'),
+        ),
+      },
+    },
+    {
       name: 'one line without a timestamp',
       pattern: 'connection-exhaustion',
       startS: undefined,
