@@ -270,7 +270,7 @@ findings:
       lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
       over: read the kernel and kubelet logs of <node> at <time>
   log-stopped:
-    score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.2 }
+    score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.28 }
     title:
       - <resumed?><node> was down for about <duration>
       - <node> stopped logging and did not come back

@@ -244,17 +244,18 @@ findings:
       noticedLate: 0.2
       severalPeers: 0.26
       timeouts: 0.16
-      lostTime: 0.22
+      lostTime: 0.32
       backlog: 0.15
       foundClosed: 0.15
       replaced: 0.05
-      lostOthersFirst: -0.2
+      lostOthersFirst: -0.22
       stillUnreachable: -0.16
       starting: -0.16
       refused: -0.2
       connectTimeouts: -0.35
       noRoute: -0.25
       peersSilentToo: -0.15
+      otherFault: -0.12
     title:
       - <isConfirmed?><node> was paused for about <duration>
       - <node> was paused or unreachable for about <duration>
@@ -276,19 +277,20 @@ findings:
       base: -0.15
       unusualGap: 0.12
       long: 0.3
-      lostTime: 0.35
+      lostTime: 0.42
       backlog: 0.15
-      replaced: 0.12
-      falseTimeout: 0.22
-      wholeCluster: 0.28
+      replaced: 0.16
+      falseTimeout: 0.2
+      wholeCluster: 0.35
       peersWorking: 0.14
       peersBusier: 0.08
       othersTimedOut: 0.15
       waiting: -0.1
       otherFault: -0.24
       errorsBefore: -0.08
-      lostOthersFirst: -0.13
+      lostOthersFirst: -0.2
       stillUnreachable: -0.06
+      peersSilentToo: -0.08
       starting: -0.1
     title:
       - <isConfirmed?><node> was paused for about <duration>
@@ -307,11 +309,11 @@ findings:
   shared:
     score:
       base: 0.05
-      clients: 0.08
+      clients: 0.15
       long: 0.15
       backlog: 0.18
       timeouts: 0.1
-      oneServer: 0.1
+      oneServer: 0.14
       othersWorking: -0.25
       otherFault: -0.25
     title:

@@ -16,16 +16,8 @@ import { reportedMs } from '../timeline/downtime.ts';
 import { endOf, episodesOf } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
-import {
-  type Candidate,
-  cite,
-  citeAll,
-  citeFact,
-  citeLine,
-  type Detector,
-  ramp,
-  WEIGHT,
-} from './detector.ts';
+import { type Candidate, cite, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
+import { fromFact } from './fact-candidate.ts';
 
 /** A wrong clock: timestamps that jump, offsets between nodes, or software that reports a difference. */
 export const clockSkew: Detector = {
@@ -149,14 +141,7 @@ function temporaryOffset(timeline: ClusterTimeline, fact: FactOf<'clock-offset'>
     {
       pattern: 'clock-skew',
       message: { id: 'offset', data: { offsetMs, other: fact.other, pairs: fact.pairs } },
-      culprits: [node],
-      affected: [],
-      interval: { startMs, endMs },
-      evidence: citeFact(fact, WEIGHT.key),
-      pairs: fact.contrasts?.map(([one, other]) => [
-        { ...one, note: 'on one clock' },
-        { ...other, note: 'the same ID on another clock' },
-      ]),
+      ...fromFact(fact, ['on one clock', 'on another clock, same ID as']),
       features: {
         large: ramp(offsetMs, CLOCK_TOLERANCE_MS, AFTERMATH_MS),
         waiting: isSlower ? 1 : ramp(waits.length, 1, 5),

@@ -3,8 +3,14 @@ import { AFTERMATH_MS, type Interval, MIN_OUTAGE_MS, TIMEOUT_MS } from '../../ev
 import { distinct } from '../../statistics/collections.ts';
 import { reportedMs, showsLostTime } from '../../timeline/downtime.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { type Candidate, citeAll, citeLine, type EvidenceLine, ramp, WEIGHT } from '../detector.ts';
-import { contextFeatures, ownFeatures, reportFeatures, unattributedTimeouts } from './silence-features.ts';
+import { type Candidate, citeAll, citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
+import {
+  contextFeatures,
+  ownFeatures,
+  reportFeatures,
+  successorOf,
+  unattributedTimeouts,
+} from './silence-features.ts';
 import { between, type Silence, silencesOf } from './silences.ts';
 import { sharedStalls, statedStalls } from './stalls.ts';
 
@@ -38,8 +44,8 @@ function explanationsOf(timeline: ClusterTimeline, silence: Silence): Candidate[
   const { lostTime, backlog, lostOthersFirst, stillUnreachable } = own;
   const { refused, connectTimeouts, noRoute, timeouts } = others;
   const crash = propose('node-crash', 'log-stopped', {
-    refused: ramp(reports.filter(({ line }) => line.signal === 'connection-refused').length, 0.5, 3),
-    closedFirst: reports[0]?.line.signal === 'connection-reset',
+    refused,
+    closedFirst: reports[0]?.kind === 'closed',
     timeouts,
     resumed: endMs !== undefined,
   });
@@ -65,6 +71,7 @@ function candidateOf(
   const noticed =
     reports.length > 0 ? reports.map(({ line }) => line) : unattributedTimeouts(timeline, silence);
   const observers = distinct(noticed.map(({ observer }) => observer));
+  const election = successorOf(timeline, silence)?.lines.slice(0, 1) ?? [];
   const lostMs = onResume.filter(showsLostTime).map(reportedMs)[0];
   const isConfirmed = features.lostTime === true || features.replaced === true;
   return {
@@ -75,10 +82,16 @@ function candidateOf(
     },
     culprits: [node],
     affected: observers,
-    ...timesOf(silence, noticed[0], lostMs),
-    evidence: [...citeGap(silence), ...citeAll(noticed, WEIGHT.supporting), ...citeLateReports(silence)],
+    ...timesOf(silence, noticed[0] ?? election[0], lostMs),
+    evidence: [
+      ...citeGap(silence),
+      ...citeAll(noticed, WEIGHT.supporting),
+      ...citeAll(election, WEIGHT.supporting),
+      ...citeLateReports(silence),
+    ],
     features,
     caveats: {
+      ambiguous: pattern === 'process-pause' && !isConfirmed && features.severalPeers !== true,
       mayBePlanned:
         noticed.length === 0 && endMs !== undefined && !onResume.some(({ tone }) => tone === 'bad'),
     },

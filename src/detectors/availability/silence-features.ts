@@ -11,6 +11,8 @@ import {
 } from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
 import { BIN_MS, showsLostTime } from '../../timeline/downtime.ts';
+import type { LeaderTerm } from '../../timeline/leadership.ts';
+import type { LossKind } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { ramp } from '../detector.ts';
@@ -29,7 +31,10 @@ const OTHER_FAULTS = [
   'auth-failure',
   'lock-wait',
   'deadlock',
+  'pool-exhausted',
 ];
+/** Reports that say that no answer came, not only that something failed. */
+const UNANSWERED = [...TIMED_OUT, 'member-suspected', 'member-removed'];
 /** Peers that log this share of their usual rate, and at least this many lines, still have work. */
 const WORKING = { share: 0.8, lines: 5 };
 /** Peers took over a node's work if together they log this share of its rate more than before. */
@@ -47,15 +52,18 @@ export function ownFeatures(timeline: ClusterTimeline, silence: Silence) {
     long: ramp(endMs - startMs, REACTION_MS, QUIET_GAP_MS),
     lostTime: onResume.some(showsLostTime),
     backlog: backlogOf(timeline, silence),
-    replaced: hasAny(onResume, REPLACED),
+    replaced:
+      hasAny(onResume, REPLACED) ||
+      (successorOf(timeline, silence) !== undefined && hasAny(onResume, LEADERLESS)),
     // A node that is cut off notices before it runs out of work; a paused one has no chance to.
     lostOthersFirst:
       between(outbound, startMs - TIMEOUT_MS, startMs + BIN_MS).length > 0 ||
-      logged([...LEADERLESS, ...TIMED_OUT], startMs - REACTION_MS, startMs + BIN_MS),
+      logged([...LEADERLESS, ...TIMED_OUT], startMs - MIN_OUTAGE_MS, startMs + BIN_MS),
     // A pause is over with the node's first line.
     stillUnreachable:
       between(inbound, ...later).length + between(outbound, ...later).length > 0 ||
       logged(LEADERLESS, ...later),
+    peersSilentToo: silence.resumedWith.some((other) => arePeers(other.node, node)),
     starting: (incarnations.get(node) ?? []).some(
       (one) => one.startLine !== undefined && Math.abs(endMs - one.startMs) < SETTLE_MS,
     ),
@@ -64,25 +72,25 @@ export function ownFeatures(timeline: ClusterTimeline, silence: Silence) {
 
 /** How the other nodes failed to reach it. The host of a paused process still accepts connections for it. */
 export function reportFeatures(timeline: ClusterTimeline, silence: Silence) {
-  const { node, startMs, endMs = timeline.endMs, reports, onResume, resumedWith } = silence;
-  const lines = reports.map(({ line }) => line);
+  const { node, startMs, endMs = timeline.endMs, reports, onResume } = silence;
+  const count = (...kinds: LossKind[]): number => reports.filter(({ kind }) => kinds.includes(kind)).length;
   const range = { fromMs: startMs - SAME_MOMENT_MS, toMs: endMs + SAME_MOMENT_MS };
-  const unanswered = lines.filter(({ signal }) =>
-    [...TIMED_OUT, 'member-suspected', 'member-removed'].includes(signal),
-  );
+  const peers = distinct(reports.map(({ observer }) => observer)).filter((one) => arePeers(one, node));
+  const unanswered = reports.filter(({ line }) => UNANSWERED.includes(line.signal));
   return {
     // If a link fails, the timers at both ends expire at about the same time.
-    noticedLate: ramp(endMs - (lines[0]?.timeMs ?? endMs), RESUME_MS, SETTLE_MS),
-    severalPeers:
-      distinct(reports.map(({ observer }) => observer)).filter((one) => arePeers(one, node)).length > 1,
-    timeouts: unanswered.length / Math.max(1, lines.length),
+    noticedLate: ramp(endMs - (reports[0]?.timeMs ?? endMs), RESUME_MS, SETTLE_MS),
+    severalPeers: peers.length > 1,
+    timeouts: unanswered.length / reports.length,
     foundClosed: hasAny(onResume, ['connection-reset']),
-    refused: hasAny(lines, ['connection-refused']),
-    connectTimeouts: timeline.observations.has(['connect-unanswered'], { subject: node, ...range }),
+    refused: ramp(count('refused'), 0.5, 3),
+    connectTimeouts:
+      count('connect-timeout') > 0 ||
+      timeline.observations.has(['connect-unanswered'], { subject: node, ...range }),
     noRoute:
-      hasAny(lines, ['no-route']) ||
+      count('no-route') > 0 ||
       timeline.observations.has(['no-route', 'link-down'], { observer: node, ...range }),
-    peersSilentToo: resumedWith.some((other) => arePeers(other.node, node)),
+    otherFault: timeline.observations.has(OTHER_FAULTS, range),
   };
 }
 
@@ -125,6 +133,17 @@ export function contextFeatures(timeline: ClusterTimeline, silence: Silence) {
       downtime.some((other) => other.kind === 'exit' && overlap(other, silence)),
     waiting: silence.waitsFor.length > 0,
   };
+}
+
+/** The term of the peer that took the lead from a node during its gap, well before the node noticed. */
+export function successorOf(
+  { leadership }: ClusterTimeline,
+  { node, startMs, endMs }: Silence,
+): LeaderTerm | undefined {
+  const terms = leadership.terms.filter(({ leader }) => leader.cluster === node.cluster);
+  const current = terms.findLastIndex((term) => term.startMs <= startMs + BIN_MS);
+  const next = terms[current]?.leader === node ? terms[current + 1] : undefined;
+  return next && next.leader !== node && next.startMs < (endMs ?? Infinity) - REACTION_MS ? next : undefined;
 }
 
 /** The timeouts that other nodes logged during a gap without saying what they waited for. */
