@@ -280,7 +280,7 @@ findings:
       lostTime: 0.42
       backlog: 0.15
       replaced: 0.16
-      falseTimeout: 0.2
+      falseTimeout: 0.3
       wholeCluster: 0.35
       peersWorking: 0.14
       peersBusier: 0.08

@@ -191,7 +191,9 @@ function reportedDifferences(timeline: ClusterTimeline, stepped: ReadonlySet<Nod
           features: {
             repeated: ramp(lines.length, 1, 6),
             specific: offsetMs !== undefined || lines.some(({ subjects }) => subjects.length > 0),
-            delayed: lines.every((line) => wasDelayed(timeline, line)),
+            delayed: [lines[0], lines.at(-1)].every(
+              (line) => line !== undefined && wasDelayed(timeline, line),
+            ),
             widespread: new Set(suspects.values()).size > 2,
             otherStepped: stepped.size > 0 && !stepped.has(node),
           },

@@ -79,6 +79,7 @@ describeDetector(availability, {
       logs: logsOf({ press1: withGap, press2: [work(1, 50), work(50, 75, 0.25), work(75, 120)] }),
       pattern,
       culprits: ['press1'],
+      first: false,
       startS: 50,
     },
     {

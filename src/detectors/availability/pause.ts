@@ -4,13 +4,7 @@ import { distinct } from '../../statistics/collections.ts';
 import { reportedMs, showsLostTime } from '../../timeline/downtime.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { type Candidate, citeAll, citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
-import {
-  contextFeatures,
-  ownFeatures,
-  reportFeatures,
-  successorOf,
-  unattributedTimeouts,
-} from './silence-features.ts';
+import { contextFeatures, ownFeatures, reportFeatures, successorOf } from './silence-features.ts';
 import { between, type Silence, silencesOf } from './silences.ts';
 import { sharedStalls, statedStalls } from './stalls.ts';
 
@@ -68,8 +62,7 @@ function candidateOf(
   { pattern, id, features }: { pattern: string; id: string; features: Candidate['features'] },
 ): Candidate {
   const { node, startMs, endMs, reports, onResume, waitsFor } = silence;
-  const noticed =
-    reports.length > 0 ? reports.map(({ line }) => line) : unattributedTimeouts(timeline, silence);
+  const noticed = reports.length > 0 ? reports.map(({ line }) => line) : silence.timeouts;
   const observers = distinct(noticed.map(({ observer }) => observer));
   const election = successorOf(timeline, silence)?.lines.slice(0, 1) ?? [];
   const lostMs = onResume.filter(showsLostTime).map(reportedMs)[0];

@@ -20,19 +20,6 @@ import { between, REPLACED, RESUME_MS, type Silence, TIMER_EXPIRED } from './sil
 
 // A paused process and one that is cut off are both silent and unreachable. These features tell them apart.
 
-/** Errors that stop a node's work, or that of its callers, while its process runs. */
-const OTHER_FAULTS = [
-  'connections-exhausted',
-  'no-space',
-  'out-of-memory',
-  'disk-error',
-  'panic',
-  'tls-failure',
-  'auth-failure',
-  'lock-wait',
-  'deadlock',
-  'pool-exhausted',
-];
 /** Reports that say that no answer came, not only that something failed. */
 const UNANSWERED = [...TIMED_OUT, 'member-suspected', 'member-removed'];
 /** Peers that log this share of their usual rate, and at least this many lines, still have work. */
@@ -90,7 +77,7 @@ export function reportFeatures(timeline: ClusterTimeline, silence: Silence) {
     noRoute:
       count('no-route') > 0 ||
       timeline.observations.has(['no-route', 'link-down'], { observer: node, ...range }),
-    otherFault: timeline.observations.has(OTHER_FAULTS, range),
+    otherFault: silence.hasOtherErrors,
   };
 }
 
@@ -114,7 +101,7 @@ export function contextFeatures(timeline: ClusterTimeline, silence: Silence) {
     peersBusier:
       silence.downtime !== undefined &&
       extraRate > rateOf(timeline, node, startMs - QUIET_GAP_MS, startMs) * TAKEN_OVER_SHARE,
-    othersTimedOut: unattributedTimeouts(timeline, silence).length > 0,
+    othersTimedOut: silence.timeouts.length > 0,
     // It gives up on a node that is there: its own timer was late.
     falseTimeout: between(outbound, resuming.fromMs, resuming.toMs).some(({ subject }) =>
       observations.has(RECONNECTED, { ...resuming, subject }),
@@ -129,8 +116,7 @@ export function contextFeatures(timeline: ClusterTimeline, silence: Silence) {
       .find('any', { observer: node, fromMs: startMs - REACTION_MS, toMs: startMs + BIN_MS })
       .some(({ tone }) => tone === 'bad'),
     otherFault:
-      observations.has(OTHER_FAULTS, { fromMs: startMs - MIN_OUTAGE_MS, toMs: endMs + BIN_MS }) ||
-      downtime.some((other) => other.kind === 'exit' && overlap(other, silence)),
+      silence.hasOtherErrors || downtime.some((other) => other.kind === 'exit' && overlap(other, silence)),
     waiting: silence.waitsFor.length > 0,
   };
 }
@@ -144,16 +130,6 @@ export function successorOf(
   const current = terms.findLastIndex((term) => term.startMs <= startMs + BIN_MS);
   const next = terms[current]?.leader === node ? terms[current + 1] : undefined;
   return next && next.leader !== node && next.startMs < (endMs ?? Infinity) - REACTION_MS ? next : undefined;
-}
-
-/** The timeouts that other nodes logged during a gap without saying what they waited for. */
-export function unattributedTimeouts(
-  { observations, endMs: lastMs }: ClusterTimeline,
-  { node, startMs, endMs = lastMs }: Silence,
-): Observation[] {
-  return observations
-    .find(TIMED_OUT, { fromMs: startMs + SAME_MOMENT_MS, toMs: endMs - SAME_MOMENT_MS })
-    .filter(({ observer, subjects }) => observer !== node && subjects.length === 0);
 }
 
 /**

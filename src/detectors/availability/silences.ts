@@ -1,4 +1,5 @@
 import { firstFrom, type Observation } from '../../evidence/observation.ts';
+import { TIMED_OUT } from '../../evidence/signal-groups.ts';
 import { type Interval, MIN_OUTAGE_MS, SAME_MOMENT_MS } from '../../evidence/time.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import { BIN_MS, isRestartOrShutdown, LOST_TIME, type SilentDowntime } from '../../timeline/downtime.ts';
@@ -17,6 +18,10 @@ export interface Gap extends Interval {
 export interface Silence extends Gap {
   /** The contact losses that other nodes reported about it during the gap. */
   readonly reports: readonly ContactLoss[];
+  /** The first timeouts that other nodes logged during the gap without saying what they waited for. */
+  readonly timeouts: readonly Observation[];
+  /** Some node logged an error of another kind that stops work, just before the gap or during it. */
+  readonly hasOtherErrors: boolean;
   /** What it logged right after the gap. */
   readonly onResume: readonly Observation[];
   /** All contact losses about the node and by the node, at any time. */
@@ -44,10 +49,24 @@ export const TIMER_EXPIRED: readonly string[] = [
   'leader-lost',
   'election-started',
 ];
+/** Errors that stop a node's work, or that of its callers, while its process runs. */
+const OTHER_FAULTS = [
+  'connections-exhausted',
+  'no-space',
+  'out-of-memory',
+  'disk-error',
+  'panic',
+  'tls-failure',
+  'auth-failure',
+  'lock-wait',
+  'deadlock',
+  'pool-exhausted',
+];
 /** A resumed process logs what it finds within this time. */
 export const RESUME_MS = 1_500;
-/** A few peers or callees show as much as hundreds. */
+/** Limits on the work for each gap. A few peers or callees show as much as hundreds. */
 const MAX_COMPARED = 8;
+const MAX_LISTED = 64;
 
 /**
  * The gaps in which a node may have been paused: its silent downtime, and the ordinary gaps of a sparse log during which
@@ -69,6 +88,8 @@ export function silencesOf(timeline: ClusterTimeline): Silence[] {
   const ends = gaps
     .map((gap) => ({ gap, timeMs: gap.endMs ?? Infinity }))
     .sort((a, b) => a.timeMs - b.timeMs);
+  const timeouts = observations.find(TIMED_OUT).filter(({ subjects }) => subjects.length === 0);
+  const errors = observations.find(OTHER_FAULTS);
   return gaps.map((gap) => {
     const { node, startMs, endMs = Infinity } = gap;
     const lossesAbout = (subject: Node): ContactLoss[] =>
@@ -79,13 +100,17 @@ export function silencesOf(timeline: ClusterTimeline): Silence[] {
     return {
       ...gap,
       reports: lossesAbout(node),
+      timeouts: between(timeouts, startMs + SAME_MOMENT_MS, endMs - SAME_MOMENT_MS, MAX_LISTED).filter(
+        ({ observer }) => observer !== node,
+      ),
+      hasOtherErrors: between(errors, startMs - MIN_OUTAGE_MS, endMs + BIN_MS, 1).length > 0,
       onResume: observations.find('any', { observer: node, fromMs: endMs - BIN_MS, toMs: endMs + RESUME_MS }),
       inbound: bySubject.get(node) ?? [],
       outbound: byObserver.get(node) ?? [],
       peers: (clusters.get(node.cluster) ?? []).slice(0, MAX_COMPARED).filter((peer) => peer !== node),
-      resumedWith: between(ends, endMs - 2 * BIN_MS, endMs + 2 * BIN_MS)
-        .slice(0, MAX_COMPARED ** 2)
-        .flatMap((other) => (other.gap.node === node ? [] : other.gap)),
+      resumedWith: between(ends, endMs - 2 * BIN_MS, endMs + 2 * BIN_MS, MAX_LISTED).flatMap((other) =>
+        other.gap.node === node ? [] : other.gap,
+      ),
       waitsFor: [...(dependencies.get(node) ?? [])].slice(0, MAX_COMPARED).filter(wasUnavailable),
     };
   });
@@ -135,6 +160,8 @@ export function between<T extends { readonly timeMs: number }>(
   items: readonly T[],
   fromMs: number,
   toMs: number,
+  limit = Infinity,
 ): T[] {
-  return items.slice(firstFrom(items, fromMs), firstFrom(items, toMs + 1));
+  const first = firstFrom(items, fromMs);
+  return items.slice(first, Math.min(first + limit, firstFrom(items, toMs + 1)));
 }
