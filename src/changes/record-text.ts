@@ -1,7 +1,7 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Pending } from '../facts/pending-record.ts';
 import { createEvent } from '../logs/formats/format.ts';
-import { roleOfKey } from '../logs/formats/json-keys.ts';
+import { roleOfKey } from '../logs/formats/json/keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import { maskFields } from '../safety/mask-fields.ts';
 import { isSecretField, maskSecrets } from '../safety/mask-secrets.ts';

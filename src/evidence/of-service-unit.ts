@@ -1,4 +1,4 @@
-import { readUnitMessage, type UnitEvent } from '../logs/formats/unit-message.ts';
+import { readUnitMessage, type UnitEvent } from '../logs/formats/text/systemd.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import { SYSTEMD } from '../scan/programs.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';

@@ -1,5 +1,5 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
-import { isMereHeader } from '../logs/formats/is-mere-header.ts';
+import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 
 /** One line that was seen. `text` is a verbatim part of it, at most 800 characters. */
 export interface Excerpt {
@@ -48,7 +48,7 @@ export type Spot = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
 
 /** Remembers a record by its first line, or by its second where the first is only a header. Of a long one the beginning is kept. */
 export function excerptOf(file: string, event: Spot): Excerpt {
-  const message = isMereHeader(event) ? event.rest?.[0] : undefined;
+  const message = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
   return message === undefined
     ? makeExcerpt(file, event.line, event.timeMs, event.raw)
     : makeExcerpt(file, lineIn(event, 1), event.timeMs, message);

@@ -1,5 +1,5 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
-import { isMereHeader } from '../logs/formats/is-mere-header.ts';
+import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 import { thrownIn } from './thrown-in.ts';
 
@@ -17,7 +17,7 @@ export function furtherLines(file: string, event: LogEvent): FurtherLine[] {
   const { rest = [], timeMs } = event;
   const thrown = thrownIn(event);
   const lines: FurtherLine[] = [];
-  for (let i = isMereHeader(event) ? 1 : 0; i < rest.length && lines.length < MOST; i++) {
+  for (let i = hasMessageOnNextLine(event) ? 1 : 0; i < rest.length && lines.length < MOST; i++) {
     const text = rest[i] ?? '';
     if (thrown === undefined ? AT_MARGIN.test(text) : text === thrown)
       lines.push({

@@ -1,5 +1,5 @@
 import { type LogEvent, lineIn } from '../logs/event.ts';
-import { isMereHeader } from '../logs/formats/is-mere-header.ts';
+import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import type { Spot } from './excerpt.ts';
 
 /** What is read of a record. */
@@ -17,7 +17,7 @@ export interface Pending {
 /** A copy of a record, to be kept; of one whose first line is only a header, the second. */
 export function pendingOf(event: Row & Spot, file: string): Pending {
   const { timeMs, message, fields } = event;
-  const second = isMereHeader(event) ? event.rest?.[0] : undefined;
+  const second = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
   const [line, raw] = second === undefined ? [event.line, event.raw] : [lineIn(event, 1), second];
   return { event: { line, timeMs, raw, message, fields }, file };
 }

@@ -1,5 +1,5 @@
 import type { FileTiming, LogEvent } from '../logs/event.ts';
-import { isMereHeader } from '../logs/formats/is-mere-header.ts';
+import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
 import type { Excerpt } from './excerpt.ts';
@@ -136,7 +136,7 @@ export class Strand {
     last.timeMs = timeMs;
     last.line = event.line;
     last.raw.hold(event);
-    last.message = isMereHeader(event) ? excerptOf(this.file, event) : undefined;
+    last.message = hasMessageOnNextLine(event) ? excerptOf(this.file, event) : undefined;
     last.format = event.format;
     this.#foreign = 0;
   }

@@ -1,9 +1,9 @@
 import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
-import { END_BYTES, headOf, tailOf } from './formats/file-ends.ts';
-import type { FormatContext } from './formats/format.ts';
-import { marginOf } from './formats/margin-of.ts';
-import { settleYear } from './formats/settle-year.ts';
+import { type FormatContext } from './formats/format.ts';
+import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
+import { detectMargin, inferYear } from './formats/probe/tail.ts';
+import { readLine } from './formats/registry.ts';
 import { DAY_MS } from './times/calendar.ts';
 import type { FileDateOrders } from './times/numeric-date.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
@@ -23,9 +23,9 @@ export function createContext(
   dateOrders?: FileDateOrders,
 ): FormatContext {
   const time = new TimestampParser({ timezone, latestMs: writtenMs + DAY_MS, dateOrders });
-  const context: FormatContext = { time, writtenMs, depth: 0, continues: false };
-  context.margin = marginOf(tail, context);
-  settleYear(tail, context);
+  const context: FormatContext = { time, writtenMs, depth: 0, continues: false, readLine };
+  context.margin = detectMargin(tail, context);
+  inferYear(tail, context);
   return context;
 }
 
@@ -36,10 +36,10 @@ export function writtenMsOf(file: LogFile, nowMs: number = Date.now()): number {
 
 /** The whole lines at both ends of a file. Undefined for compressed files, which have to be decoded from the start. */
 export function linesAtEnds(file: LogFile): string[] | undefined {
-  const tail = tailOf(file);
+  const tail = fileTail(file);
   if (tail === '') return undefined;
   if (file.bytes <= END_BYTES) return tail.split('\n');
-  const lines = headOf(file).split('\n');
+  const lines = fileHead(file).split('\n');
   return [...(lines.length > 1 ? lines.slice(0, -1) : lines), ...tail.split('\n').slice(1)];
 }
 

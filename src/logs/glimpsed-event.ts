@@ -1,6 +1,6 @@
 import type { FileTiming, Level, LogEvent } from './event.ts';
-import { isObject } from './formats/json.ts';
-import { JsonValues } from './formats/json-layouts.ts';
+import { JsonValues } from './formats/json/layouts.ts';
+import { isObject } from './formats/json/parse.ts';
 
 /** What lines of one shape have in common. */
 export interface LineHead {

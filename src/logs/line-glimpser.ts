@@ -1,4 +1,4 @@
-import type { FormatContext } from './formats/format.ts';
+import { type FormatContext } from './formats/format.ts';
 import type { GlimpsedEvent } from './glimpsed-event.ts';
 
 /** Reads lines of kinds that are known well in short: who wrote them and when, and nothing else. */

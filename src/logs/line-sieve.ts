@@ -1,7 +1,7 @@
 import type { LineTaker } from './files/line-splitter.ts';
-import type { FormatContext } from './formats/format.ts';
-import type { RecordJoiner } from './formats/join-records.ts';
-import { isPartialCriLine } from './formats/partial-lines.ts';
+import { isPartialCriLine } from './formats/envelopes/partial-lines.ts';
+import { type FormatContext } from './formats/format.ts';
+import { type RecordJoiner } from './formats/records/joiner.ts';
 import type { GlimpsedEvent } from './glimpsed-event.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 

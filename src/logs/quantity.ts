@@ -1,4 +1,4 @@
-import { isDigit } from './formats/text.ts';
+import { isDigit } from './formats/text/chars.ts';
 import { codeAt } from './times/code-at.ts';
 
 /** A number with its unit; durations in milliseconds, sizes in bytes. */

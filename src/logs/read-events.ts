@@ -2,10 +2,10 @@ import { type EventReceiver, type FileReport, type LogEvent, type LogFile, samen
 import { createContext, writtenMsOf } from './file-context.ts';
 import { isUnterminated, type LineTaker } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
-import { END_BYTES, headOf, tailOf } from './formats/file-ends.ts';
-import type { FormatContext } from './formats/format.ts';
-import { createRecordJoiner, type RecordJoiner } from './formats/join-records.ts';
-import { oversizedWarnings } from './formats/partial-lines.ts';
+import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
+import { type FormatContext } from './formats/format.ts';
+import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
+import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
 import type { LineGlimpser } from './line-glimpser.ts';
 import { LineSieve } from './line-sieve.ts';
 import { RecordLines, readTableHeader } from './record-lines.ts';
@@ -45,7 +45,7 @@ export async function readEvents(
   }
   const dates = file.dates ?? (await settleDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
-  const context = createContext(tailOf(file), timezone, writtenMsOf(file, options.nowMs), dates);
+  const context = createContext(fileTail(file), timezone, writtenMsOf(file, options.nowMs), dates);
   if (await isDocument(file, options.signal)) context.isDocument = true;
   const onTime = putRight(onEvent, file.clockAheadMs);
   const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
@@ -112,7 +112,7 @@ function putRight(onEvent: EventReceiver, aheadMs: number | undefined): EventRec
 
 /** Whether a file is one long line of JSON, as a search in a log store often gives. */
 async function isDocument(file: LogFile, signal: AbortSignal | undefined): Promise<boolean> {
-  const head = headOf(file);
+  const head = fileHead(file);
   if (!/^\s{0,16}[[{]/.test(head) || head.trimEnd().includes('\n')) return false;
   let lines = 0;
   const count = (text: string): false | undefined => (text.trim() !== '' && ++lines > 1 ? false : undefined);

@@ -1,12 +1,13 @@
 import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
-import type { FormatContext } from './formats/format.ts';
-import { closesBlock, openingIndent, opensList } from './formats/json-block.ts';
-import { SecretPairs } from './formats/secret-names.ts';
-import { findHeader, isHeadComplete, type TableHeader, unknownTableWarning } from './formats/table-header.ts';
-import { maskSecretCells, TableRows } from './formats/table-rows.ts';
-import { skipSpaces } from './formats/text.ts';
-import { isW3cDirective, w3cHeaderOf } from './formats/w3c-log.ts';
+import { type FormatContext } from './formats/format.ts';
+import { closesBlock, openingIndent, opensList } from './formats/records/json-block.ts';
+import { type TableHeader } from './formats/tables/columns.ts';
+import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
+import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
+import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
+import { skipSpaces } from './formats/text/chars.ts';
+import { SecretPairs } from './formats/text/secrets.ts';
 
 /** Takes the lines of one record, or a line of it, and the number of the first. */
 type TextReceiver = (text: string, line: number) => boolean;
@@ -115,7 +116,7 @@ export class RecordLines {
     if (this.#rows !== undefined) return this.#rows.push(text, line);
     if (text.length === 0 || text.charCodeAt(0) !== HASH) return this.#give(text, line);
     const context = this.#context;
-    const header = w3cHeaderOf(text, line);
+    const header = parseW3cHeader(text, line);
     if (header !== undefined) context.columns = header;
     return header !== undefined || isW3cDirective(text) || this.#give(text, line);
   }
@@ -142,7 +143,7 @@ export async function readTableHeader(file: LogFile): Promise<TableHeader | unde
     head.push(text);
     return isHeadComplete(head) ? false : undefined;
   });
-  return findHeader(head, file.name) ?? head.flatMap((text, i) => w3cHeaderOf(text, i + 1) ?? [])[0];
+  return findHeader(head, file.name) ?? head.flatMap((text, i) => parseW3cHeader(text, i + 1) ?? [])[0];
 }
 
 /** Lines from the last to the first; those of a JSON object that is printed over several stay in their order. */

@@ -1,9 +1,9 @@
 import type { LogFile } from './event.ts';
 import { createContext, END_LINES, firstLines, linesAtEnds, writtenMsOf } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
-import { tailOf } from './formats/file-ends.ts';
-import { createRecordJoiner } from './formats/join-records.ts';
-import { timesIn } from './formats/times-in.ts';
+import { fileTail } from './formats/probe/file-ends.ts';
+import { recordTimes } from './formats/probe/tail.ts';
+import { createRecordJoiner } from './formats/records/joiner.ts';
 import { RecordLines } from './record-lines.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { DateEvidence, preferring, type Reading } from './times/date-evidence.ts';
@@ -136,7 +136,7 @@ interface Survey {
 
 /** Parses lines as records, so that dates in messages are not taken for evidence. */
 function createSurvey(file: LogFile, writtenMs: number): Survey {
-  const context = createContext(tailOf(file), 'UTC', writtenMs);
+  const context = createContext(fileTail(file), 'UTC', writtenMs);
   const joiner = createRecordJoiner(context, () => undefined);
   const parse = (text: string, line: number): boolean => {
     current = text;
@@ -190,8 +190,8 @@ function followOtherLogs(choices: readonly Choice[], timesMs: readonly number[])
 async function timesOf(files: readonly LogFile[], { signal, nowMs }: SettleOptions): Promise<number[]> {
   const timesMs: number[] = [];
   for (const file of files) {
-    const context = createContext(tailOf(file), 'UTC', writtenMsOf(file, nowMs));
-    const times = timesIn(linesAtEnds(file) ?? (await firstLines(file, signal)), context);
+    const context = createContext(fileTail(file), 'UTC', writtenMsOf(file, nowMs));
+    const times = recordTimes(linesAtEnds(file) ?? (await firstLines(file, signal)), context);
     if (!context.time.sawDateless) timesMs.push(...times.slice(0, 1), ...times.slice(-1));
   }
   return timesMs;

@@ -1,9 +1,8 @@
 import type { LogFile } from './event.ts';
-import { END_BYTES, headOf, tailOf } from './formats/file-ends.ts';
-import type { FormatContext } from './formats/format.ts';
-import { marginOf } from './formats/margin-of.ts';
-import { settleYear } from './formats/settle-year.ts';
-import { timesIn } from './formats/times-in.ts';
+import { type FormatContext } from './formats/format.ts';
+import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
+import { detectMargin, inferYear, recordTimes } from './formats/probe/tail.ts';
+import { readLine } from './formats/registry.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
 import { fixedZone, minutesOfZones } from './times/zones.ts';
@@ -44,7 +43,7 @@ export function settleZones(files: readonly LogFile[]): LogFile[] {
 }
 
 function spanOf(file: LogFile): Span | undefined {
-  const tail = tailOf(file);
+  const tail = fileTail(file);
   if (tail === '') return undefined;
   const latestMs = file.modifiedMs + DAY_MS;
   const context: FormatContext = {
@@ -52,12 +51,13 @@ function spanOf(file: LogFile): Span | undefined {
     writtenMs: file.modifiedMs,
     depth: 0,
     continues: false,
+    readLine,
     envelopesAhead: new Set(),
   };
-  context.margin = marginOf(tail, context);
-  settleYear(tail, context);
-  const ends = file.bytes <= END_BYTES ? [tail] : [headOf(file), tail.slice(tail.indexOf('\n') + 1)];
-  const times = ends.flatMap((text) => timesIn(text.split('\n'), context));
+  context.margin = detectMargin(tail, context);
+  inferYear(tail, context);
+  const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
+  const times = ends.flatMap((text) => recordTimes(text.split('\n'), context));
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
   const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };

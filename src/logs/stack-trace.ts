@@ -1,5 +1,5 @@
 import type { LogEvent } from './event.ts';
-import { isPython, linksTraces, pythonErrorIn } from './formats/python-trace.ts';
+import { linksTraces, pythonErrorOffset, startsPythonTrace } from './formats/traces/python.ts';
 
 /** What a stack trace says, without its frames. */
 export interface StackTrace {
@@ -51,7 +51,9 @@ function traceField(fields: object, depth: number): string | undefined {
 }
 
 function summarize(lines: readonly string[]): StackTrace | undefined {
-  const { outer, deepest, frames } = lines.some(isPython) ? pythonChain(lines) : causedByChain(lines);
+  const { outer, deepest, frames } = lines.some(startsPythonTrace)
+    ? pythonChain(lines)
+    : causedByChain(lines);
   if (outer < 0) return undefined;
   const own = frames.filter(isFrame);
   const frame = own.find((line) => !LIBRARY_FRAME.test(line)) ?? own[0];
@@ -74,9 +76,9 @@ interface Chain {
 
 /** Python prints the cause first, and the innermost frame last. */
 function pythonChain(lines: readonly string[]): Chain {
-  const outer = pythonErrorIn(lines);
+  const outer = pythonErrorOffset(lines);
   const link = lines.findIndex(linksTraces);
-  const first = link < 0 ? -1 : pythonErrorIn(lines.slice(0, link));
+  const first = link < 0 ? -1 : pythonErrorOffset(lines.slice(0, link));
   const deepest = first < 0 ? outer : first;
   return { outer, deepest, frames: lines.slice(0, deepest).reverse() };
 }

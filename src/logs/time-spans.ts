@@ -1,8 +1,8 @@
 import type { LogFile } from './event.ts';
 import { createContext, END_LINES, linesAtEnds, writtenMsOf } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
-import { tailOf } from './formats/file-ends.ts';
-import { timesIn } from './formats/times-in.ts';
+import { fileTail } from './formats/probe/file-ends.ts';
+import { recordTimes } from './formats/probe/tail.ts';
 import { readEvents } from './read-events.ts';
 
 /** Plain files up to this size are parsed whole, which is exact however their records are ordered. */
@@ -41,8 +41,8 @@ export async function timeSpansOf(
     };
     const plain = linesAtEnds(file);
     if (plain === undefined || file.bytes > SMALL_BYTES) {
-      const context = createContext(tailOf(file), zone, writtenMsOf(file), file.dates);
-      for (const ms of timesIn(plain ?? (await decodeEnds(file, options)), context))
+      const context = createContext(fileTail(file), zone, writtenMsOf(file), file.dates);
+      for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context))
         add(ms - (file.clockAheadMs ?? 0));
     }
     if (span.startMs > span.endMs) {

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
-import { withoutEscapes } from '../logs/formats/without-escapes.ts';
+import { stripEscapes } from '../logs/formats/text/escapes.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 
@@ -31,7 +31,7 @@ export function readLog(
   matcher: SignalMatcher,
   isBad: (signal: string) => boolean,
 ): LogReading {
-  const { events } = eventsOfText(withoutEscapes(text), { asLines: true });
+  const { events } = eventsOfText(stripEscapes(text), { asLines: true });
   const statements: Statement[] = [];
   const messages: LogReading['messages'] = [];
   const isLevelled = events.some(({ level }) => level !== undefined);

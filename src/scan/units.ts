@@ -1,4 +1,4 @@
-import { readUnitMessage, type UnitEvent, type UnitMessage } from '../logs/formats/unit-message.ts';
+import { readUnitMessage, type UnitEvent, type UnitMessage } from '../logs/formats/text/systemd.ts';
 
 const MAX_UNITS = 2_000;
 /** The last output of a job may be written down after its end. */

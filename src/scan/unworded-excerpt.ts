@@ -1,7 +1,7 @@
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
-import { timeOfLine, unhandledIn } from '../logs/formats/crash.ts';
-import { isMereHeader } from '../logs/formats/is-mere-header.ts';
+import { timeOfLine, unhandledErrorOffset } from '../logs/formats/crash.ts';
+import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { cut, type SignalExcerpt } from './excerpt-log.ts';
 import { quotedOf } from './quoted-of.ts';
@@ -48,7 +48,7 @@ const FATAL_LEVEL = /level(?:=|":")fatal/;
 /** Whether a record is the last of its process: what a runtime prints of an unhandled error, or a fatal one of such a logger. */
 export function endsProcess(event: LogEvent): boolean {
   const { format, level, rest } = event;
-  if (format === 'crash' || (rest !== undefined && unhandledIn(event) !== undefined)) return true;
+  if (format === 'crash' || (rest !== undefined && unhandledErrorOffset(event) !== undefined)) return true;
   return level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test((event.own ?? event).raw));
 }
 
@@ -62,10 +62,10 @@ export function unwordedExcerpt(
   previous: Excerpt | undefined,
 ): SignalExcerpt {
   // Of a crash report its error is quoted, not the place of the throw.
-  const unhandled = signal === CRASH_REPORT ? unhandledIn(event) : undefined;
+  const unhandled = signal === CRASH_REPORT ? unhandledErrorOffset(event) : undefined;
   const timeMs = timeOfLine(event, unhandled ?? 0);
   const own = event.own ?? event;
-  const message = isMereHeader(event) ? own.rest?.[0] : undefined;
+  const message = hasMessageOnNextLine(event) ? own.rest?.[0] : undefined;
   return {
     signal,
     stream: stream.key,

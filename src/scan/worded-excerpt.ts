@@ -1,8 +1,8 @@
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine } from '../logs/formats/crash.ts';
-import { isMereHeader } from '../logs/formats/is-mere-header.ts';
-import { prettyField, TRACING_PRETTY } from '../logs/formats/tracing-pretty.ts';
+import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
+import { prettyField, TRACING_PRETTY } from '../logs/formats/records/tracing-pretty.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import { STARTS } from '../signals/starts.ts';
 import { cut, type SignalExcerpt } from './excerpt-log.ts';
@@ -32,7 +32,10 @@ export function wordedExcerpt(
     timeMs,
     text: cut(inside ?? own.raw),
     quoted: event.own && quotedOf(event, match.lineOffset),
-    head: inside === undefined || (match.lineOffset === 1 && isMereHeader(event)) ? undefined : cut(own.raw),
+    head:
+      inside === undefined || (match.lineOffset === 1 && hasMessageOnNextLine(event))
+        ? undefined
+        : cut(own.raw),
     attrs: event.format === TRACING_PRETTY ? withFields(match, event) : match.attrs,
     wordsEnd: match.end,
     level: event.level,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { JsonLayouts, JsonValues } from '../../src/logs/formats/json-layouts.ts';
+import { JsonLayouts, JsonValues } from '../../src/logs/formats/json/layouts.ts';
 
 function leavesOf(value: unknown): unknown[] {
   if (typeof value === 'object') return Object.values(value ?? {}).flatMap(leavesOf);

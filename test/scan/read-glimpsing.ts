@@ -1,7 +1,8 @@
 import type { LogEvent } from '../../src/logs/event.ts';
 import { LineSplitter } from '../../src/logs/files/line-splitter.ts';
-import type { FormatContext } from '../../src/logs/formats/format.ts';
-import { createRecordJoiner } from '../../src/logs/formats/join-records.ts';
+import { type FormatContext } from '../../src/logs/formats/format.ts';
+import { createRecordJoiner } from '../../src/logs/formats/records/joiner.ts';
+import { readLine } from '../../src/logs/formats/registry.ts';
 import { GlimpsedEvent } from '../../src/logs/glimpsed-event.ts';
 import { LineSieve } from '../../src/logs/line-sieve.ts';
 import { TimestampParser } from '../../src/logs/times/timestamp-parser.ts';
@@ -42,6 +43,7 @@ export function read(
     writtenMs: Date.UTC(2026, 5, 1),
     depth: 0,
     continues: false,
+    readLine,
   };
   const joiner = createRecordJoiner(context, (event) => {
     const { line, timeMs, level, node, pid, raw, format, message, rest, component, fields } = event;

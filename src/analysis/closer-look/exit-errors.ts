@@ -11,7 +11,7 @@ import { EXIT_ERROR_CHARS, type ExitErrors } from '../../explain/explain.ts';
 import type { Excerpt } from '../../facts/excerpt.ts';
 import { errorLine } from '../../logs/error-line.ts';
 import type { LogEvent } from '../../logs/event.ts';
-import { timeOfLine, unhandledIn } from '../../logs/formats/crash.ts';
+import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { Ranked } from '../../ranking/rank.ts';
 import type { Scored } from '../../ranking/score.ts';
@@ -143,7 +143,8 @@ function firstErrors({ node, last: { file } }: LastMoment, records: readonly Log
     if (offset === undefined || weight === undefined) continue;
     const { raw, rest } = event.own ?? event;
     const text = (rest?.[offset - 1] ?? event.message).trim();
-    const isReason = event.fields || givesReason(text) || (offset > 0 && offset === unhandledIn(event));
+    const isReason =
+      event.fields || givesReason(text) || (offset > 0 && offset === unhandledErrorOffset(event));
     if (!isReason || errors.has(shapeOf(text))) continue;
     const quoted = { file, ...quotedOf(event, offset), head: offset > 0 ? raw : undefined };
     errors.set(shapeOf(text), { ...quoted, timeMs: timeOfLine(event, offset), node, weight });

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../../logs/event.ts';
-import { isObject, type JsonObject } from '../../logs/formats/json.ts';
-import { membersOf } from '../../logs/formats/json-members.ts';
+import { findMembers } from '../../logs/formats/json/members.ts';
+import { isObject, type JsonObject } from '../../logs/formats/json/parse.ts';
 import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { shapeOf } from '../../templates/shape.ts';
@@ -168,7 +168,7 @@ function bodyOf(event: LogEvent): string {
 /** The message, then the members that are not part of the header as `key=value`. */
 function structuredBody(event: LogEvent): string {
   const fields = event.fields ?? {};
-  const { time, level, message, node, service, component, pid } = membersOf(fields);
+  const { time, level, message, node, service, component, pid } = findMembers(fields);
   // A record without a message member has its whole line as the message.
   const isWholeLine = event.message.startsWith('{') || event.message === ownLine(event);
   const text = message === undefined && isWholeLine ? '' : event.message;

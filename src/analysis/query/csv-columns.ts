@@ -1,7 +1,7 @@
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { continueCell, opensCell } from '../../logs/formats/table-cells.ts';
-import type { TableHeader } from '../../logs/formats/table-header.ts';
-import { cellsOfRow } from '../../logs/formats/table-rows.ts';
+import { continueCell, opensCell } from '../../logs/formats/tables/cells.ts';
+import { type TableHeader } from '../../logs/formats/tables/columns.ts';
+import { cellsOfRow } from '../../logs/formats/tables/rows.ts';
 import { readTableHeader } from '../../logs/record-lines.ts';
 
 /** The header row of a CSV or TSV file. */

@@ -1,6 +1,6 @@
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
-import { streamOf } from '../../logs/formats/gathered.ts';
+import { streamName } from '../../logs/formats/envelopes/origin.ts';
 import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { settleZones } from '../../logs/settle-zones.ts';
 import type { DateOrder } from '../../logs/times/numeric-date.ts';
@@ -22,7 +22,7 @@ export interface LogSource {
 /** The files of an analysis that was made before, under the names it gave its nodes. */
 export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
   const names = fileNames(analysis.files);
-  const resolve = analysis.resolveNode ?? ((file, event) => streamOf(event) ?? names.get(file.name));
+  const resolve = analysis.resolveNode ?? ((file, event) => streamName(event) ?? names.get(file.name));
   return {
     root: analysis.root,
     files: analysis.files,
@@ -47,7 +47,7 @@ export async function sourceOfPaths(
     files,
     timezone: undefined,
     warnings,
-    nodeOf: (file, event) => streamOf(event) ?? names.get(file.name),
+    nodeOf: (file, event) => streamName(event) ?? names.get(file.name),
   };
 }
 

@@ -1,6 +1,6 @@
 import { scanFields } from '../../facts/text-fields.ts';
 import type { LogEvent } from '../../logs/event.ts';
-import { isObject, type JsonObject, parseJson } from '../../logs/formats/json.ts';
+import { isObject, type JsonObject, parseJson } from '../../logs/formats/json/parse.ts';
 import { layoutOf } from '../../logs/requests/request-in-text.ts';
 import { targetIn } from '../../logs/requests/served-request.ts';
 import { cleanText } from '../../safety/clean-text.ts';

@@ -1,4 +1,4 @@
-import { unquote } from '../../logs/formats/logfmt.ts';
+import { unquote } from '../../logs/formats/text/pairs.ts';
 import { unitOf } from '../../logs/quantity.ts';
 
 /** A key starts a word, so the parameters of a URL (`?status=1`) are not fields. */

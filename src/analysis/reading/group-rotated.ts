@@ -1,5 +1,5 @@
 import type { LogFile } from '../../logs/event.ts';
-import { tailOf } from '../../logs/formats/file-ends.ts';
+import { fileTail } from '../../logs/formats/probe/file-ends.ts';
 import { eventsOfText, readEvents } from '../../logs/read-events.ts';
 import { groupBy } from '../../statistics/collections.ts';
 
@@ -41,7 +41,7 @@ async function oldestFirst(pieces: LogFile[]): Promise<LogFile[]> {
 
 /** The line of a piece at which the last record of the piece before it stands again; 0 where it does not. */
 async function countRepeated(before: LogFile, file: LogFile, firstMs: number): Promise<number> {
-  const tail = Buffer.from(tailOf(before), 'latin1').toString('utf8');
+  const tail = Buffer.from(fileTail(before), 'latin1').toString('utf8');
   const { events } = eventsOfText(tail, {
     nowMs: before.modifiedMs,
     ...(before.dates && { dates: before.dates }),

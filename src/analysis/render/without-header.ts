@@ -1,4 +1,4 @@
-import { roleOfKey } from '../../logs/formats/json-keys.ts';
+import { roleOfKey } from '../../logs/formats/json/keys.ts';
 
 /** A record so short is read at a glance. */
 const SHORT = 160;

@@ -1,4 +1,4 @@
-import { isDigit } from '../../logs/formats/text.ts';
+import { isDigit } from '../../logs/formats/text/chars.ts';
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { RequestTrack } from './request-track.ts';
 

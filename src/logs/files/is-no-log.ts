@@ -1,5 +1,5 @@
 import type { LogFile } from '../event.ts';
-import { headOf } from '../formats/file-ends.ts';
+import { fileHead } from '../formats/probe/file-ends.ts';
 import { isStatusReport } from '../states/status-report.ts';
 
 /** Settings, notes, code and keys, by their ending or by the folder of a support bundle that they are in. */
@@ -18,7 +18,7 @@ const TIMED_SHARE = 0.25;
  */
 export function isNoLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
   if (/\.log$/.test(name) || isStatusReport(file)) return false;
-  const head = headOf(file);
+  const head = fileHead(file);
   if (!OTHER.test(name)) return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;

@@ -1,5 +1,5 @@
 import type { LogFile } from '../event.ts';
-import { END_BYTES, partOf } from '../formats/file-ends.ts';
+import { END_BYTES, filePart } from '../formats/probe/file-ends.ts';
 
 /** Shorter files may hold the same by chance. */
 const MIN_BYTES = 256;
@@ -21,7 +21,7 @@ export function withoutCopies<File extends Sized>(
   const copies = new Set<File>();
   const byBeginning = new Map<string, File[]>();
   for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {
-    const beginning = partOf(file, 0, MIN_BYTES);
+    const beginning = filePart(file, 0, MIN_BYTES);
     if (beginning.length < MIN_BYTES) continue;
     const kept = byBeginning.get(beginning) ?? [];
     if (kept.slice(-MOST_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
@@ -37,5 +37,7 @@ export function withoutCopies<File extends Sized>(
 function isCopy(file: Sized, other: Sized): boolean {
   if (file.bytes !== other.bytes && file.bytes < MIN_BEGINNING) return false;
   const length = Math.min(END_BYTES, file.bytes);
-  return [file.bytes - length, 0].every((from) => partOf(file, from, length) === partOf(other, from, length));
+  return [file.bytes - length, 0].every(
+    (from) => filePart(file, from, length) === filePart(other, from, length),
+  );
 }

@@ -1,6 +1,6 @@
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { COLON, isDigit, requestIn, SPACE } from './text.ts';
+import { COLON, isDigit, SPACE } from './text/chars.ts';
 
 const MAX_PREFIX = 200;
 
@@ -28,14 +28,10 @@ function responseFields(text: string, quote: number): Record<string, unknown> | 
   return { status: Number(match[1]), bytes: match[2] === '-' ? 0 : Number(match[2]) };
 }
 
-/** Reads AWS application load balancers: `https TIME app/name/id client:port ...`. */
-export function readAlb(text: string, context: FormatContext): ReadResult {
-  const type = text.indexOf(' ');
-  if (type < 2 || type > 6 || !isDigit(codeAt(text, type + 1))) return undefined;
-  if (!/^(?:https?|h2|grpcs|wss?|tls)$/.test(text.slice(0, type)) || !context.time.readAt(text, type + 1))
-    return undefined;
-  const start = context.time.end + 1;
-  const end = text.indexOf(' ', start);
-  if (end < 0 || text.indexOf('"') < 0) return undefined;
-  return createEvent('aws-alb', requestIn(text), { timeMs: context.time.ms, node: text.slice(start, end) });
+const TAG = /^\[[a-z]{2,16}\] (?=\S{3,45} \S{1,64} \S{1,64} \[\d)/;
+
+/** Reads requests behind a tag that tells them from other records of their file, as InfluxDB's: `[httpd] 10.0.0.1 - - [15/Jan/2024:10:30:45 +0000] ...`. */
+export function readTaggedAccess(text: string, context: FormatContext): ReadResult {
+  const tag = TAG.exec(text)?.[0];
+  return tag === undefined ? undefined : readAccessLog(text.slice(tag.length), context);
 }

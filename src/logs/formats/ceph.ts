@@ -1,6 +1,8 @@
-import type { LogEvent } from '../event.ts';
+import { type LogEvent } from '../event.ts';
+import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { levelInside } from './level-search.ts';
+import { isLower } from './text/chars.ts';
+import { levelInside } from './text/levels.ts';
 
 const DAEMON = String.raw`(?:mon|osd|mds|mgr|rgw|client)\.[\w-]{1,40}`;
 const OWN = /^ ([0-9a-f]{6,16}) +(-?\d{1,2}) (?=\S)/;
@@ -48,4 +50,14 @@ const REPLAYED = /^ {0,5}-\d{1,5}> \d{4}-[\d:.+TZ -]{15,32} [0-9a-f]{6,16} +\d/;
 /** Whether a line of a dump (`-812> TIME ...`) is of the past, and no error. */
 export function isReplayed(line: string): boolean {
   return REPLAYED.test(line);
+}
+
+/** Ceph's lines go on with a thread in hexadecimal or with a daemon's name. */
+export function readCephLine(text: string, pos: number, context: FormatContext): ReadResult {
+  const c = codeAt(text, pos + 1);
+  const daemon = codeAt(text, pos + 4) === 46 && isLower(c);
+  // The thread is an address: `7f…` on x86, lower under newer kernels, `ffff…` on Arm.
+  return daemon || c === 55 || (c === 102 && codeAt(text, pos + 2) === 102)
+    ? readCeph(text, pos, context)
+    : undefined;
 }

@@ -1,6 +1,6 @@
-import type { Level, LogEvent } from '../event.ts';
-import type { TimestampParser } from '../times/timestamp-parser.ts';
-import type { TableHeader } from './table-header.ts';
+import { type Level, type LogEvent } from '../event.ts';
+import { type TimestampParser } from '../times/timestamp-parser.ts';
+import { type TableHeader } from './tables/columns.ts';
 
 /** What readers of one file share. */
 export interface FormatContext {
@@ -8,6 +8,8 @@ export interface FormatContext {
   readonly time: TimestampParser;
   /** When the file was last written, ms since the epoch: ages count from then. */
   readonly writtenMs: number;
+  /** Parses a line in any format. Envelopes call it for their content, so they need not import the registry. */
+  readonly readLine: (text: string, context: FormatContext) => ReadResult;
   /** How many envelopes are open around the text being read; readers of envelopes stop at a few. */
   depth: number;
   /** Set by a reader of an envelope when the text inside continues the record before (a stack frame). */
@@ -43,7 +45,7 @@ export interface FormatContext {
 }
 
 /** Gives a record that shares its line with others a text of its own: the JSON that it was read from. */
-export function withText<Found extends LogEvent | LogEvent[]>(found: Found, source: unknown): Found {
+export function setRawJson<Found extends LogEvent | LogEvent[]>(found: Found, source: unknown): Found {
   if (!Array.isArray(found)) found.raw = JSON.stringify(source);
   return found;
 }

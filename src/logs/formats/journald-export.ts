@@ -1,6 +1,11 @@
-import type { LogEvent } from '../event.ts';
-import type { FormatContext } from './format.ts';
-import { recordOfMembers } from './json.ts';
+import { type LogEvent } from '../event.ts';
+import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { recordOfMembers } from './json/record.ts';
+
+/** Reads the first line of an entry of the systemd journal's export format; its other members follow, one a line. */
+export function readJournaldExport(text: string): ReadResult {
+  return text.startsWith('__CURSOR=') ? createEvent('journald-export', '', {}) : undefined;
+}
 
 /** Fills a record of the systemd journal's export format from its lines, `KEY=value` each. */
 export function finishJournaldExport(event: LogEvent, context: FormatContext): void {

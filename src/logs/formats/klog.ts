@@ -1,8 +1,8 @@
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { levelOfLetter } from './levels.ts';
-import { splitTrailingPairs, unquote } from './logfmt.ts';
-import { CLOSE_BRACKET, digitsEnd, QUOTE, SPACE, skipSpaces } from './text.ts';
+import { CLOSE_BRACKET, digitsEnd, QUOTE, SPACE, skipSpaces } from './text/chars.ts';
+import { levelOfLetter } from './text/levels.ts';
+import { splitTrailingPairs, unquote } from './text/pairs.ts';
 
 /**
  * Reads the header of glog and klog, `I0402 11:09:22.609848  233081 file.go:398] message`,
@@ -61,4 +61,14 @@ function cockroachRecord(text: string, pos: number, parts: Parts): ReadResult {
   const node = match?.[1] === undefined ? undefined : /(?:^|,)(n\d+)(?:,|$)/.exec(match[1])?.[1];
   const message = text.slice(pos + (match?.[0].length ?? 1)).trimStart();
   return createEvent(match ? 'cockroach' : 'klog', message, { ...parts, node });
+}
+
+const TORCH = /^(?:\[[a-z]{1,16}\d{1,6}\]: ?)?\[?(?=[IWEF]\d{3,4} \d\d:)/;
+
+/** Reads glog as PyTorch writes it: in brackets, perhaps behind the rank, the month in one digit: `[rank3]:[E115 10:30:45.123456 file.cpp:398] text`. */
+export function readTorch(text: string, context: FormatContext): ReadResult {
+  const at = TORCH.exec(text)?.[0].length;
+  if (at === undefined) return undefined;
+  const zero = codeAt(text, at + 4) === SPACE ? '0' : '';
+  return readKlog(`${text[at]}${zero}${text.slice(at + 1)}`, context);
 }

@@ -1,5 +1,5 @@
-import type { EventParts, FormatContext, ReadResult } from './format.ts';
-import { noEnvelope, unwrap } from './unwrap.ts';
+import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import { type EventParts, type FormatContext, type ReadResult } from './format.ts';
 
 interface Launcher {
   format: string;
@@ -51,7 +51,7 @@ export function readLaunched(text: string, context: FormatContext): ReadResult {
     if (match === null) continue;
     const event = unwrap(text.slice(match[0].length), format, parts(match), context);
     if (!isDoubtful || context.labels?.has(format)) return event;
-    if (event.timeMs === undefined) return noEnvelope(context);
+    if (event.timeMs === undefined) return rejectEnvelope(context);
     context.labels = (context.labels ?? new Set<string>()).add(format);
     return event;
   }

@@ -1,4 +1,4 @@
-import type { LogEvent } from '../event.ts';
+import { type LogEvent } from '../event.ts';
 import { createEvent, type ReadResult } from './format.ts';
 
 const HEAD = /^API: [A-Z]\w{1,60}(?:$|[(.])/;

@@ -1,13 +1,6 @@
-import type { Level } from '../event.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { levelOfSeverity } from './levels.ts';
-import { digitsEnd } from './text.ts';
-
-/** The level in the mnemonic of a router's or switch's message, `%FACILITY-SEVERITY-NAME`; undefined for other words. */
-export function levelOfMnemonic(word: string): Level | undefined {
-  const severity = /^%[A-Z][\w-]{0,40}-([0-7])-[A-Z]\w{0,60}$/.exec(word)?.[1];
-  return severity === undefined ? undefined : levelOfSeverity(Number(severity));
-}
+import { digitsEnd } from './text/chars.ts';
+import { levelOfMnemonic } from './text/levels.ts';
 
 /** Reads a device's own log: `*Mar  1 10:30:45.123: %LINK-3-UPDOWN: message`, with or without a sequence number in front. */
 export function readDeviceLine(text: string, context: FormatContext): ReadResult {

@@ -1,8 +1,8 @@
-import type { Level } from '../event.ts';
+import { type Level } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { splitCells } from './table-cells.ts';
-import { trimEnd } from './text.ts';
+import { splitCells } from './tables/cells.ts';
+import { trimEnd } from './text/chars.ts';
 
 const SEVERITIES: ReadonlyMap<string, Level> = new Map([
   ['LOG', 'info'],

@@ -1,7 +1,7 @@
-import type { Level } from '../event.ts';
+import { type Level } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { COLON, digitsEnd, isUpper, SPACE } from './text.ts';
+import { COLON, digitsEnd, isUpper, SPACE } from './text/chars.ts';
 
 /** Redis marks a record with one sign: `.` debug, `-` verbose, `*` notice, `#` warning. */
 const SIGNS: ReadonlyMap<number, Level> = new Map([
@@ -19,16 +19,14 @@ export function readRedis(text: string, context: FormatContext): ReadResult {
   if (pidEnd === start) return undefined;
   const pid = Number(text.slice(start, pidEnd));
   if (bracketed)
-    return codeAt(text, pidEnd) === 93
-      ? readBehindRole(text, pidEnd + 1, pid, undefined, context)
-      : undefined;
+    return codeAt(text, pidEnd) === 93 ? readAfterRole(text, pidEnd + 1, pid, undefined, context) : undefined;
   if (codeAt(text, pidEnd) !== COLON) return undefined;
   if (text.startsWith('signal-handler (', pidEnd + 1)) return readSignal(text, pidEnd + 1, pid, context);
   if (!isUpper(codeAt(text, pidEnd + 1)) || codeAt(text, pidEnd + 2) !== SPACE) return undefined;
-  return readBehindRole(text, pidEnd + 2, pid, text.charAt(pidEnd + 1), context);
+  return readAfterRole(text, pidEnd + 2, pid, text.charAt(pidEnd + 1), context);
 }
 
-function readBehindRole(
+function readAfterRole(
   text: string,
   pos: number,
   pid: number,

@@ -1,10 +1,9 @@
-import type { LogEvent } from '../event.ts';
+import { type LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import type { EventParts, FormatContext, ReadResult } from './format.ts';
-import { levelOfSeverity, levelOfWord } from './levels.ts';
-import { levelOfMnemonic } from './network-device.ts';
+import { isLetterOrDigit, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
+import { unwrap } from './envelopes/unwrap.ts';
+import { type EventParts, type FormatContext, type ReadResult } from './format.ts';
 import {
-  CLOSE_BRACKET,
   COLON,
   closingBracket,
   digitsEnd,
@@ -17,10 +16,8 @@ import {
   skipSpaces,
   TAB,
   tokenEnd,
-} from './text.ts';
-import { unwrap } from './unwrap.ts';
-
-const MAX_TAG = 64;
+} from './text/chars.ts';
+import { lettersEnd, levelBetween, levelOfSeverity } from './text/levels.ts';
 
 /** Reads syslog lines that begin with a priority: RFC 5424, RFC 3164, and the kernel's own buffer. */
 export function readSyslogPriority(text: string, context: FormatContext): ReadResult {
@@ -81,8 +78,6 @@ function skipStructuredData(text: string, pos: number): number {
   return pos;
 }
 
-const isLetterOrDigit = (c: number): boolean => isLetter(c) || isDigit(c);
-
 /** Reads `Jan 31 10:11:12 host tag[pid]: message`; the time is already read and ends at `context.time.end`. */
 export function readSyslog(text: string, context: FormatContext): ReadResult {
   if (codeAt(text, context.time.end) !== SPACE) return undefined;
@@ -91,106 +86,43 @@ export function readSyslog(text: string, context: FormatContext): ReadResult {
   return readHostAndTag(text, context.time.end, { timeMs: context.time.ms }, context);
 }
 
-/** `docker/orders-1[912]: `: what Docker's driver writes for a container, which is the node, and not its machine. */
-const CONTAINER = /^(?:docker|podman|container)\/(?:[^/]{1,120}\/)?([^/]{1,120})$/;
-
-/** Reads `HOST TAG[PID]: MESSAGE` and adds to `parts`, whose node, where it has one, stays; undefined when no host can be read. */
-export function readHostAndTag(
-  text: string,
-  pos: number,
-  parts: EventParts,
-  context: FormatContext,
-): LogEvent | undefined {
-  const hostStart = skipSpaces(text, pos);
-  const hostEnd = tokenEnd(text, hostStart);
-  if (hostEnd === hostStart) return undefined;
-  const first = codeAt(text, hostStart);
-  // `unbound[8:0] notice: ...`: a process, and no host before it.
-  const isProcess = codeAt(text, hostEnd - 1) === CLOSE_BRACKET && text.indexOf('[', hostStart) < hostEnd;
-  const hostLess =
-    isProcess ||
-    isPriorityAt(text, hostStart) ||
-    codeAt(text, hostEnd - 1) === COLON ||
-    !(isLetterOrDigit(first) || first === 58 || first === 35);
-  if (!hostLess) parts.node ??= text.slice(hostStart, hostEnd);
-  const tagStart = readPriority(text, hostLess ? hostStart : skipSpaces(text, hostEnd), parts);
-  const tag = readTag(text, tagStart);
-  if (tag === undefined) return unwrap(text.slice(tagStart), 'syslog', parts, context);
-  parts.component = text.slice(tagStart, tag.nameEnd);
-  const container = CONTAINER.exec(parts.component)?.[1];
-  if (container !== undefined) parts.node = container;
-  parts.pid = tag.pid;
-  if (parts.component.startsWith('%')) parts.level ??= levelOfMnemonic(parts.component);
-  return unwrap(text.slice(tag.end), 'syslog', parts, context);
+/** rsyslog's own layout and Heroku's: `2024-01-31T10:11:12+00:00 host tag[pid]: message`. */
+export function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadResult {
+  if (codeAt(text, 4) !== 45) return undefined;
+  const hostEnd = tokenEnd(text, pos + 1);
+  if (codeAt(text, hostEnd) === TAB || levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined)
+    return undefined;
+  if (codeAt(text, hostEnd - 1) === COLON) return readHeroku(text, pos + 1, hostEnd, context);
+  const tag = readTag(text, hostEnd + 1);
+  if (tag === undefined || codeAt(text, hostEnd + 1) === SPACE) return undefined;
+  const tagStart = hostEnd + 1;
+  const spaced = text.indexOf(' ', tagStart) < tag.nameEnd && text.indexOf(' ', tagStart) >= 0;
+  const isLevel = levelBetween(text, tagStart, lettersEnd(text, tagStart)) !== undefined;
+  if (spaced || isLevel || !isHost(text, pos + 1, hostEnd)) return undefined;
+  if (tag.pid === undefined && isSentence(text.slice(10, tag.nameEnd))) return undefined;
+  return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
 
-const PRIORITY =
-  /(?:kern|user|mail|daemon|auth|authpriv|syslog|lpr|news|uucp|cron|ftp|local[0-7])\.(emerg|alert|crit|err|warn|warning|notice|info|debug) /y;
+/** A time without the zone that every syslog writes, or a word with a capital and a plain one: `Requested flags: ...`. */
+const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [a-z]{1,30}$/;
+const isSentence = (header: string): boolean => SENTENCE.test(header) && !header.endsWith(' kernel');
 
-/** Whether `daemon.warn ` stands there, as BusyBox and OpenWrt write a priority. */
-export function isPriorityAt(text: string, pos: number): boolean {
-  PRIORITY.lastIndex = pos;
-  return PRIORITY.test(text);
+/** `app[web.1]: message`. */
+function readHeroku(text: string, start: number, end: number, context: FormatContext): ReadResult {
+  const open = text.indexOf('[', start);
+  if (open < 0 || open >= end || closingBracket(text, open, 60) !== end - 2) return undefined;
+  const inner = text.slice(open + 1, end - 2);
+  const numeric = /^\d+$/.test(inner);
+  const parts = { timeMs: context.time.ms, component: text.slice(start, open) };
+  const who = numeric ? { pid: Number(inner) } : { node: /[.\d]/.test(inner) ? inner : undefined };
+  return unwrap(text.slice(end + 1), 'syslog', { ...parts, ...who }, context);
 }
 
-/** Reads the level of such a priority into `parts`; the position behind it, or `pos`. */
-function readPriority(text: string, pos: number, parts: EventParts): number {
-  PRIORITY.lastIndex = pos;
-  const severity = PRIORITY.exec(text)?.[1];
-  if (severity === undefined) return pos;
-  parts.level ??= levelOfWord(severity);
-  return PRIORITY.lastIndex;
-}
-
-/** `sshd[123]: `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `; undefined when the message has no tag. */
-export function readTag(
-  text: string,
-  pos: number,
-): { nameEnd: number; pid: number | undefined; end: number } | undefined {
-  let at = pos;
-  for (; at < pos + MAX_TAG; at++) {
+function isHost(text: string, start: number, end: number): boolean {
+  if (isDigit(codeAt(text, start)) && !isDigit(codeAt(text, end - 1))) return false;
+  for (let at = start; at < end; at++) {
     const c = codeAt(text, at);
-    if (c === COLON && (codeAt(text, at + 1) === SPACE || at + 1 >= text.length)) {
-      return at === pos
-        ? undefined
-        : { nameEnd: at, pid: undefined, end: at + 1 + (at + 1 < text.length ? 1 : 0) };
-    }
-    if (c === OPEN_BRACKET) break;
-    if (c === SPACE && !isDigit(codeAt(text, at + 1)) && !isDashed(text, pos, at))
-      return readSpacedTag(text, pos);
-    if (c < 0) return undefined;
+    if (!isLetter(c) && !isDigit(c) && c !== 45 && c !== 46 && c !== 95 && c !== COLON) return false;
   }
-  if (at === pos || codeAt(text, at) !== OPEN_BRACKET) return undefined;
-  const close = closingBracket(text, at, 40);
-  if (close < 0) return undefined;
-  let end = close + 1;
-  if (codeAt(text, end) === SPACE && codeAt(text, end + 1) === 40) {
-    const paren = closingBracket(text, end + 1);
-    if (paren > 0) end = paren + 1;
-  }
-  if (codeAt(text, end) !== COLON) return undefined;
-  const digits = digitsEnd(text, at + 1);
-  const pid = digits > at + 1 && digits - at < 11 ? numberBetween(text, at + 1, digits) : undefined;
-  return { nameEnd: at, pid, end: skipOneSpace(text, end + 1) };
-}
-
-/** Names with spaces before a process: Pacemaker's `name    [pid] message`, macOS's `Microsoft Word[123]: message`. */
-function readSpacedTag(text: string, pos: number): ReturnType<typeof readTag> {
-  const open = text.indexOf('[', pos);
-  if (open < 0 || open - pos > 48) return undefined;
-  const close = digitsEnd(text, open + 1);
-  if (close === open + 1 || codeAt(text, close) !== 93) return undefined;
-  const column = codeAt(text, open - 1) === SPACE;
-  if (!column && codeAt(text, close + 1) !== COLON) return undefined;
-  const name = text.slice(pos, open);
-  if (!/^[\w.-]+(?: [\w.-]+){0,3} *$/.test(name)) return undefined;
-  const pid = numberBetween(text, open + 1, close);
-  return { nameEnd: pos + name.trimEnd().length, pid, end: skipSpaces(text, column ? close + 1 : close + 2) };
-}
-
-const skipOneSpace = (text: string, pos: number): number => (codeAt(text, pos) === SPACE ? pos + 1 : pos);
-
-/** `-- root[2421]: ...`: a tag of dashes before the name. */
-function isDashed(text: string, start: number, at: number): boolean {
-  return codeAt(text, start) === 45 && codeAt(text, at - 1) === 45;
+  return true;
 }

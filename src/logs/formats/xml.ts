@@ -1,7 +1,8 @@
-import type { Level, LogEvent } from '../event.ts';
+import { type Level, type LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { type JsonObject, recordOfMembers, timeOfValue } from './json.ts';
-import { levelOfWord } from './levels.ts';
+import { type JsonObject } from './json/parse.ts';
+import { recordOfMembers, timeOfValue } from './json/record.ts';
+import { levelOfWord } from './text/levels.ts';
 
 const MAX_HEAD = 4000;
 const WINDOWS_LEVELS: readonly (Level | undefined)[] = [undefined, 'fatal', 'error', 'warn', 'info', 'debug'];
@@ -61,26 +62,4 @@ function cdataIn(text: string): string | undefined {
 export function finishLog4jXml(event: LogEvent): void {
   const message = cdataIn([event.raw, ...(event.rest ?? [])].join('\n'));
   if (message !== undefined) event.message = message;
-}
-
-/** Reads WebLogic: `####<time> <Error> <subsystem> <machine> <server> ... <id> <message>`, and the short form of its console. */
-export function readWeblogic(text: string, context: FormatContext): ReadResult {
-  const long = text.startsWith('####<');
-  if (!context.time.readAt(text, long ? 5 : 1)) return undefined;
-  const timeMs = context.time.ms;
-  const groups = text
-    .slice(context.time.end)
-    .replace(/^[^>]{0,20}>\s*/, '')
-    .replace(/^<|>\s*$/g, '')
-    .split(/> {1,2}</);
-  const [severity = '', subsystem, machine] = groups;
-  const level = levelOfWord(severity);
-  if (level === undefined) return undefined;
-  const message = groups.slice(long ? 9 : 2).join(' ');
-  return createEvent('weblogic', message, {
-    timeMs,
-    level,
-    component: subsystem,
-    node: long ? machine || undefined : undefined,
-  });
 }

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import { isObject } from '../formats/json.ts';
+import { isObject } from '../formats/json/parse.ts';
 import { memberOf } from '../glimpsed-event.ts';
 
 /** Where a value stands in a record: its key, and those of the objects around it before that. */

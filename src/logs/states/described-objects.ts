@@ -1,5 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import type { FormatContext } from '../formats/format.ts';
+import { type FormatContext } from '../formats/format.ts';
 import { timeAgo } from '../formats/kubernetes-events.ts';
 import { type Entry, entryAt, objectsFrom } from './outline.ts';
 import { eventAt, type PodStatus, podRecords, type Run, timeOf, toldAt } from './pod-records.ts';

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../event.ts';
-import type { FormatContext } from '../formats/format.ts';
+import { type FormatContext } from '../formats/format.ts';
 import { timeAgo } from '../formats/kubernetes-events.ts';
 import { counted } from '../plural.ts';
 import type { Entry } from './outline.ts';

@@ -1,8 +1,8 @@
 import type { LogEvent, LogFile } from '../event.ts';
-import { headOf } from '../formats/file-ends.ts';
-import type { FormatContext } from '../formats/format.ts';
-import type { RecordJoiner } from '../formats/join-records.ts';
+import { type FormatContext } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
+import { fileHead } from '../formats/probe/file-ends.ts';
+import { type RecordJoiner } from '../formats/records/joiner.ts';
 import { isProblem } from '../is-problem.ts';
 import { apiObjects } from './api-objects.ts';
 import { describedObjects } from './described-objects.ts';
@@ -20,7 +20,7 @@ const MOST_BYTES = 64 * 2 ** 20;
 
 /** Whether a file begins with what `kubectl` or `docker inspect` print of objects. That is no log, and tells what no log does: why a container ended. */
 export function isStatusReport(file: Pick<LogFile, 'path' | 'bytes' | 'content'>): boolean {
-  return file.bytes <= MOST_BYTES && beginsWithStatus(headOf(file));
+  return file.bytes <= MOST_BYTES && beginsWithStatus(fileHead(file));
 }
 
 /** The same of a text. */

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
-import type { FormatContext } from '../../logs/formats/format.ts';
-import { OPEN_BRACE } from '../../logs/formats/text.ts';
-import { mayStartTrace } from '../../logs/formats/trace-joiner.ts';
+import { type FormatContext } from '../../logs/formats/format.ts';
+import { OPEN_BRACE } from '../../logs/formats/text/chars.ts';
+import { mayStartTrace } from '../../logs/formats/traces/joiner.ts';
 import type { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import type { KeptTokens } from '../../templates/shape.ts';

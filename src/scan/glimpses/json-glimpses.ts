@@ -1,7 +1,8 @@
 import type { LogEvent } from '../../logs/event.ts';
-import type { FormatContext } from '../../logs/formats/format.ts';
-import { headMembersOf, parseJson } from '../../logs/formats/json.ts';
-import { JsonLayouts, JsonValues, type Path } from '../../logs/formats/json-layouts.ts';
+import { type FormatContext } from '../../logs/formats/format.ts';
+import { findHeadMembers } from '../../logs/formats/json/envelopes.ts';
+import { JsonLayouts, JsonValues, type Path } from '../../logs/formats/json/layouts.ts';
+import { parseJson } from '../../logs/formats/json/parse.ts';
 import { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import type { KeptTokens } from '../../templates/shape.ts';
@@ -104,7 +105,7 @@ export class JsonGlimpses<K> implements LineGlimpser {
   }
 
   #learnLabels({ raw, level, node, format }: LogEvent, context: FormatContext): void {
-    const members = headMembersOf(parseJson(raw), context);
+    const members = findHeadMembers(parseJson(raw), context);
     if (members === undefined) return;
     const values = this.#probe;
     const bytes = Buffer.from(`${raw}\n`);

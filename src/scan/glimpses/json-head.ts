@@ -1,15 +1,10 @@
-import type { FormatContext } from '../../logs/formats/format.ts';
-import {
-  type HeadMembers,
-  isObject,
-  type JsonObject,
-  parseJson,
-  pidOf,
-  timeOfValue,
-} from '../../logs/formats/json.ts';
-import { roleOfKey } from '../../logs/formats/json-keys.ts';
-import type { JsonValues, Path } from '../../logs/formats/json-layouts.ts';
-import type { Found } from '../../logs/formats/json-members.ts';
+import { type FormatContext } from '../../logs/formats/format.ts';
+import { type HeadMembers } from '../../logs/formats/json/envelopes.ts';
+import { roleOfKey } from '../../logs/formats/json/keys.ts';
+import { type JsonValues, type Path } from '../../logs/formats/json/layouts.ts';
+import { type Member } from '../../logs/formats/json/members.ts';
+import { isObject, type JsonObject, parseJson } from '../../logs/formats/json/parse.ts';
+import { parsePid, timeOfValue } from '../../logs/formats/json/record.ts';
 import type { GlimpsedEvent, LineHead } from '../../logs/glimpsed-event.ts';
 import { ClockFace } from '../../logs/times/clock-face.ts';
 import { type KeptTokens, shapeOf, shapeOfBytes } from '../../templates/shape.ts';
@@ -58,7 +53,7 @@ export class JsonHead implements LineHead {
 
   /** Whether all that a record was read from stands where this head looks for it. */
   covers(members: HeadMembers, values: JsonValues): boolean {
-    const place = (found: Found | undefined) => placeOf(found, { paths: this.#paths, values });
+    const place = (found: Member | undefined) => placeOf(found, { paths: this.#paths, values });
     return (
       Math.min(this.#time, this.#message) >= 0 &&
       place(members.time) === this.#time &&
@@ -101,7 +96,7 @@ export class JsonHead implements LineHead {
   }
 
   pidOf(values: JsonValues): number | undefined {
-    return this.#pid < 0 ? undefined : pidOf(values.at(this.#pid));
+    return this.#pid < 0 ? undefined : parsePid(values.at(this.#pid));
   }
 
   messageOf({ values }: GlimpsedEvent): string {
@@ -130,7 +125,7 @@ export class JsonHead implements LineHead {
 }
 
 /** The place of a member; -1 where it has none, or where another of its name holds the same. */
-function placeOf(found: Found | undefined, { paths, values }: Omit<Example, 'members'>): number {
+function placeOf(found: Member | undefined, { paths, values }: Omit<Example, 'members'>): number {
   if (found === undefined) return -1;
   const [key, value] = isObject(found.value) ? ['$date', found.value.$date] : [found.key, found.value];
   const holds = (path: Path, place: number) => path.at(-1) === key && values.at(place) === value;

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
-import type { FormatContext } from '../../logs/formats/format.ts';
-import { roleOfKey } from '../../logs/formats/json-keys.ts';
-import { goesOnByItself } from '../../logs/formats/open-record.ts';
+import { type FormatContext } from '../../logs/formats/format.ts';
+import { roleOfKey } from '../../logs/formats/json/keys.ts';
+import { hasContinuationRules } from '../../logs/formats/records/open-record.ts';
 import { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';
@@ -196,7 +196,7 @@ function canBeGlimpsed(event: LogEvent): boolean {
     event.rest === undefined &&
     event.origin === undefined &&
     event.timeMs !== undefined &&
-    !goesOnByItself(event.format) &&
+    !hasContinuationRules(event.format) &&
     !mayTellLevelInDigits(event)
   );
 }

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../../logs/event.ts';
-import type { FormatContext } from '../../logs/formats/format.ts';
-import { digitsEnd, isDigit, isLetter, trimEnd } from '../../logs/formats/text.ts';
+import { type FormatContext } from '../../logs/formats/format.ts';
+import { digitsEnd, isDigit, isLetter, trimEnd } from '../../logs/formats/text/chars.ts';
 import type { GlimpsedEvent, LineHead } from '../../logs/glimpsed-event.ts';
 import { Literal, viewOf } from '../../logs/literal.ts';
 import { ClockFace } from '../../logs/times/clock-face.ts';

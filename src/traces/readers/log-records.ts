@@ -1,5 +1,5 @@
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
-import { streamOf } from '../../logs/formats/gathered.ts';
+import { streamName } from '../../logs/formats/envelopes/origin.ts';
 import { millisecondsOf } from '../../logs/quantity.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
@@ -67,7 +67,7 @@ export class LogRecords {
       traceId: normalId(ids.traceId),
       writtenId: ids.traceId,
       service: this.#once(serviceOf(event, file)),
-      host: streamOf(event),
+      host: streamName(event),
       timeMs: event.timeMs ?? Number.NaN,
       durationMs: durationOf(fields),
       operation: operationOf(fields),
@@ -107,7 +107,7 @@ const HOLDERS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'];
 /** Who writes a record: its service where it names one, else its node, else its file. */
 export function serviceOf(event: LogEvent, file: Pick<LogFile, 'name' | 'source'>): string {
   const fields = event.fields ?? {};
-  return namedService(fields) ?? streamOf(event) ?? nameOfFile(file);
+  return namedService(fields) ?? streamName(event) ?? nameOfFile(file);
 }
 
 function namedService(fields: Record<string, unknown>): string | undefined {

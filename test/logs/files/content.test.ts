@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { findFiles } from '../../../src/logs/files/find-files.ts';
 import { readLines } from '../../../src/logs/files/read-lines.ts';
-import { headOf, tailOf } from '../../../src/logs/formats/file-ends.ts';
+import { fileHead, fileTail } from '../../../src/logs/formats/probe/file-ends.ts';
 import { isAllowed } from '../../../src/safety/allowed-paths.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
@@ -17,7 +17,7 @@ async function foundThenChanged(change: (allowed: string, outside: string) => vo
   const warnings: string[] = [];
   for (const file of files)
     warnings.push(...(await readLines(file, (line) => void lines.push(line))).warnings);
-  return { lines, warnings, ends: files.flatMap((file) => [headOf(file), tailOf(file)]) };
+  return { lines, warnings, ends: files.flatMap((file) => [fileHead(file), fileTail(file)]) };
 }
 
 describe('a file that was found earlier', () => {
@@ -62,12 +62,12 @@ describe('the ends of a file', () => {
     ['UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['CR line ends', Buffer.from(text.replaceAll('\n', '\r'))],
   ])('are whole lines of plain text for %s', (_name, bytes) => {
-    expect(headOf(fileOf(bytes))).toMatch(/^record 0 of the log\nrecord 1 /);
-    expect(tailOf(fileOf(bytes))).toMatch(/^\nrecord \d+ of the log\n.*record 1999 of the log\n ?$/s);
+    expect(fileHead(fileOf(bytes))).toMatch(/^record 0 of the log\nrecord 1 /);
+    expect(fileTail(fileOf(bytes))).toMatch(/^\nrecord \d+ of the log\n.*record 1999 of the log\n ?$/s);
   });
 
   it('are a head alone for a compressed file', () => {
-    expect(headOf(fileOf(gzipSync(text)))).toMatch(/^record 0 of the log\n/);
-    expect(tailOf(fileOf(gzipSync(text)))).toBe('');
+    expect(fileHead(fileOf(gzipSync(text)))).toMatch(/^record 0 of the log\n/);
+    expect(fileTail(fileOf(gzipSync(text)))).toBe('');
   });
 });

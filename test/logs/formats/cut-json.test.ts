@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { mendCutJson } from '../../../src/logs/formats/cut-json.ts';
+import { parseTruncatedJson } from '../../../src/logs/formats/json/parse.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 
 describe('JSON that was cut off', () => {
   it('is closed where it ends within a string', () => {
-    expect(mendCutJson('{"level":"warn","at":{"n":[1,"a]{')).toEqual({
+    expect(parseTruncatedJson('{"level":"warn","at":{"n":[1,"a]{')).toEqual({
       level: 'warn',
       at: { n: [1, 'a]{'] },
     });
-    expect(mendCutJson('{"msg":"a quote \\')).toEqual({ msg: 'a quote ' });
+    expect(parseTruncatedJson('{"msg":"a quote \\')).toEqual({ msg: 'a quote ' });
   });
 
   it('is left alone where nothing is cut, or more than a string', () => {
     for (const text of ['{"a":1', '{"a":', 'no object "', '{a: "b', `${'{"a":'.repeat(20)}"b`])
-      expect(mendCutJson(text)).toBeUndefined();
+      expect(parseTruncatedJson(text)).toBeUndefined();
   });
 
   it('is a record whose stack trace goes on in the next lines, where it ends in a comma', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { streamOf } from '../../../src/logs/formats/gathered.ts';
+import { streamName } from '../../../src/logs/formats/envelopes/origin.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 
 /** A sample of a format and what its first record must tell. */
@@ -29,7 +29,7 @@ export function expectSamples(title: string, samples: readonly Sample[]): void {
       const first = found[0];
       const timeMs = first?.timeMs;
       const told = timeMs === undefined ? undefined : new Date(Math.floor(timeMs)).toISOString();
-      expect({ time: told, level: first?.level, node: first && streamOf(first) }).toEqual({
+      expect({ time: told, level: first?.level, node: first && streamName(first) }).toEqual({
         time,
         level,
         node,

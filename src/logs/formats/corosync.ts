@@ -1,0 +1,20 @@
+import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { tokenEnd } from './text/chars.ts';
+import { levelInside, levelOfWord } from './text/levels.ts';
+
+/** Reads Corosync's file log behind its time: `[pid] host corosync notice  [TOTEM ] message`. */
+export function readCorosync(text: string, pos: number, context: FormatContext): ReadResult {
+  const match = /^ \[(\d{1,10})\] ([\w.-]{1,80}) ([\w-]{1,40}) +(?=\w)/.exec(text.slice(pos, pos + 160));
+  if (!match) return undefined;
+  const timeMs = context.time.ms;
+  const message = text.slice(pos + match[0].length);
+  const word = message.slice(0, tokenEnd(message, 0)).replace(/:$/, '');
+  const level = levelOfWord(word) ?? levelInside(message, 3);
+  return createEvent('corosync', message, {
+    timeMs,
+    level,
+    node: match[2],
+    component: match[3],
+    pid: Number(match[1]),
+  });
+}

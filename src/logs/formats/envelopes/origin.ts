@@ -1,0 +1,31 @@
+import { type LogEvent } from '../../event.ts';
+import { type FormatContext } from '../format.ts';
+
+/** `etcd-1 | CHANGED | rc=0 >>`, as `ansible` writes it. */
+const ANSIBLE_HOST = /^([\w.-]{1,120}) \| [A-Z]{4,12}!? \| rc=\d{1,3} >>$/;
+
+/** Notes whose lines follow: `tail` and `head` name a file (`==> /var/log/etcd-1.log <==`), `ansible` a host. */
+export function readHeading(text: string, context: FormatContext): boolean {
+  if (text.startsWith('==> ') && text.endsWith(' <==')) context.heading = text.slice(4, -4);
+  else if (text.endsWith(' >>')) {
+    const host = ANSIBLE_HOST.exec(text)?.[1];
+    if (host === undefined) return false;
+    context.heading = host;
+  } else return false;
+  return true;
+}
+
+/** Who speaks in a record, as it says itself or as the name of the file that it was gathered from does. */
+export function streamName({ node, origin }: LogEvent): string | undefined {
+  return node ?? (origin === undefined ? undefined : nodeOfPath(origin));
+}
+
+const GENERIC_NAME =
+  /^(?:\d+|output|stdout|stderr|std|messages|syslog|current|main|app|server|error|access)$/i;
+
+/** `/var/log/etcd-1.log.2` → `etcd-1`; where the file has an everyday name, its folder's. */
+function nodeOfPath(path: string): string {
+  const parts = path.split('/').filter((part) => part !== '');
+  const stem = (parts.at(-1) ?? path).replace(/(?<=.)\.(?:log|out|err|txt|jsonl?)(?=\.|$).*/, '');
+  return GENERIC_NAME.test(stem) ? (parts.at(-2) ?? stem) : stem;
+}

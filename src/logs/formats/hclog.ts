@@ -1,0 +1,25 @@
+import { codeAt } from '../times/code-at.ts';
+import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { COLON, isLetter, isUpper, SPACE, tokenEnd } from './text/chars.ts';
+import { levelBetween } from './text/levels.ts';
+import { splitTrailingPairs } from './text/pairs.ts';
+
+/** HashiCorp's hclog: `TIME [WARN]  agent.server.raft: message: key=value`. */
+export function readHclog(text: string, pos: number, context: FormatContext): ReadResult {
+  const close = text.indexOf(']', pos);
+  if (close < 0 || close - pos > 9) return undefined;
+  const level = levelBetween(text, pos + 2, close);
+  const gap = close - pos === 6 ? 2 : 1;
+  if (level === undefined || !isUpper(codeAt(text, pos + 2))) return undefined;
+  let at = close + 1;
+  for (let i = 0; i < gap; i++) if (codeAt(text, at++) !== SPACE) return undefined;
+  const end = tokenEnd(text, at);
+  if (!isLetter(codeAt(text, at)) || codeAt(text, end - 1) !== COLON) return undefined;
+  const { message, fields } = splitTrailingPairs(text.slice(end + 1));
+  return createEvent('hclog', message, {
+    timeMs: context.time.ms,
+    level,
+    component: text.slice(at, end - 1),
+    fields,
+  });
+}

@@ -1,0 +1,102 @@
+import { codeAt } from '../../times/code-at.ts';
+import { epochToMs } from '../../times/epoch.ts';
+import { isDigit } from '../text/chars.ts';
+import { levelOfWord } from '../text/levels.ts';
+import { type KeyRole, prefixOfContainer, ROLES, type Role, roleOfKey } from './keys.ts';
+import { isObject, type JsonObject } from './parse.ts';
+
+/** A member that has a role, and how surely: the lowest rank wins. */
+export interface Member {
+  key: string;
+  value: unknown;
+  rank: number;
+}
+
+/** The surest member of each role; `undefined` where none has it. */
+export type Members = Record<Role, Member | undefined>;
+
+/** The same in the order of `ROLES`: to store under a name that changes from key to key is slow. */
+type Slots = (Member | undefined)[];
+
+const TIME = ROLES.indexOf('time');
+
+/** Finds time, level, message and stream among the members of a structured record, nested ones too. */
+export function findMembers(object: JsonObject): Members {
+  const slots: Slots = [undefined, undefined, undefined, undefined, undefined, undefined, undefined];
+  collect(object, '', slots, 0);
+  return {
+    time: slots[0],
+    level: slots[1],
+    message: slots[2],
+    node: slots[3],
+    service: slots[4],
+    component: slots[5],
+    pid: slots[6],
+  };
+}
+
+const MAX_DEPTH = 3;
+/** Rank of the last of the keys that loggers themselves give to a time. */
+const MAX_LOGGER_TIME_RANK = 7;
+const LEADING_DATE = /^\d{4}-\d\d-\d\d[T ]/;
+
+function collect(object: JsonObject, prefix: string, slots: Slots, depth: number): void {
+  let opens = depth === 0;
+  for (const key in object) {
+    const value = object[key];
+    const isFirst = opens;
+    opens = false;
+    if (typeof value === 'object') {
+      if (value === null || Array.isArray(value)) continue;
+      if (depth < MAX_DEPTH) collectNested(key, value, prefix, slots, depth);
+      continue;
+    }
+    const found = roleOfKey(prefix === '' ? key : prefix + key);
+    if (found === undefined || value === '') continue;
+    const known = slots[found.slot];
+    const rank = isFirst && isOwnTime(found, value) ? -1 : found.rank + depth * 3;
+    if (known !== undefined && known.rank <= rank) continue;
+    if (found.role === 'node' && !canBeNode(value)) continue;
+    if (found.role === 'level' && !canBeLevel(key, value)) continue;
+    if (found.role === 'time' && depth > 0 && typeof value === 'number' && epochToMs(value) === undefined)
+      continue;
+    slots[found.slot] = { key, value, rank };
+  }
+}
+
+/** The time that opens a record is its own: `time=... msg="data loaded" timestamp=1970-01-01T00:00:00Z`. */
+function isOwnTime({ role, rank }: KeyRole, value: unknown): boolean {
+  if (role !== 'time' || rank > MAX_LOGGER_TIME_RANK) return false;
+  return typeof value === 'string' ? LEADING_DATE.test(value) : epochToMs(Number(value)) !== undefined;
+}
+
+function collectNested(key: string, value: object, prefix: string, slots: Slots, depth: number): void {
+  if ('$date' in value || 'epochSecond' in value || isProtobufTime(key, value)) {
+    const known = slots[TIME];
+    if (known === undefined || known.rank > 1) slots[TIME] = { key, value, rank: 1 };
+    return;
+  }
+  const nested = (prefix === '' ? undefined : prefixOfContainer(prefix + key)) ?? prefixOfContainer(key);
+  if (nested !== undefined && isObject(value)) collect(value, nested, slots, depth + 1);
+}
+
+/** `"timestamp": { "seconds": 1700000000, "nanos": 5000000 }`, as protocol buffers and Google Cloud's agents write it. */
+function isProtobufTime(key: string, value: object): boolean {
+  return 'seconds' in value && 'nanos' in value && roleOfKey(key)?.role === 'time';
+}
+
+const VAGUE_LEVEL_KEYS = new Set(['status', 'Status', 'STATUS', 'type', 'Type', 'TYPE']);
+
+/** `status` and `type` tell a level only where a level's name stands there. */
+function canBeLevel(key: string, value: unknown): boolean {
+  if (!VAGUE_LEVEL_KEYS.has(key)) return true;
+  return typeof value === 'string' && levelOfWord(value) !== undefined && !/^\d/.test(value);
+}
+
+/** A node has a name: neither a version (`v20.1.0`), a flag nor a fraction. */
+function canBeNode(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isInteger(value);
+  if (typeof value !== 'string' || value.length > 200) return false;
+  const mayBeVersion = isDigit(codeAt(value, 0)) || isDigit(codeAt(value, 1));
+  return !mayBeVersion || !/^v?\d+\.\d+(?:\.\d+)?(?:[-+].*)?$/.test(value);
+}

@@ -1,0 +1,66 @@
+import { codeAt } from '../../times/code-at.ts';
+import { BACKSLASH, CLOSE_BRACE, CLOSE_BRACKET, OPEN_BRACE, OPEN_BRACKET, QUOTE } from '../text/chars.ts';
+
+export type JsonObject = Record<string, unknown>;
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The object or array of a line, which may end in a comma; undefined where it is broken. */
+export function parseJson(text: string): unknown {
+  let last = text.length - 1;
+  while (last > 0 && (codeAt(text, last) <= 32 || codeAt(text, last) === 44)) last--;
+  const close = codeAt(text, last);
+  if (close !== CLOSE_BRACE && close !== CLOSE_BRACKET) return undefined;
+  try {
+    return JSON.parse(last === text.length - 1 ? text : text.slice(0, last + 1));
+  } catch {
+    return undefined;
+  }
+}
+
+/** A string (to skip it), a number that JSON lacks, or a comma before a closing bracket. */
+const LOOSE_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|NaN|-?Infinity|,(?= ?[}\]])/g;
+const MAX_LOOSE_CHARS = 65_536;
+
+/** Accepts the `NaN` and `Infinity` that Python writes, as strings, and trailing commas. */
+export function parseLooseJson(text: string): unknown {
+  if (text.length > MAX_LOOSE_CHARS || !text.endsWith('}')) return undefined;
+  const strict = text.replace(LOOSE_TOKEN, (token) => {
+    if (token === ',') return '';
+    return token.startsWith('"') ? token : `"${token}"`;
+  });
+  return strict === text ? undefined : parseJson(strict);
+}
+
+const MAX_DEPTH = 16;
+
+/**
+ * Closes a JSON object that was cut off within a string, as collectors cut long records, or that goes on after a comma on the
+ * next lines, as Elasticsearch prints a stack trace; undefined where that mends nothing.
+ */
+export function parseTruncatedJson(text: string): unknown {
+  if (codeAt(text, 0) !== OPEN_BRACE) return undefined;
+  const open: string[] = [];
+  let inString = false;
+  let at = 0;
+  for (; at < text.length; at++) {
+    const c = codeAt(text, at);
+    if (inString) {
+      if (c === BACKSLASH) at++;
+      else if (c === QUOTE) inString = false;
+    } else if (c === QUOTE) inString = true;
+    else if (c === OPEN_BRACE) open.push('}');
+    else if (c === OPEN_BRACKET) open.push(']');
+    else if (c === CLOSE_BRACE || c === CLOSE_BRACKET) open.pop();
+    if (open.length > MAX_DEPTH) return undefined;
+  }
+  if (!inString && !text.endsWith(',')) return undefined;
+  // A cut right after a backslash leaves half an escape.
+  const whole = at > text.length || !inString ? text.slice(0, -1) : text;
+  try {
+    return JSON.parse(`${whole}${inString ? '"' : ''}${open.reverse().join('')}`);
+  } catch {
+    return undefined;
+  }
+}

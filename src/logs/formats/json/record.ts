@@ -1,0 +1,168 @@
+import { type Level, type LogEvent } from '../../event.ts';
+import { codeAt } from '../../times/code-at.ts';
+import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
+import { createEvent, type FormatContext } from '../format.ts';
+import { OPEN_BRACKET } from '../text/chars.ts';
+import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
+import { isAmbiguousNode } from './keys.ts';
+import { findMembers, type Member, type Members } from './members.ts';
+import { isObject, type JsonObject } from './parse.ts';
+
+/** Reads the members of a structured record by their names. */
+export function recordOfMembers(object: JsonObject, text: string, context: FormatContext): LogEvent {
+  const members = findMembers(object);
+  // Who labels its records does so from the first on; else such a key names one that the record is about.
+  context.isLabelled ??= members.node !== undefined && !isPeerAddress(members);
+  context.namesService ??= members.service !== undefined || members.node !== undefined;
+  if (!context.isLabelled && members.node !== undefined && isAmbiguousNode(members.node.key))
+    members.node = undefined;
+  const message = findMessage(members, object, text);
+  const format = detectDialect(members, object);
+  return createEvent(format, message, {
+    timeMs: findTime(members.time, object, context),
+    level: levelOfMembers(members, object) ?? levelOfMessage(message),
+    node: findNode(members, object, message) ?? findService(members, context),
+    component: asText(members.component?.value),
+    pid: parsePid(members.pid?.value),
+    fields: object,
+  });
+}
+
+/** Whether a service names itself, and beside that an address under a key that may as well be another's: `app=shop broker=10.0.0.3`. */
+function isPeerAddress({ node, service }: Members): boolean {
+  return (
+    service !== undefined &&
+    node !== undefined &&
+    isAmbiguousNode(node.key) &&
+    /^\d{1,3}(?:\.\d{1,3}){3}/.test(String(node.value))
+  );
+}
+
+function asText(value: unknown): string | undefined {
+  if (typeof value === 'string') return value.trim() || undefined;
+  return typeof value === 'number' ? String(value) : undefined;
+}
+
+/** The id of a process in a member. */
+export function parsePid(value: unknown): number | undefined {
+  const pid = typeof value === 'string' && /^\d{1,10}$/.test(value) ? Number(value) : value;
+  return typeof pid === 'number' && Number.isInteger(pid) ? pid : undefined;
+}
+
+function findMessage(members: Members, object: JsonObject, text: string): string {
+  const value = members.message?.value;
+  if (typeof value === 'string') return value;
+  const { message, msg, body, event, error } = object;
+  for (const nested of [message, msg, body, event, error])
+    if (isObject(nested)) {
+      const inner = nested.message ?? nested.msg ?? nested.stringValue;
+      return typeof inner === 'string' ? inner : JSON.stringify(nested);
+    }
+  const { method = object.RequestMethod, path, uri, url, request } = object;
+  const target = path ?? uri ?? url ?? object.RequestPath;
+  if (typeof request === 'string') return request;
+  if (typeof method === 'string' && typeof target === 'string') return `${method} ${target}`;
+  return text;
+}
+
+/** UTC ms of a time member: text of any family, a number by its magnitude, `{ $date }`, seconds with nanoseconds. */
+export function timeOfValue(value: unknown, context: FormatContext): number | undefined {
+  if (typeof value === 'number') return epochToMs(value);
+  if (typeof value === 'string') {
+    const first = codeAt(value, 0);
+    if (first === 32 || first === OPEN_BRACKET) return timeOfValue(value.replace(/^[\s[]+/, ''), context);
+    if (context.time.readAt(value, 0)) return context.time.ms;
+    return epochTextToMs(value);
+  }
+  if (!isObject(value)) return undefined;
+  const { $date, $numberLong, epochSecond = value.seconds, nanoOfSecond = value.nanos } = value;
+  const seconds = Number(epochSecond ?? Number.NaN);
+  if (!Number.isNaN(seconds))
+    return seconds * 1000 + (typeof nanoOfSecond === 'number' ? nanoOfSecond / 1e6 : 0);
+  return timeOfValue($date ?? $numberLong, context);
+}
+
+function findTime(found: Member | undefined, object: JsonObject, context: FormatContext): number | undefined {
+  if (found === undefined) return undefined;
+  const { date, time } = object;
+  if (
+    typeof date === 'string' &&
+    typeof time === 'string' &&
+    /^\d\d?:/.test(time) &&
+    /^\d{4}.\d\d.\d\d$/.test(date)
+  )
+    return timeOfValue(`${date} ${time}`, context);
+  return timeOfValue(found.value, context);
+}
+
+/** MySQL's error log as JSON, by `prio`: System, Error, Warning, Note. */
+const MYSQL_LEVELS: readonly Level[] = ['info', 'error', 'warn', 'info'];
+
+export function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
+  const found = members.level;
+  if (found === undefined) return '@t' in object ? 'info' : undefined;
+  const { key, value } = found;
+  if (key === 'Severity' && 'Machine' in object && 'Type' in object)
+    return levelOfFoundationDb(Number(value));
+  if (typeof value === 'string') return levelOfWord(value);
+  if (typeof value !== 'number') return undefined;
+  if (key === 'prio' && 'err_code' in object) return MYSQL_LEVELS[value];
+  if (/^severity_?number$/i.test(key)) return levelOfOtelNumber(value);
+  return levelOfNumber(key === 'levelno' ? value + 10 : value);
+}
+
+/** FoundationDB's trace files: 10 information, 20 and 30 warning, 40 error. */
+function levelOfFoundationDb(severity: number): Level {
+  if (severity >= 40) return 'error';
+  if (severity >= 20) return 'warn';
+  return severity >= 10 ? 'info' : 'debug';
+}
+
+/** Whether `host` is that of a request, as web servers and routers log it: with its port, or beside method and path. */
+export function isTargetHost(found: Member | undefined, object: JsonObject): boolean {
+  if (found?.key !== 'host') return false;
+  if (typeof found.value === 'string' && WITH_PORT.test(found.value)) return true;
+  return typeof object.method === 'string' && ('path' in object || 'uri' in object || 'url' in object);
+}
+
+const WITH_PORT = /^[\w.-]{1,253}:\d{2,5}$/;
+
+/** The stream; in Raft's own messages the member id that they begin with. */
+function findNode(members: Members, object: JsonObject, message: string): string | undefined {
+  const node = isTargetHost(members.node, object) ? undefined : asText(members.node?.value);
+  if (node !== undefined) return node;
+  if (members.component?.value === 'raft') {
+    const member = raftMember(message);
+    if (member !== undefined) return member;
+  }
+  return undefined;
+}
+
+function findService({ service }: Members, { namesService }: FormatContext): string | undefined {
+  const name = namesService ? asText(service?.value) : undefined;
+  // `cart@file`: Traefik's name for the service that it calls.
+  return name?.includes('@') ? undefined : name;
+}
+
+/** The member id that a message of etcd's raft library begins with, such as `85e911e1606da1d3 became leader`. */
+export function raftMember(message: string): string | undefined {
+  const match = /^(?:raft\.node: )?([0-9a-f]{8,16}) [a-z[]/.exec(message);
+  return match?.[1];
+}
+
+function detectDialect(members: Members, object: JsonObject): string {
+  const time = members.time?.key;
+  const level = members.level;
+  if (time === '@t') return 'serilog-json';
+  if ('ecs.version' in object || 'ecs' in object || (level?.key === 'log.level' && time === '@timestamp'))
+    return 'ecs-json';
+  if ('@version' in object) return 'logstash-json';
+  if ('short_message' in object) return 'gelf';
+  if (time === '__REALTIME_TIMESTAMP') return 'journald-json';
+  if (typeof level?.value === 'number' && level.value >= 10 && level.value <= 60)
+    return 'v' in object ? 'bunyan' : 'pino';
+  if ('caller' in object && time === 'ts') return 'zap-json';
+  if (time === 't' && level?.key === 's') return 'mongodb-json';
+  if ('logName' in object || 'insertId' in object) return 'gcp-json';
+  return 'json';
+}

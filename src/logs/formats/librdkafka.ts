@@ -1,0 +1,18 @@
+import { createEvent, type ReadResult } from './format.ts';
+import { levelOfSeverity } from './text/levels.ts';
+
+// The headers that libraries write by default, whatever the program that holds them writes itself.
+
+const RDKAFKA = /^%([0-7])\|(\d{10})\.(\d{3})\|[A-Z_]{1,24}\|([^|]{1,120})\| (?:\[thrd:[^\]]{0,200}\]: )?/;
+
+/** Reads librdkafka, which most clients of Kafka outside Java are built on: `%3|1705314645.123|FAIL|rdkafka#producer-1| [thrd:main]: text`. */
+export function readRdkafka(text: string): ReadResult {
+  const [header, severity, seconds, millis, component] = RDKAFKA.exec(text) ?? [];
+  if (header === undefined) return undefined;
+  const timeMs = Number(seconds) * 1_000 + Number(millis);
+  return createEvent('librdkafka', text.slice(header.length), {
+    timeMs,
+    level: levelOfSeverity(Number(severity)),
+    component,
+  });
+}

@@ -1,0 +1,41 @@
+import { detectCompression } from '../../files/compression.ts';
+import { type Located, type OpenContent, openContent, readPart } from '../../files/content.ts';
+import { toUtf8 } from '../../files/encoding.ts';
+import { readHead } from '../../files/inspect-file.ts';
+
+/** Bytes of a file's beginning or end that are looked at before it is read. */
+export const END_BYTES = 16_384;
+const BYTE_ORDER_MARK = /^\xef\xbb\xbf/;
+
+/** The first part of a file's text, one character per byte of UTF-8; empty where it cannot be read. */
+export function fileHead(file: Located): string {
+  return peek(file, (content) => toUtf8(readHead(content, END_BYTES).head)).replace(BYTE_ORDER_MARK, '');
+}
+
+/** The last part of a file's text, likewise, with a truncated first line left blank. Also empty for a compressed file. */
+export function fileTail(file: Located & { bytes: number }): string {
+  return peek(file, (content) => {
+    if (detectCompression(readPart(content, 0, 16)) !== undefined) return Buffer.alloc(0);
+    // UTF-16 characters begin at even positions.
+    const from = Math.ceil(Math.max(0, file.bytes - END_BYTES) / 2) * 2;
+    const text = toUtf8(readPart(content, from, file.bytes - from));
+    return from === 0 ? text : text.subarray(Math.max(0, text.indexOf('\n')));
+  }).replace(BYTE_ORDER_MARK, '');
+}
+
+/** At most `length` bytes of a file as they are stored, a character each; empty where it cannot be read. */
+export function filePart(file: Located, from: number, length: number): string {
+  return peek(file, (content) => readPart(content, from, length));
+}
+
+function peek(file: Located, read: (content: OpenContent) => Buffer): string {
+  let content: OpenContent | undefined;
+  try {
+    content = openContent(file);
+    return read(content).toString('latin1');
+  } catch {
+    return '';
+  } finally {
+    content?.close();
+  }
+}

@@ -1,0 +1,297 @@
+import { type EventReceiver, type LogEvent } from '../../event.ts';
+import { codeAt } from '../../times/code-at.ts';
+import { readTrace } from '../crash.ts';
+import { readHeading } from '../envelopes/origin.ts';
+import { PartialLines } from '../envelopes/partial-lines.ts';
+import { isContinuation } from '../envelopes/unwrap.ts';
+import { createEvent, type FormatContext } from '../format.ts';
+import { readLine } from '../registry.ts';
+import { type TableHeader } from '../tables/columns.ts';
+import { recordOfRow } from '../tables/exports.ts';
+import { recordOfW3cRow } from '../tables/w3c.ts';
+import { EQUALS, GREATER, isSpace, trimEnd } from '../text/chars.ts';
+import { stripEscapes } from '../text/escapes.ts';
+import { levelOfMessage } from '../text/levels.ts';
+import { TraceJoiner } from '../traces/joiner.ts';
+import {
+  closesBlock,
+  type JsonBlock,
+  MAX_BLOCK_LINES,
+  openingIndent,
+  opensList,
+  recordsOfBlock,
+} from './json-block.ts';
+import {
+  appendLine,
+  continuesCrashReport,
+  endsBeforeTrace,
+  finishRecord,
+  hasContinuationRules,
+  isSameStream,
+  repeatsLastLine,
+  takesLine,
+} from './open-record.ts';
+
+/** A record of so many lines goes on only with what is plainly a part of it. */
+const MAX_REST = 200;
+/** What a program prints at once, a collector takes in within so long. */
+const SAME_WRITE_MS = 100;
+/** A record's own trace is not later than this, though envelopes tell the time to the second. */
+const MAX_TRACE_DELAY_MS = 1_000;
+
+/** Gives the records of a file's lines, in order. */
+export interface RecordJoiner {
+  /** Takes the next line; false when the receiver wants no more. */
+  push(text: string, line: number): boolean;
+  /** Gives the open record; false where a line that has a header of its own may yet belong to it. */
+  endsHere(): boolean;
+  /** Takes a whole record that was read elsewhere. */
+  add(event: LogEvent): void;
+  /** Gives the last record. */
+  end(): void;
+  /** Records in which no known header was recognised. */
+  unparsed: number;
+  events: number;
+  /** Lines by format. */
+  formats: Map<string, number>;
+  /** First lines of the records whose partial lines exceeded the size limit. */
+  oversized: readonly number[];
+}
+
+/** Joins lines to records: a line with a known header begins one, others continue it. */
+export function createRecordJoiner(context: FormatContext, onEvent: EventReceiver): RecordJoiner {
+  let current: LogEvent | undefined;
+  let headersKnown = false;
+  /** Whether the open record has no header but its envelope. */
+  let isBare = false;
+  /** Whether it came in one: so do its further lines. */
+  let isInEnvelope = false;
+  /** The time of the envelope of its last line. */
+  let lastMs: number | undefined;
+  /** The latest line without escapes, so that it is not searched for them twice. */
+  let lastPlain = '';
+  let stopped = false;
+  let countedFormat = '';
+  let countedLines = 0;
+  let block: JsonBlock | undefined;
+  const traces = new TraceJoiner(finish);
+  const partials = new PartialLines(pushWhole);
+
+  const joiner: RecordJoiner = {
+    push,
+    endsHere,
+    add,
+    end,
+    unparsed: 0,
+    events: 0,
+    formats: new Map(),
+    oversized: partials.oversized,
+  };
+  return joiner;
+
+  function push(raw: string, line: number): boolean {
+    return partials.take(raw, line) ? !stopped : pushWhole(raw, line);
+  }
+
+  function pushWhole(raw: string, line: number): boolean {
+    const plain = stripEscapes(raw);
+    if (plain === raw) lastPlain = raw;
+    const text = trimEnd(plain);
+    if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
+    if (block !== undefined) return pushToBlock(block, text, raw);
+    const indent = openingIndent(text);
+    if (indent < 0) return pushText(text, raw, line);
+    block = { indent, firstLine: line, lines: [raw] };
+    return true;
+  }
+
+  function pushText(text: string, raw: string, line: number): boolean {
+    if (text === '') return pushBlank(raw, line);
+    const last = codeAt(text, text.length - 1);
+    if ((last === EQUALS || last === GREATER) && readHeading(text, context)) {
+      flush();
+      return !stopped;
+    }
+    if (current !== undefined && !isInEnvelope && takesLine(current, text)) return append(raw, line);
+    context.continues = context.isBare = false;
+    context.envelopeMs = undefined;
+    context.isInReport = current?.format === 'crash' && current.own !== undefined;
+    const found = readLine(text, context);
+    return found === undefined ? pushUnknown(text, raw, line) : pushFound(found, raw, line);
+  }
+
+  /** A row may hold several lines, of which the first is the record's. */
+  function pushRow(header: TableHeader, text: string, raw: string, line: number): boolean {
+    context.continues = context.isBare = false;
+    const [first = raw, ...rest] = raw.split('\n');
+    const found = (header.kind === 'w3c' ? recordOfW3cRow : recordOfRow)(text, header, context);
+    const isOpen =
+      found === undefined
+        ? pushText(trimEnd(stripEscapes(first)), first, line)
+        : pushFound(found, first, line);
+    for (const [index, each] of rest.entries()) append(each, line + 1 + index);
+    return isOpen;
+  }
+
+  function pushFound(found: LogEvent | LogEvent[], raw: string, line: number): boolean {
+    if (!Array.isArray(found) && found.own?.raw === '' && context.columns === undefined) return !stopped;
+    const laterMs = Math.abs((context.envelopeMs ?? 0) - (lastMs ?? context.envelopeMs ?? 0));
+    lastMs = context.envelopeMs;
+    if (current !== undefined && !Array.isArray(found)) {
+      found.raw = raw;
+      found.line = line;
+      const trace = traces.join(current, found);
+      if (trace !== undefined) {
+        current = trace;
+        return !stopped;
+      }
+      if (continues(current, found, laterMs)) return append(raw, line, found.own?.raw);
+    }
+    headersKnown = true;
+    flush(Array.isArray(found) ? undefined : found);
+    if (!Array.isArray(found)) {
+      isBare = context.isBare === true;
+      if (isBare && readTrace(found.own?.raw ?? '')) [found.format, found.level] = ['crash', 'error'];
+      return begin(found, raw, line);
+    }
+    const inOrder = isNewestFirst(found) ? found.toReversed() : found;
+    for (const event of inOrder) {
+      flush();
+      begin(event, event.raw || raw, context.isDocument === true ? joiner.events + 1 : line);
+    }
+    return !stopped;
+  }
+
+  /** Whether a line in an envelope goes on with the open record, as it would without one; `laterMs`: than its last line. */
+  function continues(open: LogEvent, found: LogEvent, laterMs: number): boolean {
+    if (!isSameStream(found, open)) return false;
+    const text = found.own?.raw;
+    if (text === undefined) return context.continues;
+    if (readTrace(text) && (laterMs > MAX_TRACE_DELAY_MS || endsBeforeTrace(open, text))) return false;
+    if (open.rest !== undefined && open.rest.length >= MAX_REST) return context.continues;
+    if (context.continues || takesLine(open, text)) return true;
+    if (context.isBare !== true || repeatsLastLine(open, text)) return false;
+    if (open.format === 'access-log' || (found.pid ?? open.pid) !== open.pid) return false;
+    return continuesCrashReport(open, text)
+      ? laterMs <= MAX_TRACE_DELAY_MS
+      : !isBare && laterMs <= SAME_WRITE_MS;
+  }
+
+  /** Collects an object that is printed over several lines; one that is no record goes on as the lines it is made of. */
+  function pushToBlock(open: JsonBlock, text: string, raw: string): boolean {
+    open.lines.push(raw);
+    if (opensList(text, open.lines[1])) {
+      block = undefined;
+      return !stopped;
+    }
+    const closed = closesBlock(text, open.indent);
+    if (!closed && open.lines.length < MAX_BLOCK_LINES) return !stopped;
+    block = undefined;
+    context.continues = context.isBare = false;
+    const found = closed ? recordsOfBlock(open, context) : undefined;
+    if (found === undefined) return replay(open);
+    if (found.length > 1) context.continues = context.isBare = false;
+    for (const event of found) pushFound(event, event.raw, event.line);
+    return !stopped;
+  }
+
+  function replay(open: JsonBlock): boolean {
+    for (const [index, raw] of open.lines.entries()) {
+      const text = trimEnd(raw);
+      if (text === '') pushBlank(raw, open.firstLine + index);
+      else pushText(text, raw, open.firstLine + index);
+    }
+    return !stopped;
+  }
+
+  function begin(event: LogEvent, raw: string, line: number): boolean {
+    event.line = line;
+    event.raw = raw;
+    isInEnvelope = event.own !== undefined;
+    const plain = isInEnvelope || raw === lastPlain ? raw : stripEscapes(raw);
+    if (plain !== raw) event.own = { raw: plain, rest: undefined, lacksFields: false };
+    if (context.heading !== undefined) event.origin ??= context.heading;
+    current = event;
+    return !stopped;
+  }
+
+  function pushBlank(raw: string, line: number): boolean {
+    if (current?.format === 'journald-export') flush();
+    else if (current?.rest !== undefined || current?.format === 'crash') append(raw, line);
+    return !stopped;
+  }
+
+  function append(raw: string, line: number, own?: string): boolean {
+    if (current !== undefined) appendLine(current, raw, line, own);
+    return true;
+  }
+
+  function pushUnknown(text: string, raw: string, line: number): boolean {
+    const full = current?.rest !== undefined && current.rest.length >= MAX_REST;
+    const trace = readTrace(text);
+    const joins =
+      current !== undefined &&
+      !(trace !== undefined && endsBeforeTrace(current, text)) &&
+      (isSpace(codeAt(text, 0)) ||
+        isContinuation(text) ||
+        (headersKnown && !full && !repeatsLastLine(current, stripEscapes(raw))) ||
+        current.format === 'crash');
+    if (joins) return append(raw, line);
+    flush();
+    if (trace !== undefined) return begin(trace, raw, line);
+    joiner.unparsed++;
+    return begin(createEvent('unknown', text.trim(), { level: levelOfMessage(text) }), raw, line);
+  }
+
+  function endsHere(): boolean {
+    if (block !== undefined || partials.isOpen) return false;
+    if (current === undefined) return true;
+    if (traces.isOpen || hasContinuationRules(current.format)) return false;
+    flush();
+    return true;
+  }
+
+  /** Ends the open record; `next` is the one that starts now. */
+  function flush(next?: LogEvent): void {
+    if (current === undefined) return;
+    const event = current;
+    current = undefined;
+    traces.close(event, next);
+  }
+
+  function finish(event: LogEvent): void {
+    finishRecord(event, context);
+    add(event);
+  }
+
+  function add(event: LogEvent): void {
+    joiner.events++;
+    const lines = 1 + (event.rest?.length ?? 0);
+    if (event.format !== countedFormat) countFormat(event.format);
+    countedLines += lines;
+    if (!stopped && onEvent(event) === false) stopped = true;
+  }
+
+  function countFormat(next: string): void {
+    if (countedLines > 0)
+      joiner.formats.set(countedFormat, (joiner.formats.get(countedFormat) ?? 0) + countedLines);
+    countedFormat = next;
+    countedLines = 0;
+  }
+
+  function end(): void {
+    partials.flush();
+    if (block !== undefined) {
+      const open = block;
+      block = undefined;
+      replay(open);
+    }
+    flush();
+    countFormat('');
+  }
+}
+
+/** Whether the records that share a line stand as a search in a log store gives them. */
+function isNewestFirst(found: readonly LogEvent[]): boolean {
+  return (found[0]?.timeMs ?? 0) > (found.at(-1)?.timeMs ?? Number.POSITIVE_INFINITY);
+}

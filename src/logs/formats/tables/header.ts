@@ -1,0 +1,97 @@
+import { TimestampParser } from '../../times/timestamp-parser.ts';
+import { readLine } from '../registry.ts';
+import { splitCells } from './cells.ts';
+import { createHeader, type TableHeader } from './columns.ts';
+import { isEmptyRow } from './rows.ts';
+
+/** The header row is looked for in this many lines at the start of a file. */
+const HEAD_LINES = 32;
+/** The search ends at a line this long, to bound the memory it holds. */
+const MAX_HEAD_LINE_CHARS = 2 ** 20;
+
+const MAX_HEADER_CHARS = 16_384;
+const SEPARATORS = ['\t', ',', ';', '|'];
+/** Excel's way to declare the separator. Saving the file again may quote or pad the line. */
+const DECLARED_SEPARATOR = /^"?sep=([^\w"])"?[\s,;|]*$/i;
+/** A clock, a key with a value, or a JSON object: none occurs in a header row. */
+const DATA = /\d:\d|=|: |^\{/;
+const NAME = /^(?![\d+-])[^\n]{0,120}$/;
+const TABLE_FILE = /\.[ct]sv(?:\.|$)/i;
+
+/** Whether the first lines of a file are enough for `findHeader`. Most logs are recognised by their first line. */
+export function isHeadComplete(lines: readonly string[]): boolean {
+  if (lines.length >= HEAD_LINES || (lines.at(-1) ?? '').length >= MAX_HEAD_LINE_CHARS) return true;
+  return lines.length === 1 && DATA.test(lines[0] ?? '') && holdsRecords(lines);
+}
+
+/**
+ * Finds the header row among the first lines of a file. Title rows may precede it, log records may not.
+ * A header without a time or a message column counts only if the rows below it have the same number of cells.
+ */
+export function findHeader(lines: readonly string[], fileName: string): TableHeader | undefined {
+  const declared = DECLARED_SEPARATOR.exec(lines[0] ?? '')?.[1];
+  const separators = declared === undefined ? SEPARATORS : [declared, ...SEPARATORS];
+  const candidates = lines.flatMap((text, index) => parseHeader(text, separators, index + 1) ?? []);
+  const isTableFile = TABLE_FILE.test(fileName);
+  const header =
+    candidates.find(({ kind }) => kind === 'export') ??
+    candidates.find((each) => (isTableFile || hasPlainNames(each)) && fitsRows(each, lines.slice(each.line)));
+  if (header !== undefined) return holdsRecords(lines.slice(0, header.line - 1)) ? undefined : header;
+  return isTableFile ? candidates.find(({ line }) => line === 1) : undefined;
+}
+
+/** Reads a line as a header, with the separator that gives the most names. */
+function parseHeader(text: string, separators: readonly string[], line: number): TableHeader | undefined {
+  if (text.length > MAX_HEADER_CHARS || DATA.test(text)) return undefined;
+  let best: { names: string[]; separator: string } | undefined;
+  for (const separator of separators) {
+    const names = splitCells(text, separator).map(({ value }) => value.trim());
+    if (names.length > (best?.names.length ?? 1)) best = { names, separator };
+  }
+  if (best === undefined || !best.names.every((name) => NAME.test(name))) return undefined;
+  if (best.names.filter((name) => name !== '').length < 2) return undefined;
+  return createHeader(best.names, best.separator, line);
+}
+
+const PLAIN_NAME = /^(?:[\p{L}@_#][\p{L}\p{N} _.@()/%-]{0,40})?$/u;
+
+/** A log without times may have tab-separated lines too, but they do not consist of three or more short names. */
+function hasPlainNames({ names }: TableHeader): boolean {
+  return names.length >= 3 && names.every((name) => PLAIN_NAME.test(name));
+}
+
+const SAMPLE_ROWS = 3;
+
+function fitsRows({ names, separator }: TableHeader, below: readonly string[]): boolean {
+  const rows = below.filter((row) => !isEmptyRow(row)).slice(0, SAMPLE_ROWS);
+  for (const row of rows) {
+    const cells = splitCells(row, separator);
+    if (cells.every(({ value }) => NAME.test(value))) return false;
+    if (cells.at(-1)?.quoting === 'open') return cells.length <= names.length;
+    if (cells.length !== names.length) return false;
+  }
+  return rows.length > 0;
+}
+
+/** Whether lines are part of a log. A title may carry the time of the export, but no level. */
+function holdsRecords(lines: readonly string[]): boolean {
+  if (lines.length === 0) return false;
+  const writtenMs = Date.now();
+  const time = new TimestampParser({ timezone: 'UTC', latestMs: writtenMs });
+  const timed = lines
+    .flatMap(
+      (text) => readLine(text.trimEnd(), { time, writtenMs, depth: 0, continues: false, readLine }) ?? [],
+    )
+    .filter(({ timeMs }) => timeMs !== undefined);
+  return timed.length > 1 || timed[0]?.level !== undefined;
+}
+
+const NAMES_SHOWN = 8;
+
+/** The warning for a table of kind `unknown`. */
+export function unknownTableWarning(fileName: string, { names, message, times, line }: TableHeader): string {
+  const missing = [times.length === 0 && 'time', message < 0 && 'message'].filter(Boolean).join(' or ');
+  const shown = names.slice(0, NAMES_SHOWN).map((name) => name.slice(0, 30));
+  const columns = `${shown.join(', ')}${names.length > NAMES_SHOWN ? ', ...' : ''}`;
+  return `${fileName}: the table header on line ${line} (${columns}) has no known ${missing} column, so its rows were read as plain text; times, nodes and levels may be missing. If it is a log, name its columns timestamp, host, level and message.`;
+}

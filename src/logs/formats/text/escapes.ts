@@ -1,0 +1,23 @@
+const ESCAPE = '\u001b';
+const NO_BREAK_SPACE = '\u00a0';
+const ESCAPE_IN_JSON = '\\u001b';
+const COLORS = /\u001b\[[0-9;?]*[A-Za-z]/g;
+const COLORS_IN_JSON = /(?<!\\)\\u001b\[[0-9;?]*[A-Za-z]/g;
+
+/** rsyslog writes a control character as `#` and three octal digits. */
+const OCTAL = '#0';
+const COLORS_IN_OCTAL = /#033\[[0-9;?]*[A-Za-z]/g;
+/** A tab or a line break, where text follows at once or it ends a word and the line; `order #012 paid` has none. */
+const SPACE_IN_OCTAL = /#01[125](?=[A-Za-z#{[<]| {2})|(?<=\S)#01[25]$/g;
+
+/**
+ * A line without the codes that colour a terminal (ECMA-48), also as JSON and rsyslog spell them, and with white space
+ * for rsyslog's `#011` and `#012` and for the no-break spaces of text copied from a web page: all these hide where words begin.
+ */
+export function stripEscapes(line: string): string {
+  let text = line.includes(ESCAPE) ? line.replace(COLORS, '') : line;
+  if (text.includes(ESCAPE_IN_JSON)) text = text.replace(COLORS_IN_JSON, '');
+  if (text.includes(NO_BREAK_SPACE)) text = text.replaceAll(NO_BREAK_SPACE, ' ');
+  if (!text.includes(OCTAL)) return text;
+  return text.replace(COLORS_IN_OCTAL, '').replace(SPACE_IN_OCTAL, (code) => (code === '#011' ? '\t' : ' '));
+}

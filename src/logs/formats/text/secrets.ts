@@ -1,0 +1,44 @@
+// Answers are masked line by line. Where a secret's name stands on another line than its value, or would be parsed
+// away, only the reader still sees both.
+
+/** Matches the end of a name, so `access_token` is a secret and `token_count` is not. */
+const SECRET_NAME =
+  /(?:pass(?:word|wd|phrase|code)(?:.?hash)?|(?<![a-z])(?:pass|pwd)|secret|token|credentials?|authorization|cookie|(?:api|access|secret|private|account|encryption|signing|auth|master).?key(?:.base)?)\)?$/i;
+const MAX_NAME_CHARS = 200;
+
+/** The two lines of a pair in indented YAML or JSON: `- name: DB_PASSWORD`, then `value: x`. */
+const NAME_LINE = /^[ \t-]{1,80}"?(?:name|key)"?: ?["']?([\w.-]{1,200})["']?,?$/;
+const VALUE_LINE = /^[ \t]{1,80}"?(?:value|stringValue)"?: ?/;
+
+/** Whether a column, field or variable of this name holds a secret. */
+export function isSecretName(name: string): boolean {
+  return SECRET_NAME.test(name.slice(-MAX_NAME_CHARS));
+}
+
+/** Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them. */
+export class SecretPairs {
+  #isPending = false;
+
+  /** Takes each line in order and returns it, with the value masked if the line before named a secret. */
+  mask(text: string): string {
+    if (this.#isPending) {
+      this.#isPending = false;
+      const key = VALUE_LINE.exec(text)?.[0];
+      if (key !== undefined) return this.#maskValue(key, text);
+    }
+    const first = text[0];
+    if (first === ' ' || first === '-' || first === '\t') {
+      const name = NAME_LINE.exec(text)?.[1];
+      this.#isPending = name !== undefined && isSecretName(name);
+    }
+    return text;
+  }
+
+  #maskValue(key: string, text: string): string {
+    const value = text.slice(key.length).trim();
+    // OTLP wraps the value in an object, whose only member is on the next line.
+    this.#isPending = value === '' || value === '{';
+    if (this.#isPending || /^[|>]/.test(value)) return text;
+    return `${key}"[REDACTED]"${value.endsWith(',') ? ',' : ''}`;
+  }
+}
