@@ -186,7 +186,7 @@ findings:
       - requests to <node> fail with server errors
     summary:
       - '<!unknownCallee?><during>, <count:count:request> to <node> failed with server errors.'
-      - <unknownCallee?><lines>. These lines do not name the service that was called.
+      - <unknownCallee?><during>, <node> logged <count:count:failed call> without naming the service that was called.
       - Requests on <affected> failed at the same time, and <node> appears to be deepest in the call chain.
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - <healthy> showed no such errors.

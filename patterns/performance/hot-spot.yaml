@@ -181,7 +181,14 @@ findings:
     against:
       retried: its callers timed out and retried, which also raises the load
   reported:
-    score: { base: 0.5, repeated: 0.35 }
+    score:
+      base: 0.45
+      repeats: 0.25
+      sustained: 0.1
+      severalObservers: 0
+      errorLevel: 0.05
+      infoOnly: -0.2
+      duringMaintenance: -0.1
     title: one shard of <node> takes most of the load
     summary: <lines>.
 verify:

@@ -183,15 +183,16 @@ reasons:
 findings:
   slow:
     score:
-      base: 0.15
+      base: 0.03
       slowdown: 0.27
       timeouts: 0.18
-      slowOperations: 0.2
+      slowOperations: 0.25
       heldWorkers: 0.35
       callersWait: 0.07
       sustained: 0.14
       onlyProxy: -0.25
-      stopped: -0.25
+      keptLogging: 0.13
+      stopped: -0.15
       unreachable: -0.15
     title:
       - <node> became slow under <load> times the normal load
@@ -218,6 +219,7 @@ findings:
       onlyProxy: <node> only waits for its backends
       stopped: <node> logged nothing for most of that time
       unreachable: connections from or to <node> also failed
+      no-keptLogging: no log shows that <node> kept working
       no-slowdown: no logged duration rose
   upstream:
     score: { base: 0.22, typical: 0.2, named: 0.12, rare: -0.15, keptLogging: 0.03 }

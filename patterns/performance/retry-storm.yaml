@@ -169,7 +169,14 @@ advice:
     - reject early and cheaply when overloaded
 findings:
   retries:
-    score: { base: 0.3, rate: 0.12, retries: 0.38, rejections: 0.05, severalCallers: 0.1, unreachable: -0.3 }
+    score:
+      base: 0.3
+      rate: 0.12
+      retries: 0.33
+      rejections: 0.05
+      loadRose: 0.15
+      severalCallers: 0.07
+      unreachable: -0.35
     title: retries multiplied the load on <node>
     summary: <during>, <reporters> logged <rate> retries and rejections per second.
     against:

@@ -1,4 +1,4 @@
-import { type FactOf, factsOf } from '../evidence/evidence.ts';
+import { type FactOf, factsOf, placeOf } from '../evidence/evidence.ts';
 import { distinct } from '../statistics/collections.ts';
 import { hostOf } from '../topology/address.ts';
 import { hasOwnLog, type Node } from '../topology/node.ts';
@@ -67,7 +67,9 @@ function nodeAt(server: string, nodes: readonly Node[]): Node | undefined {
 export function dependenciesOf(observed: Observed): Dependencies {
   const { observations, callGraph } = observed;
   const reports = new Map<Node, Map<Node, number>>();
-  for (const { observer, subjects, weight } of observations.find(CALL_FAILED)) {
+  // A line that matches several signals counts once.
+const lines = new Map(observations.find(CALL_FAILED).map((line) => [placeOf(line), line]));
+for (const { observer, subjects, weight } of lines.values()) {
     const [subject] = subjects;
     if (subject === undefined || subject.cluster === observer.cluster) continue;
     const counts = reports.get(observer) ?? new Map<Node, number>();

@@ -10,8 +10,7 @@ import { arePeers, hasOwnLog } from '../../topology/node.ts';
 import { type Candidate, citeAll, citeFact, citeLine, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
   calleeOrObserver,
-  callersIn,
-  citeSymptoms,
+  calleesOf, citeSymptoms,
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
@@ -101,9 +100,10 @@ function hasUnknownCallee({ kind, suspect, reporters }: Failure): boolean {
 /** The failure that is closest to the cause, of those whose nodes call no other failing node. */
 function sourceOf(timeline: ClusterTimeline, group: readonly Failure[]): Failure | undefined {
   const callers = new Set(group.flatMap(({ kind, reporters }) => (kind === 'calls' ? reporters : [])));
-  const closest = preferred(deepestSymptoms(timeline, group), [
+  const callees = calleesOf(timeline, group);
+const closest = preferred(deepestSymptoms(timeline, group), [
     ({ suspect }) => suspect.kind !== 'proxy',
-    ({ suspect }) => callersIn(timeline, group, [suspect]).length > 0,
+    ({ suspect }) => callees.has(suspect),
     // A service whose own calls fail only passes the errors on.
     ({ suspect }) => !callers.has(suspect),
     ({ tookMs }) => tookMs !== undefined,

@@ -11,8 +11,7 @@ import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
   calleeOrObserver,
-  callersIn,
-  citeSymptoms,
+  calleesOf, callersIn, citeSymptoms,
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
@@ -21,6 +20,7 @@ import {
   isPlanned,
   lengthOf,
   loadFactor,
+  logsDuring,
   NOTICEABLE_MS,
   namesUpstream,
   nodesOf,
@@ -143,10 +143,11 @@ function isStore({ kind }: Node): boolean {
 
 /** The symptom that is closest to the cause, of those whose nodes call no other slow node. */
 function sourceOf(timeline: ClusterTimeline, group: readonly Slowness[]): Slowness | undefined {
-  const closest = preferred(deepestSymptoms(timeline, group), [
+  const callees = calleesOf(timeline, group);
+const closest = preferred(deepestSymptoms(timeline, group), [
     ({ suspect }) => isStore(suspect),
     ({ suspect }) => suspect.kind !== 'proxy',
-    ({ suspect }) => callersIn(timeline, group, [suspect]).length > 0,
+    ({ suspect }) => callees.has(suspect),
     // The durations of a caller include the waits that its callees report.
     ({ kind }) => kind !== 'durations',
   ]);
@@ -195,6 +196,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
     sustained: ramp(lengthOf(period), MIN_OUTAGE_MS, QUIET_GAP_MS),
     // A proxy is as slow as its backends, and its access log says which of them is.
     onlyProxy: accessLogs.some((fact) => namesUpstream(fact) && culprits.includes(fact.node)),
+    keptLogging: culprits.some((node) => logsDuring(timeline, node, period)),
     stopped: culprits.every((node) => wasDown(timeline, node, period)),
     unreachable: wasUnreachable(timeline, culprits, period),
   };

@@ -9,6 +9,7 @@ import { lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
+import { statedFaults } from '../stated-fault.ts';
 import {
   calleeOrObserver,
   citeSymptoms,
@@ -104,6 +105,7 @@ function retryStorms(timeline: ClusterTimeline): Candidate[] {
         rate: ramp(rate, MIN_STORM.perSecond / 2, 50),
         retries: group.some(({ kind }) => kind === 'retries'),
         rejections: group.some(({ kind }) => kind === 'rejections'),
+        loadRose: (loadFactor(timeline, source.suspect, period) ?? 1) >= LOAD.high,
         severalCallers: source.reporters.length > 1,
 
         unreachable,
@@ -299,15 +301,11 @@ function hotNodes(timeline: ClusterTimeline): Candidate[] {
 
 /** A system that reports a hot shard itself. */
 function hotShards(timeline: ClusterTimeline): Candidate[] {
-  const lines = timeline.observations.find(['hot-shard']);
-  const suspectOf = ({ observer }: Observation): Node => observer;
-  return symptomsIn(timeline, lines, { kind: 'reports', minLines: 2, suspectOf }).map((reports) => ({
+  return statedFaults(timeline, {
     pattern: 'hot-spot',
-    message: { id: 'reported' },
-    culprits: [reports.suspect],
-    affected: [],
-    interval: intervalOf(timeline, reports),
-    evidence: citeAll(reports.lines, WEIGHT.key),
-    features: { repeated: ramp(reports.count, 2, 30) },
-  }));
+    message: 'reported',
+    signals: ['hot-shard'],
+    culprit: 'observer',
+    minLines: 2,
+  });
 }

@@ -134,6 +134,12 @@ export function wasDown({ downtime }: ClusterTimeline, node: Node, period: Perio
   });
 }
 
+/** Whether a node wrote records in the middle third of a period, well away from its uncertain ends. */
+export function logsDuring({ activity }: ClusterTimeline, node: Node, period: Period): boolean {
+  const thirdMs = lengthOf(period) / 3;
+  return (activity.get(node)?.count(period.startMs + thirdMs, period.endMs - thirdMs) ?? 0) > 0;
+}
+
 /** Groups periods that overlap or follow each other within a timeout. Groups and their members are in time order. */
 export function groupConcurrent<T extends Period>(periods: readonly T[]): T[][] {
   const groups: T[][] = [];
@@ -169,6 +175,11 @@ export function callersIn(
   return nodesOf(symptoms).filter((node) => culprits.some((one) => dependsOn(dependencies, node, one)));
 }
 
+/** The nodes that a node with symptoms calls, directly or indirectly. */
+export function calleesOf({ dependencies }: ClusterTimeline, symptoms: readonly Symptom[]): Set<Node> {
+  return new Set(nodesOf(symptoms).flatMap((node) => [...(dependencies.get(node) ?? [])]));
+}
+
 /** The nodes that some symptoms point to. */
 export function suspectsOf(symptoms: readonly Symptom[]): Node[] {
   return distinct(symptoms.map(({ suspect }) => suspect));
@@ -199,7 +210,7 @@ export function lengthOf({ startMs, endMs }: Period): number {
 
 /** A period as the interval of a candidate: open if the logs end too soon to show that it is over. */
 export function intervalOf(timeline: ClusterTimeline, { startMs, endMs }: Period): Interval {
-  return { startMs, endMs: endOf(timeline, [{ timeMs: endMs }]) };
+  return { startMs, endMs: endOf(timeline, [{ timeMs: endMs }], TIMEOUT_MS) };
 }
 
 /** The lines of a group of symptoms. Those of the source are quoted first. */

@@ -14,6 +14,7 @@ import {
   isPlanned,
   lengthOf,
   loadFactor,
+  logsDuring,
   namesUpstream,
   spanOf,
   totalOf,
@@ -129,12 +130,6 @@ function upstreamName({ service, servers, spared }: AccessFact, nodes: readonly 
 function listOf(names: readonly string[]): string | undefined {
   const more = names.length > MAX_NAMES ? ' and others' : '';
   return names.length === 0 ? undefined : names.slice(0, MAX_NAMES).join(', ') + more;
-}
-
-/** Whether a node wrote records in the middle third of a fact, well away from its uncertain ends. */
-function logsDuring({ activity }: ClusterTimeline, node: Node, fact: AccessFact): boolean {
-  const thirdMs = lengthOf(fact) / 3;
-  return (activity.get(node)?.count(fact.startMs + thirdMs, fact.endMs - thirdMs) ?? 0) > 0;
 }
 
 /** The nodes that served the requests: the upstreams if the log names any, otherwise its writer. */
