@@ -68,8 +68,8 @@ export function dependenciesOf(observed: Observed): Dependencies {
   const { observations, callGraph } = observed;
   const reports = new Map<Node, Map<Node, number>>();
   // A line that matches several signals counts once.
-const lines = new Map(observations.find(CALL_FAILED).map((line) => [placeOf(line), line]));
-for (const { observer, subjects, weight } of lines.values()) {
+  const lines = new Map(observations.find(CALL_FAILED).map((line) => [placeOf(line), line]));
+  for (const { observer, subjects, weight } of lines.values()) {
     const [subject] = subjects;
     if (subject === undefined || subject.cluster === observer.cluster) continue;
     const counts = reports.get(observer) ?? new Map<Node, number>();

@@ -79,7 +79,14 @@ describeDetector(latency, {
       { ...app('shop', 30, 2_100), ...database(slowStatements(2_000)) },
       ['db'],
     ),
-    {...spike( 'a caller times out on a service that logs no durations', { ...app('shop', 30, 30, timeouts('prices', 100, 140)), ...prices }, ['prices']), first: false},
+    {
+      ...spike(
+        'a caller times out on a service that logs no durations',
+        { ...app('shop', 30, 30, timeouts('prices', 100, 140)), ...prices },
+        ['prices'],
+      ),
+      first: false,
+    },
     spike('requests hold one worker after the other', killingWorkers(85), ['app1'], 50),
     spike('a service slows down under ten times its load', underLoad(1_800), ['shop']),
   ],

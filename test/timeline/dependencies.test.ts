@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { dependsOn } from '../../src/timeline/dependencies.ts';
-import { type Logs, timelineOf } from '../synthetic/diagnose-logs.ts';
+import { deepestOf, dependsOn } from '../../src/timeline/dependencies.ts';
+import { callTree } from '../synthetic/call-tree.ts';
+import { type Logs, nodeNamed, timelineOf } from '../synthetic/diagnose-logs.ts';
 import { member } from '../synthetic/members.ts';
 import { every } from '../synthetic/write-log.ts';
 
@@ -34,4 +35,23 @@ describe('dependencies', () => {
 
   it('do not hold within a cluster', () =>
     expect(dependenciesIn({ 'kv1.log': calling('kv2'), 'kv2.log': member() })).toEqual([]));
+
+  it('count a line that matches several signals once', () => {
+    const shop = member('50 ERROR 500 Server Error: Internal Server Error for url: http://orders:8000/a');
+    expect(dependenciesIn({ 'shop.log': shop, 'orders.log': member() })).toEqual([]);
+  });
+
+  it('follow the request ids in request logs', () =>
+    expect(dependenciesIn(callTree({}))).toEqual(
+      expect.arrayContaining(['checkout>payments', 'gateway>rates1']),
+    ));
+
+  it('do not follow from durations alone', () =>
+    expect(dependenciesIn(callTree({ format: 'no-ids' }))).toEqual([]));
+
+  it('show which of some nodes call none of the others', () => {
+    const timeline = timelineOf(callTree({}));
+    const nodes = ['gateway', 'pricing', 'payments'].map((name) => nodeNamed(timeline, name));
+    expect(deepestOf(timeline.dependencies, nodes).map(({ name }) => name)).toEqual(['pricing', 'payments']);
+  });
 });

@@ -10,7 +10,8 @@ import { arePeers, hasOwnLog } from '../../topology/node.ts';
 import { type Candidate, citeAll, citeFact, citeLine, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
   calleeOrObserver,
-  calleesOf, citeSymptoms,
+  calleesOf,
+  citeSymptoms,
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
@@ -101,7 +102,7 @@ function hasUnknownCallee({ kind, suspect, reporters }: Failure): boolean {
 function sourceOf(timeline: ClusterTimeline, group: readonly Failure[]): Failure | undefined {
   const callers = new Set(group.flatMap(({ kind, reporters }) => (kind === 'calls' ? reporters : [])));
   const callees = calleesOf(timeline, group);
-const closest = preferred(deepestSymptoms(timeline, group), [
+  const closest = preferred(deepestSymptoms(timeline, group), [
     ({ suspect }) => suspect.kind !== 'proxy',
     ({ suspect }) => callees.has(suspect),
     // A service whose own calls fail only passes the errors on.

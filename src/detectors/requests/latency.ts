@@ -11,7 +11,9 @@ import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
   calleeOrObserver,
-  calleesOf, callersIn, citeSymptoms,
+  calleesOf,
+  callersIn,
+  citeSymptoms,
   deepestSymptoms,
   groupConcurrent,
   intervalOf,
@@ -144,7 +146,7 @@ function isStore({ kind }: Node): boolean {
 /** The symptom that is closest to the cause, of those whose nodes call no other slow node. */
 function sourceOf(timeline: ClusterTimeline, group: readonly Slowness[]): Slowness | undefined {
   const callees = calleesOf(timeline, group);
-const closest = preferred(deepestSymptoms(timeline, group), [
+  const closest = preferred(deepestSymptoms(timeline, group), [
     ({ suspect }) => isStore(suspect),
     ({ suspect }) => suspect.kind !== 'proxy',
     ({ suspect }) => callees.has(suspect),
