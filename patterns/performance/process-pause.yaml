@@ -281,16 +281,16 @@ findings:
       backlog: 0.15
       replaced: 0.16
       falseTimeout: 0.3
-      wholeCluster: 0.35
+      wholeCluster: 0.42
       peersWorking: 0.14
       peersBusier: 0.08
       othersTimedOut: 0.15
       waiting: -0.1
       otherFault: -0.24
-      errorsBefore: -0.08
+      recentlyCutOff: -0.25
       lostOthersFirst: -0.2
       stillUnreachable: -0.06
-      peersSilentToo: -0.08
+      peersSilentToo: -0.15
       starting: -0.1
     title:
       - <isConfirmed?><node> was paused for about <duration>

@@ -1,5 +1,5 @@
 import type { Observation } from '../../evidence/observation.ts';
-import { LEADERLESS, RECONNECTED, TIMED_OUT } from '../../evidence/signal-groups.ts';
+import { LEADERLESS, RECONNECTED, TIMED_OUT, UNREACHABLE } from '../../evidence/signal-groups.ts';
 import {
   MIN_OUTAGE_MS,
   overlap,
@@ -12,6 +12,7 @@ import {
 import { distinct } from '../../statistics/collections.ts';
 import { BIN_MS, showsLostTime } from '../../timeline/downtime.ts';
 import type { LeaderTerm } from '../../timeline/leadership.ts';
+import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { LossKind } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
@@ -112,9 +113,14 @@ export function contextFeatures(timeline: ClusterTimeline, silence: Silence) {
       resumedPeers.length >= peers.length &&
       [silence, ...resumedPeers].some((one) => one.downtime !== undefined) &&
       (hasAny(onResume, [...TIMER_EXPIRED, ...REPLACED]) || onResume.some(showsLostTime)),
-    errorsBefore: observations
-      .find('any', { observer: node, fromMs: startMs - REACTION_MS, toMs: startMs + BIN_MS })
-      .some(({ tone }) => tone === 'bad'),
+    // A node that is cut off soon has nothing more to say, and reconnecting looks much like resuming.
+    recentlyCutOff: observations
+      .find([...LEADERLESS, ...UNREACHABLE], {
+        observer: node,
+        fromMs: startMs - SETTLE_MS,
+        toMs: startMs + BIN_MS,
+      })
+      .some(({ timeMs }) => !isInMaintenance(timeline.maintenance, node, timeMs)),
     otherFault:
       silence.hasOtherErrors || downtime.some((other) => other.kind === 'exit' && overlap(other, silence)),
     waiting: silence.waitsFor.length > 0,
