@@ -19,7 +19,7 @@ const NUMBER_FORMATS: Readonly<Record<string, (value: number) => string>> = {
   percent: (share) => `${Math.round(share * 100)}%`,
 };
 
-/** The placeholders that every message may use. A candidate's own data takes precedence. */
+/** The placeholders that every message may use. A candidate's data takes precedence over these, and these over its features. */
 const BUILT_IN: Readonly<Record<string, (candidate: Candidate) => MessageData[string]>> = {
   node: ({ culprits }) => culprits,
   several: ({ culprits }) => culprits.length > 1,
@@ -36,10 +36,10 @@ const BUILT_IN: Readonly<Record<string, (candidate: Candidate) => MessageData[st
 
 /** Fills in a template; undefined if a placeholder has no value. Values are inserted as text and not read again. */
 export function render(template: string, candidate: Candidate, extra: MessageData = {}): string | undefined {
-  const data = { ...candidate.features, ...candidate.message.data, ...extra };
+  const data = { ...candidate.message.data, ...extra };
   let isComplete = true;
   const text = template.replace(PLACEHOLDER, (_, not: string, name: string, suffix = '', at: number) => {
-    const value = name in data ? data[name] : BUILT_IN[name]?.(candidate);
+    const value = name in data ? data[name] : (BUILT_IN[name] ?? (() => candidate.features[name]))(candidate);
     if (suffix === '?') {
       isComplete &&= (Array.isArray(value) ? value.length > 0 : Boolean(value)) === (not === '');
       return '';

@@ -42,32 +42,43 @@ export function rootOf<T>(one: T, causes: ReadonlyMap<T, T>): T {
   return cause === undefined ? one : rootOf(cause, causes);
 }
 
+/** Whether one began clearly before the other. Of what happens to a node in one moment, its crash is the last. */
 function precedes(a: Scored, b: Scored): boolean {
-  return a.isTimed && a.candidate.interval.startMs < b.candidate.interval.startMs - REACTION_MS;
+  const leadMs = b.candidate.interval.startMs - a.candidate.interval.startMs;
+  if (b.pattern.id === 'node-crash' && sharesCulprit(a, b) && !isSymptom(a)) return leadMs >= 0;
+  return a.isTimed && leadMs > REACTION_MS;
 }
 
 function canCause(cause: Scored, effect: Scored): boolean {
   if (cause.isChronic !== effect.isChronic || effect.pattern.role === 'independent') return false;
   if (cause.candidate.caveats?.nonspecific && !effect.candidate.caveats?.nonspecific) return false;
-  if (cause.score < effect.score && cause.score < Math.max(LIKELY, effect.score - SCORE_MARGIN)) return false;
-  if (!isKnownEffect(cause, effect) || (effect.isTimed && cause.isTimed && !fitsInTime(cause, effect)))
-    return false;
+  if (!isStrongEnough(cause, effect) || !isKnownEffect(cause, effect)) return false;
+  if (effect.isTimed && cause.isTimed && !fitsInTime(cause, effect)) return false;
   return isConnected(cause, effect) || isSideEffect(cause, effect);
 }
 
-/** Whether the catalog lists the effect, directly or through one other pattern. */
-function isKnownEffect(
-  { pattern: cause, timeline }: Scored,
-  { pattern: effect, candidate }: Scored,
-): boolean {
-  if (cause.causes.includes(effect.id)) return true;
-  if (cause === effect) return false;
-  if (candidate.caveats?.nonspecific) return true;
-  if (cause.role === 'symptom' || effect.causes.includes(cause.id) || effect.role === 'local') return false;
-  return cause.causes.some((id) => {
-    const between = timeline.catalogue.patterns.get(id);
-    return between?.role !== 'local' && between?.causes.includes(effect.id);
+/** A cause may score somewhat lower than its effect if it is likely, or if the effect is only a symptom of the same node. */
+function isStrongEnough(cause: Scored, effect: Scored): boolean {
+  if (cause.score >= effect.score) return true;
+  const isOwnSymptom = isSymptom(effect) && !isSymptom(cause) && sharesCulprit(cause, effect);
+  return cause.score >= effect.score - SCORE_MARGIN && (cause.score >= LIKELY || isOwnSymptom);
+}
+
+/** Whether the catalog lists the effect: directly, or through one other pattern if the cause scores higher. */
+function isKnownEffect(cause: Scored, effect: Scored): boolean {
+  const [from, to] = [cause.pattern, effect.pattern];
+  if (from.causes.includes(to.id)) return true;
+  if (from === to || from.role === 'symptom' || to.causes.includes(from.id)) return false;
+  if (effect.candidate.caveats?.nonspecific) return true;
+  if (to.role === 'local' || (to.role !== 'symptom' && cause.score < effect.score)) return false;
+  return from.causes.some((id) => {
+    const between = cause.timeline.catalogue.patterns.get(id);
+    return between?.role !== 'local' && between?.causes.includes(to.id);
   });
+}
+
+function isSymptom({ pattern, candidate }: Scored): boolean {
+  return pattern.role === 'symptom' || candidate.caveats?.nonspecific === true;
 }
 
 function fitsInTime(cause: Scored, effect: Scored): boolean {
@@ -102,7 +113,7 @@ function isSideEffect(cause: Scored, effect: Scored): boolean {
   const [from, to] = [cause.candidate.interval, effect.candidate.interval];
   const delayMs = to.startMs - from.startMs;
   return (
-    (effect.pattern.role === 'symptom' || effect.candidate.caveats?.nonspecific === true) &&
+    isSymptom(effect) &&
     cause.pattern.role !== 'symptom' &&
     cause.score >= STRONG &&
     delayMs >= -REACTION_MS &&

@@ -71,9 +71,9 @@ export function confidenceOf(features: ConfidenceFeatures, { timeline }: Scored)
 }
 
 /** The most that may be claimed for a root cause and its consequences. */
-export function limitOf({ candidate, isKeywordOnly }: Scored, impact: Impact): Limit {
+export function limitOf({ candidate, isKeywordOnly, isChronic }: Scored, impact: Impact): Limit {
   if (!impact.isObserved) return impact.isRoutine ? LIMITS.routine : LIMITS.noImpact;
-  if (isKeywordOnly || candidate.caveats?.mayBePlanned) return LIMITS.unconfirmed;
+  if (isKeywordOnly || isChronic || candidate.caveats?.mayBePlanned) return LIMITS.unconfirmed;
   return impact.isCorroborated && !candidate.caveats?.ambiguous ? LIMITS.none : LIMITS.uncorroborated;
 }
 
