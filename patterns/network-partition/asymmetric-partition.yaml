@@ -182,29 +182,24 @@ advice:
 findings:
   link:
     score:
-      base: 0.02
+      base: 0
       sustained: 0.24
-      connectTimeouts: 0.14
-      bothDirections: 0.12
-      otherCallersFine: 0.12
-      wentSilent: 0.12
-      unaffectedPeers: 0.12
-      logging: 0.1
-      mutualLink: 0.08
-      singleLink: 0.06
-      closedFirst: -0.04
-      warned: -0.08
-      ownErrors: -0.08
-      leaderless: -0.08
-      stillConnects: -0.1
-      stillWorking: -0.12
-      ownNoRoute: -0.14
-      recovered: -0.14
-      keywords: -0.14
-      closed: -0.2
+      pairOnly: 0.18
+      connectTimeouts: 0.16
+      reportsLoss: 0.14
+      oneCaller: 0.14
+      refusedWhileRunning: 0.12
+      logging: 0.04
+      bothWorking: 0.04
+      otherFaults: -0.06
+      silent: -0.08
+      lostSeveral: -0.14
+      minor: -0.16
+      keywords: -0.18
       refused: -0.2
-      silent: -0.22
-      noRoute: -0.24
+      closed: -0.2
+      rejoins: -0.24
+      noRoute: -0.4
     title:
       - <mutualLink?><node> could not reach each other
       - <singleLink?><from> could not reach <to>

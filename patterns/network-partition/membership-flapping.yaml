@@ -178,14 +178,14 @@ advice:
 findings:
   flapping:
     score:
-      base: 0.38
-      stillConnects: 0.16
-      rejoins: 0.16
-      logEnded: 0.14
-      suspected: -0.1
-      singleLink: -0.16
-      keywords: -0.16
-      minor: -0.4
+      base: 0.34
+      rejoins: 0.22
+      bursts: 0.12
+      silent: -0.14
+      closed: -0.16
+      exited: -0.24
+      keywords: -0.26
+      minor: -0.32
     title:
       - <rejoins?><node> dropped out and rejoined <times:count:time>
       - <node> became unreachable <times:count:time>

@@ -165,7 +165,7 @@ contradicts:
   - the suspected node logged a graceful shutdown just before
   - the only errors are "connection refused" (the host responds, so the network works)
   - only one pair of nodes reports errors while both reach all others
-causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse]
+causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse, dns-failure, message-duplication]
 confusable:
   - { pattern: node-crash, tell: 'A crashed node logs nothing and restarts with a startup banner; a partitioned one keeps logging.' }
   - { pattern: process-pause, tell: 'A paused process has a gap in its own log and then resumes with the same process id; a partitioned one has no gap.' }
@@ -204,25 +204,27 @@ findings:
       no-typical: the access log shows no timeouts while connecting
   isolated:
     score:
-      base: 0.26
-      noRoute: 0.36
-      connectTimeouts: 0.22
-      lostSeveral: 0.18
+      base: 0.38
+      noRoute: 0.3
+      connectTimeouts: 0.14
+      lostSeveral: 0.1
       leaderless: 0.1
-      sustained: 0.08
-      singleLink: 0.08
-      reported: 0.08
-      bothDirections: 0.06
-      readTimeouts: -0.06
-      closedFirst: -0.08
-      stillHeard: -0.08
-      exited: -0.1
-      closed: -0.14
-      bothWorking: -0.16
-      keywords: -0.18
+      bothDirections: 0.08
+      sustained: 0.06
+      reported: 0.06
+      timedOut: 0.04
+      pairOnly: -0.08
+      readTimeouts: -0.1
+      wokeUp: -0.1
+      stillHeard: -0.1
+      rejoins: -0.1
+      closedFirst: -0.16
+      refused: -0.18
+      otherFaults: -0.18
       minor: -0.18
-      refused: -0.22
-      ownErrors: -0.26
+      bothWorking: -0.18
+      exited: -0.2
+      keywords: -0.2
     title:
       - <keywords?><node> may have lost its network
       - <partners?><several?><node> were partitioned from <partners>
@@ -241,14 +243,7 @@ findings:
       readTimeouts: requests timed out on open connections, which a slow or paused server also causes
       no-reportsLoss: <node> did not report losing anyone itself
   alone:
-    score:
-      base: 0.14
-      timeouts: 0.14
-      otherSuspect: 0.14
-      connectTimeouts: 0.12
-      leaderlessAlone: -0.08
-      reported: -0.08
-      downtime: -0.14
+    score: { base: 0.08, linkDown: 0.18, noRoute: 0.18, timeouts: 0.16 }
     title:
       - <linkDown?>a network interface on <node> went down
       - <reported?><node> reported a network partition

@@ -234,14 +234,15 @@ findings:
       no-typical: connections timed out, while the host of a crashed process refuses them
   refusing:
     score:
-      base: -0.26
-      sustained: 0.24
-      noLog: 0.24
-      refused: 0.18
-      closedFirst: 0.1
-      repeated: 0.08
-      stranger: -0.12
-      minor: -0.16
+      base: -0.12
+      sustained: 0.2
+      repeated: 0.18
+      noLog: 0.18
+      refused: 0.16
+      suspected: 0.1
+      minor: -0.12
+      wokeUp: -0.18
+      reportsLoss: -0.28
     title: <node> was down
     summary:
       - <refused?><during>, <node> refused connections from <witnesses>.

@@ -195,25 +195,21 @@ findings:
   unresponsive:
     score:
       base: 0.14
-      wokeUp: 0.28
-      minor: 0.28
-      observers: 0.2
-      readTimeouts: 0.2
-      stillHeard: 0.14
-      warned: 0.12
-      suspected: 0.08
-      amongPeers: 0.06
-      closedFirst: -0.08
-      otherCallersFine: -0.08
-      leaderless: -0.1
-      bothWorking: -0.12
-      lostSeveral: -0.14
-      ownErrors: -0.14
-      noLog: -0.18
-      keywords: -0.22
+      wokeUp: 0.26
+      readTimeouts: 0.18
+      witnesses: 0.16
+      recovered: 0.1
+      sustained: 0.08
+      timedOut: 0.06
+      connectTimeouts: -0.06
+      leaderless: -0.08
+      otherFaults: -0.1
+      reportsLoss: -0.1
+      noLog: -0.14
+      keywords: -0.16
+      refused: -0.24
       noRoute: -0.24
-      logging: -0.26
-      refused: -0.28
+      logging: -0.28
     title: <node> did not respond
     summary:
       - <during>, <witnesses> got no answer from <node>.

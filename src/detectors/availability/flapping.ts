@@ -1,15 +1,14 @@
-import type { Observation } from '../../evidence/observation.ts';
-import { AFTERMATH_MS, MIN_OUTAGE_MS, SAME_MOMENT_MS, SUSTAINED_MS } from '../../evidence/time.ts';
+import { byTime, type Observation } from '../../evidence/observation.ts';
+import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, SAME_MOMENT_MS, SUSTAINED_MS } from '../../evidence/time.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { type ContactLoss, linkOf } from '../../timeline/reachability.ts';
 import type { Suspect } from './suspects.ts';
 
-/** A suspect that was lost several times. */
-export interface Flapping {
-  readonly suspect: Suspect;
+/** How often a suspect came and went. */
+export interface Flaps {
   /** How often contact was lost and then reported as restored, on the link that shows it most often. */
   readonly rejoins: number;
-  /** How many separate bursts of losses one observer logged. */
+  /** How many separate bursts of losses were logged. */
   readonly bursts: number;
 }
 
@@ -18,26 +17,24 @@ export const MIN_FLAPS = 3;
 /** Bursts are separated by gaps this many times as long as those within them. */
 const GAP_FACTOR = 2;
 
-/** Finds the suspects that came and went, within one outage or across outages that follow each other closely. */
-export function flappingOf(suspects: readonly Suspect[]): Flapping[] {
-  return [...groupBy(suspects, ({ nodes }) => nodes[0]).values()].flatMap(joinSeries).flatMap((suspect) => {
-    const byLink = groupBy(suspect.losses, ({ observer, subject }) => linkOf(observer, subject));
-    const recoveries = groupBy(suspect.recoveries, ({ observer, subjects: [subject = observer] }) =>
-      linkOf(observer, subject),
-    );
-    const [node] = suspect.nodes;
-    const unnamed = recoveries.get(linkOf(node, node)) ?? [];
-    const rejoins = Math.max(
-      ...[...byLink].map(([link, losses]) => countRejoins(losses, recoveries.get(link) ?? unnamed)),
-    );
-    const bursts = Math.max(
-      ...[...groupBy(suspect.losses, ({ observer }) => observer).values()].map(countBursts),
-    );
-    return Math.max(rejoins, bursts) >= MIN_FLAPS ? [{ suspect, rejoins, bursts }] : [];
+/** Counts the outages that a suspect's losses consist of. */
+export function flapsOf({ losses, recoveries, isCertain }: Suspect): Flaps {
+  const certain = losses.filter(({ line }) => !isCertain || line.match === 'phrase');
+  const byLink = groupBy(certain, ({ observer, subject }) => linkOf(observer, subject));
+  const recovered = groupBy(recoveries, ({ observer, subjects: [subject = observer] }) => linkOf(observer, subject));
+  const rejoins = [...byLink].map(([link, own]) => {
+    // A recovery that names no node counts for the links of its observer.
+    const unnamed = own.slice(0, 1).flatMap(({ observer, subject }) => [linkOf(observer, observer), linkOf(subject, subject)]);
+    return countRejoins(own, [link, ...unnamed].flatMap((key) => recovered.get(key) ?? []).sort(byTime));
   });
+  return { rejoins: rejoins.reduce((a, b) => Math.max(a, b), 0), bursts: countBursts(certain) };
 }
 
-/** Merges the consecutive outages of one node. */
+/** Merges the outages of each node that follow each other closely. */
+export function seriesOf(suspects: readonly Suspect[]): Suspect[] {
+  return [...groupBy(suspects, ({ nodes }) => nodes[0]).values()].flatMap(joinSeries);
+}
+
 function joinSeries(suspects: readonly Suspect[]): Suspect[] {
   const series: [Suspect, ...Suspect[]][] = [];
   for (const [i, suspect] of suspects.entries()) {
@@ -67,19 +64,20 @@ function countRejoins(losses: readonly ContactLoss[], recoveries: readonly Obser
   for (const { timeMs } of recoveries) {
     if (timeMs < (losses[next]?.timeMs ?? Infinity) + SAME_MOMENT_MS) continue;
     count++;
-    while ((losses[next]?.timeMs ?? Infinity) <= timeMs + 2 * SAME_MOMENT_MS) next++;
+    while ((losses[next]?.timeMs ?? Infinity) <= timeMs + CLOCK_TOLERANCE_MS) next++;
   }
   return count;
 }
 
-/** Counts bursts of losses. A node that stays away is reported at a steady or slowing pace, which is one burst. */
+/**
+ * Counts the bursts of losses between which nobody logged one. A node that stays away is reported at a steady or slowing
+ * pace, which is one burst. Losses of one moment are one round of retries, not a burst.
+ */
 function countBursts(losses: readonly ContactLoss[]): number {
   const gaps = losses
     .map(({ timeMs }, i) => timeMs - (losses[i - 1]?.timeMs ?? timeMs))
     .filter((gapMs) => gapMs >= SAME_MOMENT_MS / 2);
   const isPause = (gapMs: number, i: number): boolean =>
-    gapMs >= MIN_OUTAGE_MS &&
-    gapMs >= GAP_FACTOR * Math.max(gaps[i - 1] ?? 0, gaps[i + 1] ?? 0) &&
-    gaps.length > 1;
+    gapMs >= SUSTAINED_MS && gapMs >= GAP_FACTOR * Math.max(gaps[i - 1] ?? 0, gaps[i + 1] ?? 0);
   return 1 + gaps.filter(isPause).length;
 }

@@ -1,91 +1,79 @@
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
-import { contains, overlap, REACTION_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import { distinct, groupBy } from '../../statistics/collections.ts';
-import { durationOf, type Episode, endOf, episodesOf, lastOf, lineCount } from '../../timeline/episodes.ts';
+import { contains, type Interval, overlap, REACTION_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import { durationOf, type Episode, endOf, episodesOf, lastOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { arePeers } from '../../topology/node.ts';
+import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { MIN_FLAPS } from './flapping.ts';
-import { ISOLATED, type Suspect } from './suspects.ts';
+import { ISOLATED, isSymptom, type Suspect } from './suspects.ts';
+
+/** One such record is enough: it names the network as the problem. */
+const EXPLICIT = ['link-down', 'no-route', 'partition-detected'];
 
 /** Partitions that show only in the isolated node's own log, in records that name no other node. */
 export function isolationCandidates(timeline: ClusterTimeline, suspects: readonly Suspect[]): Candidate[] {
-  const { observations, maintenance, startMs } = timeline;
-  const lines = observations
-    .find([...ISOLATED, 'connection-timeout'], { keywords: true })
-    .filter(
-      ({ signal, subjects }) =>
-        subjects.length === 0 || LEADERLESS.includes(signal) || signal === 'link-down',
-    )
-    .filter(({ signal, match }) => match === 'phrase' || signal === 'connection-timeout')
-    // Interfaces go down and up while a machine boots.
-    .filter(({ signal, timeMs }) => signal !== 'link-down' || timeMs - startMs >= TIMEOUT_MS)
-    .filter(({ observer, timeMs }) => !isInMaintenance(maintenance, observer, timeMs));
-  const episodes = [...groupBy(lines, ({ observer }) => observer).values()].flatMap((own) => episodesOf(own));
+  const byNode = groupBy(symptomsOf(timeline), ({ observer }) => observer);
+  const episodes = new Map([...byNode].map(([node, lines]) => [node, episodesOf(lines)]));
   const named = groupBy(
-    suspects.flatMap((suspect) => suspect.nodes.map((node) => ({ node, suspect }))),
+    suspects
+      .filter(({ isCertain }) => isCertain)
+      .flatMap(({ nodes, partners, interval }) => [...nodes, ...partners].map((node) => ({ node, interval }))),
     ({ node }) => node,
   );
-  return episodes.flatMap((episode) => {
-    const flapping = flappingLink(timeline, episode);
-    if (flapping) return [flapping];
-    const span = { startMs: episode[0].timeMs, endMs: lastOf(episode).timeMs };
-    const isNamed = named
-      .get(episode[0].observer)
-      ?.some(({ suspect }) => suspect.isCertain && overlap(suspect.interval, span));
-    return isNamed ? [] : isolated(timeline, episode, episodes, suspects);
-  });
+  return [...episodes].flatMap(([node, own]) =>
+    own.flatMap((episode) => {
+      const flapping = flappingLink(timeline, episode);
+      if (flapping) return [flapping];
+      const isNamed = named.get(node)?.some(({ interval }) => overlap(interval, spanOf(episode), REACTION_MS));
+      if (isNamed && !hasSignal(episode, ['link-down'])) return [];
+      if (durationOf(episode) < REACTION_MS && !hasSignal(episode, EXPLICIT)) return [];
+      return [isolated(timeline, episode, episodes)];
+    }),
+  );
 }
 
-function isolated(
-  timeline: ClusterTimeline,
-  episode: Episode,
-  all: readonly Episode[],
-  suspects: readonly Suspect[],
-): Candidate[] {
+function symptomsOf({ observations, maintenance, startMs }: ClusterTimeline): Observation[] {
+  return (
+    observations
+      .find([...ISOLATED, 'connection-timeout'], { keywords: true })
+      .filter((line) => isSymptom(line) && (line.match === 'phrase' || line.signal === 'connection-timeout'))
+      .filter(({ observer, timeMs }) => !isInMaintenance(maintenance, observer, timeMs))
+      // Interfaces go down and up while a machine boots.
+      .filter(({ signal, timeMs }) => signal !== 'link-down' || timeMs - startMs >= TIMEOUT_MS)
+  );
+}
+
+function isolated(timeline: ClusterTimeline, episode: Episode, episodes: ReadonlyMap<Node, readonly Episode[]>): Candidate {
   const { observer: node, timeMs: startMs } = episode[0];
-  const has = (signals: readonly string[]): boolean => episode.some(({ signal }) => signals.includes(signal));
-  const lastMs = lastOf(episode).timeMs;
-  if (durationOf(episode) < REACTION_MS && !has(['link-down', 'no-route', 'partition-detected'])) return [];
-  const span = { startMs, endMs: lastMs };
-  const middleMs = (startMs + lastMs) / 2;
-  const alike = distinct(
-    all
-      .filter((other) =>
-        contains({ startMs: other[0].timeMs, endMs: lastOf(other).timeMs }, middleMs, REACTION_MS),
-      )
-      .map(([{ observer }]) => observer),
-  ).filter((other) => other !== node);
+  const middleMs = startMs + durationOf(episode) / 2;
   const peers = timeline.nodes.filter((other) => arePeers(node, other));
-  const unaffected = peers.filter((peer) => !alike.includes(peer));
-  const othersFine = unaffected.length > 0 && unaffected.length >= peers.length / 2 + 0.5;
-  return [
-    {
-      pattern: 'network-partition',
-      message: { id: 'alone', data: { unaffected } },
-      culprits: [node],
-      affected: [],
-      interval: { startMs, endMs: endOf(timeline, episode) },
-      evidence: citeAll(episode, WEIGHT.key),
-      features: {
-        linkDown: has(['link-down']),
-        noRoute: has(['no-route']),
-        reported: has(['partition-detected']),
-        connectTimeouts: has(['connect-unanswered']),
-        timeouts: has(['connection-timeout']),
-        leaderlessAlone: has(LEADERLESS) && othersFine && durationOf(episode) > TIMEOUT_MS / 2,
-        peersUnaffected: othersFine,
-        widespread: ramp(alike.length + 1, 1, 3),
-        sustained: ramp(durationOf(episode), REACTION_MS, SETTLE_MS),
-        repeated: ramp(lineCount(episode), 1, 10),
-        otherSuspect: suspects.some((s) => s.isCertain && overlap(s.interval, span)),
-        downtime: timeline.downtime.some((d) => d.kind === 'exit' && overlap(d, span, REACTION_MS)),
-        silence: timeline.downtime.some((d) => d.kind === 'silence' && overlap(d, span, REACTION_MS)),
-      },
+  const unaffected = peers.filter((peer) => !episodes.get(peer)?.some((other) => contains(spanOf(other), middleMs, REACTION_MS)));
+  return {
+    pattern: 'network-partition',
+    message: { id: 'alone', data: { unaffected } },
+    culprits: [node],
+    affected: [],
+    interval: { startMs, endMs: endOf(timeline, episode) },
+    evidence: [
+      ...citeAll(episode.filter(({ signal }) => EXPLICIT.includes(signal)), WEIGHT.cause),
+      ...citeAll(episode.filter(({ signal }) => !EXPLICIT.includes(signal)), WEIGHT.key),
+    ],
+    features: {
+      linkDown: hasSignal(episode, ['link-down']),
+      noRoute: hasSignal(episode, ['no-route']),
+      reported: hasSignal(episode, ['partition-detected']),
+      connectTimeouts: hasSignal(episode, ['connect-unanswered']),
+      timeouts: hasSignal(episode, ['connection-timeout']),
+      leaderless: hasSignal(episode, LEADERLESS) && unaffected.length > peers.length / 2,
+      peersUnaffected: unaffected.length > peers.length / 2,
+      sustained: ramp(durationOf(episode), REACTION_MS, SETTLE_MS),
+      exited: timeline.downtime.some((down) => down.kind === 'exit' && contains(down, startMs, REACTION_MS)),
     },
-  ];
+    caveats: { nonspecific: !hasSignal(episode, EXPLICIT) },
+  };
 }
 
 /** A network interface that went down and came back several times. */
@@ -106,4 +94,12 @@ function flappingLink(timeline: ClusterTimeline, episode: Episode): Candidate | 
     evidence: [...citeAll(episode, WEIGHT.key), ...citeAll(ups, WEIGHT.supporting)],
     features: {},
   };
+}
+
+function hasSignal(episode: Episode, signals: readonly string[]): boolean {
+  return episode.some(({ signal }) => signals.includes(signal));
+}
+
+function spanOf(episode: Episode): Interval {
+  return { startMs: episode[0].timeMs, endMs: lastOf(episode).timeMs };
 }

@@ -1,155 +1,195 @@
 import type { Observation } from '../../evidence/observation.ts';
-import { LEADERLESS } from '../../evidence/signal-groups.ts';
-import {
-  CLOCK_TOLERANCE_MS,
-  MIN_OUTAGE_MS,
-  REACTION_MS,
-  SAME_MOMENT_MS,
-  SETTLE_MS,
-  STARTUP_MS,
-  TIMEOUT_MS,
-  AFTERMATH_MS,
-} from '../../evidence/time.ts';
+import { LEADERLESS, PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
+import { CLOCK_TOLERANCE_MS, MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
+import type { Downtime } from '../../timeline/downtime.ts';
+import { lineCount } from '../../timeline/episodes.ts';
 import type { ContactLoss, LossKind } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, hasOwnLog, type Node } from '../../topology/node.ts';
 import { ramp } from '../detector.ts';
+import { flapsOf, MIN_FLAPS } from './flapping.ts';
 import type { Suspect } from './suspects.ts';
 
-export function signsOf(timeline: ClusterTimeline, suspect: Suspect) {
-  const { nodes, losses, partners, firstMs, lastMs, symptoms, interval, recovery } = suspect;
-  const { observations, activity } = timeline;
-  const [node] = nodes;
+/** The observations that tell the explanations of a suspect apart. Each explanation uses some of them as features. */
+export type Signs = ReturnType<typeof signsOf>;
+
+/** Who lost whom, and who did not. */
+export interface Contacts {
+  /** The nodes that lost the suspect. */
+  readonly witnesses: readonly Node[];
+  /** The nodes that the suspect lost while it was unavailable. What it finds broken on its return does not count. */
+  readonly lost: readonly Node[];
+  /** The other end, if only one link failed. Among cluster members, their clients do not count. */
+  readonly onlyPartner: Node | undefined;
+  /** The peers of either end of that link that lost nobody and that nobody lost. */
+  readonly unaffected: readonly Node[];
+  /** Records which show that the suspect's messages still arrived. */
+  readonly heard: readonly Observation[];
+}
+
+/** A node logs these about a message that it received. */
+const RECEIVED = ['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'];
+/** Faults that break connections without the network being at fault. */
+const OTHER_FAULTS = [
+  'no-space',
+  'disk-error',
+  'out-of-memory',
+  'overload',
+  'connections-exhausted',
+  'descriptors-exhausted',
+  'auth-failure',
+  'tls-failure',
+  'certificate-rejected',
+  'certificate-expired',
+];
+/** Losses are still logged after a fault has ended. It surely lasted for this share of their time. */
+const CORE_SHARE = 0.7;
+/** A node works normally if it logs this share of its usual records, given at least so many. */
+const WORKING = { share: 0.5, minRecords: 5 };
+
+/** Reads the directions and links from a suspect's losses. */
+export function contactsOf(timeline: ClusterTimeline, suspect: Suspect): Contacts {
+  const { nodes, partners, losses, firstMs, isCertain } = suspect;
   const side = new Set(nodes);
-  const inbound = losses.filter(({ subject }) => side.has(subject));
-  const outbound = losses.filter(({ observer }) => side.has(observer));
-  const share = (test: (loss: ContactLoss) => boolean) => losses.filter(test).length / losses.length;
-  const kind = (k: LossKind) => share((l) => l.kind === k);
-  const endMs = recovery?.timeMs ?? lastMs;
-  const during = { fromMs: firstMs + SAME_MOMENT_MS, toMs: endMs - CLOCK_TOLERANCE_MS };
-  const early = outbound.filter(
-    (l) => l.timeMs < endMs - CLOCK_TOLERANCE_MS || l.timeMs <= firstMs + REACTION_MS,
+  const untilMs = Math.max(firstMs + REACTION_MS, backMs(suspect) - CLOCK_TOLERANCE_MS);
+  const certain = losses.filter(({ line }) => !isCertain || line.match === 'phrase');
+  const amongPeers = certain.filter(({ observer, subject }) => arePeers(observer, subject));
+  const ends = distinct(
+    (amongPeers.length > 0 ? amongPeers : certain).map(({ observer, subject }) => (side.has(subject) ? observer : subject)),
   );
-  const witnesses = distinct(inbound.map((l) => l.observer));
-  const lost = distinct(early.map((l) => l.subject));
-  const lines = losses.map((l) => l.line);
-  const has = (list: readonly Observation[], ids: readonly string[]) =>
-    list.some((o) => ids.includes(o.signal));
-  const spanMs = Math.max(MIN_OUTAGE_MS, (endMs - firstMs) * 0.7);
-  const from = firstMs + (endMs - firstMs) * 0.7 - spanMs + SAME_MOMENT_MS;
-  const wrote = (n: Node) => activity.get(n)?.count(from, from + spanMs - SAME_MOMENT_MS) ?? 0;
-  const usual = (n: Node) =>
-    activity.get(n)?.count(interval.startMs - REACTION_MS - spanMs, interval.startMs - REACTION_MS) ?? 0;
-  const normal = (n: Node) =>
-    wrote(n) -
-    new Set(
-      observations
-        .find('any', { observer: n, fromMs: from, toMs: from + spanMs, keywords: true })
-        .filter((o) => o.tone === 'bad')
-        .map((o) => o.line),
-    ).size;
-  const busy = (n: Node) => usual(n) >= 5 && normal(n) >= usual(n) * 0.5;
-  const logged = activity.has(node);
-  const strong = losses.filter((l) => l.line.match === 'phrase');
-  const basis = strong.length ? strong : losses;
-  const other = (l: ContactLoss) => (side.has(l.subject) ? l.observer : l.subject);
-  const among = basis.filter((l) => arePeers(l.observer, l.subject));
-  const links = distinct((among.length ? among : basis).map(other));
-  const linked = new Set(partners);
-  const peers = timeline.nodes.filter((n) => arePeers(n, node) && !side.has(n));
-  const far = links[0];
-  const heard = observations
-    .find(['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'], {
-      fromMs: firstMs - SAME_MOMENT_MS,
-      toMs: firstMs + (endMs - firstMs) * 0.6,
-    })
-    .filter((o) => o.subjects[0] === node);
-  const connected = suspect.recoveries.filter(
-    (o) => o.match === 'phrase' && o.subjects.length > 0 && o.timeMs < firstMs + (lastMs - firstMs) * 0.6,
-  );
-  const leaderless = symptoms.filter(
-    (o) => LEADERLESS.includes(o.signal) && o.timeMs <= Math.max(during.toMs, firstMs),
-  );
-  const noRoute = kind('no-route') > 0 || has(symptoms, ['no-route', 'link-down']);
-  const downShare = (k: string) => share((l) => l.during?.kind === k && side.has(l.during.node));
+  const onlyPartner = ends.length === 1 ? ends[0] : undefined;
+  const involved = new Set([...nodes, ...partners]);
+  const isUnaffected = (node: Node): boolean =>
+    onlyPartner !== undefined && !involved.has(node) && (arePeers(node, nodes[0]) || arePeers(node, onlyPartner));
   return {
-    noRoute,
-    ownNoRoute: has(symptoms, ['no-route', 'link-down']),
-    connectTimeouts: kind('connect-timeout') > 0,
-    readTimeouts: kind('read-timeout'),
-    refused: ramp(kind('refused'), 0.05, 0.5),
-    closed: kind('closed'),
-    closedFirst: ['closed', 'refused'].includes(losses[0]?.kind ?? ''),
-    suspected: has(lines, ['member-removed', 'member-suspected', 'peer-unreachable']),
-    reported:
-      has(lines, ['partition-detected']) ||
-      observations.has(['partition-detected'], { fromMs: firstMs - MIN_OUTAGE_MS, toMs: endMs + SETTLE_MS }),
-    bothDirections: witnesses.length > 0 && lost.length > 0,
+    witnesses: distinct(losses.filter(({ subject }) => side.has(subject)).map(({ observer }) => observer)),
+    lost: distinct(losses.filter(({ observer, timeMs }) => side.has(observer) && timeMs <= untilMs).map(({ subject }) => subject)),
+    onlyPartner,
+    unaffected: timeline.nodes.filter(isUnaffected),
+    heard: timeline.observations
+      .find(RECEIVED, { fromMs: firstMs - SAME_MOMENT_MS, toMs: coreEndMs(suspect) })
+      .filter(({ observer, subjects: [sender] }) => sender === nodes[0] && !side.has(observer)),
+  };
+}
+
+/** Measures everything that speaks for or against the explanations of a suspect. */
+export function signsOf(timeline: ClusterTimeline, suspect: Suspect, contacts: Contacts) {
+  return {
+    ...errorSigns(timeline, suspect),
+    ...linkSigns(suspect, contacts),
+    ...activitySigns(timeline, suspect, contacts),
+    ...courseSigns(suspect),
+  };
+}
+
+/** What kind of errors were logged. */
+function errorSigns({ observations }: ClusterTimeline, suspect: Suspect) {
+  const { losses, symptoms, interval, firstMs, isCertain } = suspect;
+  const shareOf = (kind: LossKind): number => share(losses, (loss) => loss.kind === kind);
+  const span = { fromMs: firstMs - MIN_OUTAGE_MS, toMs: backMs(suspect) + REACTION_MS };
+  const first = losses.find(({ timeMs }) => timeMs >= firstMs);
+  return {
+    noRoute: observations.has(['no-route'], span) || symptoms.some(({ signal }) => signal === 'link-down'),
+    connectTimeouts: shareOf('connect-timeout') > 0,
+    timedOut: shareOf('connect-timeout') + shareOf('read-timeout') + shareOf('timeout') > 0,
+    readTimeouts: shareOf('read-timeout'),
+    refused: Math.min(1, 2 * shareOf('refused')),
+    closed: shareOf('closed'),
+    closedFirst: first?.kind === 'closed' || first?.kind === 'refused',
+    /** A failure detector gave up on the node. */
+    suspected: losses.some(({ line }) => line.match === 'phrase' && PEER_SUSPECTED.includes(line.signal)),
+    /** The system itself calls it a partition. */
+    reported: observations.has(['partition-detected'], { ...span, toMs: span.toMs + SETTLE_MS }),
+    otherFaults: observations.has(OTHER_FAULTS, { ...span, fromMs: interval.startMs - TIMEOUT_MS }),
+    keywords: !isCertain,
+  };
+}
+
+/** Which links failed, and in which direction. */
+function linkSigns({ nodes: [node], losses, share: outageShare }: Suspect, contacts: Contacts) {
+  const { witnesses, lost, onlyPartner, unaffected, heard } = contacts;
+  const isMutual = onlyPartner !== undefined && witnesses.includes(onlyPartner) && lost.includes(onlyPartner);
+  const caller = onlyPartner && (lost.includes(onlyPartner) ? node : onlyPartner);
+  return {
+    witnesses: ramp(witnesses.length, 1, 3),
     reportsLoss: lost.length > 0,
     lostSeveral: lost.length > 1,
-    inbound: witnesses.length > 0,
-    observers: ramp(witnesses.length, 1, 3),
-    repeated: ramp(losses.length, 1, 10),
-    sustained: ramp(endMs - firstMs, REACTION_MS, SETTLE_MS),
-    recovered: recovery !== undefined,
-    keywords: strong.length === 0,
-    leaderless: leaderless.length > 0,
-    logging: ramp(wrote(node) + 1, 1, 4),
-    wentSilent: logged && wrote(node) === 0 && usual(node) > 0,
-    noLog: !hasOwnLog(node),
-    stranger: !hasOwnLog(node) && peers.length === 0 && witnesses.length < 2,
-    exited: downShare('exit'),
-    silent: downShare('silence'),
-    otherDown: share((l) => l.during !== undefined && !side.has(l.during.node)),
-    minor: 1 - suspect.share,
-    amongPeers: among.length > 0,
-    singleLink: links.length === 1,
-    mutualLink: links.length === 1 && far !== undefined && witnesses.includes(far) && lost.includes(far),
-    unaffectedPeers: among.length > 0 && peers.some((n) => !linked.has(n)),
-    otherCallersFine:
-      among.length === 0 &&
-      links.length === 1 &&
-      far !== undefined &&
-      timeline.nodes.some((n) => arePeers(n, outbound.length ? node : far) && !linked.has(n) && !side.has(n)),
+    bothDirections: witnesses.length > 0 && lost.length > 0,
+    /** Two nodes lost each other, and their peers lost neither. */
+    pairOnly: isMutual && unaffected.length > 0,
+    /** One caller lost a node, and the other instances of that caller did not. */
+    oneCaller: caller !== undefined && !isMutual && unaffected.some((other) => arePeers(other, caller)),
     stillHeard: heard.length > 0,
-    stillConnects: connected.length > 0,
-    stillWorking: busy(node),
-    bothWorking: busy(node) && far !== undefined && busy(far),
-    refusedWhileRunning: kind('refused') > 0.3 && wrote(node) > 0,
-    atStartup: firstMs - timeline.startMs < SETTLE_MS,
-    atEnd: timeline.endMs - firstMs < TIMEOUT_MS,
-    logEnded: logged && (activity.get(node)?.lastMs ?? 0) <= firstMs + SAME_MOMENT_MS,
-    wokeUp: outbound.length > 0 && early.length === 0,
-    warned: lines.some((l) => l.level === 'warn' || l.level === 'error' || l.level === 'fatal'),
-    proxy: node.kind === 'proxy',
-    ownErrors:
-      observations.find(
-        [
-          'no-space',
-          'auth-failure',
-          'tls-failure',
-          'certificate-rejected',
-          'certificate-expired',
-          'connections-exhausted',
-          'descriptors-exhausted',
-          'disk-error',
-          'out-of-memory',
-          'overload',
-        ],
-        { fromMs: interval.startMs - TIMEOUT_MS, toMs: lastMs },
-      ).length > 0,
-    lookups: observations.has(['dns-failure'], {
-      fromMs: interval.startMs - TIMEOUT_MS,
-      toMs: firstMs + SAME_MOMENT_MS,
-    }),
-    maintenanceNear: [node, ...partners].some((n) =>
-      (timeline.maintenance.get(n) ?? []).some(
-        (w) =>
-          w.kind !== 'startup' &&
-          w.startMs <= firstMs + REACTION_MS &&
-          (w.endMs ?? Infinity) + SETTLE_MS >= firstMs,
-      ),
-    ),
+    /** Most losses of the outage belong to another suspect. */
+    minor: 1 - outageShare,
   };
+}
+
+/** What the suspect did meanwhile, by its own log. */
+function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, onlyPartner }: Contacts) {
+  const { nodes, losses, symptoms, firstMs } = suspect;
+  const [node] = nodes;
+  const shareDuring = (kind: Downtime['kind']): number =>
+    share(losses, ({ during }) => during?.kind === kind && nodes.includes(during.node));
+  const toMs = Math.max(coreEndMs(suspect), firstMs + SAME_MOMENT_MS);
+  const fromMs = Math.min(firstMs + SAME_MOMENT_MS, toMs - REACTION_MS);
+  const records = timeline.activity.get(node)?.count(fromMs, toMs) ?? 0;
+  const works = (one: Node): boolean => worksNormally(timeline, one, suspect.interval.startMs, fromMs, toMs);
+  return {
+    exited: shareDuring('exit'),
+    silent: shareDuring('silence'),
+    noLog: !hasOwnLog(node),
+    logging: ramp(records + 1, 1, 4),
+    bothWorking: onlyPartner !== undefined && works(node) && works(onlyPartner),
+    leaderless: symptoms.some(({ signal, timeMs }) => LEADERLESS.includes(signal) && timeMs <= toMs),
+    /** It found its connections broken only on its return. */
+    wokeUp: lost.length === 0 && losses.some(({ observer }) => nodes.includes(observer)),
+    /** It refused connections for long although it ran: it listens on the wrong address, or a firewall rejects them. */
+    refusedWhileRunning:
+      records > 1 &&
+      toMs - fromMs >= SUSTAINED_MS &&
+      shareDuring('exit') === 0 &&
+      share(losses, ({ kind, subject }) => kind === 'refused' && subject === node) > 0.5,
+  };
+}
+
+/** How the losses developed over time. */
+function courseSigns(suspect: Suspect) {
+  const { losses, firstMs, recovery } = suspect;
+  const { rejoins, bursts } = flapsOf(suspect);
+  return {
+    repeated: ramp(lineCount(losses.map(({ line }) => line)), 1, 10),
+    sustained: ramp(backMs(suspect) - firstMs, REACTION_MS, SETTLE_MS),
+    recovered: recovery !== undefined,
+    rejoins: rejoins >= MIN_FLAPS,
+    bursts: bursts >= MIN_FLAPS,
+  };
+}
+
+/** Whether a node logged about as many records other than errors in a period as before the fault. */
+function worksNormally(
+  { activity, observations }: ClusterTimeline,
+  observer: Node,
+  faultMs: number,
+  fromMs: number,
+  toMs: number,
+): boolean {
+  const count = (startMs: number): number => activity.get(observer)?.count(startMs, startMs + toMs - fromMs) ?? 0;
+  const usual = count(faultMs - REACTION_MS - (toMs - fromMs));
+  const errors = observations.find('any', { observer, fromMs, toMs, keywords: true }).filter(({ tone }) => tone === 'bad');
+  return usual >= WORKING.minRecords && count(fromMs) - lineCount(errors) >= usual * WORKING.share;
+}
+
+/** The time of the recovery or, if none is logged, of the last loss. */
+function backMs({ recovery, lastMs }: Suspect): number {
+  return recovery?.timeMs ?? lastMs;
+}
+
+function coreEndMs(suspect: Suspect): number {
+  return suspect.firstMs + (backMs(suspect) - suspect.firstMs) * CORE_SHARE;
+}
+
+function share(losses: readonly ContactLoss[], test: (loss: ContactLoss) => boolean): number {
+  return losses.filter(test).length / losses.length;
 }

@@ -1,7 +1,8 @@
-import type { Observation } from '../../evidence/observation.ts';
+import { byTime, type Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, TIMED_OUT } from '../../evidence/signal-groups.ts';
 import {
   AFTERMATH_MS,
+  contains,
   type Interval,
   MIN_OUTAGE_MS,
   REACTION_MS,
@@ -14,7 +15,7 @@ import { endOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ContactLoss, LossKind, Outage } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { hasOwnLog, type Node } from '../../topology/node.ts';
+import { arePeers, type Node } from '../../topology/node.ts';
 
 /** A node, or the nodes on one side of a split, at the center of some contact losses. */
 export interface Suspect {
@@ -51,6 +52,8 @@ export const ISOLATED: readonly string[] = [
   'connect-unanswered',
 ];
 const MAX_SUSPECTS = 4;
+/** A silence dates a fault only if it is about ten times the longest usual gap. */
+const MIN_SURPRISE = 4;
 /** Fewer losses than this share of an outage are side effects of what is already explained. */
 const MIN_SHARE = 0.15;
 /** Two nodes are on the same side if they have this share of their partners in common. */
@@ -63,19 +66,29 @@ const OBSERVER_BLAME: Readonly<Record<LossKind, number>> = {
   timeout: 0.8,
   suspected: 0.8,
   'read-timeout': 0.6,
-  closed: 0.4,
+  closed: 0.6,
   refused: 0,
 };
-/** What else points at a node, in units of one lost link. */
+/** What points at a node, in units of one broken link. */
 const BLAME = {
+  /** A link that only keyword matches show. */
   keyword: 0.4,
-  mutual: 0.2,
-  downtime: 1,
-  alone: 0.6,
-  healthyPeers: 0.35,
-  stranger: 0.5,
+  /** Both ends report the link. */
+  mutual: 0.4,
+  /** Its own log shows downtime. */
+  downtime: 0.5,
+  /** It logs more symptoms of isolation than any other node. */
+  symptoms: 0.6,
+  /** It has peers that are not involved: one failed instance is likelier than one caller failing on a shared service. */
+  healthyPeers: 0.55,
+  /** It is in all records. */
   volume: 0.3,
 };
+
+/** Whether a record with one of the `ISOLATED` signals is about its observer, not about the link to a named node. */
+export function isSymptom({ signal, subjects }: Observation): boolean {
+  return subjects.length === 0 || LEADERLESS.includes(signal) || signal === 'link-down';
+}
 
 /** Explains the losses of an outage with as few nodes as possible: a greedy vertex cover of the broken links. */
 export function suspectsOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
@@ -129,21 +142,19 @@ function blameIn(
     fromMs: (losses[0]?.timeMs ?? 0) - TIMEOUT_MS,
     toMs: (losses.at(-1)?.timeMs ?? 0) + REACTION_MS,
   };
-  const symptoms = groupBy(timeline.observations.find(ISOLATED, span), ({ observer }) => observer);
+  const symptoms = groupBy(timeline.observations.find(ISOLATED, span).filter(isSymptom), ({ observer }) => observer);
   const mostSymptoms = Math.max(1, ...[...symptoms.values()].map(({ length }) => length));
-  const logged = new Set(timeline.nodes.map(({ cluster }) => cluster));
   const healthy = new Set(timeline.nodes.filter((node) => !links.has(node)).map(({ cluster }) => cluster));
   return (node) => {
     const own = [...(links.get(node)?.values() ?? [])];
     const all = own.flat();
-    const isStranger = !hasOwnLog(node) && !logged.has(node.cluster) && own.length === 1;
+    const whileDown = all.filter(({ during, subject }) => subject === node && during?.node === node);
     return (
       own.reduce((sum, link) => sum + linkBlame(node, link), 0) +
-      (BLAME.downtime * all.filter(({ during }) => during?.node === node).length) / all.length +
-      (BLAME.alone * (symptoms.get(node)?.length ?? 0)) / mostSymptoms +
+      (BLAME.downtime * whileDown.length) / all.length +
+      (BLAME.symptoms * (symptoms.get(node)?.length ?? 0)) / mostSymptoms +
       (BLAME.volume * all.length) / losses.length +
-      (healthy.has(node.cluster) ? BLAME.healthyPeers : 0) -
-      (isStranger ? BLAME.stranger : 0)
+      (healthy.has(node.cluster) ? BLAME.healthyPeers : 0)
     );
   };
 }
@@ -158,7 +169,7 @@ function linkBlame(node: Node, link: readonly ContactLoss[]): number {
   return Math.max(inbound, outbound) + BLAME.mutual * Math.min(inbound, outbound);
 }
 
-/** A node and those that lost the same partners at about the same time, but not each other. */
+/** A node, the other servers on its machine, and the peers that lost the same partners at about the same time. */
 function sideOf(center: Node, links: Links): [Node, ...Node[]] {
   const partners = links.get(center) ?? new Map<Node, ContactLoss[]>();
   const sinceMs = (node: Node): number =>
@@ -166,6 +177,8 @@ function sideOf(center: Node, links: Links): [Node, ...Node[]] {
   const centerMs = sinceMs(center);
   const others = [...links].filter(([node, own]) => {
     if (node === center || partners.has(node)) return false;
+    if (center.colocated?.servers.includes(node)) return true;
+    if (!arePeers(node, center)) return false;
     const shared = [...own.keys()].filter((other) => partners.has(other)).length;
     return (
       shared > 1 &&
@@ -197,7 +210,7 @@ function describe(
   const endMs = recovery ? Math.max(recovery.timeMs, lastMs) : endOf(timeline, timed);
   const earlySigns = earlySignsOf(timeline, side, firstMs);
   const starts = [...earlySigns, ...timed.map(({ line }) => line)].map(beganMs);
-  const startMs = starts.reduce((a, b) => Math.min(a, b));
+  const startMs = [...starts, ...stallsBefore(timeline, [...nodes, ...partners], firstMs)].reduce((a, b) => Math.min(a, b));
   const span = { fromMs: startMs, toMs: Math.max(endMs ?? 0, lastMs + REACTION_MS) };
   return {
     nodes,
@@ -207,7 +220,7 @@ function describe(
     firstMs,
     lastMs,
     earlySigns,
-    symptoms: nodes.flatMap((observer) => timeline.observations.find(ISOLATED, { ...span, observer })),
+    symptoms: nodes.flatMap((observer) => timeline.observations.find(ISOLATED, { ...span, observer }).filter(isSymptom)),
     recoveries,
     recovery,
     interval: { startMs, endMs },
@@ -215,24 +228,32 @@ function describe(
   };
 }
 
-/** The unbroken run of timeouts and elections before a time that are about some nodes, or name no node. */
-function earlySignsOf(
-  { observations, maintenance }: ClusterTimeline,
-  side: ReadonlySet<Node>,
-  firstMs: number,
-): Observation[] {
-  const signs = observations
-    .find([...TIMED_OUT, ...ISOLATED], { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - 1, keywords: true })
-    .filter(
-      ({ observer, subjects, timeMs, untimed }) =>
-        !untimed &&
-        !isInMaintenance(maintenance, observer, timeMs) &&
-        (subjects.length === 0 || [observer, ...subjects].some((node) => side.has(node))),
-    );
+/**
+ * The unbroken run of errors that leads up to a time. Errors about the suspect count even during maintenance, because a
+ * fault that begins with a start or a restart is excused at first.
+ */
+function earlySignsOf({ observations, maintenance }: ClusterTimeline, side: ReadonlySet<Node>, firstMs: number): Observation[] {
+  const span = { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - 1, keywords: true };
+  const unexpected = observations
+    .find([...TIMED_OUT, ...ISOLATED], span)
+    .filter(({ observer, subjects }) => subjects.length === 0 || side.has(observer))
+    .filter(({ observer, timeMs }) => !isInMaintenance(maintenance, observer, timeMs));
+  const named = observations
+    .find([...TIMED_OUT, 'no-route', 'connect-unanswered', 'connection-refused'], span)
+    .filter(({ subjects }) => subjects.some((node) => side.has(node)));
+  const signs = distinct(unexpected, named).filter(({ untimed }) => !untimed).sort(byTime);
   const lastBeforeGap = signs.findLastIndex(
     ({ timeMs }, i) => (signs[i + 1]?.timeMs ?? firstMs) - timeMs > SETTLE_MS,
   );
   return signs.slice(lastBeforeGap + 1);
+}
+
+/** When nodes fell silent, if they still were at a time: work stops at once, and the loss is logged after a timeout. */
+function stallsBefore({ downtime }: ClusterTimeline, nodes: readonly Node[], firstMs: number): number[] {
+  return downtime
+    .filter((down) => down.kind === 'silence' && down.surprise >= MIN_SURPRISE && contains(down, firstMs, SAME_MOMENT_MS) && nodes.includes(down.node))
+    .map(({ startMs }) => startMs)
+    .filter((startMs) => startMs >= firstMs - AFTERMATH_MS);
 }
 
 /** A wait that timed out began before it was logged. */
