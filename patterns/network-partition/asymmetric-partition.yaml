@@ -183,22 +183,19 @@ findings:
   link:
     score:
       base: 0
-      sustained: 0.24
-      pairOnly: 0.18
-      connectTimeouts: 0.16
+      sustained: 0.26
+      pairOnly: 0.16
       reportsLoss: 0.14
+      connectTimeouts: 0.14
       oneCaller: 0.14
-      refusedWhileRunning: 0.12
-      logging: 0.04
-      bothWorking: 0.04
-      otherFaults: -0.06
-      silent: -0.08
+      logging: 0.06
+      silent: -0.1
       lostSeveral: -0.14
       minor: -0.16
-      keywords: -0.18
-      refused: -0.2
-      closed: -0.2
-      rejoins: -0.24
+      refused: -0.18
+      keywords: -0.2
+      closed: -0.26
+      rejoins: -0.26
       noRoute: -0.4
     title:
       - <mutualLink?><node> could not reach each other

@@ -178,14 +178,14 @@ advice:
 findings:
   flapping:
     score:
-      base: 0.34
-      rejoins: 0.22
+      base: 0.56
+      rejoins: 0.16
       bursts: 0.12
-      silent: -0.14
-      closed: -0.16
-      exited: -0.24
-      keywords: -0.26
-      minor: -0.32
+      closed: -0.22
+      silent: -0.24
+      exited: -0.3
+      keywords: -0.42
+      minor: -0.44
     title:
       - <rejoins?><node> dropped out and rejoined <times:count:time>
       - <node> became unreachable <times:count:time>

@@ -205,26 +205,25 @@ findings:
   isolated:
     score:
       base: 0.38
-      noRoute: 0.3
-      connectTimeouts: 0.14
+      noRoute: 0.26
+      connectTimeouts: 0.16
+      sustained: 0.1
       lostSeveral: 0.1
       leaderless: 0.1
       bothDirections: 0.08
-      sustained: 0.06
-      reported: 0.06
-      timedOut: 0.04
-      pairOnly: -0.08
-      readTimeouts: -0.1
-      wokeUp: -0.1
-      stillHeard: -0.1
+      timedOut: 0.06
+      pairOnly: -0.06
+      readTimeouts: -0.08
+      wokeUp: -0.08
       rejoins: -0.1
-      closedFirst: -0.16
-      refused: -0.18
+      stillHeard: -0.12
+      refused: -0.14
+      bothWorking: -0.14
+      minor: -0.16
       otherFaults: -0.18
-      minor: -0.18
-      bothWorking: -0.18
-      exited: -0.2
-      keywords: -0.2
+      exited: -0.18
+      closedFirst: -0.18
+      keywords: -0.22
     title:
       - <keywords?><node> may have lost its network
       - <partners?><several?><node> were partitioned from <partners>
@@ -243,7 +242,7 @@ findings:
       readTimeouts: requests timed out on open connections, which a slow or paused server also causes
       no-reportsLoss: <node> did not report losing anyone itself
   alone:
-    score: { base: 0.08, linkDown: 0.18, noRoute: 0.18, timeouts: 0.16 }
+    score: { base: 0.08, connectTimeouts: 0.24, linkDown: 0.18, noRoute: 0.18, timeouts: 0.16 }
     title:
       - <linkDown?>a network interface on <node> went down
       - <reported?><node> reported a network partition

@@ -234,15 +234,15 @@ findings:
       no-typical: connections timed out, while the host of a crashed process refuses them
   refusing:
     score:
-      base: -0.12
-      sustained: 0.2
-      repeated: 0.18
-      noLog: 0.18
+      base: -0.14
+      repeated: 0.28
+      noLog: 0.26
       refused: 0.16
-      suspected: 0.1
+      sustained: 0.14
+      suspected: 0.08
       minor: -0.12
-      wokeUp: -0.18
-      reportsLoss: -0.28
+      wokeUp: -0.16
+      reportsLoss: -0.22
     title: <node> was down
     summary:
       - <refused?><during>, <node> refused connections from <witnesses>.

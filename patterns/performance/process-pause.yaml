@@ -195,20 +195,20 @@ findings:
   unresponsive:
     score:
       base: 0.14
-      wokeUp: 0.26
-      readTimeouts: 0.18
+      wokeUp: 0.24
+      readTimeouts: 0.2
       witnesses: 0.16
-      recovered: 0.1
+      timedOut: 0.08
       sustained: 0.08
-      timedOut: 0.06
-      connectTimeouts: -0.06
-      leaderless: -0.08
+      recovered: 0.08
+      suspected: 0.06
+      leaderless: -0.06
       otherFaults: -0.1
       reportsLoss: -0.1
-      noLog: -0.14
+      noLog: -0.12
       keywords: -0.16
       refused: -0.24
-      noRoute: -0.24
+      noRoute: -0.26
       logging: -0.28
     title: <node> did not respond
     summary:

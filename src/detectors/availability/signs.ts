@@ -2,7 +2,7 @@ import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
 import { CLOCK_TOLERANCE_MS, MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
-import type { Downtime } from '../../timeline/downtime.ts';
+import { type Downtime, LOST_TIME } from '../../timeline/downtime.ts';
 import { lineCount } from '../../timeline/episodes.ts';
 import type { ContactLoss, LossKind } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
@@ -101,7 +101,10 @@ function errorSigns({ observations }: ClusterTimeline, suspect: Suspect) {
     suspected: losses.some(({ line }) => line.match === 'phrase' && PEER_SUSPECTED.includes(line.signal)),
     /** The system itself calls it a partition. */
     reported: observations.has(['partition-detected'], { ...span, toMs: span.toMs + SETTLE_MS }),
-    otherFaults: observations.has(OTHER_FAULTS, { ...span, fromMs: interval.startMs - TIMEOUT_MS }),
+    /** Failed lookups count only if they came first: an isolated node cannot reach its resolver either. */
+    otherFaults:
+      observations.has(OTHER_FAULTS, { ...span, fromMs: interval.startMs - TIMEOUT_MS }) ||
+      observations.has(['dns-failure'], { fromMs: interval.startMs - TIMEOUT_MS, toMs: interval.startMs }),
     keywords: !isCertain,
   };
 }
@@ -143,6 +146,8 @@ function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, only
     logging: ramp(records + 1, 1, 4),
     bothWorking: onlyPartner !== undefined && works(node) && works(onlyPartner),
     leaderless: symptoms.some(({ signal, timeMs }) => LEADERLESS.includes(signal) && timeMs <= toMs),
+    /** It noticed that time had passed without it. */
+    lostTime: timeline.observations.has([...LOST_TIME, 'cpu-starvation'], { observer: node, fromMs: firstMs - REACTION_MS, toMs: backMs(suspect) + REACTION_MS }),
     /** It found its connections broken only on its return. */
     wokeUp: lost.length === 0 && losses.some(({ observer }) => nodes.includes(observer)),
     /** It refused connections for long although it ran: it listens on the wrong address, or a firewall rejects them. */
