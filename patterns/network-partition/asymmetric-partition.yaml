@@ -182,35 +182,38 @@ advice:
 findings:
   link:
     score:
-      base: 0
+      base: 0.04
+      refusedWhileRunning: 0.4
       sustained: 0.26
-      pairOnly: 0.16
-      reportsLoss: 0.14
-      connectTimeouts: 0.14
+      pairOnly: 0.18
+      connectTimeouts: 0.16
       oneCaller: 0.14
+      reportsLoss: 0.12
+      stillHeard: 0.12
       logging: 0.06
-      silent: -0.1
-      lostSeveral: -0.14
+      silent: -0.08
+      lostSeveral: -0.12
       minor: -0.16
       refused: -0.18
       keywords: -0.2
-      closed: -0.26
+      closed: -0.24
       rejoins: -0.26
       noRoute: -0.4
     title:
-      - <mutualLink?><node> could not reach each other
-      - <singleLink?><from> could not reach <to>
-      - only some links of <node> failed
+      - <refusedWhileRunning?><center> was running but refused connections
+      - <isMutual?><node> could not reach each other
+      - <stillHeard?><from> lost <to>, but <hearers> still heard from <center>
+      - <from> could not reach <to>
     summary:
       - <during>, <from> could not reach <to>.
-      - <mutualLink?>The other direction failed too.
+      - <isMutual?>The other direction failed too.
       - <unaffected> reported no loss, so only some links failed.
       - <hearers> still received messages from <center>, so that direction worked.
       - <refusedWhileRunning?><center> kept running while its port refused connections; check its listen address and firewall.
     against:
       noRoute: there was no route at all
       silent: <center> logged nothing meanwhile
-      no-singleLink: several links of <center> failed at once
+      lostSeveral: <center> lost several nodes at once
 verify:
   - each node reaches each other one, in both directions, on the cluster ports
   - the same rule, route or switch affecting other pairs; the excluded node not catching up

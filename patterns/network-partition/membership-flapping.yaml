@@ -178,13 +178,15 @@ advice:
 findings:
   flapping:
     score:
-      base: 0.56
-      rejoins: 0.16
+      base: 0.52
+      rejoins: 0.22
       bursts: 0.12
-      closed: -0.22
-      silent: -0.24
+      noRoute: 0.14
+      lostTime: -0.14
+      silent: -0.22
+      closed: -0.24
       exited: -0.3
-      keywords: -0.42
+      keywords: -0.4
       minor: -0.44
     title:
       - <rejoins?><node> dropped out and rejoined <times:count:time>

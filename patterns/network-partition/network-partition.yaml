@@ -205,52 +205,64 @@ findings:
   isolated:
     score:
       base: 0.38
-      noRoute: 0.26
+      noRoute: 0.28
       connectTimeouts: 0.16
-      sustained: 0.1
       lostSeveral: 0.1
       leaderless: 0.1
+      sustained: 0.1
       bothDirections: 0.08
       timedOut: 0.06
-      pairOnly: -0.06
+      reported: 0.06
+      silent: -0.04
       readTimeouts: -0.08
-      wokeUp: -0.08
-      rejoins: -0.1
+      wokeUp: -0.1
+      lostTime: -0.1
       stillHeard: -0.12
-      refused: -0.14
-      bothWorking: -0.14
-      minor: -0.16
-      otherFaults: -0.18
-      exited: -0.18
+      pairOnly: -0.12
+      rejoins: -0.16
+      refused: -0.16
+      bothWorking: -0.16
       closedFirst: -0.18
-      keywords: -0.22
+      otherFaults: -0.18
+      minor: -0.18
+      exited: -0.2
+      keywords: -0.2
     title:
-      - <keywords?><node> may have lost its network
-      - <partners?><several?><node> were partitioned from <partners>
+      - <keywords?><node> may have lost contact with <partners>
+      - <several?><node> were partitioned from <partners>
       - <node> was partitioned from <partners>
     summary:
       - <during>, <node> could not reach <lost>.
-      - <!lost?><during>, <witnesses> could not reach <node>.
-      - <lost?><witnesses> lost contact with <node> too.
+      - <!lost?><during>, <observers> could not reach <node>.
+      - <lost?><observers> lost contact with <node> too.
       - <noRoute?>There was no route between them.
-      - <logging?><node> kept logging, so this was no crash or pause.
-      - '<!logging?><!noRoute?>No log shows whether <node> kept running: a paused process and a failed host look the same.'
+      - <keptLogging?><node> kept logging, so it had not crashed or paused.
+      - '<!keptLogging?><!noRoute?>No log shows whether <node> kept running: a paused process and a failed host look the same.'
     against:
       exited: the log of <node> shows that its process ended
       silent: <node> logged nothing meanwhile, and a partitioned process keeps logging
       refused: connections were refused, so the network delivered them
       readTimeouts: requests timed out on open connections, which a slow or paused server also causes
-      no-reportsLoss: <node> did not report losing anyone itself
+      no-bothDirections: only one side reported the loss
   alone:
-    score: { base: 0.08, connectTimeouts: 0.24, linkDown: 0.18, noRoute: 0.18, timeouts: 0.16 }
+    score:
+      base: 0.08
+      linkDown: 0.45
+      noRoute: 0.3
+      reported: 0.25
+      connectTimeouts: 0.14
+      timeouts: 0.14
+      leaderless: 0.14
+      sustained: 0.06
+      exited: -0.25
     title:
       - <linkDown?>a network interface on <node> went down
       - <reported?><node> reported a network partition
-      - <leaderlessAlone?><node> lost contact with its cluster
+      - <leaderless?><node> lost contact with its cluster
       - <node> could not connect to other hosts
     summary:
       - <lines>.
-      - <peersUnaffected?><unaffected> carried on.
+      - <leaderless?><unaffected> carried on without it.
       - <!linkDown?>These lines do not name the other end.
   no-traffic:
     score:

@@ -234,21 +234,22 @@ findings:
       no-typical: connections timed out, while the host of a crashed process refuses them
   refusing:
     score:
-      base: -0.14
-      repeated: 0.28
-      noLog: 0.26
-      refused: 0.16
-      sustained: 0.14
-      suspected: 0.08
-      minor: -0.12
-      wokeUp: -0.16
+      base: -0.04
+      repeated: 0.26
+      refused: 0.24
+      noLog: 0.2
+      witnesses: 0.08
+      suspected: 0.06
+      logging: -0.16
+      minor: -0.16
+      wokeUp: -0.18
       reportsLoss: -0.22
     title: <node> was down
     summary:
-      - <refused?><during>, <node> refused connections from <witnesses>.
-      - <!refused?>At <time>, <witnesses> lost their connections to <node>, as when a process exits.
+      - <refused?><during>, <node> refused connections from <observers>.
+      - <!refused?>At <time>, <observers> lost their connections to <node>, as when a process exits.
       - <noLog?>Its own log was not provided.
-      - <!noLog?><!logging?>It logged nothing meanwhile.
+      - <!noLog?><!keptLogging?>It logged nothing meanwhile.
     against:
       logging: <node> kept logging meanwhile
       reportsLoss: <node> itself reported losing its peers, so it was running

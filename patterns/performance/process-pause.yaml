@@ -194,27 +194,28 @@ findings:
       - A paused process, one that is blocked on a dependency, and a partition look the same here.
   unresponsive:
     score:
-      base: 0.14
-      wokeUp: 0.24
+      base: 0.12
+      wokeUp: 0.22
       readTimeouts: 0.2
       witnesses: 0.16
-      timedOut: 0.08
+      lostTime: 0.12
+      timedOut: 0.1
       sustained: 0.08
       recovered: 0.08
-      suspected: 0.06
-      leaderless: -0.06
+      suspected: 0.08
+      leaderless: -0.08
       otherFaults: -0.1
       reportsLoss: -0.1
+      keywords: -0.12
       noLog: -0.12
-      keywords: -0.16
       refused: -0.24
-      noRoute: -0.26
-      logging: -0.28
+      noRoute: -0.24
+      logging: -0.3
     title: <node> did not respond
     summary:
-      - <during>, <witnesses> got no answer from <node>.
+      - <during>, <observers> got no answer from <node>.
       - <noLog?>Its own log was not provided.
-      - <!noLog?><!logging?>It logged nothing meanwhile.
+      - <!noLog?><!keptLogging?>It logged nothing meanwhile.
       - A paused process, a partition and a failed host look much the same from outside.
     advice:
       lasting: 'check from its own host whether <node> responds: if it does, check the network; if not, take a thread dump'

@@ -14,7 +14,6 @@ import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Downtime } from './downtime.ts';
 import { episodesOf } from './episodes.ts';
-import type { Incarnations } from './incarnations.ts';
 import { isInMaintenance, type Maintenance } from './maintenance.ts';
 import type { Observed } from './observed.ts';
 
@@ -82,13 +81,14 @@ const KINDS: readonly (readonly [string, LossKind])[] = [
 const MAX_SUBJECTS = 3;
 /** What a node logs when a connection was closed on purpose. */
 const CLOSED = ['connection-reset', 'peer-unreachable'];
+/** Contact a moment later retracts these: a new leader needs a moment to listen, and a member refutes a rumor of its death. */
+const RETRACTABLE = ['connection-refused', 'peer-unreachable', 'member-removed'];
 /** An HTTP 5xx status, but not the digits of `10:00:05,503`, `sshd[503]`, `main.go:503` or `503 ms`. */
 const SERVER_ERROR = /(?<![\w.*#]|\d,|\w[-[]|\.[a-z]{1,4}:)5\d\d(?![\w.#]| ms\b)/;
 
 /** Finds who could not reach whom, in time order. */
 export function outagesOf(
   observed: Observed,
-  _incarnations: Incarnations,
   maintenance: Maintenance,
   downtime: readonly Downtime[],
 ): Outage[] {
@@ -145,14 +145,14 @@ function answersIn({ observations }: Observed): (loss: ContactLoss) => boolean {
     .filter(({ text }) => SERVER_ERROR.test(text));
   const rejections = pairIndex([...errors, ...observations.find(['tls-failure', 'auth-failure'])]);
   const reconnects = pairIndex(observations.find(['connection-established', 'member-joined']));
+  // A peer that announces its shutdown, or drops a replica for lagging, closes the connection on purpose.
   const stops = pairIndex(observations.find(['process-stopping', 'member-left']));
   const drops = pairIndex(observations.find(['replication-lag']));
   return (loss) =>
     rejections(loss, -TIMEOUT_MS, TIMEOUT_MS) ||
     stops(loss, -SAME_MOMENT_MS, SAME_MOMENT_MS) ||
     (CLOSED.includes(loss.line.signal) && drops(loss, -CLOCK_TOLERANCE_MS, CLOCK_TOLERANCE_MS)) ||
-    (['connection-refused', 'peer-unreachable', 'member-removed'].includes(loss.line.signal) &&
-      reconnects(loss, 0, SAME_MOMENT_MS));
+    (RETRACTABLE.includes(loss.line.signal) && reconnects(loss, 0, SAME_MOMENT_MS));
 }
 
 /** Identifies two nodes in either order. */

@@ -27,7 +27,7 @@ export function buildTimeline(evidence: ClusterEvidence): ClusterTimeline {
   const leadership = leadershipOf(observed);
   const maintenance = maintenanceOf(observed, incarnations, leadership);
   const downtime = downtimeOf(observed, incarnations, maintenance);
-  const outages = outagesOf(observed, incarnations, maintenance, downtime);
+  const outages = outagesOf(observed, maintenance, downtime);
   const dependencies = dependenciesOf(observed);
   return { ...observed, incarnations, leadership, maintenance, downtime, outages, dependencies };
 }

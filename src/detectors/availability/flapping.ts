@@ -21,10 +21,14 @@ const GAP_FACTOR = 2;
 export function flapsOf({ losses, recoveries, isCertain }: Suspect): Flaps {
   const certain = losses.filter(({ line }) => !isCertain || line.match === 'phrase');
   const byLink = groupBy(certain, ({ observer, subject }) => linkOf(observer, subject));
-  const recovered = groupBy(recoveries, ({ observer, subjects: [subject = observer] }) => linkOf(observer, subject));
+  const recovered = groupBy(recoveries, ({ observer, subjects: [subject = observer] }) =>
+    linkOf(observer, subject),
+  );
   const rejoins = [...byLink].map(([link, own]) => {
     // A recovery that names no node counts for the links of its observer.
-    const unnamed = own.slice(0, 1).flatMap(({ observer, subject }) => [linkOf(observer, observer), linkOf(subject, subject)]);
+    const unnamed = own
+      .slice(0, 1)
+      .flatMap(({ observer, subject }) => [linkOf(observer, observer), linkOf(subject, subject)]);
     return countRejoins(own, [link, ...unnamed].flatMap((key) => recovered.get(key) ?? []).sort(byTime));
   });
   return { rejoins: rejoins.reduce((a, b) => Math.max(a, b), 0), bursts: countBursts(certain) };

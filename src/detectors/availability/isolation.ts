@@ -20,14 +20,18 @@ export function isolationCandidates(timeline: ClusterTimeline, suspects: readonl
   const named = groupBy(
     suspects
       .filter(({ isCertain }) => isCertain)
-      .flatMap(({ nodes, partners, interval }) => [...nodes, ...partners].map((node) => ({ node, interval }))),
+      .flatMap(({ nodes, partners, interval }) =>
+        [...nodes, ...partners].map((node) => ({ node, interval })),
+      ),
     ({ node }) => node,
   );
   return [...episodes].flatMap(([node, own]) =>
     own.flatMap((episode) => {
       const flapping = flappingLink(timeline, episode);
       if (flapping) return [flapping];
-      const isNamed = named.get(node)?.some(({ interval }) => overlap(interval, spanOf(episode), REACTION_MS));
+      const isNamed = named
+        .get(node)
+        ?.some(({ interval }) => overlap(interval, spanOf(episode), REACTION_MS));
       if (isNamed && !hasSignal(episode, ['link-down'])) return [];
       if (durationOf(episode) < REACTION_MS && !hasSignal(episode, EXPLICIT)) return [];
       return [isolated(timeline, episode, episodes)];
@@ -46,11 +50,17 @@ function symptomsOf({ observations, maintenance, startMs }: ClusterTimeline): Ob
   );
 }
 
-function isolated(timeline: ClusterTimeline, episode: Episode, episodes: ReadonlyMap<Node, readonly Episode[]>): Candidate {
+function isolated(
+  timeline: ClusterTimeline,
+  episode: Episode,
+  episodes: ReadonlyMap<Node, readonly Episode[]>,
+): Candidate {
   const { observer: node, timeMs: startMs } = episode[0];
   const middleMs = startMs + durationOf(episode) / 2;
   const peers = timeline.nodes.filter((other) => arePeers(node, other));
-  const unaffected = peers.filter((peer) => !episodes.get(peer)?.some((other) => contains(spanOf(other), middleMs, REACTION_MS)));
+  const unaffected = peers.filter(
+    (peer) => !episodes.get(peer)?.some((other) => contains(spanOf(other), middleMs, REACTION_MS)),
+  );
   return {
     pattern: 'network-partition',
     message: { id: 'alone', data: { unaffected } },
@@ -58,8 +68,14 @@ function isolated(timeline: ClusterTimeline, episode: Episode, episodes: Readonl
     affected: [],
     interval: { startMs, endMs: endOf(timeline, episode) },
     evidence: [
-      ...citeAll(episode.filter(({ signal }) => EXPLICIT.includes(signal)), WEIGHT.cause),
-      ...citeAll(episode.filter(({ signal }) => !EXPLICIT.includes(signal)), WEIGHT.key),
+      ...citeAll(
+        episode.filter(({ signal }) => EXPLICIT.includes(signal)),
+        WEIGHT.cause,
+      ),
+      ...citeAll(
+        episode.filter(({ signal }) => !EXPLICIT.includes(signal)),
+        WEIGHT.key,
+      ),
     ],
     features: {
       linkDown: hasSignal(episode, ['link-down']),
@@ -68,7 +84,6 @@ function isolated(timeline: ClusterTimeline, episode: Episode, episodes: Readonl
       connectTimeouts: hasSignal(episode, ['connect-unanswered']),
       timeouts: hasSignal(episode, ['connection-timeout']),
       leaderless: hasSignal(episode, LEADERLESS) && unaffected.length > peers.length / 2,
-      peersUnaffected: unaffected.length > peers.length / 2,
       sustained: ramp(durationOf(episode), REACTION_MS, SETTLE_MS),
       exited: timeline.downtime.some((down) => down.kind === 'exit' && contains(down, startMs, REACTION_MS)),
     },

@@ -6,7 +6,7 @@ import { type Contacts, contactsOf, type Signs, signsOf } from './signs.ts';
 import { type Suspect, suspectsOf } from './suspects.ts';
 
 /** A suspect with what is known about it. */
-interface Case {
+interface Profile {
   readonly suspect: Suspect;
   readonly contacts: Contacts;
   readonly signs: Signs;
@@ -14,6 +14,78 @@ interface Case {
 
 /** The signs that each finding is scored by. */
 const FEATURES = {
+  isolated: [
+    'noRoute',
+    'connectTimeouts',
+    'lostSeveral',
+    'leaderless',
+    'sustained',
+    'bothDirections',
+    'timedOut',
+    'reported',
+    'silent',
+    'readTimeouts',
+    'wokeUp',
+    'lostTime',
+    'stillHeard',
+    'pairOnly',
+    'rejoins',
+    'refused',
+    'bothWorking',
+    'closedFirst',
+    'otherFaults',
+    'minor',
+    'exited',
+    'keywords',
+  ],
+  link: [
+    'refusedWhileRunning',
+    'sustained',
+    'pairOnly',
+    'connectTimeouts',
+    'oneCaller',
+    'reportsLoss',
+    'stillHeard',
+    'logging',
+    'silent',
+    'lostSeveral',
+    'minor',
+    'refused',
+    'keywords',
+    'closed',
+    'rejoins',
+    'noRoute',
+  ],
+  refusing: [
+    'repeated',
+    'refused',
+    'noLog',
+    'witnesses',
+    'suspected',
+    'logging',
+    'minor',
+    'wokeUp',
+    'reportsLoss',
+  ],
+  unresponsive: [
+    'wokeUp',
+    'readTimeouts',
+    'witnesses',
+    'lostTime',
+    'timedOut',
+    'sustained',
+    'recovered',
+    'suspected',
+    'leaderless',
+    'otherFaults',
+    'reportsLoss',
+    'keywords',
+    'noLog',
+    'refused',
+    'noRoute',
+    'logging',
+  ],
+  flapping: ['rejoins', 'bursts', 'noRoute', 'lostTime', 'silent', 'closed', 'exited', 'keywords', 'minor'],
 } as const satisfies Record<string, readonly (keyof Signs)[]>;
 
 /** From this share of its losses on, a suspect's downtime is known, and other modules propose the crash or the pause. */
@@ -22,41 +94,45 @@ const MOSTLY = 0.5;
 /** Proposes, for each node that others lost contact with, every explanation that its peers' logs allow. */
 export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
   const suspects = timeline.outages.flatMap((outage) => suspectsOf(timeline, outage));
-  const examine = (suspect: Suspect): Case => {
+  const examine = (suspect: Suspect): Profile => {
     const contacts = contactsOf(timeline, suspect);
     return { suspect, contacts, signs: signsOf(timeline, suspect, contacts) };
   };
   return [
     ...suspects.map(examine).flatMap(explanationsOf),
-    ...seriesOf(suspects).filter((series) => timesLost(series) >= MIN_FLAPS).map(examine).map(flapping),
+    ...seriesOf(suspects)
+      .filter((series) => timesLost(series) >= MIN_FLAPS)
+      .map(examine)
+      .map(flapping),
     ...isolationCandidates(timeline, suspects),
   ];
 }
 
-function explanationsOf(known: Case): Candidate[] {
-  const { signs, contacts } = known;
-  const candidates = [partition(known)];
-  if (signs.exited < MOSTLY) candidates.push(partialPartition(known));
+function explanationsOf(profile: Profile): Candidate[] {
+  const { signs, contacts } = profile;
+  const candidates = [partition(profile)];
+  if (signs.exited < MOSTLY) candidates.push(partialPartition(profile));
   if (signs.exited + signs.silent >= MOSTLY || contacts.witnesses.length === 0) return candidates;
-  if (signs.refused > 0 || signs.closed > 0) candidates.push(crash(known));
-  return [...candidates, pause(known)];
+  if (signs.refused > 0 || signs.closed > 0) candidates.push(crash(profile));
+  return [...candidates, pause(profile)];
 }
 
-function partition(known: Case): Candidate {
-  const { signs, suspect } = known;
+function partition(profile: Profile): Candidate {
+  const { signs } = profile;
   const ambiguous = !signs.logging && !signs.noRoute && !signs.reportsLoss;
-  return propose(known, 'network-partition', 'isolated', { ambiguous, nonspecific: !suspect.isCertain });
+  return propose(profile, 'network-partition', 'isolated', { ambiguous, nonspecific: signs.keywords });
 }
 
 /** One link or one direction failed. Nothing shows which end of a single link is at fault, so both are culprits. */
-function partialPartition(known: Case): Candidate {
-  const { suspect, contacts, signs } = known;
+function partialPartition(profile: Profile): Candidate {
+  const { suspect, contacts, signs } = profile;
   const { onlyPartner, lost, witnesses, unaffected, heard } = contacts;
-  const base = propose(known, 'asymmetric-partition', 'link', { nonspecific: !suspect.isCertain });
+  const base = propose(profile, 'asymmetric-partition', 'link', { nonspecific: signs.keywords });
   const other = onlyPartner && [onlyPartner];
   const [from, to] = lost.length > 0 ? [suspect.nodes, other ?? lost] : [other ?? witnesses, suspect.nodes];
+  const isMutual = onlyPartner !== undefined && signs.bothDirections;
   const hearers = heard.map(({ observer }) => observer);
-  const data = { from, to, unaffected, hearers, center: suspect.nodes[0], isRefusing: signs.refusedWhileRunning };
+  const data = { from, to, unaffected, hearers, center: suspect.nodes[0], isMutual };
   return {
     ...base,
     message: { id: 'link', data },
@@ -65,17 +141,18 @@ function partialPartition(known: Case): Candidate {
   };
 }
 
-function crash(known: Case): Candidate {
-  return propose(known, 'node-crash', 'refusing', { ambiguous: known.signs.refused === 0 });
+function crash(profile: Profile): Candidate {
+  return propose(profile, 'node-crash', 'refusing', { ambiguous: profile.signs.refused === 0 });
 }
 
-function pause(known: Case): Candidate {
-  return propose(known, 'process-pause', 'unresponsive', { ambiguous: !known.signs.wokeUp, nonspecific: !known.suspect.isCertain });
+function pause(profile: Profile): Candidate {
+  const { wokeUp, keywords } = profile.signs;
+  return propose(profile, 'process-pause', 'unresponsive', { ambiguous: !wokeUp, nonspecific: keywords });
 }
 
-function flapping(known: Case): Candidate {
-  const { suspect } = known;
-  const base = propose(known, 'membership-flapping', 'flapping', {});
+function flapping(profile: Profile): Candidate {
+  const { suspect } = profile;
+  const base = propose(profile, 'membership-flapping', 'flapping', {});
   return {
     ...base,
     message: { id: 'flapping', data: { partners: suspect.partners, times: timesLost(suspect) } },
@@ -89,7 +166,7 @@ function timesLost(suspect: Suspect): number {
 }
 
 function propose(
-  { suspect, contacts, signs }: Case,
+  { suspect, contacts, signs }: Profile,
   pattern: string,
   id: keyof typeof FEATURES,
   caveats: Candidate['caveats'],
@@ -104,7 +181,7 @@ function propose(
     interval,
     evidence: evidenceOf(suspect),
     support: losses.length,
-    features: signs,
+    features: Object.fromEntries(FEATURES[id].map((name) => [name, signs[name]])),
     caveats: { ...caveats, endUnconfirmed: recovery === undefined && interval.endMs !== undefined },
   };
 }
@@ -112,8 +189,14 @@ function propose(
 function evidenceOf({ losses, symptoms, earlySigns, recovery }: Suspect): EvidenceLine[] {
   const lines = losses.map(({ line }) => line);
   return [
-    ...citeAll(lines.filter(({ match }) => match === 'phrase'), WEIGHT.key),
-    ...citeAll(lines.filter(({ match }) => match === 'keyword'), WEIGHT.supporting),
+    ...citeAll(
+      lines.filter(({ match }) => match === 'phrase'),
+      WEIGHT.key,
+    ),
+    ...citeAll(
+      lines.filter(({ match }) => match === 'keyword'),
+      WEIGHT.supporting,
+    ),
     ...citeAll(symptoms, WEIGHT.supporting),
     ...earlySigns.slice(0, 1).map((line) => cite(line, WEIGHT.supporting)),
     ...earlySigns.slice(1).map((line) => cite(line, WEIGHT.context)),

@@ -1,6 +1,14 @@
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
-import { CLOCK_TOLERANCE_MS, MIN_OUTAGE_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import {
+  CLOCK_TOLERANCE_MS,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  SUSTAINED_MS,
+  TIMEOUT_MS,
+} from '../../evidence/time.ts';
 import { distinct } from '../../statistics/collections.ts';
 import { type Downtime, LOST_TIME } from '../../timeline/downtime.ts';
 import { lineCount } from '../../timeline/episodes.ts';
@@ -56,15 +64,23 @@ export function contactsOf(timeline: ClusterTimeline, suspect: Suspect): Contact
   const certain = losses.filter(({ line }) => !isCertain || line.match === 'phrase');
   const amongPeers = certain.filter(({ observer, subject }) => arePeers(observer, subject));
   const ends = distinct(
-    (amongPeers.length > 0 ? amongPeers : certain).map(({ observer, subject }) => (side.has(subject) ? observer : subject)),
+    (amongPeers.length > 0 ? amongPeers : certain).map(({ observer, subject }) =>
+      side.has(subject) ? observer : subject,
+    ),
   );
   const onlyPartner = ends.length === 1 ? ends[0] : undefined;
   const involved = new Set([...nodes, ...partners]);
   const isUnaffected = (node: Node): boolean =>
-    onlyPartner !== undefined && !involved.has(node) && (arePeers(node, nodes[0]) || arePeers(node, onlyPartner));
+    onlyPartner !== undefined &&
+    !involved.has(node) &&
+    (arePeers(node, nodes[0]) || arePeers(node, onlyPartner));
   return {
     witnesses: distinct(losses.filter(({ subject }) => side.has(subject)).map(({ observer }) => observer)),
-    lost: distinct(losses.filter(({ observer, timeMs }) => side.has(observer) && timeMs <= untilMs).map(({ subject }) => subject)),
+    lost: distinct(
+      losses
+        .filter(({ observer, timeMs }) => side.has(observer) && timeMs <= untilMs)
+        .map(({ subject }) => subject),
+    ),
     onlyPartner,
     unaffected: timeline.nodes.filter(isUnaffected),
     heard: timeline.observations
@@ -147,7 +163,11 @@ function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, only
     bothWorking: onlyPartner !== undefined && works(node) && works(onlyPartner),
     leaderless: symptoms.some(({ signal, timeMs }) => LEADERLESS.includes(signal) && timeMs <= toMs),
     /** It noticed that time had passed without it. */
-    lostTime: timeline.observations.has([...LOST_TIME, 'cpu-starvation'], { observer: node, fromMs: firstMs - REACTION_MS, toMs: backMs(suspect) + REACTION_MS }),
+    lostTime: timeline.observations.has([...LOST_TIME, 'cpu-starvation'], {
+      observer: node,
+      fromMs: firstMs - REACTION_MS,
+      toMs: backMs(suspect) + REACTION_MS,
+    }),
     /** It found its connections broken only on its return. */
     wokeUp: lost.length === 0 && losses.some(({ observer }) => nodes.includes(observer)),
     /** It refused connections for long although it ran: it listens on the wrong address, or a firewall rejects them. */
@@ -180,9 +200,12 @@ function worksNormally(
   fromMs: number,
   toMs: number,
 ): boolean {
-  const count = (startMs: number): number => activity.get(observer)?.count(startMs, startMs + toMs - fromMs) ?? 0;
+  const count = (startMs: number): number =>
+    activity.get(observer)?.count(startMs, startMs + toMs - fromMs) ?? 0;
   const usual = count(faultMs - REACTION_MS - (toMs - fromMs));
-  const errors = observations.find('any', { observer, fromMs, toMs, keywords: true }).filter(({ tone }) => tone === 'bad');
+  const errors = observations
+    .find('any', { observer, fromMs, toMs, keywords: true })
+    .filter(({ tone }) => tone === 'bad');
   return usual >= WORKING.minRecords && count(fromMs) - lineCount(errors) >= usual * WORKING.share;
 }
 

@@ -142,7 +142,10 @@ function blameIn(
     fromMs: (losses[0]?.timeMs ?? 0) - TIMEOUT_MS,
     toMs: (losses.at(-1)?.timeMs ?? 0) + REACTION_MS,
   };
-  const symptoms = groupBy(timeline.observations.find(ISOLATED, span).filter(isSymptom), ({ observer }) => observer);
+  const symptoms = groupBy(
+    timeline.observations.find(ISOLATED, span).filter(isSymptom),
+    ({ observer }) => observer,
+  );
   const mostSymptoms = Math.max(1, ...[...symptoms.values()].map(({ length }) => length));
   const healthy = new Set(timeline.nodes.filter((node) => !links.has(node)).map(({ cluster }) => cluster));
   return (node) => {
@@ -210,7 +213,9 @@ function describe(
   const endMs = recovery ? Math.max(recovery.timeMs, lastMs) : endOf(timeline, timed);
   const earlySigns = earlySignsOf(timeline, side, firstMs);
   const starts = [...earlySigns, ...timed.map(({ line }) => line)].map(beganMs);
-  const startMs = [...starts, ...stallsBefore(timeline, [...nodes, ...partners], firstMs)].reduce((a, b) => Math.min(a, b));
+  const startMs = [...starts, ...stallsBefore(timeline, [...nodes, ...partners], firstMs)].reduce((a, b) =>
+    Math.min(a, b),
+  );
   const span = { fromMs: startMs, toMs: Math.max(endMs ?? 0, lastMs + REACTION_MS) };
   return {
     nodes,
@@ -220,7 +225,9 @@ function describe(
     firstMs,
     lastMs,
     earlySigns,
-    symptoms: nodes.flatMap((observer) => timeline.observations.find(ISOLATED, { ...span, observer }).filter(isSymptom)),
+    symptoms: nodes.flatMap((observer) =>
+      timeline.observations.find(ISOLATED, { ...span, observer }).filter(isSymptom),
+    ),
     recoveries,
     recovery,
     interval: { startMs, endMs },
@@ -232,7 +239,11 @@ function describe(
  * The unbroken run of errors that leads up to a time. Errors about the suspect count even during maintenance, because a
  * fault that begins with a start or a restart is excused at first.
  */
-function earlySignsOf({ observations, maintenance }: ClusterTimeline, side: ReadonlySet<Node>, firstMs: number): Observation[] {
+function earlySignsOf(
+  { observations, maintenance }: ClusterTimeline,
+  side: ReadonlySet<Node>,
+  firstMs: number,
+): Observation[] {
   const span = { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - 1, keywords: true };
   const unexpected = observations
     .find([...TIMED_OUT, ...ISOLATED], span)
@@ -241,7 +252,9 @@ function earlySignsOf({ observations, maintenance }: ClusterTimeline, side: Read
   const named = observations
     .find([...TIMED_OUT, 'no-route', 'connect-unanswered', 'connection-refused'], span)
     .filter(({ subjects }) => subjects.some((node) => side.has(node)));
-  const signs = distinct(unexpected, named).filter(({ untimed }) => !untimed).sort(byTime);
+  const signs = distinct(unexpected, named)
+    .filter(({ untimed }) => !untimed)
+    .sort(byTime);
   const lastBeforeGap = signs.findLastIndex(
     ({ timeMs }, i) => (signs[i + 1]?.timeMs ?? firstMs) - timeMs > SETTLE_MS,
   );
@@ -251,7 +264,13 @@ function earlySignsOf({ observations, maintenance }: ClusterTimeline, side: Read
 /** When nodes fell silent, if they still were at a time: work stops at once, and the loss is logged after a timeout. */
 function stallsBefore({ downtime }: ClusterTimeline, nodes: readonly Node[], firstMs: number): number[] {
   return downtime
-    .filter((down) => down.kind === 'silence' && down.surprise >= MIN_SURPRISE && contains(down, firstMs, SAME_MOMENT_MS) && nodes.includes(down.node))
+    .filter(
+      (down) =>
+        down.kind === 'silence' &&
+        down.surprise >= MIN_SURPRISE &&
+        contains(down, firstMs, SAME_MOMENT_MS) &&
+        nodes.includes(down.node),
+    )
     .map(({ startMs }) => startMs)
     .filter((startMs) => startMs >= firstMs - AFTERMATH_MS);
 }
