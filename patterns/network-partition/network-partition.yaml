@@ -204,7 +204,7 @@ findings:
       no-typical: the access log shows no timeouts while connecting
   isolated:
     score:
-      base: 0.38
+      base: 0.4
       noRoute: 0.28
       connectTimeouts: 0.16
       lostSeveral: 0.1
@@ -248,7 +248,7 @@ findings:
     score:
       base: 0.08
       linkDown: 0.45
-      noRoute: 0.3
+      noRoute: 0.4
       reported: 0.25
       connectTimeouts: 0.14
       timeouts: 0.14

@@ -126,17 +126,23 @@ function errorSigns({ observations }: ClusterTimeline, suspect: Suspect) {
 }
 
 /** Which links failed, and in which direction. */
-function linkSigns({ nodes: [node], losses, share: outageShare }: Suspect, contacts: Contacts) {
+function linkSigns({ nodes: [node], symptoms, firstMs, share: outageShare }: Suspect, contacts: Contacts) {
   const { witnesses, lost, onlyPartner, unaffected, heard } = contacts;
   const isMutual = onlyPartner !== undefined && witnesses.includes(onlyPartner) && lost.includes(onlyPartner);
   const caller = onlyPartner && (lost.includes(onlyPartner) ? node : onlyPartner);
+  // A member that could reach a third one would learn of a leader, or at least be heard asking for votes.
+  const staysAlone =
+    heard.length === 0 &&
+    symptoms.some(
+      ({ signal, timeMs }) => signal === 'election-started' && Math.abs(timeMs - firstMs) <= TIMEOUT_MS,
+    );
   return {
     witnesses: ramp(witnesses.length, 1, 3),
     reportsLoss: lost.length > 0,
     lostSeveral: lost.length > 1,
     bothDirections: witnesses.length > 0 && lost.length > 0,
     /** Two nodes lost each other, and their peers lost neither. */
-    pairOnly: isMutual && unaffected.length > 0,
+    pairOnly: isMutual && unaffected.length > 0 && !staysAlone,
     /** One caller lost a node, and the other instances of that caller did not. */
     oneCaller: caller !== undefined && !isMutual && unaffected.some((other) => arePeers(other, caller)),
     stillHeard: heard.length > 0,
