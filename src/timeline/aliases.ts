@@ -10,7 +10,10 @@ import { episodesOf } from './episodes.ts';
 import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
 
-/** An address that is rejected at times when a node is down is not that node's, so these count among its failures. */
+/** The failures that name each node without a log. */
+type FailuresByAlias = ReadonlyMap<Node, readonly Observation[]>;
+
+/** A node that is down makes no login attempts, so these help to rule out owners of an address. */
 const REJECTED = ['auth-failure', 'tls-failure'];
 const NO_ANSWER = [...TIMED_OUT, 'no-route'];
 /** The share of the failures of an address that must name its owner as well. */
@@ -22,35 +25,21 @@ const MIN_NAMED_SHARE = 0.5;
  */
 export function resolveAliases(observed: Observed, gaps: LogGaps): Observation[] {
   const failures = observed.observations.find([...UNREACHABLE, ...REJECTED], { keywords: true });
-  const owners = new Map<Node, Node>();
-  const pods = new Map<Observation, Node>();
-  const workloads = groupBy(
-    observed.nodes.filter(({ name }) => isPod(name)),
-    ({ name }) => workloadOf(name),
-  );
-  for (const [alias, own] of failuresByAlias(failures)) {
-    const owner = isAddress(alias.name) ? ownerOfAddress(observed, gaps, own) : undefined;
-    if (owner) owners.set(alias, owner);
-    const replicas = new Set(workloads.get(alias.name));
-    for (const episode of replicas.size > 0 ? episodesOf(own) : []) {
-      const pod = unavailableDuring(gaps, episode, (node) => replicas.has(node));
-      if (pod) for (const failure of episode) pods.set(failure, pod);
-    }
-  }
-  const members = ownersOfIds(observed, failures);
+  const byAlias = failuresByAlias(failures);
+  const addresses = ownersOfAddresses(observed, gaps, byAlias);
+  const pods = podsBehindServices(observed, gaps, byAlias);
+  const ids = ownersOfIds(observed, failures);
   return observed.observations.all.map((observation) => {
-    const { signal, subjects, attrs } = observation;
+    const { signal, subjects, attrs, observer } = observation;
     const isAboutLink = UNREACHABLE.includes(signal) || RECONNECTED.includes(signal);
-    const member = isAboutLink && subjects.length === 0 ? members.get(attrs.peer) : undefined;
+    const member = isAboutLink && subjects.length === 0 ? ids.get(attrs.peer) : undefined;
     const subject = pods.get(observation) ?? member;
-    return subject && subject !== observation.observer
-      ? { ...observation, subjects: [subject], named: [subject] }
-      : withOwners(observation, owners);
+    if (subject === undefined || subject === observer) return withOwners(observation, addresses);
+    return { ...observation, subjects: [subject], named: [subject], inferredSubject: subject };
   });
 }
 
-/** The failures that name each node without a log. */
-function failuresByAlias(failures: readonly Observation[]): Map<Node, Observation[]> {
+function failuresByAlias(failures: readonly Observation[]): FailuresByAlias {
   const byAlias = new Map<Node, Observation[]>();
   for (const failure of failures)
     for (const alias of failure.subjects.filter((node) => !hasLog(node))) {
@@ -65,16 +54,38 @@ function hasLog({ streams }: Node): boolean {
   return streams.length > 0;
 }
 
-function ownerOfAddress(
+function ownersOfAddresses(observed: Observed, gaps: LogGaps, byAlias: FailuresByAlias): Map<Node, Node> {
+  const owners = new Map<Node, Node>();
+  for (const [alias, failures] of byAlias) {
+    if (!isAddress(alias.name)) continue;
+    const owner =
+      namedAlongside(failures) ??
+      unavailableDuring(gaps, failures, mayOwnAddress) ??
+      isolatedDuring(observed, failures, mayOwnAddress);
+    if (owner) owners.set(alias, owner);
+  }
+  return owners;
+}
+
+/** The pod that each failure of a service is about. It can be another one in each episode. */
+function podsBehindServices(
   observed: Observed,
   gaps: LogGaps,
-  failures: readonly Observation[],
-): Node | undefined {
-  return (
-    namedAlongside(failures) ??
-    unavailableDuring(gaps, failures, mayOwnAddress) ??
-    isolatedDuring(observed, failures)
+  byAlias: FailuresByAlias,
+): Map<Observation, Node> {
+  const workloads = new Set(
+    observed.nodes.filter(({ name }) => isPod(name)).map(({ name }) => workloadOf(name)),
   );
+  const pods = new Map<Observation, Node>();
+  for (const [service, failures] of byAlias) {
+    if (!workloads.has(service.name)) continue;
+    const isReplica = ({ name }: Node): boolean => workloadOf(name) === service.name;
+    for (const episode of episodesOf(failures)) {
+      const pod = unavailableDuring(gaps, episode, isReplica) ?? isolatedDuring(observed, episode, isReplica);
+      if (pod) for (const failure of episode) pods.set(failure, pod);
+    }
+  }
+  return pods;
 }
 
 /** A node with a known address has no other, unless it is a pod: pods move, and are called through services. */
@@ -88,8 +99,12 @@ function namedAlongside(failures: readonly Observation[]): Node | undefined {
   return named.length >= failures.length * MIN_NAMED_SHARE ? soleItem(named) : undefined;
 }
 
-/** The only node without a known address whose own connections time out while those to the address do. */
-function isolatedDuring({ observations }: Observed, failures: readonly Observation[]): Node | undefined {
+/** The only candidate whose own connections time out while those to an alias do: a partition cuts both ways. */
+function isolatedDuring(
+  { observations }: Observed,
+  failures: readonly Observation[],
+  isCandidate: (node: Node) => boolean,
+): Node | undefined {
   const [fromMs = 0, toMs = 0] = [failures[0]?.timeMs, failures.at(-1)?.timeMs];
   if (toMs - fromMs < MIN_OUTAGE_MS || !failures.some(({ signal }) => NO_ANSWER.includes(signal)))
     return undefined;
@@ -97,7 +112,7 @@ function isolatedDuring({ observations }: Observed, failures: readonly Observati
   const others = observations
     .find(NO_ANSWER, { fromMs, toMs: toMs + TIMEOUT_MS })
     .map(({ observer }) => observer)
-    .filter((node) => !observers.has(node) && node.hosts.size === 0);
+    .filter((node) => !observers.has(node) && isCandidate(node));
   return soleItem(others);
 }
 

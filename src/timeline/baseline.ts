@@ -148,7 +148,11 @@ const SHORTAGES = [
 function startupNotices({ observations }: Observed, incarnations: Incarnations): Observation[] {
   const aboutOutsiders = observations
     .find([...UNREACHABLE, 'dns-failure'], { keywords: true })
-    .filter(({ subjects }) => subjects.length > 0 && subjects.every(({ streams }) => streams.length === 0));
+    .filter(
+      ({ subjects, signal }) =>
+        (subjects.length > 0 || signal === 'dns-failure') &&
+        subjects.every(({ streams }) => streams.length === 0),
+    );
   const lines = [...observations.find(SHORTAGES, { keywords: true }), ...aboutOutsiders];
   const templates = groupBy(lines, ({ signal, templateId }) => `${signal} ${templateId}`);
   return [...templates.values()].filter((own) => isStartupNotice(own, incarnations)).flat();

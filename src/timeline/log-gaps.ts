@@ -86,16 +86,18 @@ export function unavailableDuring(
   const isClosed =
     failures.filter(({ signal }) => CONNECTION_CLOSED.includes(signal)).length > failures.length / 2;
   const [firstMs = 0, lastMs = 0] = [failures[0]?.timeMs, failures.at(-1)?.timeMs];
-  const matches = [...gaps].flatMap(([node, own]) => {
-    if (observers.has(node) || !isCandidate(node)) return [];
-    const around = gapsAround(own, failures);
-    const [first, last] = [around[0], around.at(-1)];
-    if (first === undefined || last === undefined || firstMs - first.startMs > LONG_TIMEOUT_MS) return [];
-    // One burst of failures can fall into a gap by chance, unless the gap begins with it.
-    if (lastMs - firstMs < REACTION_MS && firstMs - first.startMs > TIMEOUT_MS) return [];
-    if (first.kind === 'exit') return last;
-    return around.length === 1 && !isClosed && last.endMs - lastMs <= LONG_TIMEOUT_MS ? last : [];
-  });
+  const matches = [...gaps]
+    .flatMap(([node, own]) => {
+      if (observers.has(node)) return [];
+      const around = gapsAround(own, failures);
+      const [first, last] = [around[0], around.at(-1)];
+      if (first === undefined || last === undefined || firstMs - first.startMs > LONG_TIMEOUT_MS) return [];
+      // One burst of failures can fall into a gap by chance, unless the gap begins with it.
+      if (lastMs - firstMs < REACTION_MS && firstMs - first.startMs > TIMEOUT_MS) return [];
+      if (first.kind === 'exit') return last;
+      return around.length === 1 && !isClosed && last.endMs - lastMs <= LONG_TIMEOUT_MS ? last : [];
+    })
+    .filter(({ node }) => isCandidate(node));
   const exits = matches.filter(({ kind }) => kind === 'exit');
   const [first, second] = (exits.length > 0 ? exits : matches).toSorted((a, b) => a.endMs - b.endMs);
   return first && (second === undefined || second.endMs - first.endMs >= MIN_LEAD_MS)

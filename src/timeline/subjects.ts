@@ -1,11 +1,11 @@
 import { placeOf } from '../evidence/evidence.ts';
-import { isAfter, type Observation, recordOf } from '../evidence/observation.ts';
+import { firstFrom, isAfter, type Observation, recordOf } from '../evidence/observation.ts';
 import { CONNECTION_CLOSED, PEER_SUSPECTED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS } from '../evidence/time.ts';
 import { groupBy, soleItem } from '../statistics/collections.ts';
 import { mayBeCalled, protocolCalledIn } from '../topology/client-libraries.ts';
 import { arePeers, type Node } from '../topology/node.ts';
-import { type Dependencies, dependenciesOf, dependsOn } from './dependencies.ts';
+import { dependenciesOf, dependsOn } from './dependencies.ts';
 import { type Episode, episodesOf, lastOf } from './episodes.ts';
 import { leadershipOf } from './leadership.ts';
 import { type LogGaps, unavailableDuring } from './log-gaps.ts';
@@ -20,6 +20,8 @@ type Rule = (observed: Observed, gaps: LogGaps) => Inference;
 const SOCKET_FAILURES = [...UNREACHABLE, 'connect-unanswered', 'read-unanswered'];
 const REPLICATION = ['replication-broken', 'replication-resumed'];
 const CONNECT_FAILURES = ['connection-refused', 'connection-timeout', 'no-route', 'connect-unanswered'];
+/** Fewer failures can fall into a gap in some log by chance. */
+const MIN_FAILURES = 3;
 
 /** From the most direct evidence to the most circumstantial. */
 export const RULES: readonly Rule[] = [
@@ -37,7 +39,8 @@ export const RULES: readonly Rule[] = [
 export function inferSubjects(observed: Observed, gaps: LogGaps): Observation[] {
   const inferences = RULES.map((rule) => rule(observed, gaps));
   return observed.observations.all.map((observation) => {
-    if (observation.subjects.length > 0) return observation;
+    const isAboutSelf = observed.catalogue.signals.get(observation.signal)?.about === 'self';
+    if (observation.subjects.length > 0 || isAboutSelf) return observation;
     for (const infer of inferences) {
       const subject = infer(observation);
       if (subject === undefined || subject === observation.observer) continue;
@@ -146,8 +149,6 @@ function calledPrimary(observed: Observed): Inference {
   return (observation) => subjects.get(observation);
 }
 
-const MIN_FAILURES = 3;
-
 /** Failures that begin when one node's log stops, and end when it resumes, are about that node. */
 function silentNode(observed: Observed, gaps: LogGaps): Inference {
   const unnamed = observed.observations
@@ -156,35 +157,38 @@ function silentNode(observed: Observed, gaps: LogGaps): Inference {
   const episodes = [...groupBy(unnamed, ({ observer }) => observer).values()]
     .flatMap((own) => episodesOf(own))
     .filter(({ length }) => length >= MIN_FAILURES);
-  const dependencies = dependenciesOf(observed);
+  const isPlausible = plausibilityTest(observed);
   const subjects = new Map<Observation, Node | undefined>();
   for (const episode of episodes) {
-    const isPlausible = plausibleSubjects(observed, dependencies, episode);
-    const node = unavailableDuring(gaps, episode, isPlausible);
+    const node = unavailableDuring(gaps, episode, (each) => isPlausible(episode, each));
     for (const failure of episode) subjects.set(failure, node);
   }
   return (observation) => subjects.get(observation);
 }
 
 /**
- * Returns a test for the nodes that some failures can be about. It rules out the observer's own callers, and any node in
+ * Returns a test for whether some failures can be about a node. It rules out the observer's own callers, and any node in
  * whose place another is reported by name at that time: by the observer, or from the node's own cluster.
  */
-function plausibleSubjects(
-  { observations }: Observed,
-  dependencies: Dependencies,
-  episode: Episode,
-): (node: Node) => boolean {
-  const { observer, timeMs } = episode[0];
-  const reports = observations.find(UNREACHABLE, {
-    fromMs: timeMs - REACTION_MS,
-    toMs: lastOf(episode).timeMs + REACTION_MS,
-  });
-  const reported = new Set(reports.flatMap(({ subjects }) => subjects));
-  const reportedClusters = new Set([...reported].map(({ cluster }) => cluster));
-  const namesAnother = reports.some((report) => report.observer === observer && report.subjects.length > 0);
-  return (node) =>
-    mayBeCalled(node, episode) &&
-    !dependsOn(dependencies, node, observer) &&
-    (reported.has(node) || !(namesAnother || reportedClusters.has(node.cluster)));
+function plausibilityTest(observed: Observed): (episode: Episode, node: Node) => boolean {
+  const dependencies = dependenciesOf(observed);
+  const reports = observed.observations
+    .find(UNREACHABLE)
+    .flatMap(({ observer, subjects, timeMs }) => subjects.map((subject) => ({ observer, subject, timeMs })));
+  const byObserver = groupBy(reports, ({ observer }) => observer);
+  const bySubject = groupBy(reports, ({ subject }) => subject);
+  const byCluster = groupBy(reports, ({ subject }) => subject.cluster);
+  return (episode, node) => {
+    const { observer, timeMs } = episode[0];
+    const isConcurrent = (list: readonly { timeMs: number }[] = []): boolean =>
+      (list[firstFrom(list, timeMs - REACTION_MS)]?.timeMs ?? Infinity) <=
+      lastOf(episode).timeMs + REACTION_MS;
+    const isAnotherReported =
+      isConcurrent(byObserver.get(observer)) || isConcurrent(byCluster.get(node.cluster));
+    return (
+      (isConcurrent(bySubject.get(node)) || !isAnotherReported) &&
+      !dependsOn(dependencies, node, observer) &&
+      mayBeCalled(node, episode)
+    );
+  };
 }
