@@ -108,7 +108,7 @@ const RESERVED: readonly [RegExp, RegExp, string][] = [
   [/^node:readline/, /^$/, 'too slow for logs: src/logs/files reads lines'],
   [/^node:child_process$/, /^$/, 'nothing is started'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'nothing goes over the network'],
-  [/^node:net$/, /^topology\/(address|ipv6)\.ts$/, 'it reads addresses; nothing goes over the network'],
+  [/^node:net$/, /^topology\/address\.ts$/, 'it reads addresses; nothing goes over the network'],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;

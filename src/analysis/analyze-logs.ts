@@ -2,8 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { digestOf } from '../changes/digest.ts';
 import { DETECTORS } from '../detectors/registry.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { emptyLogs, tellEmpty } from '../evidence/empty-logs.ts';
-import { writerOf } from '../evidence/writer-of.ts';
+import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
+import { writerOf } from '../evidence/record-source.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
@@ -163,7 +163,7 @@ export async function analyzeLogs(
   warnings.unshift(
     ...tellTailed(judged),
     ...missingLogs(findings, judged),
-    ...tellEmpty(empty),
+    ...emptyLogWarnings(empty),
     ...neighboursTold(judged),
     ...tellOutside(requested, ranking.outside, findings),
   );

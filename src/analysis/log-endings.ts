@@ -68,7 +68,7 @@ export function logEndings(
 /** The last record that a node wrote itself. */
 export function lastRecordOf(streams: readonly StreamScan[]): RecordSample | undefined {
   const [latest] = streams
-    .filter(({ isSpokenFor, previousLine }) => !isSpokenFor && previousLine !== undefined)
+    .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
     .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
   if (latest?.previousLine === undefined) return undefined;
   const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;

@@ -1,5 +1,5 @@
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { neighboursOf } from '../evidence/neighbours-of.ts';
+import { findNeighbors } from '../evidence/colocated.ts';
 import { quoteLine } from '../safety/quote-line.ts';
 
 const MOST_NAMED = 6;
@@ -9,7 +9,7 @@ const MOST_CHARS = 40;
 export function neighboursTold({ streamsOf, input }: BuiltEvidence): string[] {
   const counts = new Map<string, number>();
   for (const logs of streamsOf.values()) {
-    const neighbours = neighboursOf(logs);
+    const neighbours = findNeighbors(logs);
     for (const seen of logs.flatMap(({ excerpts }) => excerpts.all())) {
       const isTrouble = input.catalogue.signals.get(seen.signal)?.tone === 'bad';
       const name = isTrouble ? neighbours.writerOf(seen)?.split('/').at(-1) : undefined;

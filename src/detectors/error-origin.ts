@@ -5,8 +5,8 @@ import { groupBy, maxBy } from '../statistics/collections.ts';
 import { dependsOn } from '../timeline/dependencies.ts';
 import { type Episode, episodesOf } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { protocolCalledIn } from '../topology/client-libraries.ts';
 import type { Node } from '../topology/node.ts';
+import { protocolCalledIn } from '../topology/products.ts';
 
 // The node that logs "disk full" need not have a full disk: clients and proxies log what their server answered.
 

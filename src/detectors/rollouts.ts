@@ -4,7 +4,7 @@ import { groupBy } from '../statistics/collections.ts';
 import type { Incarnation } from '../timeline/incarnations.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { isPod, templateOf, workloadOf } from '../topology/family-of.ts';
+import { isPod, replicaSetOf, workloadOf } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 
 /** A moment at which a node may have received new code or new settings. */
@@ -39,7 +39,7 @@ export function rolloutsOf(timeline: ClusterTimeline): Rollout[] {
   const latest = new Map<string, Deployment[]>();
   for (const deployment of deployments) {
     const { name, cluster } = deployment.node;
-    const key = deployment.kind === 'new-pod' ? templateOf(name) : cluster;
+    const key = deployment.kind === 'new-pod' ? replicaSetOf(name) : cluster;
     const current = latest.get(key);
     if (current && continues(current, deployment)) current.push(deployment);
     else {
@@ -75,9 +75,9 @@ function newPodsOf({ incarnations }: ClusterTimeline): Deployment[] {
     .flatMap(([{ name }, [first]]) => (first && isPod(name) ? first : []))
     .sort((a, b) => a.startMs - b.startMs);
   return [...groupBy(firstRuns, ({ node }) => workloadOf(node.name)).values()].flatMap((runs) => {
-    const oldest = templateOf(runs[0]?.node.name ?? '');
+    const oldest = replicaSetOf(runs[0]?.node.name ?? '');
     return runs
-      .filter(({ node }) => templateOf(node.name) !== oldest)
+      .filter(({ node }) => replicaSetOf(node.name) !== oldest)
       .map((run) => deploymentOf(run, 'new-pod'));
   });
 }

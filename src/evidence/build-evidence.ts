@@ -6,36 +6,31 @@ import type { LogFile } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
-import type { HintedStream } from '../topology/group-streams.ts';
-import { joinFellows } from '../topology/join-fellows.ts';
+import {
+  assignAddressesByMention,
+  assignCalledServers,
+  assignUpstreams,
+  type ObservedLine,
+} from '../topology/call-targets.ts';
+import { mergeByServer, mergeListedPeers, splitClusters, splitServices } from '../topology/clusters.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeDirectory } from '../topology/node-directory.ts';
 import { kindResolver } from '../topology/node-kinds.ts';
-import { noteCalledServers } from '../topology/note-called-servers.ts';
-import { type NamingLine, placeAddresses } from '../topology/place-addresses.ts';
-import { placeUpstreams } from '../topology/place-upstreams.ts';
-import { addQuietNodes } from '../topology/quiet-nodes.ts';
 import { resolveNodes } from '../topology/resolve-nodes.ts';
-import { sitesOf, withinSite } from '../topology/sites-of.ts';
-import { besideOf } from './beside-of.ts';
-import { callGraph } from './call-graph.ts';
-import { emptyLogs } from './empty-logs.ts';
+import { sitesOf, withinSite } from '../topology/sites.ts';
+import type { HintedStream } from '../topology/streams.ts';
+import { addEmptyLogOwners } from '../topology/unlogged-nodes.ts';
+import { splitBaseline } from './baseline-noise.ts';
+import { colocatedServers } from './colocated.ts';
 import type { ClusterEvidence } from './evidence.ts';
-import { isOnlyTrouble } from './is-only-trouble.ts';
-import { joinServers } from './join-servers.ts';
-import { keptFrom } from './kept-from.ts';
-import { kindSigns } from './kind-signs.ts';
-import { activityOf } from './node-activity.ts';
+import { keywordExcerpts } from './keyword-matches.ts';
+import { activityOf, emptyLogs, logCoverage, type TailedLogs, tailedLogs } from './log-coverage.ts';
+import { callGraph, hasOnlyErrors, nodeFacts } from './node-facts.ts';
+import { kindSigns } from './node-identity.ts';
 import { byTime, ObservationIndex } from './observation.ts';
-import { type NodeExcerpts, observe, type Telling, upstreamResolver } from './observe.ts';
-import { partFamilies } from './part-families.ts';
-import { partServices } from './part-services.ts';
-import { partSystems } from './part-systems.ts';
-import { serviceExcerpts, serviceLogs } from './service-excerpts.ts';
-import { stateFacts } from './state-facts.ts';
-import { partSteady } from './steady.ts';
-import { type TailedLogs, tailedLogs } from './tailed-logs.ts';
-import { unwordedRecords } from './unworded-records.ts';
+import { type NodeExcerpts, type ObserveContext, observe, upstreamResolver } from './observe.ts';
+import { serviceExcerpts, serviceLogs } from './service-logs.ts';
+import { splitSystems } from './systems.ts';
 
 /** A case made of a scan, and what the summary needs of each node. */
 export interface BuiltEvidence {
@@ -77,7 +72,7 @@ export function buildEvidence(scan: LogScan, catalogue: Catalogue, files: Files 
   const partOf = (own: readonly StreamScan[]): Reading => readPart(whole, own, sites.length > 0);
   const systemsOf = (reading: Reading, told = tell(reading)): ClusterEvidence[] => {
     const known = told.observations.filter(({ match, isBaseline }) => match === 'phrase' && !isBaseline);
-    const parts = partSystems({ ...told, observations: known }, reading.streamsOf);
+    const parts = splitSystems({ ...told, observations: known }, reading.streamsOf);
     if (parts.length < 2) return [told];
     return parts.map((nodes) => tell(partOf(nodes.flatMap((node) => reading.streamsOf.get(node) ?? []))));
   };
@@ -147,10 +142,10 @@ function tell({
     least(activities.map(([, { lastMs }]) => (lastMs === undefined ? undefined : -lastMs))) ?? 0
   );
   // That Kubernetes says something of a node is no sign of life, and that it says nothing no silence.
-  const written = ofServices({ streamsOf, collectors }, endMs, ({ isSpokenFor }) => !isSpokenFor);
+  const written = ofServices({ streamsOf, collectors }, endMs, ({ isStatusStream }) => !isStatusStream);
   const activity = new Map(
     [...written].flatMap(([node, { activity: own }]) =>
-      activityOf(node, own, startMs, keptFrom(own, streamsOf.get(node) ?? [], startMs, tailed)),
+      activityOf(node, own, startMs, logCoverage(own, streamsOf.get(node) ?? [], startMs, tailed)),
     ),
   );
   // Logs are fetched at different times: what is always there is so until its own log ends.
@@ -158,31 +153,31 @@ function tell({
     startMs: activity.get(node)?.keptFromMs ?? startMs,
     endMs: activity.get(node)?.lastMs ?? endMs,
   }));
-  placeUpstreams(
+  assignUpstreams(
     directory,
     new Map([...collectors].map(([node, collector]) => [node, firstLinesOf(collector)])),
   );
-  noteCalledServers(directory.nodes, namingLines(told.standing));
-  placeAddresses(directory, namingLines(told.standing));
+  assignCalledServers(directory.nodes, namingLines(told.standing));
+  assignAddressesByMention(directory, namingLines(told.standing));
   const empty = emptyLogs(files);
-  const ofKind = kindResolver([...kindSigns(streamsOf), ...addQuietNodes(directory, empty)]);
-  const context: Telling = {
+  const ofKind = kindResolver([...kindSigns(streamsOf), ...addEmptyLogOwners(directory, empty)]);
+  const context: ObserveContext = {
     directory,
     catalogue,
-    ofKind,
+    nodeOfKind: ofKind,
     upstreamOf: upstreamResolver(directory, streamsOf),
     startMs,
     turnedFiles: scan.turnedFiles,
     finalId: (id) => scan.miner.resolve(id),
   };
-  joinServers(directory.nodes, streamsOf);
+  mergeByServer(directory.nodes, streamsOf);
   const heard = observe(context, told.standing);
-  joinFellows(directory.nodes, heard);
+  mergeListedPeers(directory.nodes, heard);
   // Who is meant by a name or a number that two clusters have is known once they are told apart.
   const testimony = { streamsOf, observations: new ObservationIndex(heard) };
-  const isParted = [partServices(testimony), partFamilies(directory.nodes, testimony)].includes(true);
+  const isParted = [splitServices(testimony), splitClusters(directory.nodes, testimony)].includes(true);
   const phrases = isParted ? observe(context, told.standing) : heard;
-  const keywords = unwordedRecords(ofServices({ streamsOf, collectors }, endMs), phrases, catalogue, scan);
+  const keywords = keywordExcerpts(ofServices({ streamsOf, collectors }, endMs), phrases, catalogue, scan);
   const observations = [
     ...phrases,
     ...observe(context, told.steady, { isBaseline: true }),
@@ -194,11 +189,11 @@ function tell({
     knownNodes: [...directory.nodes],
     startMs,
     endMs,
-    onlyErrors: isOnlyTrouble([...written.values()]),
+    onlyErrors: hasOnlyErrors([...written.values()]),
     emptyLogs: empty,
     observations: observations.sort(byTime),
     wrongClocks: [],
-    facts: stateFacts(written, startMs, endMs),
+    facts: nodeFacts(written, startMs, endMs),
     usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
     serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
     callGraph: callGraph(written),
@@ -223,8 +218,8 @@ function tellApart(
   const steady: NodeExcerpts[] = [];
   const standing: NodeExcerpts[] = [];
   for (const [observer, streams] of streamsOf) {
-    const parts = partSteady(
-      serviceExcerpts(streams, endMs, besideOf(observer, streamsOf)),
+    const parts = splitBaseline(
+      serviceExcerpts(streams, endMs, colocatedServers(observer, streamsOf)),
       ratesOf(streams),
       canBeSteady,
       spanOf(observer),
@@ -232,8 +227,8 @@ function tellApart(
     const firstMs = least(
       streams.map(({ facts }) => (facts.activity.tellsTimes ? facts.activity.firstMs : undefined)),
     );
-    steady.push({ observer, firstMs, excerpts: parts.steady });
-    standing.push({ observer, firstMs, excerpts: parts.standing });
+    steady.push({ observer, firstMs, excerpts: parts.baseline });
+    standing.push({ observer, firstMs, excerpts: parts.notable });
   }
   return { steady, standing };
 }
@@ -274,7 +269,7 @@ function firstLinesOf({ kinds }: FactCollector): string[] {
   );
 }
 
-function* namingLines(told: readonly NodeExcerpts[]): Generator<NamingLine> {
+function* namingLines(told: readonly NodeExcerpts[]): Generator<ObservedLine> {
   for (const { observer, excerpts } of told)
     for (const { text, isOfNeighbour } of excerpts) if (!isOfNeighbour) yield { observer, text };
 }

@@ -5,13 +5,18 @@ import type { Catalogue } from '../patterns/catalogue.ts';
 import { MAX_SIGNAL_TEXT, type SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { addressesIn } from '../topology/address.ts';
-import { serverMeant } from '../topology/choose-program.ts';
-import { clientIn, withoutWord } from '../topology/client-in.ts';
-import { hostInField, hostInWords, serverSpokenOf } from '../topology/host-called.ts';
+import {
+  clientIn,
+  hostInField,
+  hostInMessage,
+  hostInPrefix,
+  stripIncidentalNames,
+  withoutWord,
+} from '../topology/mentions.ts';
+import { isOpaqueId, OPAQUE_IDS } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeDirectory } from '../topology/node-directory.ts';
-import { isOpaqueId, OPAQUE_IDS } from '../topology/opaque-ids.ts';
-import { withoutBystanders } from '../topology/without-bystanders.ts';
+import { chooseServer } from '../topology/node-directory.ts';
 import { byTime, type Observation } from './observation.ts';
 
 /** Excerpts with the node that made them, and when it first spoke. */
@@ -21,11 +26,11 @@ export interface NodeExcerpts {
   excerpts: SignalExcerpt[];
 }
 /** What naming the nodes of a record needs. */
-export interface Telling {
+export interface ObserveContext {
   directory: NodeDirectory;
   catalogue: Catalogue;
   /** The node that a text speaks of by its kind. */
-  ofKind: (text: string) => Node | undefined;
+  nodeOfKind: (text: string) => Node | undefined;
   /** The leader that a node follows at a time. */
   upstreamOf: (node: Node, timeMs: number | undefined) => Node | undefined;
   startMs: number;
@@ -36,7 +41,7 @@ export interface Telling {
 
 /** Makes observations of excerpts: who says what of whom, in order of time. */
 export function observe(
-  context: Telling,
+  context: ObserveContext,
   told: readonly NodeExcerpts[],
   { match = 'phrase', isBaseline = false }: Partial<Pick<Observation, 'match' | 'isBaseline'>> = {},
 ): Observation[] {
@@ -45,8 +50,8 @@ export function observe(
     for (const excerpt of excerpts) {
       if (excerpt.signal === 'upstream-failed' && isOwnAnswer(excerpt.text)) continue;
       const client = clientIn(excerpt.text);
-      const named = namesIn(context, excerpt, observer, client);
-      if (excerpt.isOfNeighbour && !named.some((node) => node !== observer && isCalledIn(excerpt, node)))
+      const named = resolveSubjects(context, excerpt, observer, client);
+      if (excerpt.isOfNeighbour && !named.some((node) => node !== observer && namesLoggedNode(excerpt, node)))
         continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
       // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
@@ -74,7 +79,7 @@ export function observe(
 }
 
 /** Whether a record calls a node that has a log by its name: whose an address is, is often a guess. */
-function isCalledIn({ text }: SignalExcerpt, { name, streams }: Node): boolean {
+function namesLoggedNode({ text }: SignalExcerpt, { name, streams }: Node): boolean {
   return streams.length > 0 && text.includes(name);
 }
 
@@ -89,8 +94,8 @@ const NO_NODE =
  * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
  * for what failed is not spoken of.
  */
-function namesIn(
-  context: Telling,
+function resolveSubjects(
+  context: ObserveContext,
   excerpt: SignalExcerpt,
   observer: Node,
   client: string | undefined,
@@ -101,12 +106,12 @@ function namesIn(
   if (server !== undefined) return [server];
   // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
   const { head = '{}' } = excerpt;
-  const isApart =
+  const isSeparate =
     (head.startsWith('{') && (head.endsWith('}') || head.length >= MAX_SIGNAL_TEXT)) ||
     layoutOf(head) !== undefined ||
     (isRequest({ text: head }) && clientIn(head) !== undefined);
-  const whole = isApart ? excerpt.text : `${head} ${excerpt.text}`;
-  const others = withoutBystanders(client === undefined ? whole : withoutWord(whole, client));
+  const full = isSeparate ? excerpt.text : `${head} ${excerpt.text}`;
+  const others = stripIncidentalNames(client === undefined ? full : withoutWord(full, client));
   const text = unescaped(withoutLabel(others, excerpt.stream, observer));
   const { peer } = excerpt.attrs;
   if (peer !== undefined) {
@@ -119,12 +124,12 @@ function namesIn(
     if (named && (named !== observer || !text.includes(`${address}: `))) return [named];
     if (
       HOST_PORT.test(peer) ||
-      hostInWords(text) === peer.toLowerCase() ||
+      hostInMessage(text) === peer.toLowerCase() ||
       (isAboutPeer(context, excerpt) && NODE_NAME.test(peer) && !NO_NODE.test(peer))
     )
-      return [serverMeant(context.directory.byHostName(peer), peer.replace(/^[^:]*/, ''), observer)];
-    const id = isAboutPeer(context, excerpt) ? idOf(peer, text) : undefined;
-    if (id !== undefined && isLoneStream(context.directory)) return [context.directory.byHostName(id)];
+      return [chooseServer(context.directory.addHost(peer), peer.replace(/^[^:]*/, ''), observer)];
+    const id = isAboutPeer(context, excerpt) ? numberedName(peer, text) : undefined;
+    if (id !== undefined && hasSingleLog(context.directory)) return [context.directory.addHost(id)];
   }
   // Where the wording tells the id of the peer, no other id stands in for it.
   const isUnknownId = peer !== undefined && isOpaqueId(peer);
@@ -137,43 +142,43 @@ function namesIn(
     context.catalogue.signals.get(excerpt.signal)?.tone !== 'bad'
   )
     return named;
-  const spokenOf =
+  const implied =
     (LEADER_WORD.test(text) && !NO_LEADER.test(text)
       ? context.upstreamOf(observer, excerpt.timeMs)
       : undefined) ??
-    context.ofKind(excerpt.signal === 'out-of-memory' ? text.replace(SOURCE_FILE, '') : text);
-  if (spokenOf && spokenOf !== observer) return [...named, spokenOf];
-  const called = calledIn(context, excerpt, text);
+    context.nodeOfKind(excerpt.signal === 'out-of-memory' ? text.replace(SOURCE_FILE, '') : text);
+  if (implied && implied !== observer) return [...named, implied];
+  const called = unloggedHostIn(context, excerpt, text);
   return called === undefined
     ? named
-    : [...named, serverMeant(context.directory.byHostName(called), '', observer)];
+    : [...named, chooseServer(context.directory.addHost(called), '', observer)];
 }
 
 /** Where a program was when its memory ran out says nothing of a server: `/Database/Connection.php:373`. */
 const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 
 /** The host that a complaint tells of, where it is none of the nodes. */
-function calledIn(context: Telling, excerpt: SignalExcerpt, text: string): string | undefined {
+function unloggedHostIn(context: ObserveContext, excerpt: SignalExcerpt, text: string): string | undefined {
   const { directory } = context;
-  const isOfPeer = isAboutPeer(context, excerpt);
-  const told = serverSpokenOf(text) ?? (isOfPeer ? hostInField(text) : undefined);
-  if (told !== undefined || !(isOfPeer || excerpt.signal === 'request-timeout')) return told;
+  const isPeerSignal = isAboutPeer(context, excerpt);
+  const told = hostInPrefix(text) ?? (isPeerSignal ? hostInField(text) : undefined);
+  if (told !== undefined || !(isPeerSignal || excerpt.signal === 'request-timeout')) return told;
   // The name of a site is one of its proxy's.
   const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
-  return mayBeProxy ? undefined : hostInWords(text);
+  return mayBeProxy ? undefined : hostInMessage(text);
 }
 
 const HTTP = /http/i;
 const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;
 
 /** Of several that a record names, the one to which something was sent: `a: message to b failed`. */
-function calleeIn({ directory }: Telling, text: string, observer: Node): Node | undefined {
+function calleeIn({ directory }: ObserveContext, text: string, observer: Node): Node | undefined {
   const [callee, ...more] = directory.mentionedIn(SENT_TO.exec(text)?.[1] ?? '', observer);
   return more.length === 0 && callee !== observer && callee?.streams.length ? callee : undefined;
 }
 
 /** `broker 2` of `Fencing broker 2`; undefined for a bare id, which may be that of a node known by its address. */
-function idOf(peer: string, text: string): string | undefined {
+function numberedName(peer: string, text: string): string | undefined {
   if (!/^\d{1,5}$/.test(peer)) return undefined;
   return new RegExp(`(?<![a-z])(?:broker|node|server|member|replica|peer|store) ${peer}(?![\\w.:])`, 'i')
     .exec(text)?.[0]
@@ -181,7 +186,7 @@ function idOf(peer: string, text: string): string | undefined {
 }
 
 /** Whether all logs are one node's: an id in them that is not its own stands for another. */
-function isLoneStream({ nodes }: NodeDirectory): boolean {
+function hasSingleLog({ nodes }: NodeDirectory): boolean {
   return nodes.filter(({ streams }) => streams.length > 0).length === 1;
 }
 
@@ -209,7 +214,7 @@ const NO_LEADER = /(?:master|primary|leader)(?:=|":\s?)(?:""|null|nil|none)?(?=[
 export function upstreamResolver(
   directory: NodeDirectory,
   streamsOf: ReadonlyMap<Node, StreamScan[]>,
-): Telling['upstreamOf'] {
+): ObserveContext['upstreamOf'] {
   const followed = new Map<Node, { timeMs: number; leader: Node }[]>();
   for (const [node, streams] of streamsOf) {
     const leaders = streams
@@ -229,6 +234,6 @@ export function upstreamResolver(
   };
 }
 
-function isAboutPeer(context: Telling, excerpt: SignalExcerpt): boolean {
+function isAboutPeer(context: ObserveContext, excerpt: SignalExcerpt): boolean {
   return context.catalogue.signals.get(excerpt.signal)?.about === 'peer';
 }

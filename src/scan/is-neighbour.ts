@@ -1,5 +1,5 @@
-import { serverCalled } from '../topology/known-servers.ts';
-import { tellsOfMembers } from '../topology/tells-of-members.ts';
+import { hasMembershipSignals } from '../topology/machines.ts';
+import { serverNamed } from '../topology/products.ts';
 
 /** How much a program, or a log of one program, has to say. */
 export interface Voice {
@@ -22,7 +22,7 @@ const LOUDER = 2;
  */
 export function isNeighbour(voice: Voice, all: readonly Voice[]): boolean {
   // Some servers write nothing for hours; who takes part in a cluster is of the service, however little it says.
-  if (isKnownServer(voice) || tellsOfMembers(voice.signals)) return false;
+  if (isKnownServer(voice) || hasMembershipSignals(voice.signals)) return false;
   if (isUsualNeighbour(voice, all)) return true;
   return all.some(
     (other) =>
@@ -42,5 +42,5 @@ export function isUsualNeighbour({ name, records }: Voice, all: readonly Voice[]
 
 /** Whether a program bears the name of a server that is widely run. */
 export function isKnownServer({ name }: Voice): boolean {
-  return serverCalled(name) !== undefined && !USUAL.test(name);
+  return serverNamed(name) !== undefined && !USUAL.test(name);
 }

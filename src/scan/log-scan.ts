@@ -114,7 +114,8 @@ export class LogScan {
     const company = program === undefined ? undefined : this.#companies.get(writer.key);
     const further = company?.further.get(program ?? '');
     const stream = further === undefined ? writer : this.#streams.carve(writer, further.name);
-    if (stream.records++ === 0) stream.isSpokenFor = event.node !== undefined && isSaidOfNode(event.format);
+    if (stream.records++ === 0)
+      stream.isStatusStream = event.node !== undefined && isSaidOfNode(event.format);
     this.#records++;
     const kind = this.#kindOf(file, stream, event);
     this.#countVariant(stream, event, kind);

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
 import { STARTS } from '../signals/starts.ts';
-import { KNOWN_SERVERS, type KnownServer, serverCalled } from '../topology/known-servers.ts';
+import { KNOWN_SERVERS, type KnownServer, serverNamed } from '../topology/products.ts';
 import { isKnownServer, isNeighbour, type Voice } from './is-neighbour.ts';
 import { Units } from './units.ts';
 
@@ -121,7 +121,7 @@ export class Programs {
   get servers(): Map<string, KnownServer> {
     const residents = this.#residents();
     const all = [...this.#byTag].flatMap(([tag, program]) => {
-      const server = residents.includes(program) ? serverCalled(program.name) : undefined;
+      const server = residents.includes(program) ? serverNamed(program.name) : undefined;
       return server ? [[tag, server] as const] : [];
     });
     return new Map(all.sort(([, a], [, b]) => KNOWN_SERVERS.indexOf(a) - KNOWN_SERVERS.indexOf(b)));

@@ -7,7 +7,7 @@ import { isProblem } from '../logs/is-problem.ts';
 import { isRequest } from '../logs/is-request.ts';
 import type { Template } from '../templates/template-miner.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
-import type { KnownServer } from '../topology/known-servers.ts';
+import type { KnownServer } from '../topology/products.ts';
 import { cut, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
 import { Programs } from './programs.ts';
 
@@ -26,7 +26,7 @@ export interface StreamScan {
   rawNode: string | undefined;
   records: number;
   /** Whether its records are what Kubernetes or Docker says of it. */
-  isSpokenFor: boolean;
+  isStatusStream: boolean;
   /** The file its latest record stands in. */
   file: string;
   files: Set<string>;
@@ -87,7 +87,7 @@ export function newStreamScan(
     source,
     rawNode: node,
     records: 0,
-    isSpokenFor: false,
+    isStatusStream: false,
     file,
     files: new Set(),
     hints: newIdentityHints(),

@@ -3,9 +3,8 @@ import { RECONNECTED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.t
 import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { distinct, groupBy, soleItem } from '../statistics/collections.ts';
 import { isAddress } from '../topology/address.ts';
-import { isPod, workloadOf } from '../topology/family-of.ts';
+import { isOpaqueId, isPod, workloadOf } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
-import { isOpaqueId } from '../topology/opaque-ids.ts';
 import { episodesOf } from './episodes.ts';
 import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';

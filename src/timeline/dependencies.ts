@@ -1,8 +1,8 @@
 import { type FactOf, factsOf, placeOf } from '../evidence/evidence.ts';
 import { distinct } from '../statistics/collections.ts';
 import { hostOf } from '../topology/address.ts';
+import { instancesCalled, serviceCalled } from '../topology/names.ts';
 import { hasOwnLog, type Node } from '../topology/node.ts';
-import { instancesCalled, serviceCalled } from '../topology/service-called.ts';
 import type { Observed } from './observed.ts';
 
 /** For each node, the nodes that it calls directly or indirectly. */

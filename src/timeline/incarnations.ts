@@ -3,7 +3,7 @@ import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, REACTION_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { isPod, templateOf, workloadOf } from '../topology/family-of.ts';
+import { isPod, replicaSetOf, workloadOf } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import { type Ending, endingOf } from './endings.ts';
 import { failedStartsIn } from './failed-starts.ts';
@@ -150,7 +150,7 @@ function podReplacements(
       if (by === undefined) continue;
       free.delete(by);
       const wasLost =
-        by.startMs > run.endMs && templateOf(by.log.node.name) === templateOf(run.log.node.name);
+        by.startMs > run.endMs && replicaSetOf(by.log.node.name) === replicaSetOf(run.log.node.name);
       const change = { ending: wasLost ? 'abrupt' : 'graceful', lastLine: silence?.before } as const;
       replacements.set(run, { by, change: run.ending === 'running' ? change : {} });
     }

@@ -3,8 +3,8 @@ import { firstFrom, isAfter, type Observation, recordOf } from '../evidence/obse
 import { CONNECTION_CLOSED, PEER_SUSPECTED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS } from '../evidence/time.ts';
 import { groupBy, soleItem } from '../statistics/collections.ts';
-import { mayBeCalled, protocolCalledIn } from '../topology/client-libraries.ts';
 import { arePeers, type Node } from '../topology/node.ts';
+import { mayBeCalled, protocolCalledIn } from '../topology/products.ts';
 import { dependenciesOf, dependsOn } from './dependencies.ts';
 import { type Episode, episodesOf, lastOf } from './episodes.ts';
 import { leadershipOf } from './leadership.ts';

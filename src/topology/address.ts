@@ -1,6 +1,5 @@
-import { isIP } from 'node:net';
+import { isIP, isIPv6, SocketAddress } from 'node:net';
 import { matchesIn } from '../logs/matches-in.ts';
-import { ipv6In, unmapped } from './ipv6.ts';
 
 /** An address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
 export interface AddressMention {
@@ -20,7 +19,7 @@ const IPV4 =
 /** `tcp://{10, 90, 1, -2}:4000`: the bytes of an address, as Tomcat's cluster writes its members. */
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;
 
-function addressesOfBytes(text: string): AddressMention[] {
+function byteAddressesIn(text: string): AddressMention[] {
   return matchesIn(text, BYTES).map((match) => ({
     host: match
       .slice(1, 5)
@@ -33,7 +32,7 @@ function addressesOfBytes(text: string): AddressMention[] {
 
 /** All addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
 export function addressesIn(text: string): AddressMention[] {
-  const found = text.includes('://{') ? addressesOfBytes(text) : [];
+  const found = text.includes('://{') ? byteAddressesIn(text) : [];
   for (const match of matchesIn(text, IPV4)) {
     const host = match[1] ?? '';
     if (isNodeAddress(host))
@@ -54,30 +53,30 @@ export function networkOf(address: string): string {
 }
 
 /** `ip-10-0-3-17.ec2.internal`, `10-0-3-17.shop.pod`: how clouds and Kubernetes name what has no name. */
-const SPELT = /^(?:ip-)?((?:10|100|172|192)(?:-\d{1,3}){3})(?:\.|$)/;
+const ENCODED_ADDRESS = /^(?:ip-)?((?:10|100|172|192)(?:-\d{1,3}){3})(?:\.|$)/;
 
 /** The address that a host name spells. */
-export function addressSpeltBy(name: string): string | undefined {
-  return SPELT.exec(name)?.[1]?.replaceAll('-', '.');
+export function addressInHostName(name: string): string | undefined {
+  return ENCODED_ADDRESS.exec(name)?.[1]?.replaceAll('-', '.');
 }
 
 /** This machine itself, by its usual addresses (127.0.0.6 is Istio's sidecar); others of 127.* tell apart the nodes of a cluster on one machine. */
-const ITSELF = /^127\.0\.(?:0\.(?:[016]|11|5[34])|1\.1)$/;
+const LOOPBACK = /^127\.0\.(?:0\.(?:[016]|11|5[34])|1\.1)$/;
 
 /** Whether an address names one node: not 0.0.0.0, 127.0.0.1, a network, a broadcast or a version number that looks like one. */
 export function isNodeAddress(host: string): boolean {
-  if (ITSELF.test(host) || host.startsWith('0.') || host.startsWith('255.') || host.endsWith('.0.0'))
+  if (LOOPBACK.test(host) || host.startsWith('0.') || host.startsWith('255.') || host.endsWith('.0.0'))
     return false;
   return host.split('.').every((part) => Number(part) <= 255);
 }
 
 /** Of private use (RFC 1918), of carriers (RFC 6598), of one link (RFC 3927), of the machine itself. */
-const INSIDE =
+const NON_PUBLIC =
   /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\./;
 
 /** Whether a host is an address of the open internet. */
 export function isPublicAddress(host: string): boolean {
-  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !INSIDE.test(host);
+  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !NON_PUBLIC.test(host);
 }
 
 /** The bare host of `scheme://host:port/path`, `host:port` or `name@host`; lower case, brackets and quotes removed. */
@@ -93,4 +92,74 @@ export function hostOf(text: string): string {
   const colon = host.lastIndexOf(':');
   if (colon > 0 && /^\d{1,5}$/.test(host.slice(colon + 1))) host = host.slice(0, colon);
   return host.toLowerCase();
+}
+
+/**
+ * What may be a global, unique local or link-local address (RFC 4291, RFC 4193), bare or in brackets with its port. No time,
+ * fingerprint or name of C++ begins with such a group; the year in Erlang's `1-Jan-2027::18:45:46.7` does.
+ */
+const IPV6 =
+  /(\[)?(?<![\w.]|[\da-f]:|\d-[a-z]{3}-)((?:[23][\da-f]{3}|f[cd][\da-f]{2}|fe80)(?::[\da-f]{0,4}){1,6}:[\da-f]{1,4})(?![\w]|\.\d)(?:%\w{1,16})?(\])?(?:(?:[: ]|":"|['"], )(\d{2,5})(?!\d|\.\d))?/gi;
+/** `fd00::7:6379`: some servers leave the brackets out. Few addresses end like that. */
+const BARE_PORT = /^(.+::[\da-f]{1,4}):([1-9]\d{3})$/i;
+/** Soon looked for, and in each address. */
+const IPV6_PREFILTER = /::[\da-f]|(?::[\da-f]{1,4}){7}/i;
+
+/** An IPv6 address in a text, with where it ends: behind its bracket, before its port. */
+interface Ipv6Mention {
+  host: string;
+  port: number | undefined;
+  at: number;
+  end: number;
+}
+
+/** All IPv6 addresses of a text that can name a node, each in its one canonical form (RFC 5952). */
+export function ipv6In(text: string): Ipv6Mention[] {
+  if (!IPV6_PREFILTER.test(text)) return [];
+  return matchesIn(text, IPV6).flatMap((match) => {
+    const [matched, open = '', groups = '', close, trailingPort] = match;
+    const [, address = groups, port = trailingPort] =
+      (close === undefined && trailingPort === undefined ? BARE_PORT.exec(groups) : null) ?? [];
+    if (!isIPv6(address)) return [];
+    const isBracketed = open !== '' && close !== undefined;
+    const at = match.index + (isBracketed ? 0 : open.length);
+    return {
+      host: new SocketAddress({ address, family: 'ipv6' }).address,
+      port: port === undefined ? undefined : Number(port),
+      at,
+      end: at + (isBracketed ? matched.indexOf(']') + 1 : address.length),
+    };
+  });
+}
+
+/** `[::ffff:10.0.0.1]`: how a socket of both families tells an IPv4 peer (RFC 4291, 2.5.5.2). */
+const MAPPED = /\[::ffff:(\d{1,3}(?:\.\d{1,3}){3})\]|::ffff:(?=\d{1,3}\.)/gi;
+
+/** A text with each IPv4 address as itself, where it stands in the form of an IPv6 one. */
+export function unmapped(text: string): string {
+  return text.includes('::') ? text.replace(MAPPED, '$1') : text;
+}
+
+/** Reserved (RFC 1112), and so nobody's. */
+const PLACEHOLDER = /240\.0\.1\.(\d{1,3})/g;
+
+/**
+ * A text with an IPv4 address in the place of each IPv6 one, and what puts them back into any part of it: all that is known
+ * of how logs write addresses then holds for both. Undefined where it has none.
+ */
+export function maskIpv6(text: string): { text: string; restore: (part: string) => string } | undefined {
+  const found = ipv6In(text);
+  if (found.length === 0) return undefined;
+  const hosts = [...new Set(found.map(({ host }) => host))];
+  return {
+    text: found.reduceRight(
+      (rest, { host, at, end }) => `${rest.slice(0, at)}240.0.1.${hosts.indexOf(host)}${rest.slice(end)}`,
+      text,
+    ),
+    restore: (part) =>
+      part.replace(PLACEHOLDER, (placeholder, n: string, at: number) => {
+        const host = hosts[Number(n)] ?? placeholder;
+        return part[at + placeholder.length] === ':' ? `[${host}]` : host;
+      }),
+  };
 }

@@ -1,29 +1,15 @@
-import { familyOf } from './family-of.ts';
-import { JOINED } from './name-joined-logs.ts';
-import { isOpaqueId } from './opaque-ids.ts';
-import { sharedNames } from './shared-names.ts';
-import { folderOf, isOfProgram, stemOf, stemsOf } from './stems-of.ts';
+import { baseName, isOpaqueId } from './names.ts';
+import { serverNamed } from './products.ts';
+import { type Stream, sharedNames } from './streams.ts';
 
-/** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
-export interface Stream {
-  /** Opaque key. */
-  key: string;
-  /** The file's name relative to the root, without rotation suffix. */
-  source: string;
-  /** What its records call their stream, if they do. */
-  rawNode: string | undefined;
-  records: number;
-  /** Whether its records are what Kubernetes or Docker says of it: its name is sure, however few they are and whatever file holds them. */
-  isSpokenFor?: boolean;
-  /** When it wrote its first and its last record, where that is known. */
-  facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
-}
+/** `pods(2)`: the second of several logs in one file. The name identifies no node. */
+export const JOINED_LOG = /\(\d+\)$/;
 
 const GENERIC =
   /^(?:logs?|out|output|stdout|stderr|stdin|pipe\d+|pasted|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|supervisord|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|prod(?:uction)?|staging|dev(?:elopment)?|f?\d+)$/i;
 
 /** Without an ending that says so, a name itself tells that it is a log, and of what: `MasterLog`, `StarterLog.slot1`, `error_log`. */
-const OF_LOG = /(?:[a-z]Log|_log)(?:\.|$)/;
+const LOG_SUFFIX = /(?:[a-z]Log|_log)(?:\.|$)/;
 
 const ROTATED = /(?:\d|\.gz)$/;
 
@@ -34,7 +20,7 @@ const ROTATED = /(?:\d|\.gz)$/;
  */
 export function displayNames(
   streams: readonly Stream[],
-  unwritten: readonly string[] = [],
+  emptyFiles: readonly string[] = [],
 ): Map<string, string> {
   const perSource = new Map<string, Stream[]>();
   for (const stream of streams) push(perSource, stream.source, stream);
@@ -45,14 +31,14 @@ export function displayNames(
     rawSources.set(stream.rawNode, sources.add(stream.source));
   }
   const sources = [...perSource.keys()];
-  const pathNames = withUnwritten(
-    sources.filter((source) => worksOf(source) === undefined),
-    unwritten,
+  const pathNames = namesFromPaths(
+    sources.filter((source) => taskLogFolder(source) === undefined),
+    emptyFiles,
     hostFolders(streams),
   );
   for (const source of sources) {
-    const works = worksOf(source);
-    if (works !== undefined) pathNames.set(source, works);
+    const taskFolder = taskLogFolder(source);
+    if (taskFolder !== undefined) pathNames.set(source, taskFolder);
   }
   const shared = new Set([...sharedNames(streams).values()].flat());
   const names = new Map<string, string>();
@@ -61,11 +47,11 @@ export function displayNames(
       const raw = stream.rawNode;
       const ownRaw = raw !== undefined && rawSources.get(raw)?.size === 1 ? raw : undefined;
       const pathName = pathNames.get(source) ?? source;
-      if ((stream.isSpokenFor === true || shared.has(stream)) && raw !== undefined)
+      if ((stream.isStatusStream === true || shared.has(stream)) && raw !== undefined)
         names.set(stream.key, raw);
       else if (group.length > 1 && raw !== undefined) names.set(stream.key, ownRaw ?? `${raw}@${pathName}`);
       else if (
-        (GENERIC.test(pathName) || JOINED.test(pathName)) &&
+        (GENERIC.test(pathName) || JOINED_LOG.test(pathName)) &&
         raw !== undefined &&
         (ownRaw !== undefined || perSource.size === 1)
       )
@@ -77,19 +63,19 @@ export function displayNames(
 }
 
 /** The distinctive parts of some paths, where empty logs may show that a folder is a machine, but never that it is none. */
-function withUnwritten(
+function namesFromPaths(
   sources: readonly string[],
-  unwritten: readonly string[],
-  ofHosts: ReadonlySet<string>,
+  emptyFiles: readonly string[],
+  hostPaths: ReadonlySet<string>,
 ): Map<string, string> {
-  const names = distinctiveParts(sources, ofHosts);
+  const names = distinctiveParts(sources, hostPaths);
   const logOf = (file: string): string => `${folderOf(file)}/${stemOf(file)}`;
   const written = new Set(sources.map(logOf));
-  const others = unwritten.filter(
+  const others = emptyFiles.filter(
     (file) => folderOf(file) !== '' && !ROTATED.test(file) && !written.has(logOf(file)),
   );
   if (others.length === 0) return names;
-  for (const [source, name] of distinctiveParts([...sources, ...others], ofHosts))
+  for (const [source, name] of distinctiveParts([...sources, ...others], hostPaths))
     if (folderOf(source).split('/').includes(name)) names.set(source, name);
   return names;
 }
@@ -102,16 +88,16 @@ function hostFolders(streams: readonly Stream[]): Set<string> {
   return new Set(own.map(({ source }) => folderOf(source)));
 }
 
-const VALUE = /^\w+=/;
+const KEY_VALUE = /^\w+=/;
 
 /**
  * The folder of logs that are kept a file a piece of work, `worker-1/tasks/dag_id=bake/run_id=7/attempt=1.log`: what was
  * worked on is no node, and its log ends with it.
  */
-function worksOf(source: string): string | undefined {
+function taskLogFolder(source: string): string | undefined {
   const parts = source.split('/');
-  const first = parts.findIndex((part) => VALUE.test(part));
-  return first > 0 && first < parts.length - 1 && VALUE.test(parts.at(-1) ?? '')
+  const first = parts.findIndex((part) => KEY_VALUE.test(part));
+  return first > 0 && first < parts.length - 1 && KEY_VALUE.test(parts.at(-1) ?? '')
     ? parts.slice(0, first).join('/')
     : undefined;
 }
@@ -121,47 +107,51 @@ function worksOf(source: string): string | undefined {
  * folder with one stem (`a.log`, `a.stderr.log`) belong to one node and share a name. Where a folder holds the logs of
  * several nodes, and others hold theirs or those of another run, each has both names (`good/db-1`, `bad/db-1`).
  */
-function distinctiveParts(sources: readonly string[], ofHosts: ReadonlySet<string>): Map<string, string> {
+function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<string>): Map<string, string> {
   const stems = stemsOf(sources);
-  const foldersOf = new Map<string, Set<string>>();
-  const stemsIn = new Map<string, Set<string>>();
+  const foldersByStem = new Map<string, Set<string>>();
+  const stemsByFolder = new Map<string, Set<string>>();
   for (const source of sources) {
     const stem = stems.get(source) ?? source;
     const folder = folderOf(source);
-    foldersOf.set(stem, (foldersOf.get(stem) ?? new Set<string>()).add(folder));
-    stemsIn.set(folder, (stemsIn.get(folder) ?? new Set<string>()).add(stem));
+    foldersByStem.set(stem, (foldersByStem.get(stem) ?? new Set<string>()).add(folder));
+    stemsByFolder.set(folder, (stemsByFolder.get(folder) ?? new Set<string>()).add(stem));
   }
-  const isCommon = (stem: string): boolean => (foldersOf.get(stem)?.size ?? 0) > 1;
-  const isCommonLog = (stem: string): boolean => OF_LOG.test(stem) && isCommon(stem);
+  const isCommon = (stem: string): boolean => (foldersByStem.get(stem)?.size ?? 0) > 1;
+  const isCommonLog = (stem: string): boolean => LOG_SUFFIX.test(stem) && isCommon(stem);
   const names = new Map<string, string>();
   /** Folders by which files of one name in several were told apart, and how many such files each holds. */
   const machines = new Map<string, number>();
   for (const source of sources) {
     const stem = stems.get(source) ?? source;
-    const folders = [...(foldersOf.get(stem) ?? [])].map((folder) => folder.split('/'));
+    const folders = [...(foldersByStem.get(stem) ?? [])].map((folder) => folder.split('/'));
     const own = folderOf(source).split('/');
     // `node1_log` may be named after its node: only a log that other folders hold too shows that this one is a machine's.
-    const beside = [...(stemsIn.get(folderOf(source)) ?? [])];
-    const isOfMachine = OF_LOG.test(stem)
+    const beside = [...(stemsByFolder.get(folderOf(source)) ?? [])];
+    const isMachineLog = LOG_SUFFIX.test(stem)
       ? beside.some(isCommonLog)
-      : isOfProgram(stem) && beside.some(isCommon);
-    if (folders.length < 2 && !((GENERIC.test(stem) || isOfMachine) && own[0] !== '')) {
+      : isProgramLog(stem) && beside.some(isCommon);
+    if (folders.length < 2 && !((GENERIC.test(stem) || isMachineLog) && own[0] !== '')) {
       names.set(source, stem);
       continue;
     }
-    const depth = depthOfNames(own, folders);
+    const depth = namingDepth(own, folders);
     const folder = own[depth] ?? own.at(-1) ?? '';
     // Below a machine, the folder with an id is that of one process and its children.
-    const isOfProcess = MACHINE.test(folder) && own.slice(depth + 1).some(isOpaqueId);
-    const ofSeveral =
-      !isOfProcess && [...(foldersOf.get(stem) ?? [])].some((each) => holdsMembers(each, stemsIn.get(each)));
-    names.set(source, ofSeveral ? `${folder}/${stem}`.replace(/^\//, '') : folder || stem);
+    const isProcessFolder = MACHINE.test(folder) && own.slice(depth + 1).some(isOpaqueId);
+    const hasSeveralNodes =
+      !isProcessFolder &&
+      [...(foldersByStem.get(stem) ?? [])].some((each) => holdsMembers(each, stemsByFolder.get(each)));
+    names.set(source, hasSeveralNodes ? `${folder}/${stem}`.replace(/^\//, '') : folder || stem);
     const path = own.slice(0, depth + 1).join('/');
-    if (!ofSeveral && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
+    if (!hasSeveralNodes && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
   }
-  const isOfOne = (folder: string): boolean =>
-    stemsIn.get(folder)?.size === 1 || (ofHosts.has(folder) && !holdsMembers(folder, stemsIn.get(folder)));
-  return tellApart(joinConsoles(joinMachines(nameAsSiblings(names, machines, isOfOne), machines), stemsIn));
+  const isSingleNode = (folder: string): boolean =>
+    stemsByFolder.get(folder)?.size === 1 ||
+    (hostPaths.has(folder) && !holdsMembers(folder, stemsByFolder.get(folder)));
+  return disambiguate(
+    joinConsoles(joinMachines(nameAsSiblings(names, machines, isSingleNode), machines), stemsByFolder),
+  );
 }
 
 const CONSOLE = /(?:\.out|\/(?:stdout|stderr|console)(?:\.\w+)?)$/;
@@ -169,15 +159,15 @@ const CONSOLE = /(?:\.out|\/(?:stdout|stderr|console)(?:\.\w+)?)$/;
 /** Beside files that are nodes, a folder with a log or two and what a process printed is one too: `db/console.log`, `db/engine.log`. */
 function joinConsoles(
   names: ReadonlyMap<string, string>,
-  stemsIn: ReadonlyMap<string, ReadonlySet<string>>,
+  stemsByFolder: ReadonlyMap<string, ReadonlySet<string>>,
 ): Map<string, string> {
   const folders = new Set(
     [...names].flatMap(([source, name]) => (CONSOLE.test(source) && folderOf(source) === name ? name : [])),
   );
-  const isOfProcess = (folder: string): boolean =>
-    stemsIn.has('') && folders.has(folder) && (stemsIn.get(folder)?.size ?? 0) <= 3;
+  const isProcessFolder = (folder: string): boolean =>
+    stemsByFolder.has('') && folders.has(folder) && (stemsByFolder.get(folder)?.size ?? 0) <= 3;
   return new Map(
-    [...names].map(([source, name]) => [source, isOfProcess(folderOf(source)) ? folderOf(source) : name]),
+    [...names].map(([source, name]) => [source, isProcessFolder(folderOf(source)) ? folderOf(source) : name]),
   );
 }
 
@@ -186,37 +176,38 @@ function joinConsoles(
  * (`n1/run-7`, `n2/run-8`) are fewer than the nodes. A mere number or an id (`n1/work/3`) names only what nothing else tells
  * apart, and what is called a machine (`node1/block-0`) is one.
  */
-function depthOfNames(own: readonly string[], folders: readonly string[][]): number {
+function namingDepth(own: readonly string[], folders: readonly string[][]): number {
   let best = -1;
-  let most = 1;
+  let maxValues = 1;
   own.forEach((part, i) => {
     const values = new Set(folders.map((folder) => folder[i])).size;
     const held = own[best] ?? '';
-    const isFewer = values < most || (values === most && MACHINE.test(held) && !MACHINE.test(part));
-    const isWorse = best >= 0 && (isNoName(part) || isFewer) && !isNoName(held);
+    const isFewer = values < maxValues || (values === maxValues && MACHINE.test(held) && !MACHINE.test(part));
+    const isWorse = best >= 0 && (isMeaningless(part) || isFewer) && !isMeaningless(held);
     if (part === '' || values < 2 || isWorse) return;
     best = i;
-    most = values;
+    maxValues = values;
   });
   return best;
 }
 
 const MACHINE = /^(?:node|host|server|machine|vm|ip)[-_]?\d/i;
-const isNoName = (part: string): boolean => /^\d+$/.test(part) || isOpaqueId(part);
-const SEVERAL = 2;
+const isMeaningless = (part: string): boolean => /^\d+$/.test(part) || isOpaqueId(part);
+const MIN_SIBLINGS = 2;
 
 /** Where folders beside it are machines, so is one with the logs of one, whatever they are called: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
 function nameAsSiblings(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
-  isOfOne: (folder: string) => boolean,
+  isSingleNode: (folder: string) => boolean,
 ): Map<string, string> {
   const siblings = new Map<string, number>();
   for (const path of machines.keys()) siblings.set(parentOf(path), (siblings.get(parentOf(path)) ?? 0) + 1);
   return new Map(
     [...names].map(([source, name]) => {
       const folder = folderOf(source);
-      const isMachine = folder !== '' && isOfOne(folder) && (siblings.get(parentOf(folder)) ?? 0) >= SEVERAL;
+      const isMachine =
+        folder !== '' && isSingleNode(folder) && (siblings.get(parentOf(folder)) ?? 0) >= MIN_SIBLINGS;
       return [source, isMachine ? folder.slice(folder.lastIndexOf('/') + 1) : name];
     }),
   );
@@ -227,14 +218,14 @@ function parentOf(path: string): string {
 }
 
 /** So many files that other folders hold as well make a folder all that was collected from a machine. */
-const BUNDLE = 3;
+const MIN_BUNDLE_FILES = 3;
 
 /** Whatever else is in the folder of a machine, however deep, is that machine's. */
 function joinMachines(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
 ): Map<string, string> {
-  const bundles = [...machines].flatMap(([path, shared]) => (shared >= BUNDLE ? path : []));
+  const bundles = [...machines].flatMap(([path, shared]) => (shared >= MIN_BUNDLE_FILES ? path : []));
   return new Map(
     [...names].map(([source, name]) => {
       const bundle = bundles.find((path) => source.startsWith(`${path}/`));
@@ -246,17 +237,17 @@ function joinMachines(
 /** Whether the files of a folder are named after nodes: it is the topmost one, or two are members of a family (`db-1`, `db-2`). */
 function holdsMembers(folder: string, stems: ReadonlySet<string> = new Set()): boolean {
   if (folder === '') return true;
-  const families = [...stems]
-    .filter((stem) => familyOf(stem) !== stem.toLowerCase() && !OF_LOG.test(stem))
-    .map(familyOf);
-  return new Set(families).size < families.length;
+  const baseNames = [...stems]
+    .filter((stem) => baseName(stem) !== stem.toLowerCase() && !LOG_SUFFIX.test(stem))
+    .map(baseName);
+  return new Set(baseNames).size < baseNames.length;
 }
 
 /** Folders in different places may still have come to one name: those keep their whole path. */
-function tellApart(names: Map<string, string>): Map<string, string> {
+function disambiguate(names: Map<string, string>): Map<string, string> {
   const folders = new Map<string, Set<string>>();
   for (const [source, name] of names)
-    folders.set(name, (folders.get(name) ?? new Set<string>()).add(placeOf(source, name)));
+    folders.set(name, (folders.get(name) ?? new Set<string>()).add(nodePath(source, name)));
   for (const [source, name] of names) {
     if ((folders.get(name)?.size ?? 0) > 1) names.set(source, `${folderOf(source)}/${stemOf(source)}`);
   }
@@ -264,7 +255,7 @@ function tellApart(names: Map<string, string>): Map<string, string> {
 }
 
 /** Where the folder of that name is, or would be: `web1.log` goes with `web1/`. */
-function placeOf(source: string, name: string): string {
+function nodePath(source: string, name: string): string {
   const parts = folderOf(source)
     .split('/')
     .filter((part) => part !== '');
@@ -276,4 +267,89 @@ function push<V>(map: Map<string, V[]>, key: string, value: V): void {
   const list = map.get(key);
   if (list) list.push(value);
   else map.set(key, [value]);
+}
+
+/**
+ * Names by stream key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`): it is
+ * one that has a log whose records call it as the folder does (`lb1/syslog`).
+ */
+export function underMachines(
+  streams: readonly Stream[],
+  names: ReadonlyMap<string, string>,
+): Map<string, string> {
+  const machines = streams.flatMap(({ key, source, rawNode }) => {
+    const folders = source.split('/').slice(0, -1);
+    const isMachineLog = rawNode !== undefined && folders.at(-1) === rawNode && names.get(key) === rawNode;
+    return isMachineLog ? { folder: `${folders.join('/')}/`, name: rawNode } : [];
+  });
+  return new Map(
+    streams.map(({ key, source, isStatusStream }) => {
+      const own = names.get(key) ?? key;
+      const machine = machines.find(
+        ({ folder, name }) =>
+          source.startsWith(`${folder}${own}/`) ||
+          (source.startsWith(folder) && (own.endsWith(`@${name}`) || serverNamed(own) !== undefined)),
+      );
+      return [key, machine === undefined || isStatusStream ? own : machine.name];
+    }),
+  );
+}
+
+/** What one process writes into several files: `web1-access.log` and `web1-error.log` are one node. */
+const ROLE_SUFFIX = /^(.+?)[._-](?:access|errors?|err|out|gc|slow|audit|general|query|console)$/i;
+
+/** `php-error`, `mysql-slow`: a kind of log of a program, not of a numbered member. */
+export function isProgramLog(stem: string): boolean {
+  const base = ROLE_SUFFIX.exec(stem)?.[1];
+  return base !== undefined && baseName(base) === base.toLowerCase();
+}
+
+/** pm2 keeps two files for each process of an application, beside its own `pm2.log`: `shop-out-1.log`, `shop-error-1.log`. */
+const PM2_LOG = /^(.+)-(?:out|error)-\d+$/;
+
+/** Stems by source; the role of a file is left off where its folder holds another file of the same base. */
+export function stemsOf(sources: readonly string[]): Map<string, string> {
+  const bases = new Map<string, number>();
+  const underPm2 = new Set(sources.filter((source) => stemOf(source) === 'pm2').map(folderOf));
+  const baseOf = (source: string): string =>
+    ((underPm2.has(folderOf(source)) && PM2_LOG.exec(stemOf(source))) ||
+      ROLE_SUFFIX.exec(stemOf(source)))?.[1] ?? stemOf(source);
+  for (const source of sources) {
+    const key = `${folderOf(source)}/${baseOf(source)}`;
+    bases.set(key, (bases.get(key) ?? 0) + 1);
+  }
+  return new Map(
+    sources.map((source) => {
+      const shared = (bases.get(`${folderOf(source)}/${baseOf(source)}`) ?? 0) > 1;
+      return [source, shared || underPm2.has(folderOf(source)) ? baseOf(source) : stemOf(source)];
+    }),
+  );
+}
+
+/** `sosreport-HOST-CASE-DATE-RANDOM`: the support bundle of a machine. */
+const SUPPORT_BUNDLE = /(?<=^|\/)sosreport-([^/]{1,120}?)(?:-\d{5,12})?-20\d\d-\d\d-\d\d-[a-z]{7}(?=\/|$)/;
+
+/** The folder of a log, without a slash at either end; that of a support bundle goes by its machine. */
+export function folderOf(source: string): string {
+  return source
+    .slice(0, Math.max(0, source.lastIndexOf('/')))
+    .replace(SUPPORT_BUNDLE, '$1')
+    .replace(/^\//, '');
+}
+
+/** `NODE.log#PROGRAM`: one of several programs that write there. */
+const PROGRAM_SUFFIX = /#[^#/]*$/;
+
+/** Docker names a log by its container's id, of which it shows twelve characters: these are the container's host name, too. */
+const CONTAINER = /^([0-9a-f]{12})[0-9a-f]{52}-json$/;
+
+/** The name of a log without what says only that it is one. */
+export function stemOf(source: string): string {
+  const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM_SUFFIX, '');
+  return (
+    base
+      .replace(/\.(?:log|syslog|txt|out|err|jsonl?|ndjson|ya?ml|gz|zst|bz2|xz)(?=\.|$)/gi, '')
+      .replace(/[._-]?(?:stdout|stderr)$/i, '')
+      .replace(CONTAINER, '$1') || base
+  );
 }

@@ -1,9 +1,13 @@
 import { matchesIn } from '../logs/matches-in.ts';
-import { type AddressMention, addressesIn, hostOf, isAddress, isNodeAddress } from './address.ts';
-import { unmapped, withStandIns } from './ipv6.ts';
-import { ownAddressesIn } from './own-addresses.ts';
-import { servedPortsIn } from './served-ports.ts';
-import { peerToldTwice } from './told-endpoints.ts';
+import {
+  type AddressMention,
+  addressesIn,
+  hostOf,
+  isAddress,
+  isNodeAddress,
+  maskIpv6,
+  unmapped,
+} from './address.ts';
 
 /** What the lines of one stream say of its own names and of which names belong together at other nodes. */
 export interface IdentityHints {
@@ -32,7 +36,7 @@ const MAX_UPSTREAMS = 200;
 const SELF =
   /(?<![a-z0-9-])((?:local|my)[-_ .]?(?:member[-_]?id|node[-_]?id|peer[-_]?id|server[-_]?id|address|addr|id|name|host)|laddr|myid|(?:sentinel|node|server|member) id is|pnn is|(?:instance|[a-z]{1,4}node) uuid|(?:initial[-_])?advertise(?:[-_](?:peer|client|rpc|http|sql))?[-_](?:urls?|addr(?:ess)?|host)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|node[-_. ]?(?:name|id)|broker[-_. ]?id|member[-_]name|raft[-_]?id)"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80})/gi;
 /** `I'm 2b13d8312ca4`, `this node is db-2`: what a stream calls itself in a sentence; a name with a digit in it. */
-const CALLS_ITSELF =
+const SELF_IN_SENTENCE =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
 /** `sessionid = 0x10001830d9b0002`: how a client of ZooKeeper tells its session, by which the server knows it. */
 const SESSION = / session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i;
@@ -64,8 +68,8 @@ const ADDRESS_BESIDE_NAME =
 const BRACED =
   /(?<![}\w])\{([\w.-]{2,60})\}(?:\{[^{}\s]{1,60}\}){1,4}?\{(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\}/g;
 /** What each match of `NAME_ADDRESS` ends with, and what each of `WORD_ADDRESS` and `ID_ADDRESS` does: soon looked for, seldom there. */
-const BEHIND_NAME = /(?:\w"?(?: \(|\/)|[( ]at )\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
-const BEHIND_WORD = /[\w.-](?::? \(?|\[(?:\w{1,16}@)?)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
+const NAME_ADDRESS_PREFILTER = /(?:\w"?(?: \(|\/)|[( ]at )\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
+const WORD_ADDRESS_PREFILTER = /[\w.-](?::? \(?|\[(?:\w{1,16}@)?)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
 /** The id of another member under a telling key. */
 const PEER_ID =
   /(?:peer|member|node|remote|server|replica|store)(?:[-_ .](?:peer|member|node|server))?[-_ .]?id"?\s{0,2}[:=]\s{0,2}"?([0-9a-f]{8,40})(?![\w-])/gi;
@@ -92,39 +96,39 @@ export function newIdentityHints(): IdentityHints {
  * Returns whether it names anything new: where it does not, further lines of its kind hardly do.
  */
 export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): boolean {
-  const before = namesKnown(hints);
-  const plain = withStandIns(line);
+  const before = hintCount(hints);
+  const plain = maskIpv6(line);
   if (plain === undefined) readLine(hints, unmapped(line), timeMs);
   else {
-    const told = newIdentityHints();
-    readLine(told, plain.text, timeMs);
-    mergeIdentityHints(hints, told, plain.restore);
+    const found = newIdentityHints();
+    readLine(found, plain.text, timeMs);
+    mergeIdentityHints(hints, found, plain.restore);
   }
-  return namesKnown(hints) > before;
+  return hintCount(hints) > before;
 }
 
 function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   const own = new Set<string>();
   for (const match of matchesIn(line, SELF)) {
     const key = (match[1] ?? '').toLowerCase().replace(/[-_ .]/g, '');
-    const value = nameOf(match[2] ?? '', key);
+    const value = normalizeName(match[2] ?? '', key);
     if (value !== undefined) {
       own.add(value);
-      count(mapOf(hints.self, key), value, MAX_VALUES);
+      count(countsFor(hints.self, key), value, MAX_VALUES);
     }
   }
-  for (const match of matchesIn(line, CALLS_ITSELF)) {
-    const value = nameOf(match[1] ?? '', 'id');
+  for (const match of matchesIn(line, SELF_IN_SENTENCE)) {
+    const value = normalizeName(match[1] ?? '', 'id');
     if (value === undefined) continue;
     own.add(value);
-    count(mapOf(hints.self, 'called'), value, MAX_VALUES);
+    count(countsFor(hints.self, 'called'), value, MAX_VALUES);
   }
   const session = SESSION.exec(line)?.[1];
-  if (session !== undefined) count(mapOf(hints.self, SESSIONS), session, MAX_VALUES);
+  if (session !== undefined) count(countsFor(hints.self, SESSIONS), session, MAX_VALUES);
   const addresses = addressesIn(line);
   for (const [kind, host] of addresses.length > 0 ? ownAddressesIn(line) : []) {
     own.add(host);
-    count(mapOf(hints.self, kind), host, MAX_VALUES);
+    count(countsFor(hints.self, kind), host, MAX_VALUES);
   }
   const upstream = (addresses.length > 0 ? UPSTREAM : NAMED_UPSTREAM).exec(line)?.[1];
   if (upstream !== undefined && hints.upstreams.length < MAX_UPSTREAMS)
@@ -137,7 +141,7 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   readPairs(hints, line, own, addresses);
 }
 
-function namesKnown({ self, pairs, ports, upstreams, addresses }: IdentityHints): number {
+function hintCount({ self, pairs, ports, upstreams, addresses }: IdentityHints): number {
   let known = pairs.size + ports.size + upstreams.length + addresses.size;
   for (const values of self.values()) known += values.size;
   return known;
@@ -155,10 +159,10 @@ function readPairs(
     for (const match of matchesIn(line, NAME_URL)) pair(match[1] ?? '', hostOf(match[2] ?? ''));
   for (const match of matchesIn(line, SERVER_N)) pair(`#${match[1]}`, hostOf(match[2] ?? ''));
   if (addresses.length === 0) return;
-  const told = peerToldTwice(line, addresses);
-  if (told && !own.has(told.address) && !own.has(told.name.toLowerCase())) pair(told.name, told.address);
+  const found = pairByPort(line, addresses);
+  if (found && !own.has(found.address) && !own.has(found.name.toLowerCase())) pair(found.name, found.address);
   for (const match of matchesIn(line, ID_AT_ADDRESS)) pair(`#${match[1]}`, match[2] ?? '');
-  for (const match of BEHIND_NAME.test(line) ? matchesIn(line, NAME_ADDRESS) : []) {
+  for (const match of NAME_ADDRESS_PREFILTER.test(line) ? matchesIn(line, NAME_ADDRESS) : []) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
   for (const match of line.includes('}{') ? matchesIn(line, BRACED) : []) {
@@ -170,7 +174,7 @@ function readPairs(
   for (const [, address = '', name = ''] of matchesIn(line, ADDRESS_BESIDE_NAME)) {
     if (isNodeAddress(address)) pair(name, address);
   }
-  if (BEHIND_WORD.test(line)) {
+  if (WORD_ADDRESS_PREFILTER.test(line)) {
     for (const [, word = '', address = ''] of matchesIn(line, WORD_ADDRESS)) {
       if (isNodeAddress(address)) count(hints.before, `${word.toLowerCase()}\0${address}`, MAX_PAIRS);
     }
@@ -192,7 +196,7 @@ function readPairs(
 const ERLANG_NODE = /(?<=_)[a-z][a-z0-9-]*@[\w.-]+$/i;
 
 /** The name a value stands for; a small number becomes `#n`, so that it is never taken for a word of a text. */
-function nameOf(value: string, key: string): string | undefined {
+function normalizeName(value: string, key: string): string | undefined {
   if (/^\d{1,4}$/.test(value)) return /id|pnn/.test(key) ? `#${value}` : undefined;
   const host = hostOf(ERLANG_NODE.exec(value)?.[0] ?? value);
   if (
@@ -204,7 +208,7 @@ function nameOf(value: string, key: string): string | undefined {
   return host;
 }
 
-function mapOf(self: Map<string, Map<string, number>>, key: string): Map<string, number> {
+function countsFor(self: Map<string, Map<string, number>>, key: string): Map<string, number> {
   let values = self.get(key);
   if (!values) {
     values = new Map();
@@ -214,8 +218,8 @@ function mapOf(self: Map<string, Map<string, number>>, key: string): Map<string,
 }
 
 function count(counts: Map<string, number>, key: string, limit: number): void {
-  const seen = counts.get(key);
-  if (seen !== undefined) counts.set(key, seen + 1);
+  const current = counts.get(key);
+  if (current !== undefined) counts.set(key, current + 1);
   else if (counts.size < limit) counts.set(key, 1);
 }
 
@@ -223,16 +227,156 @@ function count(counts: Map<string, number>, key: string, limit: number): void {
 export function mergeIdentityHints(
   into: IdentityHints,
   from: IdentityHints,
-  named = (name: string) => name,
+  rename = (name: string) => name,
 ): void {
   const add = (sums: Map<string, number>, counts: ReadonlyMap<string, number>): void => {
-    for (const [name, n] of counts) sums.set(named(name), (sums.get(named(name)) ?? 0) + n);
+    for (const [name, n] of counts) sums.set(rename(name), (sums.get(rename(name)) ?? 0) + n);
   };
-  for (const [key, values] of from.self) add(mapOf(into.self, key), values);
+  for (const [key, values] of from.self) add(countsFor(into.self, key), values);
   for (const kind of ['pairs', 'before', 'addresses'] as const) add(into[kind], from[kind]);
   for (const port of from.ports) into.ports.add(port);
   for (const endpoint of from.endpoints)
-    if (into.endpoints.size < MAX_ADDRESSES) into.endpoints.add(named(endpoint));
+    if (into.endpoints.size < MAX_ADDRESSES) into.endpoints.add(rename(endpoint));
   for (const { address, timeMs } of from.upstreams.slice(0, MAX_UPSTREAMS))
-    into.upstreams.push({ address: named(address), timeMs });
+    into.upstreams.push({ address: rename(address), timeMs });
+}
+
+/** `read tcp 10.0.0.1:5000->10.0.0.2:2380`: the left side is the stream's own end. Go's JSON escapes the arrow. */
+const SOCKET = /(?:tcp[46]?|udp[46]?) \[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{1,5}-(?:>|\\u003e)/g;
+/**
+ * `Listening for connections on 10.0.0.1:4222`, `listening at http://10.0.0.1:8080`, `msg="Listening on"
+ * address=10.0.0.1:9093`, `listening on 10.0.0.1#53`: where the stream itself serves.
+ */
+const LISTENING =
+  /(?:listen(?:ing|s|er)?|bound|binding|(?:command|server) socket|(?:serving|start(?:ing|ed)?|running)(?![\w -]{0,60} to[ :]))(?: [\w-]{1,20}){0,5}[ ,:]{0,3}(?:on|at|to)(?::?[ \t]{1,16}(?:ipv4 )?(?:address )?|",? ?"?(?:listen_?)?addr(?:ess)?"?[=:] ?"?)["'<]?(?:[a-z]{2,5}:\/\/)?"?\[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?(?:[:#]\d|",? port \d)/gi;
+/** `IP address for this node updated to 10.0.0.1`, `my election bind port: /10.0.0.1:3888`: an address that a stream calls its own. */
+const OWN_ADDRESS =
+  /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?:advertise addrs?: (?:[a-z]{2,8}: )?|publish_address \{(?:[\w.-]{1,80}\/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
+/** A caller that quotes why a server turned it away, and with that the address by which the server knows it. */
+const REFUSED_AS =
+  /(?:error (?:re)?connecting to|could not connect to) .{0,300}?(?:denied for user '[^']{0,64}'@'|entry for (?:replication connection from )?host ")(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
+/** `10.0.0.1:4379: connected to 10.0.0.2:4379`: a line about another that begins with the stream's own address. */
+const OWN_PREFIX =
+  /(?<![\d.>-])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}: (?:connected to|node|peer|lost) \d{1,3}\.\d/g;
+/** `[10.0.0.1]:5701 [orders] [5.3.2] `: the stream's own address before the name of its cluster and its version. */
+const OWN_HEADER =
+  /(?<![\w\]>-])\[(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]:\d{2,5} \[[\w.-]{0,60}\] \[\d{1,3}\.\d{1,3}[\w.-]{0,30}\] /g;
+/** `Node at 10.0.0.1:8300 [Follower] entering Follower state`: a member that tells of its own role. */
+const OWN_ROLE =
+  /(?<![a-z])node at (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5} \[(?:follower|candidate|leader)\]/gi;
+/**
+ * `local="10.0.0.1:8443" remote="10.0.0.2:8443"`, `fd 19, aka 10.0.0.1:49376, peer of 10.0.0.2:3301`: the stream's own end
+ * of a connection that it tells both ends of.
+ */
+const LOCAL_END =
+  /(?<![\w.-])(?:local"?[=:] ?"?[[/]?|fd \d{1,6}, aka )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{2,5}(?!\d)/g;
+/** `neighbor 10.0.0.2 on eth0:10.0.0.1`, `interface bond0 (10.0.0.1)`: the address of a network interface of its own. */
+const INTERFACE =
+  /(?<![\w.-])(?:eth|en[ops]|bond|vlan|wlan|tun|tap|wg)\d[\w.-]{0,15}(?::| ?\(|\/| address )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/g;
+/** `API: http://10.0.0.1:9000  http://127.0.0.1:9000`: an address beside that of the machine itself. */
+const BESIDE_LOOPBACK =
+  /(?<![\d.])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}[/, ]{1,4}(?:https?:\/\/)?127\.0\.0\.1:\d/g;
+/** `accepting AMQP connection <0.1.0> (10.0.0.9:40116 -> 10.0.0.1:5672)`: of a connection that it accepts, the right side. */
+const ACCEPTED =
+  /accept(?:ing|ed) (?:\w{1,12} )?connection (?:[^()]{0,40}\()?\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}:\d{1,5} -> (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/gi;
+
+/** `[ListenerHandler-zk1/10.0.0.1:3888:...]`: a thread that is named after where it listens. */
+const LISTENER = /ListenerHandler-[\w.-]{0,120}\/(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/g;
+
+/** The way of a server that tells its address with each connection that it accepts. */
+export const ACCEPTING = 'accepted';
+
+const OWN_ADDRESSES: readonly (readonly [string, RegExp])[] = [
+  ['socket', SOCKET],
+  ['socket', REFUSED_AS],
+  [ACCEPTING, ACCEPTED],
+  ['listening', LISTENING],
+  ['listening', LISTENER],
+  ['address', OWN_ADDRESS],
+  ['prefix', OWN_PREFIX],
+  ['header', OWN_HEADER],
+  ['interface', INTERFACE],
+  ['role', OWN_ROLE],
+  ['local', LOCAL_END],
+  ['loopback', BESIDE_LOOPBACK],
+];
+
+/** The addresses that a line gives as its stream's own, each after the way in which it does: ends of sockets, where it listens. */
+export function ownAddressesIn(line: string): [way: string, address: string][] {
+  const found: [string, string][] = [];
+  for (const [way, pattern] of OWN_ADDRESSES) {
+    for (const match of matchesIn(line, pattern)) {
+      const address = match[1] ?? match[2] ?? match[3] ?? '';
+      if (isNodeAddress(address)) found.push([way, address]);
+    }
+  }
+  return found;
+}
+
+const HERE = /(?:127\.\d{1,3}\.\d{1,3}\.\d{1,3}|0\.0\.0\.0|localhost|\*|\[?::1?\]?)/.source;
+const BEGINS = /(?<![a-z])(?:running|listen(?:ing|s)?|serv(?:ing|es)|bound|binding|started|ready|up|open)/
+  .source;
+
+/**
+ * `started on port 8080`, `listen on *:9422`, `listening at http://127.0.0.1:3000`, `msg="server up" addr=:8080`: the
+ * port that the stream itself serves.
+ */
+const SERVED = [
+  /(?<![a-z])listen[-_]?port"?[=: ] ?"?(\d{4,5})(?!\d)/gi,
+  /(?<![a-z])listening on :?(\d{4,5})(?![\w.:])/gi,
+  new RegExp(`${BEGINS}[^\\n]{0,80}?\\bport\\b[^\\w\\n]{0,4}(\\d{3,5})(?!\\d)`, 'gi'),
+  new RegExp(
+    `${BEGINS}(?: [\\w-]{1,20}){0,4} (?:on|at|to):? (?:[a-z]{2,5}://)?${HERE}:(\\d{3,5})(?!\\d)`,
+    'gi',
+  ),
+  new RegExp(
+    `(?:${BEGINS}(?: [\\w-]{1,20}){0,4}",? ?"?addr(?:ess)?|(?<![a-z])listen(?:[-_]?addr(?:ess)?)?)"?[=:] ?"?${HERE}?:(\\d{3,5})(?!\\d)`,
+    'gi',
+  ),
+];
+
+/** The ports that a line says its stream serves. */
+export function servedPortsIn(line: string): number[] {
+  return SERVED.flatMap((pattern) => matchesIn(line, pattern).map(([, port]) => Number(port)));
+}
+
+/** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the stream's own machine. */
+const LOCAL_ENDPOINT = /(?<![\w.-])(?:localhost|127\.0\.0\.1|\[::1\]):(\d{2,5})(?!\d)/gi;
+
+/** The ports of the stream's own machine that a text names. */
+export function localPortsIn(text: string): number[] {
+  return matchesIn(text, LOCAL_ENDPOINT).map(([, port]) => Number(port));
+}
+
+/** `http://stock:7000/`, `redis:6379`: a host name with its port. */
+const NAME_PORT = /(?<![\w.-])([a-z][\w.-]{1,60}):(\d{2,5})(?![\w.]|:\S)/gi;
+/** `host='stock', port=7000`, `"host":"stock","port":7000`. */
+const HOST_PORT = /host"?[=:] ?["']?([a-z][\w.-]{1,60})["']?,? ?"?port"?[=:] ?["']?(\d{2,5})(?!\d)/gi;
+
+/**
+ * The host name and the address of one peer that a line names both: `Post "http://stock:7000/take": dial tcp
+ * 10.0.0.3:7000: connection refused`. They bear the same port, and no other name or address of the line does, so that a
+ * list of members pairs nobody.
+ */
+export function pairByPort(
+  line: string,
+  addresses: readonly AddressMention[],
+): { name: string; address: string } | undefined {
+  for (const port of new Set(addresses.flatMap((mention) => mention.port ?? []))) {
+    const [address, ...moreAddresses] = new Set(
+      addresses.filter((mention) => mention.port === port).map(({ host }) => host),
+    );
+    const [name, ...moreNames] = new Set(namesWithPort(line, port));
+    const isOne = moreAddresses.length === 0 && moreNames.length === 0;
+    if (isOne && address !== undefined && name !== undefined) return { name, address };
+  }
+  return undefined;
+}
+
+function namesWithPort(line: string, port: number): string[] {
+  return [NAME_PORT, HOST_PORT].flatMap((pattern) =>
+    matchesIn(line, pattern).flatMap(([, name = '', at]) =>
+      Number(at) === port && name.toLowerCase() !== 'localhost' ? [name.toLowerCase()] : [],
+    ),
+  );
 }

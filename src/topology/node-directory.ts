@@ -1,12 +1,9 @@
 import { matchesIn } from '../logs/matches-in.ts';
-import { addressesIn, addressSpeltBy, hostOf, isAddress } from './address.ts';
-import { chooseProgram, serverMeant } from './choose-program.ts';
-import { familyOf } from './family-of.ts';
-import { isAnothersPort } from './is-anothers-port.ts';
-import { isCommonWord } from './is-common-word.ts';
+import { addressesIn, addressInHostName, hostOf, isAddress } from './address.ts';
+import { localPortsIn } from './identity-hints.ts';
+import { isCommonWord } from './mentions.ts';
+import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
-import { isOpaqueId } from './opaque-ids.ts';
-import { localPortsIn } from './served-ports.ts';
 
 /** Which names are one node: the answer of identity resolution. */
 export class NodeDirectory {
@@ -17,7 +14,7 @@ export class NodeDirectory {
   /** Lower-case names, ids and host names → node. */
   private readonly byAlias = new Map<string, Node>();
   /** The same → all nodes that go by it: every cluster has its server 1. */
-  private readonly namesakes = new Map<string, Node[]>();
+  private readonly claimants = new Map<string, Node[]>();
   /** Addresses → the nodes of that machine (a server and its sentinel may share one). */
   private readonly byHost = new Map<string, Node[]>();
   /** Names → the address that stands beside each. */
@@ -35,13 +32,13 @@ export class NodeDirectory {
       streams: [...streams],
       hosts: new Set(),
       ports: new Set(),
-      cluster: familyOf(name),
+      cluster: baseName(name),
     };
     this.nodes.push(node);
     for (const stream of streams) this.byStream.set(stream, node);
     this.byAlias.set(name.toLowerCase(), node);
     this.claim(name.toLowerCase(), node);
-    const address = addressSpeltBy(name);
+    const address = addressInHostName(name);
     if (address !== undefined) this.addAlias(node, address);
     return node;
   }
@@ -58,20 +55,20 @@ export class NodeDirectory {
   private claim(alias: string, node: Node): void {
     if (!this.byAlias.has(alias)) this.byAlias.set(alias, node);
     if (isOpaqueId(alias)) node.ids = (node.ids ?? new Set<string>()).add(alias);
-    this.namesakes.set(alias, [...(this.namesakes.get(alias) ?? []), node]);
+    this.claimants.set(alias, [...(this.claimants.get(alias) ?? []), node]);
   }
 
   /** The node of a name; where several clusters have a member of that name, the one beside `near`. */
   private named(alias: string, near: Node | undefined): Node | undefined {
     const owner = this.byAlias.get(alias);
     if (owner === undefined || near === undefined || owner.cluster === near.cluster) return owner;
-    const isStranger = owner.software !== undefined && owner.software === near.software;
-    const fellow = this.namesakes.get(alias)?.find(({ cluster: family }) => family === near.cluster);
-    return fellow ?? (isStranger ? undefined : owner);
+    const isOtherCluster = owner.software !== undefined && owner.software === near.software;
+    const peer = this.claimants.get(alias)?.find(({ cluster }) => cluster === near.cluster);
+    return peer ?? (isOtherCluster ? undefined : owner);
   }
 
   /** Lines put a name and an address side by side: should they be of a node that no log speaks for, it is one node. */
-  addBeside(name: string, address: string): void {
+  addPair(name: string, address: string): void {
     this.addresses.set(name, address);
   }
 
@@ -95,22 +92,22 @@ export class NodeDirectory {
       this.beforeUuid(text) ??
       (at > 0 ? this.named(hostOf(text.slice(at + 1)), near) : undefined) ??
       (text.endsWith('@localhost') ? near : undefined);
-    return named && serverMeant(named, text.slice(hostOf(text).length), near);
+    return named && chooseServer(named, text.slice(hostOf(text).length), near);
   }
 
   /** A node that no log speaks for, known by its host name alone. */
-  byHostName(name: string): Node {
+  addHost(name: string): Node {
     const host = name.includes('#') ? name.replace('#', ':') : hostOf(name);
-    const known = this.byAlias.get(host) ?? this.firstLabel(host) ?? this.besideName(host);
+    const known = this.byAlias.get(host) ?? this.firstLabel(host) ?? this.atPairedAddress(host);
     if (known) return known;
-    const ghost: Node = { name: host, streams: [], hosts: new Set(), ports: new Set(), cluster: host };
-    this.nodes.push(ghost);
-    this.byAlias.set(host, ghost);
-    return ghost;
+    const unlogged: Node = { name: host, streams: [], hosts: new Set(), ports: new Set(), cluster: host };
+    this.nodes.push(unlogged);
+    this.byAlias.set(host, unlogged);
+    return unlogged;
   }
 
   /** The node at the address that stands beside a name; one that no log speaks for is called by that name from then on. */
-  private besideName(name: string): Node | undefined {
+  private atPairedAddress(name: string): Node | undefined {
     const address = this.addresses.get(name);
     if (address === undefined) return undefined;
     const node = this.atAddress(address, undefined);
@@ -122,17 +119,23 @@ export class NodeDirectory {
   /** The node at an address; one that no log speaks for is added under its address. */
   atAddress(host: string, port: number | undefined, near?: Node): Node {
     const nodes = this.byHost.get(host) ?? [];
-    if (port !== undefined && nodes.length > 0 && isAnothersPort(this.nodes, nodes, port))
-      return this.byHostName(`${host.includes(':') ? `[${host}]` : host}#${port}`);
+    if (port !== undefined && nodes.length > 0 && isUnloggedServerPort(this.nodes, nodes, port))
+      return this.addHost(`${host.includes(':') ? `[${host}]` : host}#${port}`);
     const chosen = nodes.length === 1 ? nodes[0] : chooseProgram(nodes, port, near);
     if (chosen) return chosen;
     const local = host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined;
     if (local) return local;
-    const ghost: Node = { name: host, streams: [], hosts: new Set([host]), ports: new Set(), cluster: host };
-    this.nodes.push(ghost);
-    this.byHost.set(host, [ghost]);
-    this.byAlias.set(host, ghost);
-    return ghost;
+    const unlogged: Node = {
+      name: host,
+      streams: [],
+      hosts: new Set([host]),
+      ports: new Set(),
+      cluster: host,
+    };
+    this.nodes.push(unlogged);
+    this.byHost.set(host, [unlogged]);
+    this.byAlias.set(host, unlogged);
+    return unlogged;
   }
 
   /** The one node that serves a port on the machine of another: several nodes may run on one, as on a developer's. */
@@ -151,18 +154,18 @@ export class NodeDirectory {
 
   /** All names and ids that a node goes by, in lower case. */
   aliasesOf(node: Node): string[] {
-    return [...this.namesakes].flatMap(([alias, nodes]) => (nodes.includes(node) ? alias : []));
+    return [...this.claimants].flatMap(([alias, nodes]) => (nodes.includes(node) ? alias : []));
   }
 
   /** Takes a node that no log speaks for as one that does: its addresses were found to be the same machine's. */
-  absorb(ghost: Node, node: Node): void {
+  merge(unlogged: Node, node: Node): void {
     // The model of a case is built more than once.
-    if (!this.nodes.includes(ghost)) return;
-    this.nodes.splice(this.nodes.indexOf(ghost), 1);
-    this.owners.set(ghost, node);
-    for (const name of [ghost.name, ...ghost.hosts])
-      if (this.byAlias.get(name) === ghost) this.byAlias.delete(name);
-    for (const host of ghost.hosts) {
+    if (!this.nodes.includes(unlogged)) return;
+    this.nodes.splice(this.nodes.indexOf(unlogged), 1);
+    this.owners.set(unlogged, node);
+    for (const name of [unlogged.name, ...unlogged.hosts])
+      if (this.byAlias.get(name) === unlogged) this.byAlias.delete(name);
+    for (const host of unlogged.hosts) {
       this.byHost.delete(host);
       this.addAlias(node, host);
     }
@@ -220,7 +223,7 @@ export class NodeDirectory {
         this.inEndpointId(word) ??
         this.beforeUuid(word);
       if (named && !STORED.test(text.slice(Math.max(0, match.index - 16), match.index)))
-        push(isOpaqueId(word) ? named : serverMeant(named, text.slice(match.index + word.length), near));
+        push(isOpaqueId(word) ? named : chooseServer(named, text.slice(match.index + word.length), near));
       const at = word.indexOf('@');
       if (at > 0) push(this.named(word.slice(at + 1), near));
     }
@@ -249,3 +252,67 @@ const NUMBER = /^\d+$/;
 const NUMBERED = /(?<![a-z])(?:(?:broker|node) |(?:broker|leader|node)Id[=:] ?)(\d{1,4})(?![\w.-])/gi;
 /** Words that can be names: host names, ids, `rabbit@host`. */
 const WORD = /[A-Za-z0-9][\w@-]*(?:\.[\w@-]+)*/g;
+
+/** From here on ports are those from which one calls (Linux). */
+const MIN_EPHEMERAL_PORT = 32_768;
+
+/**
+ * Which of the programs of one machine is meant: the one that serves the port, or its proxy where an outsider names a port
+ * that none is known to serve; else the one that the stream (`near`) calls, or its fellow; else the first.
+ */
+export function chooseProgram(
+  nodes: readonly Node[],
+  port: number | undefined,
+  near: Node | undefined,
+): Node | undefined {
+  const byPort = port === undefined ? undefined : nodes.find((node) => node.ports.has(port));
+  const isPortUnknown = port !== undefined && nodes.some(({ ports }) => ports.size === 0);
+  const likely = isPortUnknown ? byUsualPort(nodes, port) : nodes;
+  const isCalled = ({ server }: Node): boolean => server !== undefined && server === near?.calls;
+  const isPeer = ({ cluster, server }: Node): boolean =>
+    cluster === near?.cluster && server?.role !== 'proxy';
+  // A proxy takes whatever ports it is told.
+  const isProxyPort = ({ server }: Node): boolean =>
+    server?.role === 'proxy' && isPortUnknown && near?.colocated === undefined && port < MIN_EPHEMERAL_PORT;
+  return byPort ?? nodes.find(isProxyPort) ?? likely.find(isCalled) ?? likely.find(isPeer) ?? likely[0];
+}
+
+/** `:2379`, `/10.0.0.1:2888`, `', port=2379`: what follows the name of a host. */
+const PORT_SUFFIX = /^(?:(?:\/[\d.]{7,15})?:|['"]?(?: \([\d.]{7,15}\))?,? port[= ])(\d{2,5})(?!\d)/;
+
+/** The server that is meant where a line calls its machine by name; `after`: what follows the name there. */
+export function chooseServer(named: Node, after: string, near: Node | undefined): Node {
+  if (named.colocated === undefined) return named;
+  const port = PORT_SUFFIX.exec(after)?.[1];
+  return chooseProgram(named.colocated.servers, port === undefined ? undefined : Number(port), near) ?? named;
+}
+
+/** Whether none of the `nodes` of a machine serves a port that others among `all` are known to serve: its log is missing. */
+export function isUnloggedServerPort(all: readonly Node[], nodes: readonly Node[], port: number): boolean {
+  if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
+  // A log that begins amid a life may tell one port of its node and not the other: its namesakes tell that.
+  const serving = all.filter((node) => node.ports.has(port)).map(({ name }) => baseName(name));
+  return (
+    serving.length > 0 && !(nodes.length === 1 && nodes.some(({ name }) => serving.includes(baseName(name))))
+  );
+}
+
+/** Programs that run beside a server on its machine, by a word of their names, and the port that they take unless told. */
+export const COMPANIONS: readonly (readonly [word: string, port: number])[] = [
+  ['sentinel', 26_379],
+  ['pgbouncer', 6_432],
+  ['patroni', 8_008],
+  ['proxysql', 6_033],
+];
+
+/**
+ * Those of the programs of one machine that may serve a port, where no line tells: a server says its port at its start alone,
+ * and most logs begin long after.
+ */
+function byUsualPort(nodes: readonly Node[], port: number): readonly Node[] {
+  const defaultPort = ({ name }: Node): number | undefined =>
+    COMPANIONS.find(([word]) => name.toLowerCase().includes(word))?.[1];
+  const serving = nodes.filter((node) => defaultPort(node) === port);
+  const others = nodes.filter((node) => defaultPort(node) === undefined);
+  return [serving, others].find(({ length }) => length > 0) ?? nodes;
+}

@@ -1,6 +1,5 @@
-import { protocolServedBy } from './client-libraries.ts';
-import { namesUser } from './known-servers.ts';
 import type { Node } from './node.ts';
+import { isClientTool, protocolServedBy } from './products.ts';
 
 /** Kinds of services that others speak of by their kind ("the database") and not by name, with the products of each. */
 const KINDS: Record<string, { spokenOf: RegExp; products: RegExp }> = {
@@ -68,6 +67,6 @@ export function kindResolver(told: readonly KindSigns[]): (text: string) => Node
 /** A name or a banner without the servers that are merely used: `kafka-consumer`, `Kafka Connect`, `starting with postgres://db/shop`. */
 function withoutUsedServers(sign: string): string {
   return sign.replace(/[^\s",]+(?: Connect\b)?/g, (word) =>
-    word.includes('://') || namesUser(word) ? '' : word,
+    word.includes('://') || isClientTool(word) ? '' : word,
   );
 }

@@ -1,4 +1,4 @@
-import type { KnownServer } from './known-servers.ts';
+import type { KnownServer } from './products.ts';
 
 /** One member, client or service of the system, under all the names by which it appears. */
 export interface Node {

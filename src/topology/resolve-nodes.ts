@@ -1,30 +1,24 @@
 import { cleanName } from '../safety/clean-text.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
-import { addCompanionAddresses } from './companions.ts';
-import { addCoreNames } from './core-names.ts';
-import { displayNames } from './display-names.ts';
-import { familyOf, workloadOf } from './family-of.ts';
-import { findFamilies, type KindsOf } from './find-families.ts';
-import { addFolderIds } from './folder-ids.ts';
-import { gatherMachines } from './gather-machines.ts';
-import { groupStreams, type HintedStream } from './group-streams.ts';
-import { nameJoinedLogs } from './name-joined-logs.ts';
+import {
+  addAddressesByElimination,
+  addCompanionAddresses,
+  addNumberedAddresses,
+  addServedAddresses,
+} from './address-inference.ts';
+import { addCoreNames, addFolderIds, addServiceNames, nameJoinedLogs } from './aliases.ts';
+import { clusterByTemplates, type TemplatesOf } from './clusters.ts';
+import { displayNames, underMachines } from './display-names.ts';
+import { groupByMachine, type StreamsByName, splitMachines } from './machines.ts';
+import { baseName, isPod, workloadOf } from './names.ts';
 import type { Node } from './node.ts';
 import { NodeDirectory } from './node-directory.ts';
-import { addNumberedAddresses } from './numbered-addresses.ts';
-import { ownNames } from './own-names.ts';
-import { partMachines, type Streams } from './part-machines.ts';
-import { addServedAddresses } from './served-addresses.ts';
-import { addServiceNames } from './service-names.ts';
-import { siteOf, sitesOf, withinSite } from './sites-of.ts';
-import { successivePods } from './successive-pods.ts';
-import { underMachines } from './under-machines.ts';
-import { addUnheardByName } from './unheard-by-name.ts';
-import { addUnheardMembers } from './unheard-members.ts';
-import { addUnspokenAddresses } from './unspoken-addresses.ts';
+import { siteOf, sitesOf, withinSite } from './sites.ts';
+import { groupStreams, type HintedStream, ownNames } from './streams.ts';
+import { addUnloggedById, addUnloggedByName } from './unlogged-nodes.ts';
 
-const CLEAR_SHARE = 0.7;
+const MIN_PAIR_SHARE = 0.7;
 
 /**
  * Finds out which streams and names are one node: records of one file under one name belong together; names a
@@ -34,17 +28,18 @@ const CLEAR_SHARE = 0.7;
  */
 export function resolveNodes(
   streams: readonly HintedStream[],
-  kindsOf: KindsOf = () => [],
-  troublesOf: (stream: string) => readonly string[] = () => [],
-  unwritten: readonly string[] = [],
+  templatesOf: TemplatesOf = () => [],
+  errorsOf: (stream: string) => readonly string[] = () => [],
+  emptyFiles: readonly string[] = [],
 ): NodeDirectory {
   const sites = sitesOf(streams);
-  const byName = sites.length === 0 ? byNames(streams, unwritten) : new Map(sites.flatMap(byNamesInSite));
-  const among = (some: Streams): Identified => identify(some, [...some.values()].flat(), kindsOf, troublesOf);
-  const named = identify(byName, streams, kindsOf, troublesOf);
-  const gathered = gatherMachines(named.members);
+  const byName = sites.length === 0 ? byNames(streams, emptyFiles) : new Map(sites.flatMap(byNamesInSite));
+  const among = (some: StreamsByName): Identified =>
+    identify(some, [...some.values()].flat(), templatesOf, errorsOf);
+  const named = identify(byName, streams, templatesOf, errorsOf);
+  const gathered = groupByMachine(named.members);
   const { directory, members } = gathered ? among(gathered) : named;
-  return partMachines(directory, members, (some) => among(some).directory);
+  return splitMachines(directory, members, (some) => among(some).directory);
 }
 
 interface Identified {
@@ -53,10 +48,10 @@ interface Identified {
 }
 
 function identify(
-  byName: Streams,
+  byName: StreamsByName,
   streams: readonly HintedStream[],
-  kindsOf: KindsOf,
-  troublesOf: (stream: string) => readonly string[],
+  templatesOf: TemplatesOf,
+  errorsOf: (stream: string) => readonly string[],
 ): Identified {
   const directory = new NodeDirectory();
   const members = addStreams(directory, byName);
@@ -66,36 +61,36 @@ function identify(
   addCoreNames(directory);
   addFolderIds(directory, members);
   addPairs(directory, streams);
-  addWordsBefore(directory, streams);
-  addNamedFellows(directory, streams);
-  addUnheardMembers(directory, members, pairsOf(streams));
-  const troubles = [...members.keys()].flatMap((observer) =>
-    [...new Set(observer.streams.flatMap(troublesOf))].map((text) => ({ observer, text })),
+  addPrefixedAddresses(directory, streams);
+  addPairedNodes(directory, streams);
+  addUnloggedById(directory, members, pairsOf(streams));
+  const errors = [...members.keys()].flatMap((observer) =>
+    [...new Set(observer.streams.flatMap(errorsOf))].map((text) => ({ observer, text })),
   );
-  const fellows = addUnheardByName(
+  const peers = addUnloggedByName(
     directory,
-    troubles,
+    errors,
     pairsOf(streams).map(([name]) => name),
   );
   // Once more, for the addresses of those that were just added.
   addPairs(directory, streams);
-  addWordsBefore(directory, streams);
+  addPrefixedAddresses(directory, streams);
   addServedAddresses(directory, members);
   // Among those who are named alike, then among all of one software.
-  addUnspokenAddresses(directory, members);
-  findFamilies([...members.keys()], kindsOf);
-  for (const [unheard, { cluster: family }] of fellows) unheard.cluster = family;
-  addUnspokenAddresses(directory, members);
+  addAddressesByElimination(directory, members);
+  clusterByTemplates([...members.keys()], templatesOf);
+  for (const [unlogged, { cluster }] of peers) unlogged.cluster = cluster;
+  addAddressesByElimination(directory, members);
   addNumberedAddresses(directory, streams);
   addCompanionAddresses(directory);
   for (const kind of ['before', 'pairs'] as const)
     for (const [name, address] of pairsOf(streams, kind))
-      if (isAddress(address)) directory.addBeside(name, address);
+      if (isAddress(address)) directory.addPair(name, address);
   return { directory, members };
 }
 
 /** Adds a node for each name that streams go by. */
-function addStreams(directory: NodeDirectory, byName: Streams): Map<Node, HintedStream[]> {
+function addStreams(directory: NodeDirectory, byName: StreamsByName): Map<Node, HintedStream[]> {
   const workloads = successivePods(byName);
   const members = new Map<Node, HintedStream[]>();
   const nameOf = (own: string): string => (workloads.has(workloadOf(own)) ? workloadOf(own) : own);
@@ -103,7 +98,7 @@ function addStreams(directory: NodeDirectory, byName: Streams): Map<Node, Hinted
     const list = named.flatMap(([, own]) => own);
     const keys = list.map(({ key }) => key);
     const node = directory.add(name, keys);
-    node.statusStreams = list.flatMap(({ key, isSpokenFor }) => (isSpokenFor ? key : []));
+    node.statusStreams = list.flatMap(({ key, isStatusStream }) => (isStatusStream ? key : []));
     const pods = workloads.get(name);
     if (pods) node.podsBeganMs = pods.map(({ firstMs }) => firstMs);
     for (const pod of pods ?? []) directory.addAlias(node, pod.name.toLowerCase());
@@ -114,11 +109,11 @@ function addStreams(directory: NodeDirectory, byName: Streams): Map<Node, Hinted
 
 function byNames(
   streams: readonly HintedStream[],
-  unwritten: readonly string[] = [],
+  emptyFiles: readonly string[] = [],
 ): Map<string, HintedStream[]> {
   const groups = groupStreams(streams.filter(({ carvedFrom }) => carvedFrom === undefined));
   const leads = groups.map((group) => group.lead);
-  const names = underMachines(leads, displayNames(leads, unwritten));
+  const names = underMachines(leads, displayNames(leads, emptyFiles));
   const byName = new Map<string, HintedStream[]>();
   for (const group of groups) {
     // A node is known by the name that answers show, so that a `nodes` filter accepts it.
@@ -143,18 +138,18 @@ function addOwnNames(directory: NodeDirectory, members: ReadonlyMap<Node, Hinted
       claims.set(name, (claims.get(name) ?? new Set<Node>()).add(node));
     for (const stream of streams) for (const port of stream.hints.ports) node.ports.add(port);
   }
-  const told = new Map(pairsOf([...members.values()].flat(), 'before'));
+  const paired = new Map(pairsOf([...members.values()].flat(), 'before'));
   for (const [name, nodes] of claims) {
     if (nodes.size > 1 && !isAddress(name)) continue;
     for (const node of nodes)
-      if (nodes.size === 1 || isItsOwn(name, told.get(node.name.toLowerCase())))
+      if (nodes.size === 1 || mayOwn(name, paired.get(node.name.toLowerCase())))
         directory.addAlias(node, name);
   }
 }
 
 /** Whether an address that several claim may be a node's: not where all name it beside another (it quotes a fellow's error). */
-function isItsOwn(address: string, told: string | undefined): boolean {
-  return told === undefined || told === address || !isAddress(told);
+function mayOwn(address: string, paired: string | undefined): boolean {
+  return paired === undefined || paired === address || !isAddress(paired);
 }
 
 function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before' = 'pairs'): [string, string][] {
@@ -162,31 +157,31 @@ function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before' = 'p
   for (const stream of streams) {
     for (const [pair, n] of stream.hints[kind]) totals.set(pair, (totals.get(pair) ?? 0) + n);
   }
-  return clearPairs(totals);
+  return consistentPairs(totals);
 }
 
 /**
  * Numbered or lettered names that no log bears, each told beside its own address (`cache-a (10.0.0.7:11211), cache-b
  * (..)`), are nodes that do not speak. Names as many as some members that lack addresses may be those members' own.
  */
-function addNamedFellows(directory: NodeDirectory, streams: readonly HintedStream[]): void {
-  const families = new Map<string, Map<string, string>>();
+function addPairedNodes(directory: NodeDirectory, streams: readonly HintedStream[]): void {
+  const clusters = new Map<string, Map<string, string>>();
   for (const [name, address] of pairsOf(streams)) {
-    const family = familyOf(name);
+    const cluster = baseName(name);
     const isFree = known(directory, name) === undefined && known(directory, address) === undefined;
-    if (family === name.toLowerCase() || !isAddress(address) || !isFree) continue;
-    families.set(family, (families.get(family) ?? new Map<string, string>()).set(address, name));
+    if (cluster === name.toLowerCase() || !isAddress(address) || !isFree) continue;
+    clusters.set(cluster, (clusters.get(cluster) ?? new Map<string, string>()).set(address, name));
   }
   const lacking = new Map<string, number>();
-  for (const { hosts, cluster: family } of directory.nodes)
-    if (hosts.size === 0) lacking.set(family, (lacking.get(family) ?? 0) + 1);
-  for (const [family, names] of families) {
+  for (const { hosts, cluster } of directory.nodes)
+    if (hosts.size === 0) lacking.set(cluster, (lacking.get(cluster) ?? 0) + 1);
+  for (const [cluster, names] of clusters) {
     if (names.size < 2 || [...lacking.values()].includes(names.size)) continue;
     for (const [address, name] of names) {
       // A mere number is no name to call a node by.
       const isNumber = name.startsWith('#');
-      const node = isNumber ? directory.atAddress(address, undefined) : directory.byHostName(name);
-      node.cluster = family;
+      const node = isNumber ? directory.atAddress(address, undefined) : directory.addHost(name);
+      node.cluster = cluster;
       directory.addAlias(node, isNumber ? name : address);
     }
   }
@@ -206,7 +201,7 @@ function addPairs(directory: NodeDirectory, streams: readonly HintedStream[]): v
 }
 
 /** A member whose own log gives no address has the one that its name always stands before, if that is no other's. */
-function addWordsBefore(directory: NodeDirectory, streams: readonly HintedStream[]): void {
+function addPrefixedAddresses(directory: NodeDirectory, streams: readonly HintedStream[]): void {
   const addresses = new Map<Node, Set<string>>();
   for (const [word, address] of pairsOf(streams, 'before')) {
     const node = directory.resolve(word) ?? directory.firstLabel(word);
@@ -222,7 +217,7 @@ function addWordsBefore(directory: NodeDirectory, streams: readonly HintedStream
 }
 
 /** Names that stand beside one address nearly always; a word that stands beside many is no name. */
-function clearPairs(totals: ReadonlyMap<string, number>): [string, string][] {
+function consistentPairs(totals: ReadonlyMap<string, number>): [string, string][] {
   const partners = new Map<string, Map<string, number>>();
   for (const [pair, n] of totals) {
     const [name = '', address = ''] = pair.split('\0');
@@ -232,7 +227,7 @@ function clearPairs(totals: ReadonlyMap<string, number>): [string, string][] {
   return [...partners].flatMap(([name, addresses]): [string, string][] => {
     const total = [...addresses.values()].reduce((sum, n) => sum + n, 0);
     const [best] = [...addresses].sort((a, b) => b[1] - a[1]);
-    return best && best[1] / total >= CLEAR_SHARE ? [[name, best[0]]] : [];
+    return best && best[1] / total >= MIN_PAIR_SHARE ? [[name, best[0]]] : [];
   });
 }
 
@@ -242,4 +237,38 @@ function known(directory: NodeDirectory, name: string): Node | undefined {
     return there.length === 1 ? there[0] : undefined;
   }
   return directory.resolve(name);
+}
+
+/** A pod, and when it wrote its first and its last record. */
+interface Pod {
+  name: string;
+  firstMs: number;
+  lastMs: number;
+}
+
+/** Times to the second, and clocks of two machines, may make a pod begin so long before the one before it ended. */
+const OVERLAP_MS = 1_000;
+
+/**
+ * The pods of workloads that ran one pod at a time: each took the place of the one before it, and all are lives of one node.
+ * @param streamsOf the streams of each name
+ * @returns name of a workload → its pods, in order
+ */
+export function successivePods(streamsOf: ReadonlyMap<string, readonly HintedStream[]>): Map<string, Pod[]> {
+  const pods = [...streamsOf]
+    .filter(([name]) => isPod(name) && !streamsOf.has(workloadOf(name)))
+    .map(([name, streams]) => ({
+      name,
+      firstMs: Math.min(...streams.map(({ facts }) => facts?.activity.firstMs ?? Number.POSITIVE_INFINITY)),
+      lastMs: Math.max(...streams.map(({ facts }) => facts?.activity.lastMs ?? Number.NEGATIVE_INFINITY)),
+    }))
+    .sort((a, b) => a.firstMs - b.firstMs);
+  const followEachOther = (own: readonly Pod[]): boolean =>
+    own.length > 1 &&
+    own.every(
+      ({ firstMs }, i) => Number.isFinite(firstMs) && firstMs >= (own[i - 1]?.lastMs ?? firstMs) - OVERLAP_MS,
+    );
+  return new Map(
+    [...groupBy(pods, ({ name }) => workloadOf(name))].filter(([, own]) => followEachOther(own)),
+  );
 }

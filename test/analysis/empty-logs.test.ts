@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { emptyLogs, tellEmpty } from '../../src/evidence/empty-logs.ts';
+import { emptyLogs, emptyLogWarnings } from '../../src/evidence/log-coverage.ts';
 
 const warned = (sizes: Record<string, number>): string | undefined =>
-  tellEmpty(emptyLogs(Object.entries(sizes).map(([name, bytes]) => ({ name, bytes }))))[0]?.split(':')[0];
+  emptyLogWarnings(emptyLogs(Object.entries(sizes).map(([name, bytes]) => ({ name, bytes }))))[0]?.split(
+    ':',
+  )[0];
 
 it.each([
   ['one file a node', { 'db1.log': 0, 'db2.log': 90 }, 'db1.log'],

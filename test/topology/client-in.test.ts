@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clientIn } from '../../src/topology/client-in.ts';
+import { clientIn } from '../../src/topology/mentions.ts';
 
 it.each([
   'Mar 11 10:15:24 lb1 haproxy[56]: 10.0.0.9:59358 [11/Mar/2024:10:15:24.225] redis redis/<NOSRV> -1/-1/0 0 SC',

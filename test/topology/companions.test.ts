@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addCompanionAddresses } from '../../src/topology/companions.ts';
+import { addCompanionAddresses } from '../../src/topology/address-inference.ts';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
 
 const HOST = '10.0.0.1';

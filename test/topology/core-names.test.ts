@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { addCoreNames } from '../../src/topology/core-names.ts';
+import { addCoreNames } from '../../src/topology/aliases.ts';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
 
 function resolve(word: string, names: readonly string[]): string | undefined {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { findFamilies } from '../../src/topology/find-families.ts';
+import { clusterByTemplates } from '../../src/topology/clusters.ts';
 import { nodeOf } from '../synthetic/observations.ts';
 
 /** The family of each node, given the kinds of its records. */
 function familiesOf(kinds: Record<string, number[]>): string[] {
   const nodes = Object.keys(kinds).map(nodeOf);
-  findFamilies(nodes, (log) => kinds[log.replace('.log', '')] ?? []);
+  clusterByTemplates(nodes, (log) => kinds[log.replace('.log', '')] ?? []);
   return nodes.map(({ cluster: family }) => family);
 }
 

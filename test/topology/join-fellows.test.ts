@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { joinFellows } from '../../src/topology/join-fellows.ts';
+import { mergeListedPeers } from '../../src/topology/clusters.ts';
 import type { Node } from '../../src/topology/node.ts';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
 
@@ -8,8 +8,8 @@ function families(signal: string, observer: string, named: readonly string[]): s
   const nodes = new Map<string, Node>(
     ['oslo', 'rome', 'cairo', 'billing'].map((name) => [name, directory.add(name, [`${name}.log`])]),
   );
-  const node = (name: string): Node => nodes.get(name) ?? directory.byHostName(name);
-  joinFellows(directory.nodes, [{ signal, observer: node(observer), named: named.map(node) }]);
+  const node = (name: string): Node => nodes.get(name) ?? directory.addHost(name);
+  mergeListedPeers(directory.nodes, [{ signal, observer: node(observer), named: named.map(node) }]);
   return directory.nodes.map(({ cluster: family }) => family);
 }
 

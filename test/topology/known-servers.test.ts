@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { serverCalled } from '../../src/topology/known-servers.ts';
+import { serverNamed } from '../../src/topology/products.ts';
 
 it.each([
   ['postgresql@15-main.service', 'postgres'],
@@ -9,9 +9,9 @@ it.each([
   ['kafka/logs/zookeeper-gc.log', 'zookeeper'],
   ['clickhouse-keeper', 'keeper'],
   ['Apache Kafka', 'kafka'],
-])('knows %s for %s', (name, server) => expect(serverCalled(name)?.name).toBe(server));
+])('knows %s for %s', (name, server) => expect(serverNamed(name)?.name).toBe(server));
 
 it.each(['etcdctl', 'redis-cli', 'kafka-consumer.log', 'postgres_exporter', 'mongodump', 'myetcd', 'syslog'])(
   'knows %s for no server',
-  (name) => expect(serverCalled(name)).toBeUndefined(),
+  (name) => expect(serverNamed(name)).toBeUndefined(),
 );

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { newIdentityHints, readIdentityHints } from '../../src/topology/identity-hints.ts';
-import { ownAddressesIn } from '../../src/topology/own-addresses.ts';
+import { newIdentityHints, ownAddressesIn, readIdentityHints } from '../../src/topology/identity-hints.ts';
 import { resolveNodes } from '../../src/topology/resolve-nodes.ts';
 
 const ENDS = '<0.1086.0> (10.0.0.9:40116 -> 10.0.0.1:5672)';

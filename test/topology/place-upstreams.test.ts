@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { assignUpstreams } from '../../src/topology/call-targets.ts';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
-import { placeUpstreams } from '../../src/topology/place-upstreams.ts';
 
 const REQUESTS = Array.from({ length: 20 }, (_, n) => n);
 const idOf = (n: number): string => `request_id=c0ffee00ab${n}`;
@@ -12,7 +12,7 @@ function ownerWith(logs: Record<string, (n: number) => boolean>): string | undef
   const lines = new Map([[directory.add('edge', ['edge']), sent]]);
   for (const [name, has] of Object.entries(logs))
     lines.set(directory.add(name, [name]), REQUESTS.filter(has).map(idOf));
-  placeUpstreams(directory, lines);
+  assignUpstreams(directory, lines);
   return directory.resolve('10.0.0.6')?.name;
 }
 const isEven = (n: number): boolean => n % 2 === 0;

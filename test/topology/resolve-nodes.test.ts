@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { HintedStream } from '../../src/topology/group-streams.ts';
 import { newIdentityHints, readIdentityHints } from '../../src/topology/identity-hints.ts';
 import { resolveNodes } from '../../src/topology/resolve-nodes.ts';
+import type { HintedStream } from '../../src/topology/streams.ts';
 
 function stream(source: string, lines: readonly string[], rawNode?: string, records = 100): HintedStream {
   const hints = newIdentityHints();
@@ -350,10 +350,10 @@ describe('resolveNodes', () => {
       ]),
     ]);
     const called = directory.atAddress('10.1.0.7', 8300);
-    expect(directory.byHostName('depot-7')).toBe(called);
+    expect(directory.addHost('depot-7')).toBe(called);
     expect(called.name).toBe('depot-7');
-    expect(directory.atAddress('10.1.0.3', undefined)).toBe(directory.byHostName('mill-3'));
-    expect(directory.byHostName('depot-8')).not.toBe(called);
+    expect(directory.atAddress('10.1.0.3', undefined)).toBe(directory.addHost('mill-3'));
+    expect(directory.addHost('depot-8')).not.toBe(called);
   });
 
   it('knows a member by the address at which it tells of its own role', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { serverThatWrote } from '../../src/topology/server-that-wrote.ts';
+import { serverBySignature } from '../../src/topology/products.ts';
 import { evidenceOf } from '../synthetic/diagnose-logs.ts';
 import { log4j, mysql } from '../synthetic/write-log.ts';
 
@@ -40,12 +40,14 @@ describe('serverThatWrote', () => {
       'INFO agent.client: calling the model',
     ],
   ])('tells %s by its own record, and not by that of another program', (server, own, other) => {
-    expect(serverThatWrote([own])).toBe(server);
-    expect(serverThatWrote([other])).toBeUndefined();
+    expect(serverBySignature([own])).toBe(server);
+    expect(serverBySignature([other])).toBeUndefined();
   });
 
   it('takes an application with an embedded server for none', () =>
-    expect(serverThatWrote(['[myid:1] - INFO Notification', 'order placed', 'order paid'])).toBeUndefined());
+    expect(
+      serverBySignature(['[myid:1] - INFO Notification', 'order placed', 'order paid']),
+    ).toBeUndefined());
 });
 
 describe('logs without a start', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { familyOf } from '../../src/topology/family-of.ts';
+import { addServiceNames } from '../../src/topology/aliases.ts';
+import { baseName } from '../../src/topology/names.ts';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
-import { addServiceNames } from '../../src/topology/service-names.ts';
 
 function directoryOf(...names: string[]): NodeDirectory {
   const directory = new NodeDirectory();
@@ -41,11 +41,11 @@ describe('a service name', () => {
 
 describe('familyOf', () => {
   it('makes one family of pods and of members numbered before their pods’ parts', () => {
-    expect(familyOf('web-7f9c8d6b5-x2k4q')).toBe(familyOf('web-7f9c8d6b5-b8w9z'));
-    expect(familyOf('redis1-7f9c8d6b5-x2k4q')).toBe(familyOf('redis2-5d4f9c7b8-b8w9z'));
+    expect(baseName('web-7f9c8d6b5-x2k4q')).toBe(baseName('web-7f9c8d6b5-b8w9z'));
+    expect(baseName('redis1-7f9c8d6b5-x2k4q')).toBe(baseName('redis2-5d4f9c7b8-b8w9z'));
   });
 
   it('keeps services apart', () => {
-    expect(familyOf('web-7f9c8d6b5-x2k4q')).not.toBe(familyOf('orders-7f9c8d6b5-x2k4q'));
+    expect(baseName('web-7f9c8d6b5-x2k4q')).not.toBe(baseName('orders-7f9c8d6b5-x2k4q'));
   });
 });

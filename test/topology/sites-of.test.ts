@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { selectNodes } from '../../src/analysis/select-nodes.ts';
-import type { HintedStream } from '../../src/topology/group-streams.ts';
 import { newIdentityHints, readIdentityHints } from '../../src/topology/identity-hints.ts';
 import { resolveNodes } from '../../src/topology/resolve-nodes.ts';
-import { sitesOf } from '../../src/topology/sites-of.ts';
+import { sitesOf } from '../../src/topology/sites.ts';
+import type { HintedStream } from '../../src/topology/streams.ts';
 import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, service } from '../synthetic/write-log.ts';
 

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { addressesIn } from '../../src/topology/address.ts';
-import { newIdentityHints, readIdentityHints } from '../../src/topology/identity-hints.ts';
+import { newIdentityHints, pairByPort, readIdentityHints } from '../../src/topology/identity-hints.ts';
 import { resolveNodes } from '../../src/topology/resolve-nodes.ts';
-import { peerToldTwice } from '../../src/topology/told-endpoints.ts';
 
-const told = (line: string) => peerToldTwice(line, addressesIn(line));
+const told = (line: string) => pairByPort(line, addressesIn(line));
 
 describe('a peer that a line names by its host name and by its address', () => {
   it.each([

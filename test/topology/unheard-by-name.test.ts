@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
-import { addUnheardByName } from '../../src/topology/unheard-by-name.ts';
+import { addUnloggedByName } from '../../src/topology/unlogged-nodes.ts';
 
 /** The directory of some logs after the first of them has said some lines. */
 function told(logs: readonly string[], ...texts: string[]): NodeDirectory {
   const directory = new NodeDirectory();
   const [observer] = logs.map((name) => directory.add(name, [`${name}.log`]));
-  addUnheardByName(directory, observer ? texts.map((text) => ({ observer, text })) : []);
+  addUnloggedByName(directory, observer ? texts.map((text) => ({ observer, text })) : []);
   return directory;
 }
 const unheard = (logs: readonly string[], ...texts: string[]): string[] =>
@@ -34,7 +34,7 @@ describe('a node without a log', () => {
     if (first === undefined || third === undefined) throw new Error('two nodes were added');
     directory.addAlias(first, '#1');
     directory.addAlias(third, '#3');
-    addUnheardByName(directory, [{ observer: first, text: 'kafka2:9092 is gone' }]);
+    addUnloggedByName(directory, [{ observer: first, text: 'kafka2:9092 is gone' }]);
     expect(directory.resolve('2')?.name).toBe('kafka2');
     expect(told(['kafka1', 'kafka3'], 'kafka2:9092 is gone').resolve('2')).toBeUndefined();
   });

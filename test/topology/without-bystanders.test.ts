@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withoutBystanders } from '../../src/topology/without-bystanders.ts';
+import { stripIncidentalNames } from '../../src/topology/mentions.ts';
 
 describe('the names in a record', () => {
   it.each([
@@ -25,8 +25,8 @@ describe('the names in a record', () => {
       '10.0.0.9',
     ],
   ])('lose %s, and keep who is meant', (_, text, bystander) => {
-    expect(withoutBystanders(text)).not.toContain(bystander);
-    expect(withoutBystanders(text)).toContain('db2');
+    expect(stripIncidentalNames(text)).not.toContain(bystander);
+    expect(stripIncidentalNames(text)).toContain('db2');
   });
 
   it.each([
@@ -38,5 +38,5 @@ describe('the names in a record', () => {
     'view(6aa46c64-9b4f) changed',
     'dial tcp 10.96.0.10:53: connection refused',
     '"msg":"rejected connection","remote_ip":"10.0.0.9",',
-  ])('all stay in: %s', (text) => expect(withoutBystanders(text)).toBe(text));
+  ])('all stay in: %s', (text) => expect(stripIncidentalNames(text)).toBe(text));
 });

@@ -1,7 +1,7 @@
 import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
 import type { ClusterEvidence, NodeFact } from '../../evidence/evidence.ts';
-import { stateFacts } from '../../evidence/state-facts.ts';
-import { writerOf } from '../../evidence/writer-of.ts';
+import { nodeFacts } from '../../evidence/node-facts.ts';
+import { writerOf } from '../../evidence/record-source.ts';
 import type { Fact } from '../../facts/fact.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -122,7 +122,7 @@ function sharpened(input: ClusterEvidence, closeUps: readonly CloseUp[]): Cluste
   let { facts } = input;
   for (const { collectors, fromMs, toMs } of closeUps) {
     const lasting = facts.filter(({ startMs, endMs }) => startMs < fromMs || endMs > toMs);
-    const sharp = stateFacts(collectors, fromMs, toMs).filter(
+    const sharp = nodeFacts(collectors, fromMs, toMs).filter(
       (fact) =>
         BLURRED.has(fact.kind) &&
         (fact.kind === 'growth' || fact.startMs >= fromMs + CALM_MS) &&

@@ -4,8 +4,7 @@ import type { LogScan } from '../../scan/log-scan.ts';
 import type { StreamScan } from '../../scan/stream-scan.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/collections.ts';
-import { groupStreams } from '../../topology/group-streams.ts';
-import { continuations, sharedNames } from '../../topology/shared-names.ts';
+import { continuations, groupStreams, sharedNames } from '../../topology/streams.ts';
 
 /** Files that are closer in time than this follow each other directly. */
 const MIN_UNCOVERED_MS = 1_000;

@@ -16,8 +16,8 @@ export function sinceLogsBegin(pieces: readonly LogFile[], { streams }: LogScan)
   return pieces.map((file) => {
     if (!isStatusReport(file)) return file;
     const firstMs = [...streams.values()].reduce(
-      (least, { isSpokenFor, facts }) =>
-        isSpokenFor ? least : Math.min(least, facts.activity.firstMs ?? least),
+      (least, { isStatusStream, facts }) =>
+        isStatusStream ? least : Math.min(least, facts.activity.firstMs ?? least),
       Number.POSITIVE_INFINITY,
     );
     return Number.isFinite(firstMs) ? { ...file, sinceMs: firstMs - LEAD_MS } : file;

@@ -1,4 +1,4 @@
-import { sourceOf } from '../../evidence/source-of.ts';
+import { sourceOf } from '../../evidence/record-source.ts';
 import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import { readEvents } from '../../logs/read-events.ts';

@@ -4,9 +4,9 @@ import { TIMED_OUT } from '../../evidence/signal-groups.ts';
 import { LONG_TIMEOUT_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS } from '../../evidence/time.ts';
 import { distinct, maxBy } from '../../statistics/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { protocolCalledIn } from '../../topology/client-libraries.ts';
-import { familyOf } from '../../topology/family-of.ts';
+import { baseName } from '../../topology/names.ts';
 import { arePeers, hasOwnLog } from '../../topology/node.ts';
+import { protocolCalledIn } from '../../topology/products.ts';
 import { type Candidate, citeAll, citeFact, citeLine, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
   calleeOrObserver,
@@ -120,8 +120,8 @@ function shareOf({ fact }: Failure): number {
 function cascadingFailure(timeline: ClusterTimeline, group: readonly Failure[]): Candidate | undefined {
   const source = sourceOf(timeline, group);
   if (source === undefined) return undefined;
-  const service = familyOf(source.suspect.name);
-  const own = deepestSymptoms(timeline, group).filter(({ suspect }) => familyOf(suspect.name) === service);
+  const service = baseName(source.suspect.name);
+  const own = deepestSymptoms(timeline, group).filter(({ suspect }) => baseName(suspect.name) === service);
   const culprits = suspectsOf(own);
   const period = spanOf(own);
   // The access logs of the tiers above show the same requests.
@@ -180,7 +180,7 @@ function silentCallees(timeline: ClusterTimeline): Candidate[] {
       const matching = silences.filter((silence) => isSilentDuring(silence, timeouts));
       // The services that it calls later are silent too, because they get no calls.
       const first = timeline.callGraph.get(caller)?.find((one) => matching.some(({ node }) => node === one));
-      const own = matching.filter(({ node }) => first && familyOf(node.name) === familyOf(first.name));
+      const own = matching.filter(({ node }) => first && baseName(node.name) === baseName(first.name));
       if (own.length === 0) return [];
       const period = {
         startMs: Math.max(...own.map(({ startMs }) => startMs)),

@@ -6,7 +6,7 @@ import { isBareDuration, isWaitName } from '../../facts/field-role.ts';
 import { maxBy } from '../../statistics/collections.ts';
 import { lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { familyOf } from '../../topology/family-of.ts';
+import { baseName } from '../../topology/names.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
@@ -162,7 +162,7 @@ function sourceOf(timeline: ClusterTimeline, group: readonly Slowness[]): Slowne
 }
 
 function isOfSameService(a: Slowness, b: Slowness): boolean {
-  return a.kind === b.kind && familyOf(a.suspect.name) === familyOf(b.suspect.name);
+  return a.kind === b.kind && baseName(a.suspect.name) === baseName(b.suspect.name);
 }
 
 /** Comparable only between symptoms of one kind. */

@@ -3,8 +3,8 @@ import { overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { upstreamsOf } from '../../timeline/dependencies.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { serviceCalled } from '../../topology/names.ts';
 import { listNames, type Node } from '../../topology/node.ts';
-import { serviceCalled } from '../../topology/service-called.ts';
 import { type Candidate, citeFact, type Detector, type MessageData, WEIGHT } from '../detector.ts';
 import {
   type AccessFact,

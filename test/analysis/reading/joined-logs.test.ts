@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { JoinedLogs } from '../../../src/analysis/reading/joined-logs.ts';
-import { sourceOf } from '../../../src/evidence/source-of.ts';
+import { sourceOf } from '../../../src/evidence/record-source.ts';
 import { CRASH } from '../../synthetic/incidents.ts';
 import { analyseFiles } from './analyse-files.ts';
 

@@ -1,0 +1,93 @@
+import { crossStreamFacts } from '../facts/compare-streams.ts';
+import { dropSharedCounts } from '../facts/drop-shared-counts.ts';
+import type { FactCollector } from '../facts/fact-collector.ts';
+import { isSharedCounter } from '../facts/is-shared-counter.ts';
+import { nestedCalls } from '../facts/requests/nested-calls.ts';
+import type { RequestLog } from '../facts/requests/request-log.ts';
+import type { Span } from '../facts/requests/request-spans.ts';
+import { isProblem } from '../logs/is-problem.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { baseName, instancesCalled } from '../topology/names.ts';
+import type { Node } from '../topology/node.ts';
+import type { NodeFact } from './evidence.ts';
+
+/** What the records of each node show between two times, and those of several together. */
+export function nodeFacts(
+  collectors: ReadonlyMap<Node, FactCollector>,
+  startMs: number,
+  endMs: number,
+): NodeFact[] {
+  const all = [...collectors.values()];
+  dropSharedCounts(all);
+  const byName = new Map([...collectors.keys()].map((node) => [node.name, node]));
+  const single = [...collectors].flatMap(([node, collector]) =>
+    collector
+      .facts({ startMs, endMs })
+      .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
+      .map((fact) => ({ ...fact, node })),
+  );
+  const crossed = crossStreamFacts(all, baseName).flatMap((fact) => {
+    const node = byName.get(fact.stream);
+    return node ? [{ ...fact, node }] : [];
+  });
+  return [...single, ...crossed];
+}
+
+/**
+ * Whom each node calls, by the logs of requests: all instances of the services whose requests lie within its own, in the order
+ * of its calls, and of those that it names as a client or as a proxy.
+ */
+export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>): Map<Node, Node[]> {
+  const nodes = [...written.keys()];
+  const services = [...groupBy(nodes, ({ name }) => baseName(name)).values()];
+  const logsOf = (service: readonly Node[]): RequestLog[] =>
+    service.flatMap((node) => written.get(node)?.requests ?? []);
+  const sampled = services
+    .map((service) => [service, spansOf(logsOf(service))] as const)
+    .filter(([, spans]) => spans.size > 0);
+  const nested = nestedCalls(new Map(sampled));
+  return new Map(
+    services.flatMap((service) => {
+      const names = new Set(logsOf(service).flatMap((log) => log.services()));
+      const named = [...names].flatMap((name) => instancesCalled(name, nodes));
+      const callees = new Set([...(nested.get(service) ?? []).flat(), ...named]);
+      for (const node of service) callees.delete(node);
+      return callees.size === 0 ? [] : service.map((node): [Node, Node[]] => [node, [...callees]]);
+    }),
+  );
+}
+
+function spansOf(logs: readonly RequestLog[]): Map<number, Span[]> {
+  const all = new Map<number, Span[]>();
+  for (const { spans } of logs)
+    for (const [id, own] of spans.byId) all.set(id, [...(all.get(id) ?? []), ...own]);
+  return all;
+}
+
+const MIN_RECORDS = 10;
+/** A client may write nothing but `ok=10 failed=0`. */
+const MIN_TEMPLATES = 3;
+/** A banner, or what a runtime prints, has no level and stays in a log at any. */
+const MAX_LEVELLESS_SHARE = 0.25;
+/** What people give to `grep -i`. It is not sought before the message: `failover` may be the name of the program. */
+const GREP_TERMS = /error|warn|fail|fatal|exception|panic|crit/i;
+
+/** Whether somebody has kept only the trouble of what these nodes wrote: by the level of records, or by their words. */
+export function hasOnlyErrors(nodes: readonly FactCollector[]): boolean {
+  const count = (of: (node: FactCollector) => number): number =>
+    nodes.reduce((sum, node) => sum + of(node), 0);
+  const records = count(({ activity }) => activity.total);
+  if (records < MIN_RECORDS) return false;
+  const problems = count(({ activity }) => activity.warnings + activity.errors);
+  const levelless = count(({ activity }) => activity.levelless);
+  const isByLevel = problems + levelless === records && levelless <= records * MAX_LEVELLESS_SHARE;
+  return isByLevel || (nodes.some(({ kinds }) => kinds.size >= MIN_TEMPLATES) && nodes.every(looksGrepped));
+}
+
+function looksGrepped({ kinds }: FactCollector): boolean {
+  return [...kinds.values()].every(
+    ({ level, kept }) =>
+      isProblem(level) ||
+      kept.every(({ event }) => GREP_TERMS.test(event.message + JSON.stringify(event.fields ?? ''))),
+  );
+}

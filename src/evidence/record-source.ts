@@ -1,0 +1,40 @@
+import { posix } from 'node:path';
+import type { LogEvent, LogFile } from '../logs/event.ts';
+import { readRotation } from '../logs/files/rotation.ts';
+import { carvedKey } from '../scan/stream-table.ts';
+import type { Node } from '../topology/node.ts';
+import type { NodeDirectory } from '../topology/node-directory.ts';
+import { serverNamed } from '../topology/products.ts';
+
+const EXTENSION = /(?=\.[^./]*$|$)/;
+
+/**
+ * The log that a record of a file belongs to: `app.log`, or `app(2).log` for the second one of several in it. A file that
+ * tells where its records were gathered from stands for a folder that holds those logs: `host1/var/log/app.log`.
+ */
+export function sourceOf(
+  { name, source = name, joins }: LogFile,
+  { line, origin }: Pick<LogEvent, 'line' | 'origin'>,
+): string {
+  if (origin !== undefined) return posix.join(source.slice(0, source.search(EXTENSION)), rotatedPath(origin));
+  if (joins === undefined) return source;
+  const log = 1 + joins.filter((join) => join <= line).length;
+  return source.replace(EXTENSION, `(${log})`);
+}
+
+/** `app.log#app.log.1`: a rotated piece is its node's, and a log apart, since a shell lists the older piece last. */
+function rotatedPath(origin: string): string {
+  const path = posix.join('/', origin);
+  const { source } = readRotation(path, () => false);
+  return source === path ? path : `${source}${source.includes('#') ? '.' : '#'}${posix.basename(path)}`;
+}
+
+/** The node that wrote a record of a file. */
+export function writerOf(directory: NodeDirectory, file: LogFile, event: LogEvent): Node | undefined {
+  const source = sourceOf(file, event);
+  const named = `${source}\0${event.node}`;
+  const key = directory.ofStream(named) ? named : source;
+  const node = directory.ofStream(key);
+  const server = node?.colocated && event.program !== undefined ? serverNamed(event.program) : undefined;
+  return (server && directory.ofStream(carvedKey(key, server.name))) ?? node;
+}

@@ -1,0 +1,104 @@
+import { matchesIn } from '../logs/matches-in.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { hostOf, isAddress } from './address.ts';
+import { clientIn, withoutWord } from './mentions.ts';
+import type { Node } from './node.ts';
+import type { NodeDirectory } from './node-directory.ts';
+
+/** A line of one stream that may name others. */
+export interface ObservedLine {
+  observer: Node;
+  text: string;
+}
+
+const MIN_VOTES = 2;
+const MIN_VOTE_SHARE = 0.8;
+
+/**
+ * Finds whose an address is that no log claims: lines that name exactly one known node and exactly that one unknown
+ * address (`payment: connect ECONNREFUSED 10.0.0.4:8080`) agree on it. Nodes that have an address already are left out, and those that
+ * speak of the address as another's.
+ */
+export function assignAddressesByMention(directory: NodeDirectory, lines: Iterable<ObservedLine>): void {
+  const votes = new Map<Node, Map<Node, number>>();
+  const mentionedBy = new Map<Node, Set<Node>>();
+  for (const { observer, text } of lines) {
+    // Who asked is named beside whom the answer came from, and is not that one.
+    const client = clientIn(text);
+    const rest = client === undefined ? text : withoutWord(text, client);
+    const named = directory.mentionedIn(rest, observer).filter((node) => node !== observer);
+    const addresses = named.filter(isBareAddress);
+    const known = named.filter((node) => !isBareAddress(node));
+    for (const address of addresses)
+      mentionedBy.set(address, (mentionedBy.get(address) ?? new Set<Node>()).add(observer));
+    const [address] = addresses;
+    const [node] = known;
+    if (addresses.length !== 1 || known.length !== 1 || !address || !node || node.hosts.size > 0) continue;
+    const tally = votes.get(address) ?? new Map<Node, number>();
+    votes.set(address, tally.set(node, (tally.get(node) ?? 0) + 1));
+  }
+  for (const [address, tally] of votes) {
+    const possible = [...tally].filter(([node]) => !mentionedBy.get(address)?.has(node));
+    const total = possible.reduce((sum, [, n]) => sum + n, 0);
+    const [best] = possible.sort((a, b) => b[1] - a[1]);
+    if (best && best[1] >= MIN_VOTES && best[1] / total >= MIN_VOTE_SHARE) directory.merge(address, best[0]);
+  }
+}
+
+function isBareAddress({ name, streams }: Node): boolean {
+  return streams.length === 0 && isAddress(hostOf(name));
+}
+
+/** Ids of requests and traces: long enough not to meet by chance. */
+const REQUEST_ID = /(?<![\w-])(?=[\d-]{0,35}[a-f])[\da-f][\da-f-]{9,35}(?![\w-])/g;
+const MIN_REQUESTS = 4;
+/** A request that was tried at two upstreams stands in the logs of both. */
+const MIN_REQUEST_SHARE = 0.9;
+
+/**
+ * Finds whose the addresses are that a proxy spreads requests over: that of the one node which logs the ids of the requests
+ * sent there, and not of those sent elsewhere. `linesOf`: some lines of each node, of about the same time.
+ */
+export function assignUpstreams(
+  directory: NodeDirectory,
+  linesByNode: ReadonlyMap<Node, readonly string[]>,
+): void {
+  const sentTo = new Map<string, Node>();
+  for (const [proxy, lines] of linesByNode) {
+    for (const line of lines) {
+      const upstream = directory.upstreamIn(line, proxy);
+      if (upstream !== undefined) for (const id of line.match(REQUEST_ID) ?? []) sentTo.set(id, upstream);
+    }
+  }
+  const upstreams = new Set(sentTo.values());
+  if (upstreams.size < 2) return;
+  const served = [...linesByNode].map(([node, lines]) => {
+    const ids = new Set(lines.flatMap((line) => line.match(REQUEST_ID) ?? []));
+    return { node, at: [...ids].flatMap((id) => sentTo.get(id) ?? []) };
+  });
+  for (const address of [...upstreams].filter(({ streams }) => streams.length === 0)) {
+    const [only, ...more] = served.filter(
+      ({ at }) =>
+        at.filter((each) => each === address).length >= Math.max(MIN_REQUESTS, at.length * MIN_REQUEST_SHARE),
+    );
+    if (only?.node.hosts.size === 0 && more.length === 0) directory.merge(address, only.node);
+  }
+}
+
+const PORT = /(?:[\w\]]:|port[= ])(\d{4,5})(?!\d)/g;
+
+/** Notes of each client and proxy which of the servers that share machines it calls: the one whose ports it names most. */
+export function assignCalledServers(nodes: readonly Node[], lines: Iterable<ObservedLine>): void {
+  const colocated = nodes.filter((node) => node.colocated && node.server?.role !== 'proxy');
+  if (colocated.length === 0) return;
+  const callers = [...lines].filter(
+    ({ observer: { server, colocated } }) => server?.role === 'proxy' || (server ?? colocated) === undefined,
+  );
+  for (const [caller, own] of groupBy(callers, ({ observer }) => observer)) {
+    const called = own
+      .flatMap(({ text }) => matchesIn(text, PORT))
+      .flatMap(([, port]) => colocated.find(({ ports }) => ports.has(Number(port)))?.server ?? []);
+    const [top] = [...groupBy(called, (server) => server)].sort(([, a], [, b]) => b.length - a.length);
+    if (top) [caller.calls] = top;
+  }
+}

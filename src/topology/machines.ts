@@ -1,0 +1,255 @@
+import { groupBy } from '../statistics/collections.ts';
+import { isAddress } from './address.ts';
+import { baseName, isOpaqueId } from './names.ts';
+import type { Node } from './node.ts';
+import { NodeDirectory } from './node-directory.ts';
+import { KNOWN_SERVERS, type KnownServer, serverNamed } from './products.ts';
+import type { HintedStream } from './streams.ts';
+
+const PROGRAM = '[a-z]{3,20}(?:[-_](?:server|sentinel|keeper|access|error))?';
+/** `db1-etcd`; `etcd-db1` and `etcd/db1`. */
+const NAME_LAYOUTS = [
+  new RegExp(`^(?<host>.{2,80}?)[-_./](?<program>${PROGRAM})$`, 'i'),
+  new RegExp(`^(?<program>${PROGRAM})[-_./](?<host>.{2,80})$`, 'i'),
+];
+const MACHINE_LOG = /^(?:syslog|journal|messages|kern|kernel|auth|cron)$/i;
+
+/** The logs of a node whose name may be that of a host and one of its programs. */
+interface ProgramLogs {
+  node: Node;
+  streams: readonly HintedStream[];
+  host: string;
+  program: string;
+}
+
+/**
+ * The streams by machine, where logs are called after a host and one of its programs (`db1-etcd.log`, `etcd/db1.log`);
+ * undefined where no host is known to have several.
+ */
+export function groupByMachine(
+  members: ReadonlyMap<Node, readonly HintedStream[]>,
+): StreamsByName | undefined {
+  for (const layout of NAME_LAYOUTS) {
+    const all = [...members].map(([node, streams]): ProgramLogs => {
+      const { host = node.name, program = '' } = layout.exec(node.name)?.groups ?? {};
+      return { node, streams, host, program };
+    });
+    const machines = [...groupBy(all, ({ host }) => host).values()].filter(hasSeveralPrograms);
+    if (areMachines(machines)) return byMachine(all, machines.flat());
+  }
+  return undefined;
+}
+
+/** Whether a known server stands beside another, or beside the log of a machine. */
+function hasSeveralPrograms(logs: readonly ProgramLogs[]): boolean {
+  const servers = new Set(logs.flatMap(({ program }) => serverNamed(program) ?? []));
+  return servers.size > (logs.some(({ program }) => MACHINE_LOG.test(program)) ? 0 : 1);
+}
+
+/**
+ * Containers are called alike too (`shop-redis`, `shop-etcd`; `redis-01`, `etcd-01`). No two logs of a machine may tell
+ * different addresses, and something must speak for it: one address, what records call their host, hosts that are numbered.
+ */
+function areMachines(machines: readonly ProgramLogs[][]): boolean {
+  const agree = machines.flatMap((logs) => {
+    const [first, ...others] = logs.filter(({ node }) => node.hosts.size > 0);
+    return others.map(({ node }) => [...node.hosts].some((host) => first?.node.hosts.has(host)));
+  });
+  const logsHostName = ({ streams, host }: ProgramLogs): boolean =>
+    streams.some(({ rawNode }) => rawNode === host);
+  const baseNames = machines.map(([first]) => baseName(first?.host ?? '')).filter((base) => base !== '');
+  return (
+    !agree.includes(false) &&
+    (agree.length > 0 || machines.flat().some(logsHostName) || new Set(baseNames).size < baseNames.length)
+  );
+}
+
+function byMachine(all: readonly ProgramLogs[], colocated: readonly ProgramLogs[]): StreamsByName {
+  const servers = new Map<string, KnownServer>();
+  for (const { program } of colocated)
+    if (program !== '' && !MACHINE_LOG.test(program))
+      servers.set(program, serverNamed(program) ?? customServer(program));
+  const gathered = new Map<string, HintedStream[]>();
+  for (const logs of all) {
+    const { node, streams, host, program } = logs;
+    const server = servers.get(program);
+    const name = server || colocated.includes(logs) ? host : node.name;
+    const own = server ? streams.map((one) => ({ ...one, server, calledAs: node.name })) : streams;
+    gathered.set(name, [...(gathered.get(name) ?? []), ...own]);
+  }
+  return gathered;
+}
+
+/** A service of the house. `name`: letters, and at most one hyphen or underscore. */
+function customServer(name: string): KnownServer {
+  return { name, called: new RegExp(`^${name}`, 'i'), ports: [], role: undefined };
+}
+
+/** The streams of each node, by its name. */
+export type StreamsByName = ReadonlyMap<string, readonly HintedStream[]>;
+
+const NUMERIC_ID = /^#\d/;
+
+/**
+ * A directory in which each of several servers that share a machine is a node of its own (`etcd@db1`, `postgres@db1`); the
+ * same one where no machine has several. As one node, the server that runs would hide the one that stands still, and the
+ * leaders of two clusters would make a split brain. `identify`: finds out who is who among the members of one software.
+ */
+export function splitMachines(
+  machines: NodeDirectory,
+  members: ReadonlyMap<Node, readonly HintedStream[]>,
+  identify: (streams: StreamsByName) => NodeDirectory,
+): NodeDirectory {
+  const serversByMachine = new Map(
+    [...members].map(([machine, streams]) => [machine, hostedServers(machine, streams)]),
+  );
+  const shared = [...serversByMachine].filter(([, parts]) => parts.length > 1);
+  if (shared.length === 0) return machines;
+  const servers = new Set(shared.flatMap(([, parts]) => parts.map(({ server }) => server)));
+  const isInLayer = ({ machine, server }: HostedServer): boolean =>
+    servers.has(server) &&
+    (server !== undefined || shared.some(([other]) => other.cluster === machine.cluster));
+  const layers = new Map(
+    [...groupBy([...serversByMachine.values()].flat().filter(isInLayer), ({ server }) => server)].map(
+      ([server, parts]) =>
+        [server, identify(new Map(parts.map(({ machine, streams }) => [machine.name, streams])))] as const,
+    ),
+  );
+  for (const cluster of new Set(shared.map(([machine]) => machine.cluster)))
+    mergeUnloggedMachine(machines, cluster);
+  const directory = new NodeDirectory(machines);
+  for (const machine of machines.nodes) {
+    // A machine without logs runs what its fellows do.
+    const peerParts = shared.find(([other]) => other.cluster === machine.cluster)?.[1];
+    const parts =
+      serversByMachine.get(machine) ?? peerParts?.map(({ server }) => ({ machine, server, streams: [] }));
+    const nodes = (parts ?? [{ machine, server: undefined, streams: [] }]).map((part, _, all) =>
+      addServer(
+        directory,
+        machines,
+        part,
+        all.length > 1,
+        isInLayer(part) ? layers.get(part.server) : undefined,
+      ),
+    );
+    if (nodes.length > 1) for (const node of nodes) node.colocated = { machine, servers: nodes };
+  }
+  return directory;
+}
+
+/** `layer`: who is who among the servers of its software. Ids and numbers hold only there; the names of a machine are those of all that it runs. */
+function addServer(
+  directory: NodeDirectory,
+  machines: NodeDirectory,
+  { machine, server, streams, isMixed }: HostedServer,
+  isShared: boolean,
+  layer: NodeDirectory | undefined,
+): Node {
+  const keys = streams.map(({ key }) => key);
+  const calledAs = streams.find((stream) => stream.calledAs !== undefined)?.calledAs;
+  const qualified = isShared && server && !isMixed ? `${server.name}@${machine.name}` : machine.name;
+  const node = directory.add(calledAs ?? qualified, keys);
+  const inLayer = layer ? counterparts(layer, machine, keys) : [];
+  const isId = (alias: string): boolean => isOpaqueId(alias) || NUMERIC_ID.test(alias);
+  const inherited = machines.aliasesOf(machine).filter((alias) => !isShared || !isId(alias));
+  const own = inLayer.flatMap((counterpart) => [
+    ...(layer?.aliasesOf(counterpart) ?? []),
+    ...counterpart.hosts,
+  ]);
+  for (const alias of new Set([...inherited, ...machine.hosts, ...own])) directory.addAlias(node, alias);
+  const { name, streams: all, hosts, ids, ports, statusStreams: reports = [], ...rest } = machine;
+  return Object.assign(node, rest, {
+    ...(layer && server && { server }),
+    ...(layer && server?.role === 'proxy' && { kind: 'proxy' }),
+    reports: reports.filter((key) => keys.includes(key)),
+    ports: new Set(
+      isShared
+        ? [...inLayer.flatMap((counterpart) => [...counterpart.ports]), ...(server?.ports ?? [])]
+        : ports,
+    ),
+    // The slash keeps it apart from the family of machines that are called after the software (`kafka1`).
+    family: layer && server ? `/${server.name}` : machine.cluster,
+  });
+}
+
+/** What a machine is among the servers of one software; one without logs may be two there, a name and an address. */
+function counterparts(layer: NodeDirectory, { name, hosts }: Node, [key]: readonly string[]): Node[] {
+  if (key !== undefined) return [layer.ofStream(key) ?? []].flat();
+  return layer.nodes.filter(
+    (node) =>
+      node.streams.length === 0 && (node.name === name || [...hosts].some((host) => node.hosts.has(host))),
+  );
+}
+
+/** One name and one address that no log speaks for are one machine: one software calls its members by name, another by address. */
+function mergeUnloggedMachine(machines: NodeDirectory, cluster: string): void {
+  const missing = machines.nodes.filter((node) => node.streams.length === 0 && node.cluster === cluster);
+  const named = missing.find(({ name, hosts }) => !isAddress(name) && hosts.size === 0);
+  const addressed = missing.find(({ name }) => isAddress(name));
+  if (missing.length === 2 && named && addressed) machines.merge(addressed, named);
+}
+
+/** One server of a machine. */
+export interface HostedServer {
+  machine: Node;
+  /** Undefined for a member of some cluster whose logs are called after no server. */
+  server: KnownServer | undefined;
+  streams: HintedStream[];
+  /** Whether some of its logs may be those of another program: it is then not to be called after its server. */
+  isMixed?: boolean;
+}
+
+/** What every machine logs, and what any server may write beside its log. */
+const GENERIC_LOG =
+  /(?:^|[/_-])(?:syslog|messages|journal|kern|kernel|dmesg|auth|secure|cron|daemon|user|debug|dpkg|mail|gc|console|stdout|stderr)(?:\.\w{1,8})?$/i;
+
+/** The servers of a machine, the main one first: what is of none, as the machine's own log, is that one's. */
+export function hostedServers(machine: Node, streams: readonly HintedStream[]): HostedServer[] {
+  const byServer = groupBy(streams, (stream) => streamServer(stream, machine));
+  const parts: HostedServer[] = [...new Set([...KNOWN_SERVERS, ...byServer.keys()])].flatMap((server) => {
+    const own = server && byServer.get(server);
+    return own ? { machine, server, streams: own } : [];
+  });
+  const rest = byServer.get(undefined) ?? [];
+  const [main] = parts;
+  const isMember = (logs: readonly HintedStream[]): boolean =>
+    logs.some(({ rates }) => rates && hasMembershipSignals(rates));
+  if (main === undefined || (main.server?.role === 'coordinator' && isMember(main.streams) && isMember(rest)))
+    return [{ machine, server: undefined, streams: rest }, ...parts];
+  main.streams.push(...rest);
+  main.isMixed = rest.some(({ source, rawNode }) => rawNode === undefined && !GENERIC_LOG.test(source));
+  return parts;
+}
+
+/** By the tag of its records, else by its path below the machine's own name, which may be that of any of its servers. */
+function streamServer(
+  { server, source, isStatusStream }: HintedStream,
+  { name }: Node,
+): KnownServer | undefined {
+  if (isStatusStream === true || server !== undefined) return server;
+  const path = source.split('/');
+  const at = path.findLastIndex((part) => part === name || part.startsWith(`${name}.`));
+  return serverNamed(
+    path
+      .slice(at + 1)
+      .join('/')
+      .replaceAll(name, ''),
+  );
+}
+
+const MEMBERSHIP_SIGNALS = [
+  'role-primary',
+  'role-replica',
+  'leader-elected',
+  'election-started',
+  'failover-started',
+  'quorum-lost',
+  'quorum-regained',
+  'member-joined',
+  'member-left',
+];
+
+/** Whether one who states these signals takes part in a cluster. */
+export function hasMembershipSignals(signals: { has(signal: string): boolean }): boolean {
+  return MEMBERSHIP_SIGNALS.some((signal) => signals.has(signal));
+}

@@ -1,0 +1,171 @@
+import { matchesIn } from '../logs/matches-in.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { isAddress } from './address.ts';
+import type { ObservedLine } from './call-targets.ts';
+import { baseName } from './names.ts';
+import type { Node } from './node.ts';
+import type { NodeDirectory } from './node-directory.ts';
+import type { KindSigns } from './node-kinds.ts';
+import { serverNamed } from './products.ts';
+import { type HintedStream, ownNames } from './streams.ts';
+
+/** `23fdbc6e96a1b56c`, `#3`: an id that software gives its members. */
+const MEMBER_ID = /^(?:(?=.*\d)[0-9a-f]{8,64}|#\d{1,4})$/;
+
+/**
+ * Members whose log is missing: an id that others tell beside one address is a member there, where those who speak bear
+ * ids of the same kind.
+ */
+export function addUnloggedById(
+  directory: NodeDirectory,
+  members: ReadonlyMap<Node, readonly HintedStream[]>,
+  pairs: readonly (readonly [id: string, address: string])[],
+): void {
+  const clusterByIdLength = new Map<number, string>();
+  for (const [node, streams] of members)
+    for (const name of ownNames(streams, node.name))
+      if (MEMBER_ID.test(name)) clusterByIdLength.set(name.length, node.cluster);
+  for (const [id, address] of pairs) {
+    const cluster = clusterByIdLength.get(id.length);
+    if (cluster === undefined || !MEMBER_ID.test(id) || directory.resolve(id) !== undefined) continue;
+    if (!isAddress(address) || directory.nodes.some(({ hosts }) => hosts.has(address))) continue;
+    const node = directory.atAddress(address, undefined);
+    node.cluster = cluster;
+    directory.addAlias(node, id);
+  }
+}
+
+/** A word with a number or a last letter of its own, perhaps with a domain: `db3`, `etcd-c`, `db-0.db.svc`. */
+const MEMBER = /(?<![\w.-])[a-z][\w-]{0,60}(?:\d|-[a-z])(?:\.[a-z][\w-]{0,60}){0,8}(?![\w-])/gi;
+/** The member of a record that names whom its stream calls. Group 1: its key, group 2: the name. */
+const CALLEE =
+  /(?<![a-z])(host|peer|target|upstream|shard|callee|dependency)"?[:=] ?["']?([a-z][\w-]{1,40})(?![\w.-]|::)/gi;
+/** One namesake is enough for a name with its domain, or one that is called: in a URL, with a port, or as the other end. */
+const CALLED_BEFORE =
+  /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?["']?|:\/\/|@)$/i;
+const CALLED_AFTER = /^:\d{2,5}(?!\w)/;
+const NO_NAME = /^(?:localhost|null|none|nil|unknown|undefined|true|false|https?|tcp|udp|unix)$/;
+
+/** A name that no log bears. */
+interface Candidate {
+  name: string;
+  /** As a line has it, perhaps with a domain. */
+  word: string;
+  /** The nodes that speak and are named like it. */
+  peers: readonly Node[];
+}
+
+/**
+ * Adds the nodes that lines of trouble name and whose logs are missing, as those of a dead machine or a deleted pod are:
+ * `db3` beside the logs of db1 and db2, and `ledger` under a key whose other values are nodes. `hostNames`: what any line
+ * puts beside an address. Returns a fellow that speaks for each new member.
+ */
+export function addUnloggedByName(
+  directory: NodeDirectory,
+  lines: readonly ObservedLine[],
+  hostNames: readonly string[] = [],
+): Map<Node, Node> {
+  const found = findCandidates(directory, [...lines.map(({ text }) => text), ...hostNames]);
+  const peerOf = new Map<Node, Node>();
+  for (const [peers, candidates] of groupBy(found, (each) => each.peers)) {
+    const [peer] = peers;
+    // Threads, shards and tasks are numbered too, and are many.
+    if (peer === undefined || new Set(candidates.map(({ name }) => name)).size > peers.length + 1) continue;
+    const haveNumericIds = peers.every((each) => directory.resolve(numberOf(each.name)) === each);
+    for (const { name, word } of candidates) {
+      const node = directory.addHost(name);
+      node.cluster = peer.cluster;
+      peerOf.set(node, peer);
+      for (const alias of [word, firstLabelOf(word)]) directory.addAlias(node, alias);
+      if (haveNumericIds) directory.addAlias(node, `#${numberOf(name)}`);
+    }
+  }
+  addCallees(directory, lines);
+  return peerOf;
+}
+
+function findCandidates(directory: NodeDirectory, texts: readonly string[]): Candidate[] {
+  const logged = directory.nodes.filter(({ streams }) => streams.length > 0);
+  const byShape = groupBy(logged, ({ name }) => shapeOf(name.toLowerCase()));
+  const hasLog = loggedNameTest(directory);
+  const found = new Map<string, Candidate>();
+  for (const text of texts) {
+    for (const match of matchesIn(text, MEMBER)) {
+      const word = match[0].toLowerCase();
+      const name = byShape.has(shapeOf(word)) ? word : firstLabelOf(word);
+      const peers = byShape.get(shapeOf(name));
+      if (peers === undefined || hasLog(name)) continue;
+      if (peers.length > 1 || name.includes('.') || isCalled(text, match.index, word.length))
+        found.set(word, { name, word, peers });
+    }
+  }
+  return [...found.values()];
+}
+
+/** Whether a log speaks for a name. A host that speaks in several shared files is a node in each: `db1@app`, `db1@syslog`. */
+function loggedNameTest(directory: NodeDirectory): (name: string) => boolean {
+  const hosts = new Set(
+    directory.nodes.flatMap(({ name, streams }) =>
+      streams.length > 0 ? name.toLowerCase().split('@', 1) : [],
+    ),
+  );
+  return (name) => hosts.has(name) || Boolean(directory.resolve(name)?.streams.length);
+}
+
+function firstLabelOf(host: string): string {
+  return host.split('.', 1)[0] ?? host;
+}
+
+/** What the names of numbered or lettered members have in common. */
+function shapeOf(name: string): string {
+  return name.replace(/\d+/g, '#').replace(/-[a-z](?=#?(?:\.|$))/, '-@');
+}
+
+/** Members are often numbered as they are named: `kafka2` is broker 2. */
+function numberOf(name: string): string {
+  return String(Number(/(?<!\d)\d{1,4}(?=\.|$)/.exec(name)?.[0]));
+}
+
+function isCalled(text: string, at: number, length: number): boolean {
+  return (
+    CALLED_BEFORE.test(text.slice(Math.max(0, at - 16), at)) ||
+    CALLED_AFTER.test(text.slice(at + length, at + length + 7))
+  );
+}
+
+/** Where at least half of the values of a key are other nodes that speak, the rest are nodes too. */
+function addCallees(directory: NodeDirectory, lines: readonly ObservedLine[]): void {
+  const values = new Map<string, Set<string>>();
+  for (const { observer, text } of lines) {
+    for (const [, key = '', value = ''] of matchesIn(text, CALLEE)) {
+      const name = value.toLowerCase();
+      if (NO_NAME.test(name) || directory.resolve(name) === observer) continue;
+      values.set(key, (values.get(key) ?? new Set<string>()).add(name));
+    }
+  }
+  const hasLog = loggedNameTest(directory);
+  for (const names of values.values()) {
+    const unknown = [...names].filter((name) => !hasLog(name));
+    if (unknown.length * 2 <= names.size) for (const name of unknown) directory.addHost(name);
+  }
+}
+
+/**
+ * Adds the owners of empty logs that are named as one of several or after a server (`db2`, `db/postgresql.log`; not `error`):
+ * a quiet server has no line in the time that was fetched, and others speak of it all the same. Returns what tells their kinds.
+ */
+export function addEmptyLogOwners(
+  directory: NodeDirectory,
+  logs: readonly { owner: string; file: string }[],
+): KindSigns[] {
+  return logs.flatMap(({ owner, file }) => {
+    const base = baseName(owner);
+    const isServer = serverNamed(file) !== undefined;
+    if (base === owner.toLowerCase() && !isServer) return [];
+    if (directory.resolve(owner)?.streams.length) return [];
+    const peer = directory.nodes.find(({ name }) => baseName(name) === base);
+    const node = directory.addHost(owner);
+    node.cluster = peer?.cluster ?? base;
+    return isServer ? { node, signs: file.split('/') } : [];
+  });
+}
