@@ -226,7 +226,7 @@ findings:
     title: <node> crashed with the same error <crashes:count:time>
     summary: <node> exited repeatedly with <quote>.
   unit-restarts:
-    score: { base: 0.95 }
+    score: { base: 0.98 }
     title: <node> crashes on every start
     summary:
       - From <time> to <lastRestart:time>, systemd restarted <node> repeatedly.

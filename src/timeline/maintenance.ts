@@ -1,4 +1,12 @@
-import { CLOCK_TOLERANCE_MS, contains, type Interval, SETTLE_MS } from '../evidence/time.ts';
+import { isAfter } from '../evidence/observation.ts';
+import {
+  CLOCK_TOLERANCE_MS,
+  contains,
+  type Interval,
+  LONG_TIMEOUT_MS,
+  MIN_OUTAGE_MS,
+  SETTLE_MS,
+} from '../evidence/time.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Incarnation, Incarnations } from './incarnations.ts';
@@ -19,6 +27,18 @@ export interface MaintenanceWindow extends Interval {
 export type Maintenance = ReadonlyMap<Node, readonly MaintenanceWindow[]>;
 
 const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
+
+/** Faults on which some software shuts down in an orderly way. */
+const FORCES_SHUTDOWN = [
+  'no-route',
+  'connection-timeout',
+  'quorum-lost',
+  'partition-detected',
+  'no-space',
+  'out-of-memory',
+  'disk-error',
+  'data-corruption',
+];
 
 /** Whether a node is in maintenance at a time. By default, whether it is starting or stopped on purpose. */
 export function isInMaintenance(
@@ -41,7 +61,7 @@ export function maintenanceOf(
   const windows = [
     ...[...incarnations.values()].flatMap((own) => [
       ...startupWindow(observed, own[0]),
-      ...own.flatMap(shutdownWindow),
+      ...own.filter((one) => !isForcedToStop(observed, one)).flatMap(shutdownWindow),
     ]),
     ...handovers.flatMap(handoverWindows),
   ];
@@ -60,6 +80,22 @@ function startupWindow({ startMs }: Observed, first: Incarnation | undefined): M
   return [
     { kind: 'startup', node: first.node, startMs: startMs - CLOCK_TOLERANCE_MS, endMs: settledMs(first) },
   ];
+}
+
+/**
+ * Whether a process shut itself down because of a fault. When a whole cluster is stopped, the last members lose the
+ * first, so errors do not count if another node had begun to shut down.
+ */
+function isForcedToStop({ observations }: Observed, { node, ending, endLine }: Incarnation): boolean {
+  if (ending !== 'graceful' || endLine === undefined) return false;
+  const toMs = endLine.timeMs;
+  const errors = observations.find(FORCES_SHUTDOWN, { observer: node, fromMs: toMs - MIN_OUTAGE_MS, toMs });
+  return (
+    errors.some((error) => isAfter(endLine, error)) &&
+    observations
+      .find(['process-stopping'], { fromMs: toMs - LONG_TIMEOUT_MS, toMs })
+      .every(({ observer }) => observer === node)
+  );
 }
 
 function shutdownWindow({ node, ending, endLine, endMs, next }: Incarnation): MaintenanceWindow[] {

@@ -245,7 +245,8 @@ function pointsOf(
 ): number {
   const [first] = burst;
   const { timeMs, previousMs = timeMs } = startAt(log, first);
-  const reports = timeMs - previousMs >= MIN_GAP_MS ? log.reports(previousMs, timeMs) : [];
+  const hasGap = timeMs - previousMs >= MIN_GAP_MS;
+  const reports = hasGap ? log.reports(previousMs, timeMs) : [];
   const exit = exitBefore(log, first, previousMs - MIN_OUTAGE_MS);
   const withPid = burst.filter(({ pid = 0 }) => pid > MAX_REUSED_PID);
   const firstLines = burst.filter(({ signal }) => signal === FIRST_LINES_AGAIN);
@@ -263,7 +264,10 @@ function pointsOf(
     ],
     ['samePid', !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid)],
     ['firstLine', new Set(firstLines.map(({ templateId }) => templateId)).size],
-    ['keywordStep', Math.min(KEYWORD_STEPS.max, keywordSteps(burst))],
+    [
+      'keywordStep',
+      hasGap || exit?.signal === 'process-stopping' ? Math.min(KEYWORD_STEPS.max, keywordSteps(burst)) : 0,
+    ],
     [
       'unlikeFirstStart',
       signature !== undefined &&
@@ -277,7 +281,7 @@ function pointsOf(
           .lines(RESUME_SIGNALS, timeMs - MIN_GAP_MS, first.timeMs + SAME_MOMENT_MS)
           .some((line) => line.timeMs > previousMs),
     ],
-    ['gap', timeMs - previousMs >= MIN_GAP_MS],
+    ['gap', hasGap],
     ['longGap', timeMs - previousMs >= MIN_OUTAGE_MS],
     [
       'exitBefore',
