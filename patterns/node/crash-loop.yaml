@@ -239,7 +239,6 @@ findings:
     summary:
       - <node> has been restarting with increasing back-off since <time> or earlier.
       - <byProbe?>Kubernetes stops the container because its liveness probe fails.
-      - <oomKilled?>The last exit, the only one with a recorded reason, was an OOM kill.
     advice:
       lasting:
         - <byProbe?>check why the liveness probe of <node> fails (its events show the response), and whether it allows enough time for startup

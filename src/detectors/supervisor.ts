@@ -6,14 +6,16 @@ import {
   LONG_TIMEOUT_MS,
   MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
+  REACTION_MS,
   SAME_MOMENT_MS,
 } from '../evidence/time.ts';
 import { SYSTEMD } from '../scan/programs.ts';
-import { CRASH_REPORT } from '../scan/unworded-excerpt.ts';
+import { CRASH_REPORT, FIRST_LINES } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { type Candidate, citeAll, type Detector, WEIGHT } from './detector.ts';
+import type { Node } from '../topology/node.ts';
+import { type Candidate, cite, citeAll, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';
 
 /** systemd logs every restart. Kubernetes reports a back-off only after several. */
 const MIN_UNIT_RESTARTS = 3;
@@ -23,7 +25,7 @@ const MAX_DRAIN_MS = 1_800_000;
 /** What Kubernetes, Docker and systemd report about the processes and machines that they manage. */
 export const supervisor: Detector = {
   id: 'supervisor',
-  patterns: ['crash-loop', 'node-crash', 'process-pause'],
+  patterns: ['crash-loop', 'node-crash', 'memory-exhaustion', 'process-pause'],
   detect(timeline) {
     const loops = restartLoops(timeline);
     return [
@@ -104,11 +106,27 @@ function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
   const oomKilled = exits.some(({ signal }) => signal === 'oom-killed');
   return {
     ...common,
-    pattern: 'crash-loop',
-    message: { id: 'back-off', data: { byProbe: probe !== undefined && !oomKilled, oomKilled } },
+    pattern: oomKilled ? 'memory-exhaustion' : 'crash-loop',
+    message: { id: 'back-off', data: { byProbe: probe !== undefined } },
     interval: { ...common.interval, startMs: Math.min(common.interval.startMs, probe?.timeMs ?? Infinity) },
-    evidence: [...citeAll(exits, WEIGHT.cause), ...common.evidence],
+    evidence: [
+      ...citeAll(exits, WEIGHT.cause),
+      ...common.evidence,
+      ...lastWords(timeline, episode[0].observer, exits),
+    ],
   };
+}
+
+/** The log of a container that exits at once holds one run, and its few lines say why. */
+function lastWords(
+  { observations }: ClusterTimeline,
+  pod: Node,
+  exits: readonly Observation[],
+): EvidenceLine[] {
+  const last = observations.find([FIRST_LINES], { observer: pod }).findLast((line) => !isStatusReport(line));
+  const isNearExit =
+    last && (last.untimed || exits.some(({ timeMs }) => Math.abs(timeMs - last.timeMs) <= REACTION_MS));
+  return isNearExit ? [cite(last, WEIGHT.cause)] : [];
 }
 
 /** A container that exited with an error or was restarted by its liveness probe, outside a loop. */

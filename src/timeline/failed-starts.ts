@@ -4,7 +4,7 @@ import { groupBy, maxBy } from '../statistics/collections.ts';
 import { EXIT_SIGNALS, linesOf, type NodeLog, type Run, type Start } from './node-log.ts';
 
 /** The same exit line must occur this often to show starts that left no other trace. */
-const MIN_REPEATS = 3;
+const MIN_REPEATS = { timed: 3, untimed: 2 };
 /** Exit lines that are closer together are from one process. */
 const MIN_STEP_MS = 500;
 /** A start that fails within moments logs at most this many records. */
@@ -24,7 +24,9 @@ export function failedStartsIn(run: Run): Start[] {
   const [first] = failures;
   if (first === undefined) return [];
   const shutdown = exits.findLast((exit) => isShutdown(exit) && isAfter(first, exit));
-  const isOwnExit = !shutdown && (first.untimed || first.timeMs - run.startMs < REACTION_MS);
+  const hasExited =
+    shutdown !== undefined || exits.some((exit) => exit.signal === first.signal && isAfter(first, exit));
+  const isOwnExit = !hasExited && (first.untimed || first.timeMs - run.startMs < REACTION_MS);
   const starts = failures.map((line, i): Start => {
     const earliestMs = (failures[i - 1] ?? shutdown)?.timeMs ?? run.startMs;
     const lastRecordMs = line.untimed ? line.timeMs : run.log.activity.lastBefore(line.timeMs - MIN_STEP_MS);
@@ -57,7 +59,7 @@ function repeatedExits(log: NodeLog, exits: readonly Observation[]): Observation
     .map((same) => same.filter((line, i) => isAnotherExit(same[i - 1], line)))
     .filter(
       (same) =>
-        same.length >= MIN_REPEATS &&
+        same.length >= MIN_REPEATS[same[0]?.untimed ? 'untimed' : 'timed'] &&
         same.every((line, i) => isSilentBetween(log, same[i - 1] ?? line, line)),
     );
   const errors = series.filter((same) => !same.some(isShutdown));

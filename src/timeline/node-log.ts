@@ -69,6 +69,11 @@ export function nodeLogsOf({ nodes, activity: activities, observations }: Observ
   });
 }
 
+/** For how long the node logged nothing before a start. */
+export function gapBefore({ timeMs, previousMs = timeMs }: Start): number {
+  return timeMs - previousMs;
+}
+
 /** Splits a node's log at its starts. */
 export function runsOf(log: NodeLog, starts: readonly Start[]): Run[] {
   const beginsWithStart = starts[0] !== undefined && starts[0].previousMs === undefined;

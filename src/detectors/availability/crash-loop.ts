@@ -1,4 +1,4 @@
-import { isStatusReport, recordOf } from '../../evidence/observation.ts';
+import { isStatusReport } from '../../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
@@ -12,6 +12,8 @@ export type Series = [Exit, ...Exit[]];
 
 /** Fewer exits in a row are reported one by one. */
 export const MIN_LOOP_EXITS = 3;
+/** The highest weight for the lines of the first exits. The second shows the cause: the first often only sets the loop off. */
+const EXIT_WEIGHTS = [WEIGHT.key, WEIGHT.cause];
 
 /** Groups exits that follow each other closely: of one node, or of pods that replaced each other. */
 export function seriesOf(exits: readonly Exit[]): Series[] {
@@ -20,9 +22,8 @@ export function seriesOf(exits: readonly Exit[]): Series[] {
   const taken = new Set<Exit>();
   const after = ({ downtime: { incarnation } }: Exit): Exit | undefined =>
     incarnation.next && exitOf.get(incarnation.next);
-  for (const first of exits.toSorted(
-    (a, b) => a.downtime.incarnation.startMs - b.downtime.incarnation.startMs,
-  )) {
+  const startOf = ({ downtime }: Exit): number => downtime.incarnation.startMs;
+  for (const first of exits.toSorted((a, b) => startOf(a) - startOf(b))) {
     if (taken.has(first)) continue;
     const series: Series = [first];
     for (let exit = after(first); exit && continues(series, exit); exit = after(exit)) {
@@ -57,14 +58,12 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
   const dated = series.find(({ downtime }) => downtime.endMs !== downtime.startMs) ?? first;
   const isOver = next !== undefined && hasOutlasted(timeline, next, series);
   // The first crash often hits a process that had been running, and only the starts after it belong to the loop.
-  const starts = [...incarnations.filter((one, i) => i > 0 || isShortLived(one)), ...(next ? [next] : [])]
-    .length;
+  const starts = series.length - (isShortLived(first.downtime.incarnation) ? 0 : 1) + (next ? 1 : 0);
   const evidence = series.flatMap((exit, i) =>
-    citeExit(exit).map((line) =>
-      i === 1 || (i === 0 && line.weight < WEIGHT.key)
-        ? line
-        : { ...line, weight: Math.min(line.weight, i === 0 ? WEIGHT.key : WEIGHT.context) },
-    ),
+    citeExit(exit).map((line) => ({
+      ...line,
+      weight: Math.min(line.weight, EXIT_WEIGHTS[i] ?? WEIGHT.context),
+    })),
   );
   return {
     pattern: 'crash-loop',
@@ -99,14 +98,9 @@ export function untimedCrashes({ observations, activity }: ClusterTimeline): Can
   const lines = observations
     .find([CRASH_REPORT, 'startup-failed'])
     .filter((line) => line.level === 'fatal' && !activity.has(line.observer) && !isStatusReport(line));
-  const records = [
-    ...groupBy(lines, (line) =>
-      line.head === undefined ? `${line.file}:${line.line}` : recordOf(line),
-    ).values(),
-  ].flatMap((same) => same[0] ?? []);
-  return [...groupBy(records, ({ observer }) => observer)].map(([node, own]) => {
-    const repeats =
-      maxBy(groupBy(own, ({ templateId }) => templateId).values(), ({ length }) => length) ?? [];
+  return [...groupBy(lines, ({ observer }) => observer)].map(([node, own]) => {
+    const byTemplate = groupBy(own, ({ signal, templateId }) => `${signal} ${templateId}`);
+    const repeats = maxBy(byTemplate.values(), ({ length }) => length) ?? [];
     const isLoop = repeats.length >= MIN_LOOP_EXITS;
     const timeMs = own[0]?.timeMs ?? 0;
     return {
