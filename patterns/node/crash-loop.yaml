@@ -217,7 +217,7 @@ findings:
       - <several?><node> exit soon after starting
       - <node> crashes on every start
     summary:
-      - From <time> to <lastCrash:time>, <node> crashed <crashes:count:time>, with <starts:count:start> in all.
+      - From <time> to <lastCrash:time>, <node> crashed <crashes:count:time>. It was started <starts:count:time>.
       - <isOver?>The last start succeeded at <end>.
       - '<!isOver?>Nothing shows that the loop is over.'
       - <affected> lost contact with it.

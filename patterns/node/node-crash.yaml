@@ -198,8 +198,8 @@ findings:
       - '<timedOut?>The first errors were timeouts, not closed connections: it may have hung before it exited, or its host was down.'
       - <mayBePlanned?><!precedesLog?>Some software logs nothing on a planned restart either; ask whether this was one.
     against:
-      atEndOfLogs: The logs end at that moment, so the whole system may have been stopped.
-      no-reported: No other node reports losing contact with <node>.
+      atEndOfLogs: the logs end at that moment, so the whole system may have been stopped
+      no-reported: no other node reports losing contact with <node>
   failed-start:
     score: { base: 0.74, reported: 0.18 }
     reasons_of: crash-loop
