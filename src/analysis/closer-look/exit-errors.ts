@@ -17,6 +17,7 @@ import type { Ranked } from '../../ranking/rank.ts';
 import type { Scored } from '../../ranking/score.ts';
 import { isMachineProgram } from '../../scan/programs.ts';
 import { quotedOf } from '../../scan/quoted-of.ts';
+import { FIRST_LINES } from '../../scan/unworded-excerpt.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { Node } from '../../topology/node.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
@@ -90,7 +91,7 @@ function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
     candidate.pattern === 'crash-loop'
       ? (exits[1] ?? exits[0])
       : exits.find(({ ending }) => ending !== 'abrupt');
-  if (exit === undefined) return undefined;
+  if (exit === undefined) return onlyRunOf(candidate);
   const { node, startMs, endMs, lastLine, startLine } = exit;
   const fatal = exit.endLine && !isStatusReport(exit.endLine) ? exit.endLine : undefined;
   const last = fatal ?? lastLine ?? startLine;
@@ -102,6 +103,13 @@ function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
   const isRecord = fatal !== undefined && !fatal.untimed && fatal.head === undefined;
   const toMs = isRecord ? exitMs : endMs + SAME_MOMENT_MS;
   return last && { node, last, fromMs: Math.max(earliestMs, exitMs - REACTION_MS), toMs };
+}
+
+/** Of a loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
+function onlyRunOf({ evidence }: Scored['candidate']): LastMoment | undefined {
+  const last = evidence.find(({ observation }) => observation?.signal === FIRST_LINES);
+  if (last?.timeMs === undefined) return undefined;
+  return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
 }
 
 /** What the node wrote in its last moment. A line without a timestamp has that of the record before it. */
