@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { digestOf } from '../changes/digest.ts';
+import { buildDigest } from '../changes/digest.ts';
 import { DETECTORS } from '../detectors/registry.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
@@ -112,7 +112,7 @@ export async function analyzeLogs(
       ? baselineReference(run, baseline, against.comparison.scale)
       : around && earlierReference(run, { scan: around.scan, built: judged }, request.sinceMs);
   const phaseOf = phaseTest(timelines);
-  const digest = digestOf(
+  const digest = buildDigest(
     digestInput(run, phaseOf, reference),
     baseline && against && baselineChanges(against.comparison, pass.scan, baseline.scan),
   );

@@ -1,8 +1,6 @@
+import type { Change, Routine } from '../changes/change.ts';
 import { type Digest, inTimeOrder } from '../changes/digest.ts';
-import { isAtLeast } from '../changes/gravity.ts';
-import { pairOf } from '../changes/record-text.ts';
-import { quoteRecord, quoteWithLogger, shorten } from '../changes/shorten.ts';
-import type { Change, Routine } from '../changes/types.ts';
+import { formatField, isAtLeast, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
 import type { ChangeRow, DigestEntry, DigestRows } from './finding.ts';
 import { iso } from './iso.ts';
 
@@ -34,14 +32,14 @@ export function digestRows({ changes, unchanged }: Digest): DigestRows {
 
 /** One change with what decides whether an answer shows it. `order`: its place in time order. */
 export function digestEntry(change: Change, order = 0): DigestEntry {
-  const { gravity, sample, routine } = change;
+  const { severity, sample, routine } = change;
   return {
     row: changeRow(change),
     brief: quoteRecord(sample, MAX_BRIEF_CHARS),
     order,
-    isError: isAtLeast(gravity, 'exception'),
+    isError: isAtLeast(severity, 'exception'),
     // Where there are no levels, words are all there is to go by.
-    isProblem: isAtLeast(gravity, sample.level === undefined ? 'suspect' : 'warning'),
+    isProblem: isAtLeast(severity, sample.level === undefined ? 'suspect' : 'warning'),
     routine,
   };
 }
@@ -52,7 +50,11 @@ function changeRow(change: Change): ChangeRow {
   const text = quoteWithLogger(sample);
   const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);
   const isTimed = timeMs !== undefined && startMs !== undefined;
-  const note = change.isOdd ? 'at startup, but not on its peers' : routine ? NOT_NEW[routine] : change.note;
+  const note = change.isOutlier
+    ? 'at startup, but not on its peers'
+    : routine
+      ? NOT_NEW[routine]
+      : change.note;
   return {
     change: change.change,
     ...(isTimed && { time: iso(startMs) }),
@@ -79,7 +81,7 @@ function changeRow(change: Change): ChangeRow {
 
 /** A value is masked with its key: by itself it would not look like a secret. */
 function maskedValue(field: string, value: string): string {
-  const pair = shorten(pairOf(field, value));
+  const pair = shorten(formatField(field, value));
   return pair.slice(pair.indexOf('=') + 1);
 }
 

@@ -1,6 +1,6 @@
-import { sampleOfKept, sampleOfLine } from '../changes/record-text.ts';
-import type { Change, DigestInput, NodeLog, Reference } from '../changes/types.ts';
-import { show } from '../changes/values.ts';
+import type { Change, DigestInput, NodeLog, Reference } from '../changes/change.ts';
+import { parseKeptSample, parseSample } from '../changes/record-text.ts';
+import { formatQuantity } from '../changes/values.ts';
 import type { Pending } from '../facts/pending-record.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { Episode, Variant } from '../scan/variants.ts';
@@ -86,12 +86,12 @@ export function baselineChanges(
   run: LogScan,
   baseline: LogScan,
 ): Change[] {
-  const common = { startMs: undefined, endMs: undefined, gravity: 'plain' as const, detail: '' };
+  const common = { startMs: undefined, endMs: undefined, severity: 'plain' as const, detail: '' };
   const slower = latencies.flatMap(({ first, nodes, field, p50_ms, baseline_p50_ms, template }): Change[] => {
     const found = templateAt(run, first, template);
     const [before, during] = [
-      show({ value: baseline_p50_ms, unit: 'ms' }),
-      show({ value: p50_ms, unit: 'ms' }),
+      formatQuantity({ value: baseline_p50_ms, unit: 'ms' }),
+      formatQuantity({ value: p50_ms, unit: 'ms' }),
     ];
     const note = 'medians; before is the baseline';
     return [{ ...common, ...found, change: 'value', nodes, value: { field, before, during }, note }];
@@ -114,11 +114,12 @@ function templateAt(
   for (const { facts, files } of streams.values()) {
     for (const [id, { kept, count }] of files.has(file) ? facts.kinds : []) {
       const record = kept.find((each) => each.file === file && each.event.line === line);
-      if (record !== undefined) return { sample: sampleOfKept(record), templateId: miner.resolve(id), count };
+      if (record !== undefined)
+        return { sample: parseKeptSample(record), templateId: miner.resolve(id), count };
     }
   }
   return {
-    sample: sampleOfLine({ file, line, timeMs: undefined, text: template }),
+    sample: parseSample({ file, line, timeMs: undefined, text: template }),
     templateId: undefined,
     count: 1,
   };

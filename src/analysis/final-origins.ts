@@ -1,8 +1,8 @@
 import type { TimeBins } from '../facts/time-bins.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import { allFactsOf } from '../scan/stream-scan.ts';
-import type { TemplateOrigin } from '../scan/template-origin.ts';
+import type { TemplateOrigin } from '../scan/record-template.ts';
+import { factCollectors } from '../scan/stream-scan.ts';
 
 /** Where a template was first seen, and the keys of all streams that wrote it. */
 export interface FinalOrigin extends TemplateOrigin {
@@ -23,7 +23,7 @@ export function finalOrigins({ origins, miner, streams }: LogScan): Map<number, 
       final.set(key, { streams: new Set(), rates: [], isProblem: false, ...origin });
   }
   for (const [key, stream] of streams)
-    for (const [id, { level, rate }] of allFactsOf(stream).flatMap(({ kinds }) => [...kinds])) {
+    for (const [id, { level, rate }] of factCollectors(stream).flatMap(({ kinds }) => [...kinds])) {
       const origin = final.get(miner.resolve(id));
       if (origin === undefined) continue;
       origin.streams.add(key);

@@ -1,4 +1,4 @@
-import type { Routine } from '../changes/types.ts';
+import type { Routine } from '../changes/change.ts';
 import type { Level } from '../logs/event.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { Category } from '../patterns/categories.ts';

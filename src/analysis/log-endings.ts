@@ -1,5 +1,4 @@
-import { bodyOf, sampleOfLine } from '../changes/record-text.ts';
-import { quoteRecord } from '../changes/shorten.ts';
+import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { FileReport } from '../logs/event.ts';
@@ -35,7 +34,7 @@ export function logEndings(
   const lasts = [...streamsOf].flatMap(([node, streams]) => {
     const last = lastRecordOf(streams);
     const activity = collectors.get(node)?.activity;
-    return last && activity ? [{ node, last, activity, shape: shapeOf(bodyOf(last)) }] : [];
+    return last && activity ? [{ node, last, activity, shape: shapeOf(recordBody(last)) }] : [];
   });
   const alike = groupBy(lasts, ({ shape }) => shape);
   // Where no file ends in a line break, that is how they were saved.
@@ -72,7 +71,7 @@ export function lastRecordOf(streams: readonly StreamScan[]): RecordSample | und
     .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
   if (latest?.previousLine === undefined) return undefined;
   const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
-  return sampleOfLine({ file, line, timeMs, text: previousText.text });
+  return parseSample({ file, line, timeMs, text: previousText.text });
 }
 
 function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsMs: number): boolean {

@@ -1,4 +1,4 @@
-import type { DigestInput } from '../changes/types.ts';
+import type { DigestInput } from '../changes/change.ts';
 import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
 import { type Observation, recordOf } from '../evidence/observation.ts';
 import { groupBy } from '../statistics/collections.ts';

@@ -1,4 +1,4 @@
-import type { Phase } from '../changes/types.ts';
+import type { Phase } from '../changes/change.ts';
 import { contains, overlap, REACTION_MS } from '../evidence/time.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';

@@ -1,6 +1,6 @@
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { FileReport } from '../logs/event.ts';
-import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
+import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { Node } from '../topology/node.ts';
 import type { Analysis, NodeSummary } from './finding.ts';
 import { iso } from './iso.ts';
@@ -61,7 +61,7 @@ function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
     for (const file of stream.files) files.add(file);
     lines += stream.records;
   }
-  for (const { activity } of streams.flatMap(allFactsOf)) {
+  for (const { activity } of streams.flatMap(factCollectors)) {
     errors += activity.errors;
     warnings += activity.warnings;
     if (activity.firstMs !== undefined) firstMs = Math.min(firstMs, activity.firstMs);

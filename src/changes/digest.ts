@@ -1,9 +1,9 @@
 import { groupBy } from '../statistics/collections.ts';
-import { FAILURE_WORDS, isAtLeast } from './gravity.ts';
+import type { Change, DigestInput, RecordSeverity } from './change.ts';
 import { changeOf, groupsOf } from './groups.ts';
 import { newLines } from './new-lines.ts';
 import { stops, surges } from './rates.ts';
-import type { Change, DigestInput, Gravity } from './types.ts';
+import { FAILURE_WORDS, isAtLeast } from './record-text.ts';
 import { movedValues } from './values.ts';
 
 /** What differs from normal in some logs, whatever a diagnosis makes of it. */
@@ -17,7 +17,7 @@ export interface Digest {
 const MAX_UNCHANGED = 100;
 
 /** Lists the templates that are new, surge or stop, and the values that moved. `extra`: changes against a baseline. */
-export function digestOf(input: DigestInput, extra: readonly Change[] = []): Digest {
+export function buildDigest(input: DigestInput, extra: readonly Change[] = []): Digest {
   const groups = groupsOf(input);
   const fresh = newLines(groups, input);
   const isNew = new Set(
@@ -53,7 +53,7 @@ function acrossNodes(changes: readonly Change[]): Change[] {
   });
 }
 
-const BY_GRAVITY: Readonly<Record<Gravity, number>> = {
+const BY_GRAVITY: Readonly<Record<RecordSeverity, number>> = {
   fatal: 100,
   error: 90,
   exception: 85,
@@ -84,8 +84,8 @@ const REPORT = { minLines: 6, linesKept: 2, loss: 70 };
 /** Orders changes by how much a reader needs them. Near-duplicates fall behind, so that one noisy error cannot fill an answer. */
 function byImportance(changes: readonly Change[]): Change[] {
   const onsetMs = changes.reduce(
-    (first, { routine, gravity, startMs = first }) =>
-      routine === undefined && isAtLeast(gravity, 'warning') ? Math.min(first, startMs) : first,
+    (first, { routine, severity, startMs = first }) =>
+      routine === undefined && isAtLeast(severity, 'warning') ? Math.min(first, startMs) : first,
     Number.POSITIVE_INFINITY,
   );
   const scored = changes.map((change) => ({ change, score: scoreOf(change, onsetMs) }));
@@ -114,8 +114,8 @@ function byImportance(changes: readonly Change[]): Change[] {
 }
 
 function scoreOf(change: Change, onsetMs: number): number {
-  const { gravity, routine, startMs, sample } = change;
-  const own = change.change === 'stopped' ? 0 : BY_GRAVITY[gravity];
+  const { severity, routine, startMs, sample } = change;
+  const own = change.change === 'stopped' ? 0 : BY_GRAVITY[severity];
   const distanceMs = startMs === undefined ? Number.POSITIVE_INFINITY : Math.abs(startMs - onsetMs);
   return (
     Math.max(own, LEAST_BY_CHANGE[change.change]) +
@@ -124,9 +124,9 @@ function scoreOf(change: Change, onsetMs: number): number {
       : routine
         ? ROUTINE
         : NEAR_ONSET.gain / (1 + distanceMs / NEAR_ONSET.halfMs)) +
-    (change.isOdd ? ODD : 0) +
+    (change.isOutlier ? ODD : 0) +
     (change.repeatsStartUp ? REPEATS_START_UP : 0) +
-    (change.signals?.length && gravity === 'plain' ? KNOWN_EVENT : 0) +
+    (change.signals?.length && severity === 'plain' ? KNOWN_EVENT : 0) +
     (sample.level === 'debug' || sample.level === 'trace' ? VERBOSE : 0)
   );
 }

@@ -1,8 +1,7 @@
 import type { Episode, RecordSample, Variant } from '../scan/variants.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { gravityOf } from './gravity.ts';
-import { sampleOfLine } from './record-text.ts';
-import type { Change, DigestInput, Gravity, NodeLog } from './types.ts';
+import type { Change, DigestInput, NodeLog, RecordSeverity } from './change.ts';
+import { parseSample, recordSeverity } from './record-text.ts';
 
 /** An episode with the node that wrote it. */
 export interface NodeEpisode extends Episode {
@@ -15,7 +14,7 @@ export interface Group {
   variants: readonly Variant[];
   /** In time order; never empty. */
   episodes: [NodeEpisode, ...NodeEpisode[]];
-  gravity: Gravity;
+  severity: RecordSeverity;
 }
 
 /** A word with so few values is a state (`became leader`, `became follower`); with more it is a variable. */
@@ -39,9 +38,9 @@ export function groupsOf(input: DigestInput): Group[] {
       .sort(byTime);
     if (first === undefined) return [];
     const signals = variants.flatMap((variant) => variant.signals);
-    const gravity = gravityOf(sampleOfEpisode(first), signals.some(input.isFailureSignal));
+    const severity = recordSeverity(sampleOfEpisode(first), signals.some(input.isFailureSignal));
     const templateId = input.finalId(variants[0]?.templateId ?? 0);
-    return [{ templateId, variants, episodes: [first, ...later], gravity }];
+    return [{ templateId, variants, episodes: [first, ...later], severity }];
   });
 }
 
@@ -56,7 +55,7 @@ function split(variants: Variant[]): Variant[][] {
 
 /** The first record of an episode, parsed once. */
 function sampleOfEpisode(episode: Episode): RecordSample {
-  if ('text' in episode.first) episode.first = sampleOfLine(episode.first);
+  if ('text' in episode.first) episode.first = parseSample(episode.first);
   return episode.first;
 }
 
@@ -67,7 +66,7 @@ function byTime(a: Episode, b: Episode): number {
 /** Some episodes of a group as one change, quoting the first of them. */
 export function changeOf(
   change: Change['change'],
-  { templateId, variants, gravity }: Group,
+  { templateId, variants, severity }: Group,
   [first, ...later]: readonly [NodeEpisode, ...NodeEpisode[]],
 ): Change {
   const episodes = [first, ...later];
@@ -78,7 +77,7 @@ export function changeOf(
     endMs: first.endMs && episodes.reduce((latest, { endMs = 0 }) => Math.max(latest, endMs), 0),
     nodes: [...new Set(episodes.map(({ node }) => node.name))],
     count: countOf(episodes),
-    gravity,
+    severity,
     templateId,
     detail: variants[0]?.detail ?? '',
     signals: variants[0]?.signals ?? [],

@@ -1,7 +1,7 @@
 import { groupBy } from '../statistics/collections.ts';
-import { isAtLeast } from './gravity.ts';
+import type { Change, DigestInput, NodeLog } from './change.ts';
 import { changeOf, countOf, type Group, type NodeEpisode } from './groups.ts';
-import type { Change, DigestInput, NodeLog } from './types.ts';
+import { isAtLeast } from './record-text.ts';
 
 /** Start-up is this share of a node's log, up to a limit. */
 const START_UP_SHARE = 0.1;
@@ -30,23 +30,25 @@ export function newLines(groups: readonly Group[], input: DigestInput): Change[]
   const siblings = siblingsOf(groups, input.nodes);
   return groups.flatMap((group) => {
     const change = againstReference(group, judge(group, input, siblings), input);
-    const isListed = change.routine === undefined || change.isOdd || isAtLeast(group.gravity, 'suspect');
+    const isListed = change.routine === undefined || change.isOutlier || isAtLeast(group.severity, 'suspect');
     // A rule or a banner in ASCII art says nothing.
-    return isListed && (group.gravity !== 'plain' || /\p{L}{2}/u.test(change.sample.message)) ? [change] : [];
+    return isListed && (group.severity !== 'plain' || /\p{L}{2}/u.test(change.sample.message))
+      ? [change]
+      : [];
   });
 }
 
 /** Compares a group with the earlier time of the logs and with sibling nodes. */
 function judge(group: Group, input: DigestInput, siblings: Siblings): Change {
-  const { episodes, gravity } = group;
+  const { episodes, severity } = group;
   const whole = changeOf('new', group, episodes);
-  if (endsExcerpt(episodes[0]) && isAtLeast(gravity, 'exception')) return whole;
+  if (endsExcerpt(episodes[0]) && isAtLeast(severity, 'exception')) return whole;
   const starting = new Set(episodes.filter((episode) => isAtStartUp(episode, input)));
   const running = episodes.filter((episode) => !starting.has(episode) || outlastsStartUp(episode));
   const [first] = running;
   if (first === undefined) {
     const isOdd = whole.nodes.length === 1 && siblings.resemblesSiblings(episodes[0].node);
-    return { ...whole, routine: 'start-up', isOdd };
+    return { ...whole, routine: 'start-up', isOutlier: isOdd };
   }
   if (isPartOfEveryRun(group, siblings)) return { ...whole, routine: 'siblings' };
   if (
@@ -61,7 +63,7 @@ function judge(group: Group, input: DigestInput, siblings: Siblings): Change {
   const [unplanned, ...later] = running.filter((episode) => !isPlanned(episode, input));
   if (unplanned !== undefined) return { ...changeOf('new', group, [unplanned, ...later]), repeatsStartUp };
   // The steps of a planned operation are news, too: they may be what set an incident off.
-  const isRoutine = repeatsStartUp || isAtLeast(gravity, 'suspect');
+  const isRoutine = repeatsStartUp || isAtLeast(severity, 'suspect');
   return {
     ...changeOf('new', group, [first, ...running.slice(1)]),
     routine: isRoutine ? 'planned' : undefined,
@@ -84,7 +86,7 @@ function againstReference(group: Group, change: Change, input: DigestInput): Cha
   }
   // A healthy run elects a leader as it starts; a second election is new all the same.
   const isExtra = change.routine === undefined && change.repeatsStartUp && whole.count > expected;
-  return isExtra ? change : { ...change, isOdd: false, routine: reference.source };
+  return isExtra ? change : { ...change, isOutlier: false, routine: reference.source };
 }
 
 /** Whether it stands at the end of a log so short that it has no time after start-up. */

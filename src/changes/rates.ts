@@ -1,8 +1,7 @@
 import { groupBy } from '../statistics/collections.ts';
-import { gravityOf, isAtLeast } from './gravity.ts';
+import type { Change, DigestInput } from './change.ts';
 import { changeOf, type Group, type NodeEpisode } from './groups.ts';
-import { sampleOfKept, sampleOfLine } from './record-text.ts';
-import type { Change, DigestInput } from './types.ts';
+import { isAtLeast, parseKeptSample, parseSample, recordSeverity } from './record-text.ts';
 
 const PER_MINUTE = 'lines/min';
 /** A steady line was written at least so often, for so long, and for this share of its node's log before it stopped. */
@@ -16,7 +15,7 @@ export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
     facts.flatMap((fact): Change[] => {
       const [line] = fact.excerpts;
       if (line === undefined || (fact.kind !== 'burst' && fact.kind !== 'bad-requests')) return [];
-      const sample = sampleOfLine(line);
+      const sample = parseSample(line);
       const { startMs, endMs, count } = fact;
       const isPlanned = [startMs, endMs].every((timeMs) => phaseOf(name, timeMs) !== 'running');
       const routine = isPlanned ? ('planned' as const) : undefined;
@@ -33,13 +32,13 @@ export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
       if (fact.kind === 'bad-requests') {
         const before = fact.usualShare === undefined ? 'unknown' : percent(fact.usualShare);
         const field = fact.trouble === 'slow' ? 'slow requests' : 'failed requests';
-        const gravity = fact.trouble === 'slow' || fact.trouble === 'rejected' ? 'warning' : 'error';
+        const severity = fact.trouble === 'slow' || fact.trouble === 'rejected' ? 'warning' : 'error';
         const value = { field, before, during: percent(count / fact.among) };
-        return [{ ...common, gravity, templateId: undefined, value }];
+        return [{ ...common, severity, templateId: undefined, value }];
       }
       const during = perMinute(count, endMs - startMs);
       const value = { field: PER_MINUTE, before: String(Math.round(fact.usualPerMinute)), during };
-      return [{ ...common, gravity: gravityOf(sample), templateId: finalId(fact.templateId), value }];
+      return [{ ...common, severity: recordSeverity(sample), templateId: finalId(fact.templateId), value }];
     }),
   );
 }
@@ -47,7 +46,7 @@ export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
 /** Steady lines that stopped, for good or for a while, although their node went on logging. */
 export function stops(groups: readonly Group[], { phaseOf }: DigestInput): Change[] {
   // When an error stops, its own row says so.
-  const ordinary = groups.filter(({ gravity }) => !isAtLeast(gravity, 'warning'));
+  const ordinary = groups.filter(({ severity }) => !isAtLeast(severity, 'warning'));
   return ordinary.flatMap((group) =>
     [...groupBy(group.episodes, ({ node }) => node)].flatMap(([node, episodes]): Change[] => {
       const [steady, resumed] = joinedAtOwnPace(episodes).filter(({ count }) => count > 1);
@@ -59,7 +58,7 @@ export function stops(groups: readonly Group[], { phaseOf }: DigestInput): Chang
       const value = { field: PER_MINUTE, before: perMinute(count, endMs - startMs), during: '0', after };
       const change = changeOf('stopped', group, [steady]);
       const last = node.records.get(group.templateId)?.findLast(({ event }) => event.timeMs === endMs);
-      const sample = last ? sampleOfKept(last) : change.sample;
+      const sample = last ? parseKeptSample(last) : change.sample;
       return [{ ...change, sample, startMs: endMs, endMs: resumed?.startMs, value }];
     }),
   );

@@ -5,8 +5,10 @@ import { roleOfKey } from '../logs/formats/json/keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import { maskFields } from '../safety/mask-fields.ts';
 import { isSecretField, maskSecrets } from '../safety/mask-secrets.ts';
+import { cutText, MAX_QUOTE_CHARS, quoteLine } from '../safety/quote-line.ts';
 import { REDACTED } from '../safety/redacted.ts';
 import { type RecordSample, sampleOf } from '../scan/variants.ts';
+import type { RecordSeverity } from './change.ts';
 
 const TRACE_KEY =
   /(?:^|\.)(?:(?:trace|span|parent_?span|correlation)[_.-]?(?:id|flags)|traceparent|@version|v|stream)$/i;
@@ -18,7 +20,7 @@ const MAX_FIELDS = 40;
 const MAX_VALUE_CHARS = 1_000;
 
 /** What a record says, on one line: message, fields and continuation lines, without header, trace ids and stack frames. */
-export function bodyOf(sample: RecordSample): string {
+export function recordBody(sample: RecordSample): string {
   const { message, trace, continuation } = sample;
   const first = trace === undefined ? message : (message.split('\n', 1)[0] ?? '');
   // In `DB_PASSWORD: x` the key has the form of a logger's name.
@@ -28,14 +30,14 @@ export function bodyOf(sample: RecordSample): string {
     const shown = whole.length > MAX_VALUE_CHARS ? maskSecrets(whole).slice(0, MAX_VALUE_CHARS) : whole;
     if ((trace !== undefined && shown.includes('\n')) || (shown.length > 12 && text.includes(shown.trim())))
       return [];
-    const pair = pairOf(key, shown);
+    const pair = formatField(key, shown);
     return text.includes(pair) ? [] : [pair];
   });
   return [[text, ...pairs].join(' '), ...continuation].join(' | ').replace(TRACE_ID_IN_TEXT, '').trim();
 }
 
 /** `key=value`, with quotes around a value that has spaces. A secret is masked here, where its end is still known. */
-export function pairOf(key: string, value: string): string {
+export function formatField(key: string, value: string): string {
   if (isSecretField(key, value)) return `${key}=${REDACTED}`;
   return `${key}=${/\s/.test(value) ? `"${value.replaceAll('"', "'")}"` : value}`;
 }
@@ -77,12 +79,103 @@ function isHeader(key: string, value: unknown, { node, component }: Partial<Writ
 }
 
 /** Parses a line again of which the scan kept only the text. */
-export function sampleOfLine({ file, line, timeMs, text }: Excerpt): RecordSample {
+export function parseSample({ file, line, timeMs, text }: Excerpt): RecordSample {
   const event = eventsOfText(text).events[0] ?? createEvent('unknown', text, {});
   return sampleOf(file, { ...event, line, timeMs, raw: text });
 }
 
 /** The same of a record that the scan kept with its message and fields. */
-export function sampleOfKept({ file, event: { line, timeMs, raw, message, fields } }: Pending): RecordSample {
-  return { ...sampleOfLine({ file, line, timeMs, text: raw }), message, fields };
+export function parseKeptSample({
+  file,
+  event: { line, timeMs, raw, message, fields },
+}: Pending): RecordSample {
+  return { ...parseSample({ file, line, timeMs, text: raw }), message, fields };
+}
+
+/** Most serious first. */
+const GRAVITIES: readonly RecordSeverity[] = ['fatal', 'error', 'exception', 'warning', 'suspect', 'plain'];
+
+/** `java.io.IOException: ...` or `KeyError: ...` inside a message. */
+const INLINE_EXCEPTION = /\b[A-Z]\w{1,60}(?:Exception|Error)(?:: |\(\S)/;
+
+/** Everyday English for something that went wrong. It decides only what is shown first, never a diagnosis. */
+export const FAILURE_WORDS =
+  /\b(?:fail(?:s|ed|ing|ure)?|error|exception|fatal|panic|abort\w{0,3}|crash\w{0,3}|kill\w{0,3}|died|dead|lost|broken|corrupt\w{0,3}|invalid|illegal|bad|refus\w{2,3}|reject\w{0,3}|denied|forbidden|timed out|expired|exceed\w{0,3}|exhausted|missing|retrying|dropp\w{2,3}|cannot|can't|could not|couldn't|unable|not (?:found|enough|allowed|responding)|no such|too (?:many|long|large|slow)|out of|un(?:reach|avail|us|recover|schedul)able|un(?:healthy|expected|defined|authorized))\b(?![=_]|: ?(?:0|false|null)\b)/i;
+
+/** How serious a record looks: by its level, its stack trace, then its words. */
+export function recordSeverity(sample: RecordSample, hasFailureSignal = false): RecordSeverity {
+  const { level } = sample;
+  if (level === 'fatal' || level === 'error') return level;
+  const body = recordBody(sample);
+  const isVerbose = level === 'debug' || level === 'trace';
+  if (sample.trace !== undefined || INLINE_EXCEPTION.test(body)) return isVerbose ? 'suspect' : 'exception';
+  if (level === 'warn') return 'warning';
+  return !isVerbose && (hasFailureSignal || FAILURE_WORDS.test(body)) ? 'suspect' : 'plain';
+}
+
+/** Whether a severity is at least as serious as another. */
+export function isAtLeast(severity: RecordSeverity, least: RecordSeverity): boolean {
+  return GRAVITIES.indexOf(severity) <= GRAVITIES.indexOf(least);
+}
+
+/** Text beyond this is not looked at. */
+const MAX_READ_CHARS = 4_000;
+const PACKAGE = /\b(?:[a-z][a-z\d_]{0,30}\.){2,12}(?=[A-Z])/g;
+const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
+const LONG_WORD = /[^\s,;=()[\]{}"]{61,}/g;
+const MAX_LOGGER_CHARS = 40;
+const HEAD_SHARE = 0.55;
+/** The least share of a quotation that a message keeps beside a long cause. */
+const MESSAGE_SHARE = 0.4;
+
+/**
+ * Cleans and masks a text and shortens it to `maxChars`. Package names, UUIDs and very long words go first, then the
+ * middle: errors and their values mostly stand at the ends. A failure word in the middle is kept with what follows it.
+ */
+export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): string {
+  const safe = quoteLine(text, MAX_READ_CHARS).replace(/[ \t]{2,}/g, ' ');
+  if (safe.length <= maxChars) return safe;
+  const compact = safe
+    .replace(PACKAGE, '')
+    .replace(UUID, '$1…')
+    .replace(LONG_WORD, (word) => cutText(word, 25) + tail(word, 30));
+  if (compact.length <= maxChars) return compact;
+  const headChars = Math.floor(maxChars * HEAD_SHARE);
+  const ends = head(compact, headChars) + lastWords(compact, maxChars - headChars);
+  const failure = compact.search(FAILURE_WORDS);
+  if (failure < 0 || FAILURE_WORDS.test(ends)) return ends;
+  const third = Math.floor(maxChars / 3);
+  return head(compact, third) + head(compact.slice(failure), third) + lastWords(compact, third);
+}
+
+/** The beginning of a text and an ellipsis, cut between words where that loses little. */
+function head(text: string, chars: number): string {
+  return cutText(text, chars).replace(/ [^ ]{0,12}…$/, '…');
+}
+
+function lastWords(text: string, chars: number): string {
+  return tail(text, chars).replace(/^[^ ]{0,12} /, '');
+}
+
+/** The last characters of a text, whole ones. */
+function tail(text: string, chars: number): string {
+  return text.slice(-chars).replace(/^[\udc00-\udfff]/, '');
+}
+
+/** A record as an answer quotes it: what it says and, of a stack trace, the deepest cause. */
+export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
+  const body = recordBody(sample);
+  const cause = sample.trace?.cause;
+  if (cause === undefined || body.includes(cause)) return shorten(body, maxChars);
+  if (cause.includes(body) || body.startsWith('Traceback (')) return shorten(cause, maxChars);
+  const room = maxChars - ' | '.length;
+  const shortCause = shorten(cause, room - Math.min(body.length, Math.floor(room * MESSAGE_SHARE)));
+  return `${shorten(body, room - shortCause.length)} | ${shortCause}`;
+}
+
+/** The same behind the name of the logger or source file that wrote it, which often is all that names the subsystem. */
+export function quoteWithLogger(sample: RecordSample): string {
+  const logger = shorten((sample.component ?? '').replace(PACKAGE, ''), MAX_LOGGER_CHARS);
+  const prefix = logger.length < 2 || sample.message.includes(logger) ? '' : `${logger}: `;
+  return prefix + quoteRecord(sample, MAX_QUOTE_CHARS - prefix.length);
 }

@@ -7,8 +7,8 @@ import { maskSecrets } from '../safety/mask-secrets.ts';
 import { REDACTED } from '../safety/redacted.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { median, quantile } from '../statistics/quantile.ts';
-import { bodyOf, fieldsOf, sampleOfKept, sampleOfLine } from './record-text.ts';
-import type { Change, DigestInput, NodeLog } from './types.ts';
+import type { Change, DigestInput, NodeLog } from './change.ts';
+import { fieldsOf, parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
 type Value = Quantity | string;
 
@@ -61,7 +61,7 @@ export function movedValues(input: DigestInput): Change[] {
 function withoutSecret(change: Change): Change {
   const { value, sample } = change;
   if (value === undefined) return change;
-  const masked = maskSecrets(bodyOf(sample));
+  const masked = maskSecrets(recordBody(sample));
   const isShown = !masked.includes(REDACTED) || masked.includes(value.during);
   if (isShown || !`${sample.message} ${sample.quote.text}`.includes(value.during)) return change;
   const after = value.after === undefined ? undefined : REDACTED;
@@ -79,18 +79,18 @@ function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Chan
   return [
     {
       change: 'value',
-      sample: sampleOfLine(line),
+      sample: parseSample(line),
       startMs: fact.startMs,
       endMs: fact.endMs,
       nodes: [node.name],
       count: fact.kind === 'latency-shift' ? fact.count : fact.excerpts.length,
-      gravity: 'plain',
+      severity: 'plain',
       templateId: finalId(fact.templateId),
       detail: '',
       value: {
         field: fact.field,
-        before: show({ value: before, unit }),
-        during: show({ value: during, unit }),
+        before: formatQuantity({ value: before, unit }),
+        during: formatQuantity({ value: during, unit }),
       },
     },
   ];
@@ -145,12 +145,12 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
     return [
       {
         change: 'value',
-        sample: sampleOfKept(first),
+        sample: parseKeptSample(first),
         startMs: first.event.timeMs,
         endMs: rows[to - 1]?.record.event.timeMs,
         nodes: [node.name],
         count: to - from,
-        gravity: 'plain',
+        severity: 'plain',
         templateId,
         detail: '',
         value,
@@ -202,10 +202,10 @@ function typical(values: readonly Value[]): string {
   const last = values.at(-1) ?? '';
   if (typeof last === 'string') return last;
   const numbers = values.flatMap((value) => (typeof value === 'string' ? [] : value.value));
-  return show({ value: median(numbers), unit: last.unit });
+  return formatQuantity({ value: median(numbers), unit: last.unit });
 }
 
 /** A number with its unit, to four digits unless it is whole. */
-export function show({ value, unit }: Quantity): string {
+export function formatQuantity({ value, unit }: Quantity): string {
   return `${Number.isInteger(value) ? value : Number(value.toPrecision(4))}${unit}`;
 }

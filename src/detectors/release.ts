@@ -1,6 +1,6 @@
 import { factsOf } from '../evidence/evidence.ts';
 import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { PROBLEM } from '../scan/unworded-excerpt.ts';
+import { PROBLEM } from '../scan/excerpts.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { durationOf, type Episode, endOf, episodesOf, lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';

@@ -9,8 +9,8 @@ import {
   REACTION_MS,
   SAME_MOMENT_MS,
 } from '../evidence/time.ts';
+import { CRASH_REPORT, FIRST_LINES } from '../scan/excerpts.ts';
 import { SYSTEMD } from '../scan/programs.ts';
-import { CRASH_REPORT, FIRST_LINES } from '../scan/unworded-excerpt.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';

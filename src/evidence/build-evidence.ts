@@ -5,7 +5,7 @@ import type { TimeBins } from '../facts/time-bins.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
+import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import {
   assignAddressesByMention,
   assignCalledServers,
@@ -88,7 +88,7 @@ function resolve(
   const kindsOf = (key: string): number[] => {
     const stream = scan.streams.get(key);
     // The machines of a database and of its callers write the same.
-    if (stream === undefined || stream.programs.areOfMachine) return [];
+    if (stream === undefined || stream.programs.isSystemOnly) return [];
     return [...stream.facts.kinds.keys()].map((id) => scan.miner.resolve(id));
   };
   const troublesOf = (key: string): string[] =>
@@ -167,7 +167,7 @@ function tell({
     nodeOfKind: ofKind,
     upstreamOf: upstreamResolver(directory, streamsOf),
     startMs,
-    turnedFiles: scan.turnedFiles,
+    turnedFiles: scan.reversedFiles,
     finalId: (id) => scan.miner.resolve(id),
   };
   mergeByServer(directory.nodes, streamsOf);
@@ -250,13 +250,13 @@ function ofServices(
   return new Map(
     [...collectors].map(([node, all]) => {
       const own = serviceLogs(streamsOf.get(node) ?? [], endMs).filter(counts);
-      const isAll = own.length === node.streams.length && own.every(({ bystanding }) => !bystanding);
+      const isAll = own.length === node.streams.length && own.every(({ colocatedFacts }) => !colocatedFacts);
       return [node, isAll ? all : collect(node, own, ({ facts }) => [facts])];
     }),
   );
 }
 
-function collect(node: Node, streams: readonly StreamScan[], factsOf = allFactsOf): FactCollector {
+function collect(node: Node, streams: readonly StreamScan[], factsOf = factCollectors): FactCollector {
   const all = new FactCollector(node.name, streams[0]?.source ?? node.name);
   for (const part of streams.flatMap(factsOf)) all.merge(part);
   return all;
@@ -271,7 +271,7 @@ function firstLinesOf({ kinds }: FactCollector): string[] {
 
 function* namingLines(told: readonly NodeExcerpts[]): Generator<ObservedLine> {
   for (const { observer, excerpts } of told)
-    for (const { text, isOfNeighbour } of excerpts) if (!isOfNeighbour) yield { observer, text };
+    for (const { text, isColocated: isOfNeighbour } of excerpts) if (!isOfNeighbour) yield { observer, text };
 }
 
 function least(values: readonly (number | undefined)[]): number | undefined {

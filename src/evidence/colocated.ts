@@ -1,5 +1,5 @@
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { isNeighbour, isUsualNeighbour, type Voice } from '../scan/is-neighbour.ts';
+import { isAuxiliary, isKnownAuxiliary, type ProgramStats } from '../scan/programs.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import type { Node } from '../topology/node.ts';
 import { serverNamed } from '../topology/products.ts';
@@ -44,31 +44,32 @@ const NONE: Neighbors = { isNeighborLog: () => false, writerOf: () => undefined 
 
 /** The neighbours among the logs of a node; unless one of these is of a whole machine, only those that are known by name. */
 export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
-  const isMachineLog = logs.some(({ programs }) => programs.areOfWholeMachine);
+  const isMachineLog = logs.some(({ programs }) => programs.isHostLog);
   if (!isMachineLog && logs.length < 2) return NONE;
   const folder = sharedFolder(logs);
   const programsByLog = new Map(logs.map((log) => [log, writersIn(log, folder)]));
   const all = [...programsByLog.values()].flat();
-  const minor = new Set(all.filter((writer) => (isMachineLog ? isNeighbour : isUsualNeighbour)(writer, all)));
+  const minor = new Set(all.filter((writer) => (isMachineLog ? isAuxiliary : isKnownAuxiliary)(writer, all)));
   // The console and the launcher of a service say little too; they bear its name. All logs bear the machine's.
-  const wordsOf = ({ name }: Voice): string[] =>
+  const wordsOf = ({ name }: ProgramStats): string[] =>
     serviceWords(name).filter((word) => !logs.every(({ source }) => source.toLowerCase().includes(word)));
   const words = new Set(all.flatMap((writer) => (minor.has(writer) ? [] : wordsOf(writer))));
-  const sharesServiceName = (writer: Voice): boolean => wordsOf(writer).some((word) => words.has(word));
-  const isOther = (writer: Voice | undefined): writer is Voice =>
+  const sharesServiceName = (writer: ProgramStats): boolean =>
+    wordsOf(writer).some((word) => words.has(word));
+  const isOther = (writer: ProgramStats | undefined): writer is ProgramStats =>
     writer !== undefined && minor.has(writer) && !sharesServiceName(writer);
   return {
     isNeighborLog: (log) => {
       const own = programsByLog.get(log) ?? [];
       return (
         own.length > 0 &&
-        own.every((writer) => (log.programs.areOfWholeMachine ? minor.has(writer) : isOther(writer)))
+        own.every((writer) => (log.programs.isHostLog ? minor.has(writer) : isOther(writer)))
       );
     },
     writerOf: ({ stream, program }) => {
       const log = logs.find(({ key }) => key === stream);
-      const writer = log?.programs.areTagged
-        ? log.programs.voiceOf(program)
+      const writer = log?.programs.isTagged
+        ? log.programs.statsFor(program)
         : log && programsByLog.get(log)?.[0];
       return isOther(writer) ? writer.name : undefined;
     },
@@ -78,9 +79,9 @@ export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
 function writersIn(
   { programs, source, records, rates, isStatusStream }: StreamScan,
   folder: string,
-): Voice[] {
+): ProgramStats[] {
   if (isStatusStream) return [];
-  return programs.areTagged
+  return programs.isTagged
     ? programs.residents
     : [{ name: source.slice(folder.length), records, signals: new Set(rates.keys()) }];
 }

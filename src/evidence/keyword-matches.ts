@@ -6,12 +6,12 @@ import type { Row } from '../facts/pending-record.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { withoutThrown } from '../scan/kind-text.ts';
+import { PROBLEM, START_KEYWORD, TIMER_DELAY, WEAK_START_KEYWORD } from '../scan/excerpts.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import { PROBLEM, START_LIKE, START_TOLD, TIME_TOLD } from '../scan/unworded-excerpt.ts';
-import { longestDurationMs } from '../signals/durations.ts';
-import { hintFinder } from '../signals/hint-finder.ts';
-import { quotedFrom } from '../signals/is-quoted-data.ts';
+import { stripExceptionClass } from '../scan/record-template.ts';
+import { longestDurationMs } from '../signals/captures.ts';
+import { quotedDataStart } from '../signals/exclusions.ts';
+import { hintMatcher } from '../signals/keyword-matcher.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
@@ -44,7 +44,7 @@ export function keywordExcerpts(
   { miner, vocabulary }: Pick<LogScan, 'miner' | 'vocabulary'>,
 ): NodeExcerpts[] {
   const matchesOf = keywordMatcher(hints, vocabulary.matcher);
-  const texts = new Map(miner.templates().map(({ id, text }) => [id, withoutThrown(text)]));
+  const texts = new Map(miner.templates().map(({ id, text }) => [id, stripExceptionClass(text)]));
   const isNew = noveltyTest(phrases, signals);
   return [...collectors].map(([observer, { kinds, activity }]) => ({
     observer,
@@ -52,7 +52,8 @@ export function keywordExcerpts(
     excerpts: rarestTemplates(kinds).flatMap(([templateId, kind]) =>
       sampleLines(kind, texts.get(templateId) ?? '').flatMap(({ excerpt, words }) => {
         const matches = matchesOf(words, excerpt.text, kind).filter((match) => isNew(excerpt, match));
-        if (matches.length === 0 || excerpt.timeMs === undefined || quotedFrom(excerpt.text) >= 0) return [];
+        if (matches.length === 0 || excerpt.timeMs === undefined || quotedDataStart(excerpt.text) >= 0)
+          return [];
         const stream = observer.streams[0] ?? '';
         const base = {
           stream,
@@ -191,8 +192,8 @@ const MIN_DURATION_MS = 5_000;
 const TIMER_SIGNAL = 'pause-noted';
 /** Their hints say nothing without a silence before them, and only in a kind of record that is rare. */
 const START_SIGNALS = new Map([
-  ['process-started', START_TOLD],
-  ['process-ready', START_LIKE],
+  ['process-started', START_KEYWORD],
+  ['process-ready', WEAK_START_KEYWORD],
 ]);
 const MAX_START_RECORDS = 40;
 /** Its hint says the more, the longer the wait. */
@@ -203,11 +204,11 @@ export function keywordMatcher(
   hints: Catalogue['hints'],
   matcher: SignalMatcher,
 ): (words: string, line: string, kind: Kind) => KeywordMatch[] {
-  const hintIn = hintFinder(
+  const hintIn = hintMatcher(
     hints.filter(({ signal }) => signal !== TIMER_SIGNAL && !START_SIGNALS.has(signal)),
   );
-  const startIn = hintFinder(hints.filter(({ signal }) => START_SIGNALS.has(signal)));
-  const timerIn = hintFinder(hints.filter(({ signal }) => signal === TIMER_SIGNAL));
+  const startIn = hintMatcher(hints.filter(({ signal }) => START_SIGNALS.has(signal)));
+  const timerIn = hintMatcher(hints.filter(({ signal }) => signal === TIMER_SIGNAL));
   return (words, line, { level, count }) => {
     const hinted = hintIn(words)?.signal;
     const isValid = hinted !== undefined && ![words, line].some((text) => matcher.rulesOut(hinted, text));
@@ -219,7 +220,7 @@ export function keywordMatcher(
     const ms = longestDurationMs(words) ?? 0;
     return [
       ...(signal === undefined ? [] : [{ signal, attrs: signal === LOCK_SIGNAL ? { ms } : {} }]),
-      ...(ms < MIN_DURATION_MS || !timerIn(words) ? [] : [{ signal: TIME_TOLD, attrs: { ms } }]),
+      ...(ms < MIN_DURATION_MS || !timerIn(words) ? [] : [{ signal: TIMER_DELAY, attrs: { ms } }]),
       ...(start === undefined ? [] : [{ signal: start, attrs: {}, step: hint && hints.indexOf(hint) }]),
     ];
   };

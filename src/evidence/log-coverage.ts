@@ -2,7 +2,7 @@ import type { Activity } from '../facts/activity.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
-import { STARTS } from '../signals/starts.ts';
+import { START_SIGNALS } from '../signals/signal.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { EmptyLog, NodeActivity } from './evidence.ts';
@@ -74,7 +74,10 @@ function rotatedAtMs(activity: Activity, streams: readonly StreamScan[], startMs
   const hasStartup = streams.some(({ excerpts }) =>
     excerpts
       .all()
-      .some(({ signal, placedMs = firstMs }) => STARTS.includes(signal) && placedMs <= firstMs + STARTUP_MS),
+      .some(
+        ({ signal, placedMs = firstMs }) =>
+          START_SIGNALS.includes(signal) && placedMs <= firstMs + STARTUP_MS,
+      ),
   );
   return hasStartup ? startMs : firstMs;
 }
@@ -137,7 +140,7 @@ function isRound(lines: number, multiple: number): boolean {
 }
 
 function opensWithStart({ excerpts }: StreamScan): boolean {
-  return excerpts.all().some(({ signal, line }) => line <= OPENING_LINES && STARTS.includes(signal));
+  return excerpts.all().some(({ signal, line }) => line <= OPENING_LINES && START_SIGNALS.includes(signal));
 }
 
 const MAX_NAMED = 4;

@@ -51,7 +51,7 @@ export function observe(
       if (excerpt.signal === 'upstream-failed' && isOwnAnswer(excerpt.text)) continue;
       const client = clientIn(excerpt.text);
       const named = resolveSubjects(context, excerpt, observer, client);
-      if (excerpt.isOfNeighbour && !named.some((node) => node !== observer && namesLoggedNode(excerpt, node)))
+      if (excerpt.isColocated && !named.some((node) => node !== observer && namesLoggedNode(excerpt, node)))
         continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
       // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.

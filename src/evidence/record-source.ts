@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { LogEvent, LogFile } from '../logs/event.ts';
 import { readRotation } from '../logs/files/rotation.ts';
-import { carvedKey } from '../scan/stream-table.ts';
+import { substreamKey } from '../scan/stream-scan.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeDirectory } from '../topology/node-directory.ts';
 import { serverNamed } from '../topology/products.ts';
@@ -36,5 +36,5 @@ export function writerOf(directory: NodeDirectory, file: LogFile, event: LogEven
   const key = directory.ofStream(named) ? named : source;
   const node = directory.ofStream(key);
   const server = node?.colocated && event.program !== undefined ? serverNamed(event.program) : undefined;
-  return (server && directory.ofStream(carvedKey(key, server.name))) ?? node;
+  return (server && directory.ofStream(substreamKey(key, server.name))) ?? node;
 }

@@ -1,9 +1,9 @@
 import { readUnitMessage, type UnitEvent } from '../logs/formats/text/systemd.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { isMachineProgram, isOverseer, SYSTEMD } from '../scan/programs.ts';
-import { allFactsOf, type StreamScan } from '../scan/stream-scan.ts';
-import type { Units } from '../scan/units.ts';
-import { isUnworded, NEW_PROCESS } from '../scan/unworded-excerpt.ts';
+import { isStructuralSignal, NEW_PROCESS } from '../scan/excerpts.ts';
+import { isSupervisor, isSystemProgram, SYSTEMD } from '../scan/programs.ts';
+import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
+import type { SystemdUnits } from '../scan/systemd-units.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { ALONE, type ColocatedServers, findNeighbors, serviceWords } from './colocated.ts';
 
@@ -31,7 +31,7 @@ const FETCH_DELAY_MS = 10_000;
 /** Those of a node's logs that are its service's; all where it has only the machine's. `allEndMs`: when the logs of all nodes end. */
 export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): readonly StreamScan[] {
   const neighbors = findNeighbors(streams);
-  const own = streams.filter((log) => !log.programs.areOfMachine && !neighbors.isNeighborLog(log));
+  const own = streams.filter((log) => !log.programs.isSystemOnly && !neighbors.isNeighborLog(log));
   const written = own.filter(({ isStatusStream }) => !isStatusStream);
   if (written.length === 0) return streams;
   const hasSignals = ({ source }: StreamScan): boolean =>
@@ -70,7 +70,7 @@ export function serviceExcerpts(
     return stream.excerpts.all().flatMap((excerpt) => {
       if (MACHINE_WIDE.has(excerpt.signal) || isSystemReport(excerpt)) return excerpt;
       if (neighbors.writerOf(excerpt) !== undefined)
-        return isUnworded(excerpt.signal) ? [] : { ...excerpt, isOfNeighbour: true };
+        return isStructuralSignal(excerpt.signal) ? [] : { ...excerpt, isColocated: true };
       return isOwn(excerpt) ? excerpt : [];
     });
   });
@@ -78,7 +78,7 @@ export function serviceExcerpts(
   const kept = [...own, ...systemReports].filter((excerpt) => beside.ownerOf(processIn(excerpt)) !== 'other');
   if (!kept.some(({ program }) => program === SYSTEMD)) return kept;
   const all = [...streams, ...beside.logs];
-  const endMs = Math.max(...all.flatMap(allFactsOf).map(({ activity }) => activity.lastMs ?? 0));
+  const endMs = Math.max(...all.flatMap(factCollectors).map(({ activity }) => activity.lastMs ?? 0));
   const isService = serviceUnitTest(all, service, kept, endMs, beside);
   const planned = kept.filter(
     ({ signal, program }) => signal === 'planned-maintenance' && program === SYSTEMD,
@@ -88,7 +88,8 @@ export function serviceExcerpts(
     planned.some((excerpt) => excerpt.file === file && excerpt.line === line);
   return kept.filter((excerpt) => {
     // Logins and timers come again all day, each with a process of its own.
-    if (isUnworded(excerpt.signal)) return excerpt.program === 'kernel' || !isMachineProgram(excerpt.program);
+    if (isStructuralSignal(excerpt.signal))
+      return excerpt.program === 'kernel' || !isSystemProgram(excerpt.program);
     return (
       excerpt.program !== SYSTEMD ||
       MACHINE_WIDE.has(excerpt.signal) ||
@@ -100,21 +101,21 @@ export function serviceExcerpts(
 
 /** Whether a record that is no neighbour's is the service's. Its launcher may write in the log of the machine. */
 function serviceRecordTest(
-  { programs, bystanding }: StreamScan,
+  { programs, colocatedFacts }: StreamScan,
   isService: boolean,
 ): (excerpt: SignalExcerpt) => boolean {
   if (isService) {
-    const tags = bystanding === undefined ? new Set() : programs.bystanders();
+    const tags = colocatedFacts === undefined ? new Set() : programs.bystanders();
     return ({ program = '' }) => !tags.has(program);
   }
-  const residents = programs.areOfWholeMachine && !programs.areOfMachine ? programs.residents : [];
+  const residents = programs.isHostLog && !programs.isSystemOnly ? programs.residents : [];
   return ({ program, signal }) =>
-    !isUnworded(signal) && residents.some((resident) => resident === programs.voiceOf(program));
+    !isStructuralSignal(signal) && residents.some((resident) => resident === programs.statsFor(program));
 }
 
 /** The kernel and systemd tell what becomes of it. */
 function isSystemReport({ signal, program }: SignalExcerpt): boolean {
-  return isOverseer(program) && !isUnworded(signal);
+  return isSupervisor(program) && !isStructuralSignal(signal);
 }
 
 /** `Killed process 812 (etcd)`, `etcd[812]: segfault`, `etcd.service: A process of this unit has been killed`. */
@@ -150,11 +151,11 @@ export function serviceUnitTest(
   beside: ColocatedServers,
 ): (excerpt: SignalExcerpt) => boolean {
   const words = logs.flatMap(({ source, programs }) => [source, ...programs.services]).flatMap(serviceWords);
-  const singleUnitLogs = new Set(logs.flatMap(({ key, programs }) => (programs.areOfOneUnit ? key : [])));
+  const singleUnitLogs = new Set(logs.flatMap(({ key, programs }) => (programs.isSingleUnit ? key : [])));
   const hasService = logs.some(
-    ({ programs, bystanding }) => bystanding !== undefined || !programs.areOfMachine,
+    ({ programs, colocatedFacts }) => colocatedFacts !== undefined || !programs.isSystemOnly,
   );
-  const unitsOf = ({ stream }: SignalExcerpt): Units | undefined =>
+  const unitsOf = ({ stream }: SignalExcerpt): SystemdUnits | undefined =>
     all.find(({ key }) => key === stream)?.programs.units;
   const unitOf = (excerpt: SignalExcerpt): string => {
     const unit = readUnitMessage(messageOf(excerpt))?.unit ?? '';
@@ -172,7 +173,7 @@ export function serviceUnitTest(
     const units = unitsOf(excerpt);
     const event = readUnitMessage(messageOf(excerpt))?.event;
     // Some workers end after so many jobs, and systemd counts their restarts like those after a crash.
-    if (event === 'restarting' && units?.endsWell(unit)) return false;
+    if (event === 'restarting' && units?.alwaysSucceeds(unit)) return false;
     if (singleUnitLogs.has(excerpt.stream)) return true;
     const onlyFails = units?.onlyFails(unit) === true;
     const isJob = units?.isJob(unit) === true;

@@ -1,5 +1,4 @@
-import { sampleOfLine } from '../changes/record-text.ts';
-import { quoteRecord } from '../changes/shorten.ts';
+import { parseSample, quoteRecord } from '../changes/record-text.ts';
 import { type Candidate, cite, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { recordOf } from '../evidence/observation.ts';
@@ -49,7 +48,7 @@ export function explain(ranked: Ranked, exitErrors: ExitErrors = { lines: [] }):
   const candidates = merged.map(({ candidate }) => candidate);
   const { reason, line } = reasonOf(lead) ?? {};
   const [exitError] = exitErrors.lines;
-  const error = exitError && (exitErrors.summary ?? quoteRecord(sampleOfLine(exitError), EXIT_ERROR_CHARS));
+  const error = exitError && (exitErrors.summary ?? quoteRecord(parseSample(exitError), EXIT_ERROR_CHARS));
   const support = group.members.reduce((sum, { candidate }) => sum + supportOf(candidate), 0);
   const nodes = distinct(...group.members.map((one) => one.nodes));
   const endMs = Math.max(...candidates.map(({ interval }) => interval.endMs ?? Infinity));

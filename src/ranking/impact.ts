@@ -1,6 +1,5 @@
-import { gravityOf, isAtLeast } from '../changes/gravity.ts';
-import { sampleOfLine } from '../changes/record-text.ts';
-import type { Change } from '../changes/types.ts';
+import type { Change } from '../changes/change.ts';
+import { isAtLeast, parseSample, recordSeverity } from '../changes/record-text.ts';
 import { factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { overlap, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
@@ -45,7 +44,7 @@ export function impactOf(
   const { candidate } = root;
   const { samples, observations, writers } = examine(root);
   const isInformational =
-    writers <= 1 && samples.every((sample) => sample.level && !isAtLeast(gravityOf(sample), 'warning'));
+    writers <= 1 && samples.every((sample) => sample.level && !isAtLeast(recordSeverity(sample), 'warning'));
   const isDown = wasDown(root) || observations.some((one) => isStatusReport(one) && one.tone === 'bad');
   const places = placesOf(samples);
   const isOwn = ({ sample, signals = [] }: Change): boolean =>
@@ -69,7 +68,7 @@ export function impactOf(
       failedRequests > 0 ||
       [root, ...consequences].some(isHarmful) ||
       (changes?.some(showsEffect) ?? true),
-    isRoutine: isInformational && samples.every((sample) => gravityOf(sample) === 'plain'),
+    isRoutine: isInformational && samples.every((sample) => recordSeverity(sample) === 'plain'),
     isCorroborated: templates > 1 || writers > 1 || (isDown && consequences.length > 0),
     isWidespread: writers > 1 || isDown,
     failedRequests,
@@ -85,12 +84,12 @@ function examine({ candidate }: Scored): {
   const paired = candidate.pairs?.flat() ?? [];
   // A continuation line has the level of its record.
   const samples = lines.map((line) => {
-    const sample = sampleOfLine(line);
+    const sample = parseSample(line);
     return { ...sample, level: line.observation?.level ?? sample.level };
   });
   const writers = [...candidate.evidence.map(({ node }) => node.name), ...paired.map(({ stream }) => stream)];
   return {
-    samples: [...samples, ...paired.map(sampleOfLine)],
+    samples: [...samples, ...paired.map(parseSample)],
     observations: lines.flatMap(({ observation }) => observation ?? []),
     writers: new Set(writers).size,
   };
@@ -126,15 +125,15 @@ function isHarmful({ pattern }: Scored): boolean {
   return MEASURED_PATTERNS.has(pattern.id) || DATA_CATEGORIES.has(pattern.category);
 }
 
-function isFailure({ change, gravity }: Change): boolean {
-  return change === 'stopped' || isAtLeast(gravity, 'suspect');
+function isFailure({ change, severity }: Change): boolean {
+  return change === 'stopped' || isAtLeast(severity, 'suspect');
 }
 
-function isError({ change, gravity }: Change): boolean {
-  return change !== 'stopped' && isAtLeast(gravity, 'error');
+function isError({ change, severity }: Change): boolean {
+  return change !== 'stopped' && isAtLeast(severity, 'error');
 }
 
-function isRepeatedError({ gravity, count, sample }: Change): boolean {
+function isRepeatedError({ severity, count, sample }: Change): boolean {
   const least = sample.level === undefined ? 'suspect' : 'exception';
-  return gravity === 'fatal' || (isAtLeast(gravity, least) && count >= MIN_REPEATS);
+  return severity === 'fatal' || (isAtLeast(severity, least) && count >= MIN_REPEATS);
 }

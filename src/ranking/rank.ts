@@ -1,4 +1,4 @@
-import type { Change } from '../changes/types.ts';
+import type { Change } from '../changes/change.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
 import { type Interval, MIN_OUTAGE_MS, overlap } from '../evidence/time.ts';
 import type { Severity } from '../patterns/categories.ts';

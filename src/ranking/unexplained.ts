@@ -1,7 +1,6 @@
+import type { Change } from '../changes/change.ts';
 import { inTimeOrder } from '../changes/digest.ts';
-import { isAtLeast } from '../changes/gravity.ts';
-import { quoteRecord, shorten } from '../changes/shorten.ts';
-import type { Change } from '../changes/types.ts';
+import { isAtLeast, quoteRecord, shorten } from '../changes/record-text.ts';
 import { type Candidate, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, MAX_BACKOFF_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { groupBy } from '../statistics/collections.ts';
@@ -34,8 +33,10 @@ export function unexplainedErrors(
   );
 }
 
-function isNewError({ change, routine, gravity }: Change): boolean {
-  return routine === undefined && (change === 'new' || change === 'surge') && isAtLeast(gravity, 'exception');
+function isNewError({ change, routine, severity }: Change): boolean {
+  return (
+    routine === undefined && (change === 'new' || change === 'surge') && isAtLeast(severity, 'exception')
+  );
 }
 
 /** Whether an error begins during a fault or the recovery from it. Without timestamps it is assumed to. */
@@ -116,7 +117,7 @@ function candidateOf(
     interval: { startMs, endMs },
     evidence,
     support: errors.reduce((sum, { count }) => sum + count, 0),
-    features: { fatal: lead.gravity === 'fatal' },
+    features: { fatal: lead.severity === 'fatal' },
     caveats: { endUnconfirmed: true },
   };
 }

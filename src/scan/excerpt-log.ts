@@ -1,7 +1,7 @@
 import type { Excerpt } from '../facts/excerpt.ts';
-import type { Level } from '../logs/event.ts';
+import { type Level, type LogEvent, lineIn } from '../logs/event.ts';
 import type { SignalAttrs } from '../signals/signal.ts';
-import type { WordsBefore } from './words-before.ts';
+import type { PreviousEnd } from './restarts.ts';
 
 /** Characters kept of a line. */
 export const MAX_SIGNAL_TEXT = 800;
@@ -26,18 +26,18 @@ export interface SignalExcerpt extends Excerpt {
   /** How many records it stands for where a long log was thinned. */
   weight: number;
   /** Which time of trouble it is of, where calm parts several; each is thinned for itself. */
-  episode?: number;
+  burst?: number;
   /** The program that wrote it, in a log that tells. */
   program?: string | undefined;
   /** Whether that is a mere neighbour of the node's service: its word counts where it names another node that has a log. */
-  isOfNeighbour?: boolean;
+  isColocated?: boolean;
   /** Id of the process that wrote it, and of the one that wrote the record before it. */
   pid: number | undefined;
   previousPid: number | undefined;
   /** The record of the same stream before it; kept for signals of a process's life. */
   previous: Excerpt | undefined;
   /** What that record was, where it tells of no trouble and its stream is talkative enough to judge. */
-  before?: WordsBefore | undefined;
+  previousEnd?: PreviousEnd | undefined;
 }
 
 /** Excerpts kept of one stream in all, and of one signal in one kind of record: at first, and at the least. */
@@ -65,7 +65,7 @@ export class ExcerptLog {
   #size = 0;
 
   add(excerpt: SignalExcerpt): void {
-    const key = `${excerpt.signal} ${excerpt.templateId} ${excerpt.episode ?? 0}`;
+    const key = `${excerpt.signal} ${excerpt.templateId} ${excerpt.burst ?? 0}`;
     let sample = this.#samples.get(key);
     if (!sample) {
       sample = { first: [], even: [], stride: 1, arrivals: 0, latest: undefined };
@@ -117,8 +117,83 @@ export class ExcerptLog {
 }
 
 /** Lines are strings of their own; only a cut one must be copied, so that the long one is not kept alive. */
-export function cut(text: string): string {
+export function truncateLine(text: string): string {
   return text.length <= MAX_SIGNAL_TEXT
     ? text
     : Buffer.from(text.slice(0, MAX_SIGNAL_TEXT), 'utf8').toString('utf8');
+}
+
+/** So many characters tell where an escaped line begins. */
+const FOUND_BY = 12;
+
+/**
+ * What is to be quoted of a record's line (0: the first): the line as its file holds it, in colours or escaped, from where
+ * its program's words begin. What a shipper says of the machine would fill a quotation before them.
+ */
+export function quotedLine(event: LogEvent, offset: number): Pick<Excerpt, 'line' | 'text'> {
+  const held = lineOf(event, offset);
+  const written = lineOf(event.own ?? event, offset);
+  const line = lineIn(event, offset);
+  if (held.includes(written)) return { line, text: truncateLine(written) };
+  const start = held.indexOf(JSON.stringify(written.slice(0, FOUND_BY)).slice(1, -1));
+  return { line, text: truncateLine(held.slice(Math.max(0, start))) };
+}
+
+function lineOf({ raw, rest }: Pick<LogEvent, 'raw' | 'rest'>, offset: number): string {
+  return rest?.[offset - 1] ?? raw;
+}
+
+/** The records of one template that state signals, shared by its kinds. */
+export interface Tally {
+  sighted: number;
+  /** So many of them are all remembered. */
+  all: number;
+  /** How often it began anew, and the times of the first and the latest record since. */
+  episode: number;
+  firstMs: number;
+  lastMs: number;
+}
+
+/** So many excerpts of a template are all kept; fewer in a long log, and of those that first come late. */
+const ALL_SIGHTED = 64;
+const FEW_SIGHTED = 24;
+const LATE = 200_000;
+
+/** A tally of a template that is first met after so many records. */
+export function newTally(records: number, isLong: boolean): Tally {
+  return {
+    sighted: 0,
+    all: isLong || records > LATE ? FEW_SIGHTED : ALL_SIGHTED,
+    episode: 0,
+    firstMs: Number.NaN,
+    lastMs: Number.NaN,
+  };
+}
+
+/** A calm lasts so long, and as long as so many records usually take. */
+const CALM_MS = 60_000;
+const CALM_RECORDS = 200;
+const MAX_EPISODES = 16;
+
+/** Notes the time of a record. After a calm all are remembered again: a short incident is not lost behind a long one. */
+export function noteTime(tally: Tally, timeMs: number): void {
+  const calmMs = timeMs - tally.lastMs;
+  const isAfterCalm =
+    calmMs >= CALM_MS && calmMs * tally.sighted >= (tally.lastMs - tally.firstMs) * CALM_RECORDS;
+  if (isAfterCalm && strideOf(tally) > 1 && tally.episode < MAX_EPISODES) {
+    tally.episode++;
+    tally.sighted = 0;
+  }
+  if (tally.sighted === 0) tally.firstMs = timeMs;
+  tally.lastMs = timeMs;
+}
+
+/** Every how many records of a kind one is remembered: all at first, then ever fewer, by powers of two. */
+export function strideOf({ sighted, all }: Tally): number {
+  return sighted < all * 2 ? 1 : 1 << (30 - Math.clz32(sighted / all));
+}
+
+/** Whether the next record of a kind is one that is remembered. */
+export function isNextSighted(tally: Tally): boolean {
+  return tally.sighted % strideOf(tally) === 0;
 }

@@ -9,39 +9,36 @@ import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
-import { Beginnings } from './beginnings.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
-import { Glimpses } from './glimpses/glimpses.ts';
-import { KindTable } from './kind-table.ts';
-import { kindText } from './kind-text.ts';
-import type { LineKind } from './line-kind.ts';
-import type { Companies } from './programs.ts';
-import { readNames } from './read-names.ts';
-import { shapeOfRecord } from './record-shape.ts';
-import {
-  AFTER_SILENCE,
-  allFactsOf,
-  countSignals,
-  mergeStreamScans,
-  previousOf,
-  rememberRecord,
-  type StreamScan,
-} from './stream-scan.ts';
-import { StreamTable } from './stream-table.ts';
-import { isNextSighted, newTally, noteTime, type Tally } from './tally.ts';
-import { type TemplateOrigin, templateOrigin } from './template-origin.ts';
+import { isNextSighted, newTally, noteTime, type Tally } from './excerpt-log.ts';
 import {
   CRASH_REPORT,
   endsProcess,
   FIRST_LINES,
   FIRST_LINES_AGAIN,
+  matchExcerpt,
   NEW_PROCESS,
-  tellEnd,
-  unwordedExcerpt,
-} from './unworded-excerpt.ts';
+  signalsExit,
+  structuralExcerpt,
+} from './excerpts.ts';
+import { Glimpses } from './fast-path/fast-path.ts';
+import type { RolesByStream } from './programs.ts';
+import { ShapeTable, shapeOfRecord } from './record-shape.ts';
+import type { ShapeInfo } from './record-template.ts';
+import { type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
+import { Beginnings, inferPreviousEnd } from './restarts.ts';
+import {
+  AFTER_SILENCE,
+  countSignals,
+  factCollectors,
+  mergeStreamScans,
+  previousOf,
+  readNames,
+  rememberRecord,
+  type StreamScan,
+  StreamTable,
+} from './stream-scan.ts';
 import { countRecord, VariantTable } from './variants.ts';
-import { wordedExcerpt } from './worded-excerpt.ts';
-import { wordsBefore } from './words-before.ts';
 
 /** So many lines of a kind are read for names at each stream, or fewer: one that names nothing new counts as several. */
 const HINT_LINES = 20;
@@ -72,13 +69,13 @@ export class LogScan {
   readonly variants = new VariantTable();
   readonly origins = new Map<number, TemplateOrigin>();
   /** Names of the files that stand newest first: their records come from the last line to the first. */
-  readonly turnedFiles = new Set<string>();
+  readonly reversedFiles = new Set<string>();
   /** How many lines and records each file holds, whatever time was asked for. */
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
   readonly vocabulary: ScanVocabulary;
   readonly #isLong: boolean;
-  #kinds = new KindTable<LineKind>();
-  #glimpses: Glimpses<LineKind> | undefined;
+  #kinds = new ShapeTable<ShapeInfo>();
+  #glimpses: Glimpses<ShapeInfo> | undefined;
   /** The source read at present, and the latest time that a record of it bore. */
   #source = '';
   #clockMs: number | undefined;
@@ -88,13 +85,13 @@ export class LogScan {
   readonly #tallies = new Map<number, Tally>();
   readonly #beginnings = new Beginnings();
 
-  readonly #companies: Companies;
+  readonly #companies: RolesByStream;
 
   /**
    * `bytes`: how much there is to read, where it is known; of a long log a sample of the numbers is enough. `companies`: as
    * an earlier pass has found them.
    */
-  constructor(vocabulary: ScanVocabulary, bytes = 0, companies: Companies = new Map()) {
+  constructor(vocabulary: ScanVocabulary, bytes = 0, companies: RolesByStream = new Map()) {
     this.#companies = companies;
     this.vocabulary = vocabulary;
     this.#isLong = bytes >= LONG_LOG_BYTES;
@@ -112,7 +109,7 @@ export class LogScan {
     const { program } = event;
     const writer = this.#streams.of(file, source, event.node);
     const company = program === undefined ? undefined : this.#companies.get(writer.key);
-    const further = company?.further.get(program ?? '');
+    const further = company?.extraServers.get(program ?? '');
     const stream = further === undefined ? writer : this.#streams.carve(writer, further.name);
     if (stream.records++ === 0)
       stream.isStatusStream = event.node !== undefined && isSaidOfNode(event.format);
@@ -126,15 +123,15 @@ export class LogScan {
       stream.hintsLeft--;
     }
     if (program !== undefined) stream.programs.add(program, event, kind.signals);
-    if (program !== undefined && stream.programs.standsByIn(company, program)) {
-      stream.bystanding ??= new FactCollector(stream.key, file, this.#isLong);
-      stream.bystanding.turnTo(file);
-      stream.bystanding.add(withOwnFields(event), kind.template.id);
+    if (program !== undefined && stream.programs.isColocated(company, program)) {
+      stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#isLong);
+      stream.colocatedFacts.turnTo(file);
+      stream.colocatedFacts.add(withOwnFields(event), kind.template.id);
       this.#state(stream, event, kind);
     } else this.#follow(file, stream, event, kind);
   }
 
-  #countVariant(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+  #countVariant(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     const { variants, template, signals } = kind;
     const key = kind.hasTraceField
       ? `${event.level} ${shapeOf(stackTraceOf(event)?.cause ?? '')}`
@@ -148,7 +145,7 @@ export class LogScan {
   }
 
   /** Takes in a record as one of the stream's life. */
-  #follow(file: string, stream: StreamScan, event: LogEvent, kind: LineKind): void {
+  #follow(file: string, stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     stream.facts.add(withOwnFields(event), kind.template.id);
     const request = kind.readRequest?.(event);
     if (request !== undefined) stream.facts.requests.add(request, event, file);
@@ -162,7 +159,7 @@ export class LogScan {
   }
 
   /** Takes in the signals of a record. */
-  #state(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+  #state(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     if (kind.signals.length === 0) return;
     countSignals(stream, event.timeMs, kind.signals);
     if (event.timeMs !== undefined) noteTime(kind.tally, event.timeMs);
@@ -171,7 +168,7 @@ export class LogScan {
   }
 
   /** What spares reading wholly what `add` would pass over. `file`, `source`: as `add` will be given them. */
-  glimpserOf(file: string, source: string): LineGlimpser {
+  fastPathFor(file: string, source: string): LineGlimpser {
     this.#glimpses = new Glimpses(this.vocabulary.kept, (kind, node) => {
       const stream = this.#streams.find(file, source, node);
       return stream?.facts.passesOverNext(kind.template.id) === true;
@@ -185,14 +182,14 @@ export class LogScan {
     const idOf = (id: number): number => ids.get(id) ?? id;
     for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
     this.variants.merge(other.variants, idOf);
-    for (const file of other.turnedFiles) this.turnedFiles.add(file);
+    for (const file of other.reversedFiles) this.reversedFiles.add(file);
     for (const theirs of other.streams.values()) {
-      for (const facts of allFactsOf(theirs)) facts.remap(idOf);
+      for (const facts of factCollectors(theirs)) facts.remap(idOf);
       this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs, idOf));
     }
   }
 
-  #kindOf(file: string, stream: StreamScan, event: LogEvent): LineKind {
+  #kindOf(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
     const glimpses = this.#glimpses;
     let kind = glimpses?.kindOf(event);
     if (kind !== undefined) {
@@ -207,8 +204,8 @@ export class LogScan {
     return kind;
   }
 
-  #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): LineKind {
-    const template = this.miner.add(kindText(event));
+  #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
+    const template = this.miner.add(templateInput(event));
     const { matcher } = this.vocabulary;
     const found: Rule[] = [];
     const matches = matcher.match(event, found);
@@ -221,9 +218,9 @@ export class LogScan {
       tally = newTally(this.#records, this.#isLong);
       this.#tallies.set(template.id, tally);
     }
-    const ends = tellEnd(signals);
+    const ends = signalsExit(signals);
     const readRequest = requestReaderOf(event);
-    const kind: LineKind = {
+    const kind: ShapeInfo = {
       template,
       signals,
       capturing,
@@ -235,7 +232,7 @@ export class LogScan {
       variants: new Map(),
       hasTraceField: event.rest === undefined && stackTraceOf(event) !== undefined,
     };
-    if (this.#kinds.size >= MAX_KINDS) this.#kinds = new KindTable();
+    if (this.#kinds.size >= MAX_KINDS) this.#kinds = new ShapeTable();
     this.#kinds.add(shape, kind);
     this.#addOrigin(template.id, templateOrigin(file, event));
     return kind;
@@ -248,20 +245,20 @@ export class LogScan {
   }
 
   /** Notes the kinds of a log's first records, and where they come again. */
-  #watchForRestart(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+  #watchForRestart(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     if (this.#beginnings.takeFirst(stream, event, kind.template.id)) {
       stream.excerpts.add(this.#unworded(FIRST_LINES, stream, event, kind));
       return;
     }
     const first = this.#beginnings.takeReturn(stream, kind.template.id);
     if (first === undefined) return;
-    const before = first === 0 ? wordsBefore(stream, event.timeMs) : undefined;
+    const before = first === 0 ? inferPreviousEnd(stream, event.timeMs) : undefined;
     if (first === 0) stream.begunAnewMs = event.timeMs;
-    stream.excerpts.add({ ...this.#unworded(FIRST_LINES_AGAIN, stream, event, kind), before });
+    stream.excerpts.add({ ...this.#unworded(FIRST_LINES_AGAIN, stream, event, kind), previousEnd: before });
   }
 
   /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
-  #changeProcess(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+  #changeProcess(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     if (stream.pidTurns > MAX_PID_TURNS && stream.perhapsNew === undefined) return;
     const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(stream, event.pid);
     if (stream.perhapsNew !== undefined) {
@@ -281,18 +278,18 @@ export class LogScan {
     stream.saidEnd = false;
   }
 
-  #unworded(signal: string, stream: StreamScan, event: LogEvent, kind: LineKind): SignalExcerpt {
+  #unworded(signal: string, stream: StreamScan, event: LogEvent, kind: ShapeInfo): SignalExcerpt {
     const previous = previousOf(stream, this.#last);
-    return unwordedExcerpt(signal, stream, event, kind.template.id, this.#clockMs, previous);
+    return structuralExcerpt(signal, stream, event, kind.template.id, this.#clockMs, previous);
   }
 
-  #sight(stream: StreamScan, event: LogEvent, kind: LineKind): void {
+  #sight(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     const { plain, capturing } = kind;
     const matches =
       capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
     for (const match of matches) {
       const previous = AFTER_SILENCE.has(match.signal) ? previousOf(stream, this.#last) : undefined;
-      stream.excerpts.add(wordedExcerpt(match, stream, event, kind, this.#clockMs, previous));
+      stream.excerpts.add(matchExcerpt(match, stream, event, kind, this.#clockMs, previous));
     }
   }
 }
@@ -302,7 +299,7 @@ function withOwnFields(event: LogEvent): LogEvent {
 }
 
 /** How many more lines of a kind by a stream are read for names. */
-function hintsLeftOf(kind: LineKind, stream: StreamScan): number {
+function hintsLeftOf(kind: ShapeInfo, stream: StreamScan): number {
   return stream.hintsLeft > 0 ? (kind.hintsLeft.get(stream) ?? HINT_LINES) : 0;
 }
 

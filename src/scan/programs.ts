@@ -1,13 +1,13 @@
 import type { LogEvent } from '../logs/event.ts';
-import { STARTS } from '../signals/starts.ts';
+import { START_SIGNALS } from '../signals/signal.ts';
+import { hasMembershipSignals } from '../topology/machines.ts';
 import { KNOWN_SERVERS, type KnownServer, serverNamed } from '../topology/products.ts';
-import { isKnownServer, isNeighbour, type Voice } from './is-neighbour.ts';
-import { Units } from './units.ts';
+import { SystemdUnits } from './systemd-units.ts';
 
 /** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
 const OF_MACHINE =
   /^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|[\w-]{1,40}[-_]exporter|rsyslogd|sd-pam|u?mount|agetty|amazon-ssm-agent|google_guest_agent)\)?$/i;
-const OF_LIFE = new Set([...STARTS, 'process-stopping']);
+const OF_LIFE = new Set([...START_SIGNALS, 'process-stopping']);
 const MAX_PROGRAMS = 200;
 /** So many records show a habit. */
 const LEAST_RECORDS = 5;
@@ -18,18 +18,18 @@ const EVEN = 8;
 const [MUTE, LIVING, TELLING] = [0, 1, 2];
 
 /** Who else writes in the log of a service, by tag. */
-export interface Company {
-  bystanders: ReadonlySet<string>;
+export interface ProgramRoles {
+  colocated: ReadonlySet<string>;
   /** Whether the machine's own programs stand by, also those that have not written yet. */
-  isMachineApart: boolean;
+  excludesSystem: boolean;
   /** Servers beside the first: each is a stream of its own. */
-  further: ReadonlyMap<string, KnownServer>;
+  extraServers: ReadonlyMap<string, KnownServer>;
 }
 
 /** The company of each stream that has any, by its key. */
-export type Companies = ReadonlyMap<string, Company>;
+export type RolesByStream = ReadonlyMap<string, ProgramRoles>;
 
-interface Program extends Voice {
+interface Program extends ProgramStats {
   isOfMachine: boolean;
   signals: Set<string>;
   firstMs: number;
@@ -42,12 +42,12 @@ interface Program extends Voice {
 export const SYSTEMD = 'systemd';
 
 /** Whether a program is one that tells what becomes of the others. */
-export function isOverseer(tag: string | undefined): boolean {
+export function isSupervisor(tag: string | undefined): boolean {
   return tag === SYSTEMD || tag === 'kernel';
 }
 
 /** Whether a tag of syslog is that of a program which comes with the machine. */
-export function isMachineProgram(tag: string | undefined): boolean {
+export function isSystemProgram(tag: string | undefined): boolean {
   return tag !== undefined && OF_MACHINE.test(tag);
 }
 
@@ -60,7 +60,7 @@ export class Programs {
   readonly #bySuite = new Map<string, Program>();
   readonly #byTag = new Map<string, Program>();
 
-  readonly units = new Units();
+  readonly units = new SystemdUnits();
 
   /** Takes in a record of a program, and the signals that it states. */
   add(tag: string, event: LogEvent, signals: readonly string[]): void {
@@ -81,7 +81,7 @@ export class Programs {
   }
 
   /** Whether it is the log of a machine with no service in it: beside the machine's own programs, none has anything to say. */
-  get areOfMachine(): boolean {
+  get isSystemOnly(): boolean {
     const services = this.#services();
     return (
       services.length < this.#bySuite.size &&
@@ -92,16 +92,16 @@ export class Programs {
   }
 
   /** Whether systemd alone writes beside the services, as in what `journalctl -u` prints. */
-  get areOfOneUnit(): boolean {
+  get isSingleUnit(): boolean {
     const services = this.#services();
     return [...this.#byTag].every(([tag, program]) => tag === SYSTEMD || services.includes(program));
   }
 
   /** The tags of those that are no bystanders, nor the machine's own. */
   get services(): string[] {
-    const [services, bystanders] = [this.#services(), this.bystanders()];
+    const [services, colocated] = [this.#services(), this.bystanders()];
     return [...this.#byTag].flatMap(([tag, program]) =>
-      services.includes(program) && !bystanders.has(tag) ? tag : [],
+      services.includes(program) && !colocated.has(tag) ? tag : [],
     );
   }
 
@@ -119,46 +119,48 @@ export class Programs {
 
   /** The servers that write in it by their tags, the main one first. */
   get servers(): Map<string, KnownServer> {
-    const residents = this.#residents();
+    const applications = this.#residents();
     const all = [...this.#byTag].flatMap(([tag, program]) => {
-      const server = residents.includes(program) ? serverNamed(program.name) : undefined;
+      const server = applications.includes(program) ? serverNamed(program.name) : undefined;
       return server ? [[tag, server] as const] : [];
     });
     return new Map(all.sort(([, a], [, b]) => KNOWN_SERVERS.indexOf(a) - KNOWN_SERVERS.indexOf(b)));
   }
 
   /** Who else writes beside the service; undefined where nobody does. */
-  company(): Company | undefined {
+  roles(): ProgramRoles | undefined {
     const { servers } = this;
     const [first] = servers.values();
     const further = new Map([...servers].filter(([, server]) => server !== first));
     const bystanders = this.bystanders();
-    const isMachineApart = [...bystanders].some(isMachineProgram);
-    return bystanders.size + further.size > 0 ? { bystanders, isMachineApart, further } : undefined;
+    const isMachineApart = [...bystanders].some(isSystemProgram);
+    return bystanders.size + further.size > 0
+      ? { colocated: bystanders, excludesSystem: isMachineApart, extraServers: further }
+      : undefined;
   }
 
   /** Whether the program of a tag is a bystander in a company. */
-  standsByIn(company: Company | undefined, tag: string): boolean {
+  isColocated(company: ProgramRoles | undefined, tag: string): boolean {
     if (company === undefined) return false;
     return (
-      company.bystanders.has(tag) || (company.isMachineApart && this.#byTag.get(tag)?.isOfMachine === true)
+      company.colocated.has(tag) || (company.excludesSystem && this.#byTag.get(tag)?.isOfMachine === true)
     );
   }
 
   /** Whether all that was written bears out a guess at the company, which knows of no further server. */
-  areIn(guess: Company | undefined): boolean {
-    const company = this.company();
-    const isRight = (tag: string): boolean => this.standsByIn(guess, tag) === this.standsByIn(company, tag);
-    return !company?.further.size && [...this.#byTag.keys()].every(isRight);
+  confirms(guess: ProgramRoles | undefined): boolean {
+    const company = this.roles();
+    const isRight = (tag: string): boolean => this.isColocated(guess, tag) === this.isColocated(company, tag);
+    return !company?.extraServers.size && [...this.#byTag.keys()].every(isRight);
   }
 
   /** Whether its records tell their programs at all. */
-  get areTagged(): boolean {
+  get isTagged(): boolean {
     return this.#byTag.size > 0;
   }
 
   /** Whether it is the log of all programs of a machine, and not of some units. */
-  get areOfWholeMachine(): boolean {
+  get isHostLog(): boolean {
     return (
       this.#byTag.has(SYSTEMD) &&
       [...this.#bySuite.values()].filter(({ isOfMachine }) => isOfMachine).length > 1
@@ -166,12 +168,12 @@ export class Programs {
   }
 
   /** The programs that are not the machine's own, nor its jobs. */
-  get residents(): Voice[] {
+  get residents(): ProgramStats[] {
     return this.#residents();
   }
 
   /** The program that writes under a tag. */
-  voiceOf(tag: string | undefined): Voice | undefined {
+  statsFor(tag: string | undefined): ProgramStats | undefined {
     return tag === undefined ? undefined : this.#byTag.get(tag);
   }
 
@@ -181,15 +183,13 @@ export class Programs {
 
   #services(): Program[] {
     const residents = this.#residents();
-    return this.areOfWholeMachine
-      ? residents.filter((program) => !isNeighbour(program, residents))
-      : residents;
+    return this.isHostLog ? residents.filter((program) => !isAuxiliary(program, residents)) : residents;
   }
 
   /** Whether a program runs in a job of systemd. A server that cannot start says at least that it tries. */
   #isOfJob({ name, signals, during = [] }: Program): boolean {
     const own = `${name}.service`;
-    const tellsStart = STARTS.some((signal) => signals.has(signal));
+    const tellsStart = START_SIGNALS.some((signal) => signals.has(signal));
     const isLikeJob = (unit: string): boolean =>
       this.units.onlyFails(unit) ? !tellsStart : this.units.isJob(unit);
     // A unit that has finished may only have started the server of its name.
@@ -199,7 +199,7 @@ export class Programs {
 
   #meet(tag: string, timeMs: number): Program | undefined {
     if (this.#byTag.size >= MAX_PROGRAMS) return undefined;
-    const isOfMachine = isMachineProgram(tag);
+    const isOfMachine = isSystemProgram(tag);
     const suite = isOfMachine ? `/${tag}` : (/^[^/@]+/.exec(tag)?.[0] ?? tag);
     const program = this.#bySuite.get(suite) ?? {
       name: suite,
@@ -224,7 +224,51 @@ export class Programs {
   }
 }
 
-function says({ signals }: Voice): number {
+function says({ signals }: ProgramStats): number {
   if (signals.size === 0) return MUTE;
   return [...signals].every((signal) => OF_LIFE.has(signal)) ? LIVING : TELLING;
+}
+
+/** How much a program, or a log of one program, has to say. */
+export interface ProgramStats {
+  /** The program's tag, or the log's path below the folder of its machine. */
+  name: string;
+  records: number;
+  signals: ReadonlySet<string>;
+}
+
+/** Mail, monitoring and management: on most machines, and on few what the machine is for. */
+const USUAL =
+  /(?:^|\/)(?:postfix|exim4?|sendmail|collectd|telegraf|munin|monit|snmpd|fail2ban|zabbix_agent|nrpe|puppet|chef|salt-minion|filebeat|metricbeat|promtail|fluent-bit|datadog|chronyd|ntpd)(?![a-z])/i;
+/** The service writes so many times as much, and of so many times as many things. */
+const LOUDER = 2;
+
+/**
+ * Whether a program is a mere neighbour of the service on a whole machine, with troubles of its own: a mail server that
+ * misses its relay, an agent that misses its collector. No line says which program a machine is for; the one that has far
+ * more to say is taken for it.
+ */
+export function isAuxiliary(voice: ProgramStats, all: readonly ProgramStats[]): boolean {
+  // Some servers write nothing for hours; who takes part in a cluster is of the service, however little it says.
+  if (isKnownServer(voice) || hasMembershipSignals(voice.signals)) return false;
+  if (isKnownAuxiliary(voice, all)) return true;
+  return all.some(
+    (other) =>
+      other.signals.size >= Math.max(LOUDER, LOUDER * voice.signals.size) &&
+      other.records >= LOUDER * voice.records &&
+      (USUAL.test(voice.name) || !USUAL.test(other.name)),
+  );
+}
+
+/** Whether a program is known for a neighbour, and another is a known server or writes no less. */
+export function isKnownAuxiliary({ name, records }: ProgramStats, all: readonly ProgramStats[]): boolean {
+  return (
+    USUAL.test(name) &&
+    all.some((other) => isKnownServer(other) || (!USUAL.test(other.name) && other.records >= records))
+  );
+}
+
+/** Whether a program bears the name of a server that is widely run. */
+export function isKnownServer({ name }: ProgramStats): boolean {
+  return serverNamed(name) !== undefined && !USUAL.test(name);
 }

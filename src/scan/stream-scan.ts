@@ -1,15 +1,21 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
+import { thrownIn } from '../facts/thrown-in.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { HeldText } from '../logs/glimpsed-event.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import { isRequest } from '../logs/is-request.ts';
 import type { Template } from '../templates/template-miner.ts';
-import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
+import {
+  type IdentityHints,
+  mergeIdentityHints,
+  newIdentityHints,
+  readIdentityHints,
+} from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
-import { cut, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
-import { Programs } from './programs.ts';
+import { ExcerptLog, MAX_SIGNAL_TEXT, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
+import { isSystemProgram, Programs } from './programs.ts';
 
 const HINT_LINES_IN_ALL = 1_500;
 const HINT_LINES_OF_LONG = 500;
@@ -41,7 +47,7 @@ export interface StreamScan {
   /** The key of the stream in whose log it writes, where it is a further server there. */
   carvedFrom: string | undefined;
   /** The same as `facts` of the bystanders among them, once these are known; `facts` is then of the others. */
-  bystanding: FactCollector | undefined;
+  colocatedFacts: FactCollector | undefined;
   excerpts: ExcerptLog;
   /** Records that state each signal, over time; exact where excerpts are a sample. */
   rates: Map<string, TimeBins>;
@@ -96,7 +102,7 @@ export function newStreamScan(
     programs: new Programs(),
     server: undefined,
     carvedFrom: undefined,
-    bystanding: undefined,
+    colocatedFacts: undefined,
     excerpts: new ExcerptLog(),
     rates: new Map(),
     formats: new Map(),
@@ -135,8 +141,8 @@ export function mergeStreamScans(
   for (const [format, n] of theirs.formats) ours.formats.set(format, (ours.formats.get(format) ?? 0) + n);
   mergeIdentityHints(ours.hints, theirs.hints);
   ours.facts.merge(theirs.facts);
-  if (ours.bystanding && theirs.bystanding) ours.bystanding.merge(theirs.bystanding);
-  ours.bystanding ??= theirs.bystanding;
+  if (ours.colocatedFacts && theirs.colocatedFacts) ours.colocatedFacts.merge(theirs.colocatedFacts);
+  ours.colocatedFacts ??= theirs.colocatedFacts;
   ours.excerpts.merge(theirs.excerpts, idOf);
   for (const [signal, bins] of theirs.rates) {
     const known = ours.rates.get(signal);
@@ -147,8 +153,8 @@ export function mergeStreamScans(
 }
 
 /** What all records of a stream show, whoever wrote them. */
-export function allFactsOf({ facts, bystanding }: StreamScan): FactCollector[] {
-  return bystanding === undefined ? [facts] : [facts, bystanding];
+export function factCollectors({ facts, colocatedFacts }: StreamScan): FactCollector[] {
+  return colocatedFacts === undefined ? [facts] : [facts, colocatedFacts];
 }
 
 /** Signals for which the record before them matters: how long the log was silent before. */
@@ -178,7 +184,7 @@ export function previousOf(of: StreamScan, last: StreamScan | undefined): Excerp
     file: stream.previousFile,
     line: stream.previousLine,
     timeMs: stream.previousMs,
-    text: cut(stream.previousText.text),
+    text: truncateLine(stream.previousText.text),
   };
 }
 
@@ -229,4 +235,100 @@ export function rememberRecord(stream: StreamScan, event: LogEvent, kind: Record
     stream.excerpts.add(stream.perhapsNew);
     stream.perhapsNew = undefined;
   }
+}
+
+const BANNER_LINES = 20;
+
+/**
+ * Reads a record for names of nodes; returns whether its first line names anything new. The further lines are read where
+ * it tells of no trouble: a banner with the addresses of its process. Of a stack trace only the line of its error is.
+ */
+export function readNames(hints: IdentityHints, event: LogEvent): boolean {
+  const { raw, rest } = event.own ?? event;
+  const { level, timeMs } = event;
+  // The port of an exporter or of sshd does not make its machine a server.
+  const into = isSystemProgram(event.program) ? { ...hints, ports: new Set<number>() } : hints;
+  const tellsNew = readIdentityHints(into, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
+  const further =
+    level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [thrownIn({ rest })];
+  for (const line of further ?? [])
+    if (line !== undefined && line.length <= MAX_SIGNAL_TEXT) readIdentityHints(hints, line, timeMs);
+  return tellsNew;
+}
+
+/** Further nodes of a file, and further logs that were gathered into it, are taken for the file itself. */
+const MAX_STREAMS = 2_000;
+
+/** The streams of a pass. Those of one file take turns, so that the last file's are found without making a key. */
+export class StreamTable {
+  readonly byKey = new Map<string, StreamScan>();
+  #last: StreamScan | undefined;
+  /** Streams of the file at hand, by node. */
+  readonly #ofNode = new Map<string | undefined, StreamScan>();
+  readonly #isLong: boolean;
+
+  /** `isLong`: whether a sample of the records is enough to learn what their numbers do. */
+  constructor(isLong: boolean) {
+    this.#isLong = isLong;
+  }
+
+  /** Finds or makes the stream of a file's record that names `node`. `source`: the file's name without rotation suffix. */
+  of(file: string, source: string, node: string | undefined): StreamScan {
+    const last = this.#last;
+    if (last !== undefined && last.source === source && last.file === file) {
+      if (last.rawNode === node) return last;
+    } else this.#ofNode.clear();
+    const stream = this.#ofNode.get(node) ?? this.#open(file, source, node);
+    this.#last = stream;
+    return stream;
+  }
+
+  /** Finds or makes the stream of a further server in the log of another. */
+  carve({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
+    const key = substreamKey(from, server);
+    const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#isLong);
+    if (stream.carvedFrom === undefined) this.byKey.set(key, stream);
+    stream.carvedFrom = from;
+    return turnTo(stream, file);
+  }
+
+  /** The stream, if it has written in the file at hand. */
+  find(file: string, source: string, node: string | undefined): StreamScan | undefined {
+    const last = this.#last;
+    if (last === undefined || last.source !== source || last.file !== file) return undefined;
+    return last.rawNode === node ? last : this.#ofNode.get(node);
+  }
+
+  /** Puts a stream in the place of the one with its key. */
+  put(stream: StreamScan): void {
+    this.byKey.set(stream.key, stream);
+    this.#last = undefined;
+    this.#ofNode.clear();
+  }
+
+  #open(file: string, source: string, node: string | undefined): StreamScan {
+    const key = node === undefined ? source : `${source}\0${node}`;
+    let stream = this.byKey.get(key);
+    if (stream === undefined && key !== file && this.byKey.size >= MAX_STREAMS)
+      return this.#open(file, node === undefined ? file : source, undefined);
+    if (stream === undefined) {
+      stream = newStreamScan(key, file, source, node, this.#isLong);
+      this.byKey.set(key, stream);
+    }
+    this.#ofNode.set(stream.rawNode, stream);
+    return turnTo(stream, file);
+  }
+}
+
+/** The key of a further server in the log of a stream: `syslog#etcd`, and behind it what the records call their node. */
+export function substreamKey(key: string, server: string): string {
+  const at = key.indexOf('\0');
+  return at < 0 ? `${key}#${server}` : `${key.slice(0, at)}#${server}${key.slice(at)}`;
+}
+
+function turnTo(stream: StreamScan, file: string): StreamScan {
+  stream.file = file;
+  stream.facts.turnTo(file);
+  stream.files.add(file);
+  return stream;
 }

@@ -3,7 +3,7 @@ import { isPlausibleTime } from '../facts/time-bins.ts';
 import type { Level, LogEvent } from '../logs/event.ts';
 import { isFrame, type StackTrace, stackTraceOf } from '../logs/stack-trace.ts';
 import { formOf } from '../templates/message-form.ts';
-import { quotedOf } from './quoted-of.ts';
+import { quotedLine } from './excerpt-log.ts';
 
 /** One record, reduced to what a reader needs of it. */
 export interface RecordSample
@@ -162,7 +162,7 @@ function coarsen(own: Occurrences): void {
 export function sampleOf(file: string, event: LogEvent): RecordSample {
   const { line, timeMs, level, node, component } = event;
   const trace = stackTraceOf(event);
-  const quoted = quotedOf(event, trace?.causeOffset ?? 0);
+  const quoted = quotedLine(event, trace?.causeOffset ?? 0);
   return {
     file,
     line,

@@ -1,8 +1,7 @@
 import { type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
 import type { SignalEntry } from '../patterns/signal-schema.ts';
 import { CanonicalLine } from './canonical-line.ts';
-import { compilePhrase } from './compiled-phrase.ts';
-import { PhraseFinder } from './phrase-finder.ts';
+import { compilePhrase, PhraseFinder } from './phrase-finder.ts';
 import type { MatchedRecord } from './signal-matcher.ts';
 
 interface PartialMatch {

@@ -2,18 +2,12 @@ import type { LogEvent } from '../logs/event.ts';
 import { isReplayed } from '../logs/formats/ceph.ts';
 import { isProblem } from '../logs/is-problem.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
-import { type CaptureName, parsePhrase } from '../patterns/parse-phrase.ts';
+import { type CaptureName, type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';
-import { anchorOf } from './compiled-phrase.ts';
-import { isFunctionWord } from './function-words.ts';
-import { inPlainWords } from './in-plain-words.ts';
-import { denyingZeros, isDenied } from './is-denied.ts';
-import { isInPath } from './is-in-path.ts';
-import { isQuotedData, quotedFrom } from './is-quoted-data.ts';
-import { PhraseFinder } from './phrase-finder.ts';
+import { denyingZeros, isDenied, isInPath, isQuotedData, quotedDataStart } from './exclusions.ts';
+import { anchorOf, PhraseFinder } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
-import { addSignificantTokens } from './significant-tokens.ts';
 
 /** A row of the table of its settings that a server writes at its start: `query.max-memory   20GB   1GB   What is killed above it`. */
 const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
@@ -106,10 +100,10 @@ export class SignalMatcher {
   }
 
   #matchRest(first: string, rest: readonly string[], rules: readonly Rule[] | undefined): void {
-    let isQuoted = quotedFrom(first) >= 0;
+    let isQuoted = quotedDataStart(first) >= 0;
     for (let k = 0; k < rest.length; k++) {
       const line = rest[k] ?? '';
-      if (!line.startsWith('\t')) isQuoted = quotedFrom(line) >= 0;
+      if (!line.startsWith('\t')) isQuoted = quotedDataStart(line) >= 0;
       else if (isQuoted) continue;
       if (SETTING_NAME.test(line) || isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
       this.#matchLine(line, k + 1, rules);
@@ -217,4 +211,72 @@ function byPosition(a: SignalMatch, b: SignalMatch): number {
 /** Python shows the code of each frame of a trace: `raise TimeoutError(f"no answer from {host}")` is not yet the error. */
 function isSourceLine(line: string, before = ''): boolean {
   return before.startsWith('  File "') && line.startsWith('    ');
+}
+
+/** Words that English puts where a name could stand: `node went down`, `suspecting it`. They name nobody. */
+const FUNCTION_WORDS = new Set(
+  `an and any are as at be because been but by can could did do does due each every for from had has have
+  if in into is it its just may might no not of off on or our other over same some still than that the their
+  them then there these they this to too up was we went were when which while will with without would`.split(
+    /\s+/,
+  ),
+);
+
+/** Whether a text is a word of grammar and so no name, whatever its case. */
+export function isFunctionWord(text: string): boolean {
+  return FUNCTION_WORDS.has(text.toLowerCase());
+}
+
+/** `connection_refused`: a message that is the name of an event. */
+const EVENT_NAME = /^[a-z][a-z0-9]*(?:_[a-z0-9]+)+$/i;
+/** `failed: connection-timeout`, `{error,no_majority}`: the reason with which a complaint ends. */
+const REASON = /(?<=[:,=] ?["']?)[a-z]{2,20}(?:[_-][a-z]{2,20}){1,4}(?=[^\w]{0,3}$)/i;
+/** `marking it as 'down'`: a state in quotes. */
+const STATE = /(?<= (?:as|is|now) )['"`][a-z]{2,20}['"`]/i;
+/** `received AUTHENTICATION_FAILED`: a constant of a protocol. */
+const CONSTANT = /(?<=(?:received|got|returned|error|with) )[A-Z]{2,20}(?:_[A-Z]{2,20}){1,4}(?![\w=]|: ?\d)/;
+
+/**
+ * The first line of a record with a code in it written as words, each where it stood, so that the same phrases find it;
+ * undefined where it holds none. The names of settings (`connect_timeout=5`) stay as they are.
+ */
+export function inPlainWords({
+  raw,
+  message,
+  level,
+}: Pick<LogEvent, 'raw' | 'message'> & Partial<Pick<LogEvent, 'level'>>): string | undefined {
+  const [code] =
+    EVENT_NAME.exec(message) ??
+    STATE.exec(message) ??
+    CONSTANT.exec(message) ??
+    (isProblem(level) ? REASON.exec(message) : null) ??
+    [];
+  return code === undefined ? undefined : raw.replace(code, code.replace(/[_'"`-]/g, ' '));
+}
+
+const WORD = /[a-z0-9]+/g;
+const NUMBER = /^\d+$/;
+/** So much of a word tells which it is. */
+const MIN_BESIDE = 2;
+
+/**
+ * Adds the words with digits that stand in the text of a phrase, in lower case: a layer that takes records for equal when
+ * only their numbers differ must keep these apart. A bare number comes with the word before it or else the one behind it
+ * (`e11000`, `status 503`, `0 nodes`), where the text has one.
+ */
+export function addSignificantTokens(phrase: Phrase, tokens: Set<string>): void {
+  for (const { parts } of phrase.segments) {
+    for (const part of parts) {
+      if (part.kind !== 'text' || !/[0-9]/.test(part.text)) continue;
+      const words = part.text.match(WORD) ?? [];
+      for (const [i, word] of words.entries())
+        if (/[0-9]/.test(word))
+          tokens.add(NUMBER.test(word) ? beside(word, words[i - 1], words[i + 1]) : word);
+    }
+  }
+}
+
+function beside(number: string, before = '', after = ''): string {
+  if (before.length >= MIN_BESIDE) return `${before} ${number}`;
+  return after.length >= MIN_BESIDE ? `${number} ${after}` : number;
 }

@@ -22,3 +22,6 @@ export interface SignalMatch {
   end: number;
   attrs: SignalAttrs;
 }
+
+/** What a process says when it starts, and when it is ready to serve. */
+export const START_SIGNALS = ['process-started', 'process-ready'];

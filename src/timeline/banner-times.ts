@@ -1,7 +1,7 @@
 import type { ClusterEvidence, NodeActivity } from '../evidence/evidence.ts';
 import { byTime, type Observation } from '../evidence/observation.ts';
 import { SAME_MOMENT_MS } from '../evidence/time.ts';
-import { FIRST_LINES_AGAIN } from '../scan/unworded-excerpt.ts';
+import { FIRST_LINES_AGAIN } from '../scan/excerpts.ts';
 import { groupBy } from '../statistics/collections.ts';
 
 const START_SIGNALS = ['process-started', 'process-ready', FIRST_LINES_AGAIN];

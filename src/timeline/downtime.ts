@@ -2,7 +2,7 @@ import { type FactOf, factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { type Interval, MIN_OUTAGE_MS, overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
-import { longestDurationMs } from '../signals/durations.ts';
+import { longestDurationMs } from '../signals/captures.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Incarnation, Incarnations } from './incarnations.ts';

@@ -9,7 +9,7 @@ import {
   TIMEOUT_MS,
 } from '../evidence/time.ts';
 import { isProblem } from '../logs/is-problem.ts';
-import { CRASH_REPORT } from '../scan/unworded-excerpt.ts';
+import { CRASH_REPORT } from '../scan/excerpts.ts';
 import { FATAL_SIGNALS, linesOf, type Run } from './node-log.ts';
 
 /** How a process ended. */
@@ -98,7 +98,7 @@ function inferGracefulShutdown(run: Run): Ending | undefined {
   // A process that reloads its configuration may log all that it logs at a start.
   const [reload] = log.lines(['config-reloaded'], nextStart.timeMs - REACTION_MS, nextStart.line.timeMs);
   if (windsDown || reload) return { ending: 'graceful', endLine: reload ?? hints[0] };
-  return nextStart.line.before === 'farewell' && !recoversAfter(run)
+  return nextStart.line.previousEnd === 'farewell' && !recoversAfter(run)
     ? { ending: 'graceful', endLine: undefined }
     : undefined;
 }

@@ -1,7 +1,7 @@
 import type { NodeActivity } from '../evidence/evidence.ts';
 import { firstFrom, isAfter, isStatusReport, type Observation } from '../evidence/observation.ts';
 import { UNREACHABLE } from '../evidence/signal-groups.ts';
-import { CRASH_REPORT } from '../scan/unworded-excerpt.ts';
+import { CRASH_REPORT } from '../scan/excerpts.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { hasOwnLog, type Node } from '../topology/node.ts';
 import type { Observed } from './observed.ts';

@@ -10,7 +10,7 @@ import {
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../scan/unworded-excerpt.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../scan/excerpts.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
 import {
@@ -203,10 +203,11 @@ function signsAround(log: NodeLog, burst: Burst, lastStart: Burst | undefined): 
     keywordStep:
       (gap || exit?.signal === 'process-stopping') && Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
     interruptsRoutine:
-      gapMs >= TIMEOUT_MS && withSignal(burst, FIRST_LINES_AGAIN).some(({ before }) => before === 'talk'),
+      gapMs >= TIMEOUT_MS &&
+      withSignal(burst, FIRST_LINES_AGAIN).some(({ previousEnd }) => previousEnd === 'talk'),
     samePid: !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid),
     exitBefore:
-      first.before === 'farewell' || (exit !== undefined && !(lastStart && isAfter(lastStart[0], exit))),
+      first.previousEnd === 'farewell' || (exit !== undefined && !(lastStart && isAfter(lastStart[0], exit))),
     resumes: losses.length > 0 && !has(burst, BANNER),
     unreachable: reports.length > 0,
     refused: reports.some(({ signal }) => signal === 'connection-refused'),

@@ -1,7 +1,7 @@
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import { REACTION_MS, SAME_MOMENT_MS, SETTLE_MS } from '../evidence/time.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS, START_TOLD } from '../scan/unworded-excerpt.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS, START_KEYWORD } from '../scan/excerpts.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
 
@@ -16,7 +16,7 @@ export const STATED: readonly string[] = [
   'unclean-shutdown-recovery',
 ];
 /** These only suggest one: the first lines of the log recur, or keywords match. */
-const SUGGESTED = [FIRST_LINES_AGAIN, START_TOLD];
+const SUGGESTED = [FIRST_LINES_AGAIN, START_KEYWORD];
 /** This many different startup steps in keywords suggest a start. */
 export const MIN_KEYWORD_STEPS = 2;
 /** A template that recurs more often is routine, unless most occurrences have another sign of a start. */
@@ -39,7 +39,7 @@ function startupLines(log: NodeLog): Observation[] {
   const lines = log
     .hints([...STATED, ...SUGGESTED, NEW_PROCESS])
     .filter(
-      (line) => (line.match === 'phrase' || line.signal === START_TOLD) && !shutdowns.has(placeOf(line)),
+      (line) => (line.match === 'phrase' || line.signal === START_KEYWORD) && !shutdowns.has(placeOf(line)),
     );
   const suggested = lines.filter(({ signal }) => SUGGESTED.includes(signal));
   const isRoutine = (same: readonly Observation[]): boolean => {
@@ -56,7 +56,7 @@ function hasOtherSign(log: NodeLog, line: Observation): boolean {
   if (log.lines(STATED, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
   const gapMs = gapBefore(startAt(log, line));
   if (gapMs < MIN_GAP_MS) return false;
-  const keywords = log.hints([START_TOLD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS);
+  const keywords = log.hints([START_KEYWORD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS);
   return (
     repeatsFirstStart(log, line) ||
     keywordSteps(keywords) >= MIN_KEYWORD_STEPS ||
@@ -88,7 +88,7 @@ export function repeatsFirstStart(log: NodeLog, { templateId, file }: Observatio
 
 /** How many different steps of a start the keywords of some lines suggest: version, settings, ports and so on. */
 export function keywordSteps(lines: readonly Observation[]): number {
-  return new Set(lines.filter(({ signal }) => signal === START_TOLD).map(({ step }) => step)).size;
+  return new Set(lines.filter(({ signal }) => signal === START_KEYWORD).map(({ step }) => step)).size;
 }
 
 /** The last exit line from a time up to a line. A startup error that the line follows at once was survived. */

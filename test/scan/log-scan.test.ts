@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/finding.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/excerpts.ts';
 import type { LogScan } from '../../src/scan/log-scan.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/unworded-excerpt.ts';
 import { findingsOf, type Logs, scanLogs } from '../synthetic/diagnose-logs.ts';
 import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';
 import { atSecond, every, redis, service } from '../synthetic/write-log.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
-import { shapeOfRecord } from '../../src/scan/record-shape.ts';
+import { ShapeTable, shapeOfRecord } from '../../src/scan/record-shape.ts';
 import { keepTokens } from '../../src/templates/shape.ts';
 
 const kept = keepTokens(['refused', 'timeout', 'deadlocks 0']);
@@ -73,4 +73,26 @@ describe('the shape of a record', () => {
   ])('depends on %s', (_, a, b) => {
     expect(shape(a)).not.toBe(shape(b));
   });
+});
+
+it('finds every value it was given, past many growths, and nothing else', () => {
+  const table = new ShapeTable<string>();
+  const shapes = Array.from({ length: 20_000 }, (_, i) => (i * 0x9e3779b97f) % 2 ** 53);
+  for (const shape of shapes) table.add(shape, `kind ${shape}`);
+  expect(table.size).toBe(shapes.length);
+  expect(shapes.every((shape) => table.get(shape) === `kind ${shape}`)).toBe(true);
+  expect(table.get(12_345)).toBeUndefined();
+});
+
+it('tells shapes apart that share their low bits', () => {
+  const table = new ShapeTable<number>();
+  for (let high = 0; high < 500; high++) table.add(high * 2 ** 32 + 5, high);
+  for (let high = 0; high < 500; high++) expect(table.get(high * 2 ** 32 + 5)).toBe(high);
+});
+
+it('holds the shape zero', () => {
+  const table = new ShapeTable<string>();
+  expect(table.get(0)).toBeUndefined();
+  table.add(0, 'empty line');
+  expect(table.get(0)).toBe('empty line');
 });

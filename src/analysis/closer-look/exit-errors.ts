@@ -1,6 +1,5 @@
-import { gravityOf, isAtLeast } from '../../changes/gravity.ts';
-import { quoteRecord } from '../../changes/shorten.ts';
-import type { Change } from '../../changes/types.ts';
+import type { Change } from '../../changes/change.ts';
+import { isAtLeast, quoteRecord, recordSeverity } from '../../changes/record-text.ts';
 import { type EvidenceLine, WEIGHT } from '../../detectors/detector.ts';
 import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
 import { placeOf } from '../../evidence/evidence.ts';
@@ -15,9 +14,9 @@ import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { Ranked } from '../../ranking/rank.ts';
 import type { Scored } from '../../ranking/score.ts';
-import { isMachineProgram } from '../../scan/programs.ts';
-import { quotedOf } from '../../scan/quoted-of.ts';
-import { FIRST_LINES } from '../../scan/unworded-excerpt.ts';
+import { quotedLine } from '../../scan/excerpt-log.ts';
+import { FIRST_LINES } from '../../scan/excerpts.ts';
+import { isSystemProgram } from '../../scan/programs.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { Node } from '../../topology/node.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
@@ -128,7 +127,7 @@ async function recordsOf(
     const isNear = linesAfter >= -NEAR_LINES && clockMs >= moment.fromMs && clockMs <= moment.toMs;
     if (
       isNear &&
-      !isMachineProgram(event.program) &&
+      !isSystemProgram(event.program) &&
       writerOf(built.directory, file, event)?.name === moment.node.name
     )
       records.push(event);
@@ -154,14 +153,14 @@ function firstErrors({ node, last: { file } }: LastMoment, records: readonly Log
     const isReason =
       event.fields || givesReason(text) || (offset > 0 && offset === unhandledErrorOffset(event));
     if (!isReason || errors.has(shapeOf(text))) continue;
-    const quoted = { file, ...quotedOf(event, offset), head: offset > 0 ? raw : undefined };
+    const quoted = { file, ...quotedLine(event, offset), head: offset > 0 ? raw : undefined };
     errors.set(shapeOf(text), { ...quoted, timeMs: timeOfLine(event, offset), node, weight });
   }
   const final = records.at(-1);
   if (errors.size > 0 || final === undefined) return [...errors.values()];
   const offset = final.level === 'warn' ? 0 : final.rest?.length === 1 ? 1 : undefined;
   if (offset === undefined) return [];
-  return [{ file, ...quotedOf(final, offset), timeMs: final.timeMs, node, weight: WEIGHT.cause }];
+  return [{ file, ...quotedLine(final, offset), timeMs: final.timeMs, node, weight: WEIGHT.cause }];
 }
 
 /** A line that ends in a colon only announces the next one. */
@@ -188,7 +187,7 @@ function listedError({ candidate }: Scored, { built, changes }: ExitContext): Ev
   // A log with timestamps may end in a routine warning just before the process is killed.
   const isLastFatal =
     last !== undefined &&
-    isAtLeast(gravityOf(last), last.timeMs === undefined ? 'suspect' : 'fatal') &&
+    isAtLeast(recordSeverity(last), last.timeMs === undefined ? 'suspect' : 'fatal') &&
     (last.timeMs ?? crashMs) <= crashMs + REACTION_MS;
   const quote = error?.sample.quote ?? (isLastFatal ? last.quote : undefined);
   return quote && { ...quote, node, weight: WEIGHT.cause + 2 };

@@ -6,7 +6,7 @@ import type { Fact } from '../../facts/fact.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { readEvents } from '../../logs/read-events.ts';
-import { kindText } from '../../scan/kind-text.ts';
+import { templateInput } from '../../scan/record-template.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { TemplateMiner } from '../../templates/template-miner.ts';
 import type { Node } from '../../topology/node.ts';
@@ -85,7 +85,7 @@ async function readInto(
       const { timeMs = Number.NaN } = event;
       const own = parts.find(({ whole }) => timeMs >= whole.fromMs && timeMs <= whole.toMs)?.own;
       const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
-      const template = node && templateOf(kindText(event));
+      const template = node && templateOf(templateInput(event));
       if (own && node && template !== undefined) collectorOf(own, node, file.name).add(event, template);
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;

@@ -1,8 +1,8 @@
 import type { FileTiming } from '../../logs/event.ts';
 import { ExcerptLog } from '../../scan/excerpt-log.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/excerpts.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
 import type { StreamScan } from '../../scan/stream-scan.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../scan/unworded-excerpt.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import { continuations, groupStreams, sharedNames } from '../../topology/streams.ts';
 

@@ -46,7 +46,7 @@ export async function scanFile(
   const isSorted = file.needsSorting === true;
   const isKnown =
     file.joins !== undefined || file.newestFirst === true || file.isDoubled === true || isSorted;
-  if (file.newestFirst === true) scan.turnedFiles.add(file.name);
+  if (file.newestFirst === true) scan.reversedFiles.add(file.name);
   const order = new TimeOrder();
   const fileTiming: FileTiming = { isUnordered: false, uncoveredBeforeMs: 0 };
   const joined = new JoinedLogs();
@@ -81,7 +81,7 @@ export async function scanFile(
     },
     {
       ...(timezone !== undefined && { timezone }),
-      ...(!isKnown && { glimpser: scan.glimpserOf(file.name, source) }),
+      ...(!isKnown && { glimpser: scan.fastPathFor(file.name, source) }),
       ...(context.signal && { signal: context.signal }),
       ...(isWanted && { isWanted }),
       onBytes: context.onBytes,

@@ -1,6 +1,6 @@
 import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
 import { LogScan, type ScanVocabulary } from '../../scan/log-scan.ts';
-import type { Companies } from '../../scan/programs.ts';
+import type { RolesByStream } from '../../scan/programs.ts';
 import type { TimeIndex } from '../closer-look/time-index.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../finding.ts';
 import { bridgeFileBorders } from './file-borders.ts';
@@ -56,7 +56,7 @@ export async function scanFiles(
   let index = 0;
   for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
-    const newScan = (companies?: Companies): LogScan =>
+    const newScan = (companies?: RolesByStream): LogScan =>
       new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes, companies);
     const reads = await scanLog(
       sinceLogsBegin(pieces, pass.scan),

@@ -1,6 +1,6 @@
 import type { LogFile } from '../../logs/event.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
-import type { Companies, Company } from '../../scan/programs.ts';
+import type { ProgramRoles, RolesByStream } from '../../scan/programs.ts';
 import type { AnalyzeRequest } from '../finding.ts';
 import { type FilePass, isLate, type ScanContext, scanFile } from './scan-file.ts';
 
@@ -17,7 +17,7 @@ export async function scanLog(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: ScanContext,
-  newScan: (companies?: Companies) => LogScan,
+  newScan: (companies?: RolesByStream) => LogScan,
 ): Promise<FilePass[]> {
   const { reads, guess } = await scanGuessing(pieces, request, context, newScan);
   const scan = reads[0]?.scan;
@@ -27,7 +27,7 @@ export async function scanLog(
     const arranged = reads.map(({ file, again }) => ({ ...file, ...again }));
     return scanLog(arranged, request, untold, newScan);
   }
-  if ([...scan.streams].every(([key, { programs }]) => programs.areIn(guess?.get(key)))) return reads;
+  if ([...scan.streams].every(([key, { programs }]) => programs.confirms(guess?.get(key)))) return reads;
   const again = await scanPieces(pieces, request, untold, newScan(companiesIn(scan)));
   // All of a log with its bystanders says more than a part without them.
   return isLate(context) ? reads : again;
@@ -38,8 +38,8 @@ async function scanGuessing(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: ScanContext,
-  newScan: (companies?: Companies) => LogScan,
-): Promise<{ reads: FilePass[]; guess?: Companies }> {
+  newScan: (companies?: RolesByStream) => LogScan,
+): Promise<{ reads: FilePass[]; guess?: RolesByStream }> {
   const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
   const scan = newScan();
   let [doneBytes, toldBytes] = [0, 0];
@@ -48,7 +48,7 @@ async function scanGuessing(
     if (doneBytes > toldBytes) context.onBytes(doneBytes - toldBytes);
     toldBytes = Math.max(toldBytes, doneBytes);
   };
-  let guess: Companies | undefined;
+  let guess: RolesByStream | undefined;
   const isEnough = (): boolean => {
     if (bytes >= LEAST_GUESSED_BYTES && doneBytes >= bytes * TELLING_SHARE) guess ??= guessedIn(scan);
     return guess !== undefined && guess.size > 0;
@@ -74,15 +74,15 @@ async function scanPieces(
 }
 
 /** A guess at further servers could not be checked: each takes its records with it. */
-function guessedIn(scan: LogScan): Companies {
+function guessedIn(scan: LogScan): RolesByStream {
   const companies = companiesIn(scan);
-  return [...companies.values()].some(({ further }) => further.size > 0) ? new Map() : companies;
+  return [...companies.values()].some(({ extraServers }) => extraServers.size > 0) ? new Map() : companies;
 }
 
-function companiesIn({ streams }: LogScan): Companies {
-  const companies = new Map<string, Company>();
+function companiesIn({ streams }: LogScan): RolesByStream {
+  const companies = new Map<string, ProgramRoles>();
   for (const [key, { programs }] of streams) {
-    const company = programs.company();
+    const company = programs.roles();
     if (company) companies.set(key, company);
   }
   return companies;

@@ -1,4 +1,4 @@
-import { shorten } from '../../changes/shorten.ts';
+import { shorten } from '../../changes/record-text.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import type { Analysis, DigestEntry, Finding } from '../finding.ts';
 import { ORDERLY_STOP } from '../timeline/turns-of.ts';

@@ -1,4 +1,4 @@
-import { shorten } from '../../changes/shorten.ts';
+import { shorten } from '../../changes/record-text.ts';
 import { jsonBytes } from '../../safety/json-bytes.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { DigestEntry, DigestRows, Finding, TemplateRow } from '../finding.ts';

@@ -1,6 +1,6 @@
 import { isStatusReport } from '../../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, SETTLE_MS } from '../../evidence/time.ts';
-import { CRASH_REPORT } from '../../scan/unworded-excerpt.ts';
+import { CRASH_REPORT } from '../../scan/excerpts.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';

@@ -40,7 +40,7 @@ async function read(text: string) {
   const [stream] = pass?.scan.streams.values() ?? [];
   return {
     readings: Math.round(records.reduce((sum, n) => sum + n, 0) / RECORDS),
-    apart: stream?.bystanding?.activity.total ?? 0,
+    apart: stream?.colocatedFacts?.activity.total ?? 0,
     told: toldBytes / text.length,
   };
 }

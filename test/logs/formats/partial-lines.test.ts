@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { at, read } from '../../scan/read-glimpsing.ts';
+import { at, scanLines } from '../../scan/scan-lines.ts';
 import { readFile } from './read-file.ts';
 
 const cri = (rest: string, second = 0): string => `${at(second)} ${rest}`;
@@ -49,7 +49,7 @@ describe('CRI partial lines', () => {
     const lines = Array.from({ length: 14_000 }, (_, i) =>
       cri(`stdout ${i % 10 < 2 ? 'P' : 'F'} ${at(i)} INFO order handled`, i),
     );
-    const [fast, slow] = [read(lines, true).events, read(lines, false).events];
+    const [fast, slow] = [scanLines(lines, true).events, scanLines(lines, false).events];
     expect(fast.some(({ glimpsed }) => glimpsed)).toBe(true);
     expect(slow).toHaveLength(11_200);
     expect(fast.map(({ raw }) => raw)).toEqual(slow.map(({ raw }) => raw));

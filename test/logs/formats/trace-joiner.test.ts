@@ -3,7 +3,7 @@ import { thrownIn } from '../../../src/facts/thrown-in.ts';
 import { errorLine } from '../../../src/logs/error-line.ts';
 import type { LogEvent } from '../../../src/logs/event.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { at, read } from '../../scan/read-glimpsing.ts';
+import { at, scanLines } from '../../scan/scan-lines.ts';
 
 const TITLE = 'Traceback (most recent call last):';
 const FRAME = '  File "/srv/mill/grind.py", line 12, in grind';
@@ -142,7 +142,7 @@ describe('a trace with a header on every line', () => {
       return write(at(i * 2), alone ? 'ERROR' : 'INFO', alone ?? 'Sack filled');
     }).flat();
     const outline = (glimpses: boolean) =>
-      read(lines, glimpses).events.map(({ line, rest, glimpsed }) => ({ line, rest, glimpsed }));
+      scanLines(lines, glimpses).events.map(({ line, rest, glimpsed }) => ({ line, rest, glimpsed }));
     const [fast, slow] = [outline(true), outline(false)];
     expect(fast.filter(({ glimpsed }) => glimpsed).length).toBeGreaterThan(3_000);
     expect(fast.filter(({ rest }) => rest !== undefined)).toHaveLength(280);

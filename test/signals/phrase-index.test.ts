@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { WordFinder } from '../../src/signals/word-finder.ts';
+import { WordFinder } from '../../src/signals/phrase-index.ts';
 
 /** `word@end` of each word found in a text, in the order of the reports. */
 function found(words: readonly string[], text: string): string[] {

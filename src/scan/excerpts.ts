@@ -2,9 +2,12 @@ import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { type LogEvent, lineIn } from '../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../logs/formats/crash.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
+import { prettyField, TRACING_PRETTY } from '../logs/formats/records/tracing-pretty.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
-import { cut, type SignalExcerpt } from './excerpt-log.ts';
-import { quotedOf } from './quoted-of.ts';
+import { type SignalMatch, START_SIGNALS } from '../signals/signal.ts';
+import { quotedLine, type SignalExcerpt, strideOf, truncateLine } from './excerpt-log.ts';
+import type { ShapeInfo } from './record-template.ts';
+import { inferPreviousEnd } from './restarts.ts';
 import type { StreamScan } from './stream-scan.ts';
 
 /** Not in the vocabulary: a log that begins anew, whatever its words. */
@@ -20,22 +23,22 @@ export const CRASH_REPORT = 'crash-report';
 export const PROBLEM = 'problem';
 
 /** A record in such words that tells how long a timer or a loop was held up, or waited. */
-export const TIME_TOLD = 'time-told';
+export const TIMER_DELAY = 'time-told';
 
 /** A record in such words that a process would hardly write but at its start. */
-export const START_TOLD = 'start-told';
+export const START_KEYWORD = 'start-told';
 /** One that it writes then, and at other times too. */
-export const START_LIKE = 'start-like';
+export const WEAK_START_KEYWORD = 'start-like';
 
 /** Whether a signal is one of those that a pass makes of how a log is built, and not of its words. */
-export function isUnworded(signal: string): boolean {
+export function isStructuralSignal(signal: string): boolean {
   return [FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS].includes(signal);
 }
 
 const ENDS = new Set(['process-stopping', 'panic', 'startup-failed']);
 
 /** Whether what a record states is that its process ends. */
-export function tellEnd(signals: readonly string[]): boolean {
+export function signalsExit(signals: readonly string[]): boolean {
   return signals.some((signal) => ENDS.has(signal));
 }
 
@@ -53,7 +56,7 @@ export function endsProcess(event: LogEvent): boolean {
 }
 
 /** An excerpt of what no wording says: a log that begins anew, a process that is another one. */
-export function unwordedExcerpt(
+export function structuralExcerpt(
   signal: string,
   stream: StreamScan,
   event: LogEvent,
@@ -72,8 +75,8 @@ export function unwordedExcerpt(
     file: stream.file,
     line: message === undefined ? event.line : lineIn(event, 1),
     timeMs,
-    text: cut(message ?? own.raw),
-    quoted: unhandled || event.own ? quotedOf(event, unhandled ?? 0) : undefined,
+    text: truncateLine(message ?? own.raw),
+    quoted: unhandled || event.own ? quotedLine(event, unhandled ?? 0) : undefined,
     head: undefined,
     attrs: {},
     level: unhandled === undefined ? event.level : 'fatal',
@@ -85,4 +88,53 @@ export function unwordedExcerpt(
     previousPid: stream.previousPid,
     previous: timeMs === event.timeMs ? previous : excerptOf(stream.file, event),
   };
+}
+
+/** An excerpt of what a record states. `clockMs`: the latest time that its log bore; `previous`: the record before it. */
+export function matchExcerpt(
+  match: SignalMatch,
+  stream: StreamScan,
+  event: LogEvent,
+  kind: ShapeInfo,
+  clockMs: number | undefined,
+  previous: Excerpt | undefined,
+): SignalExcerpt {
+  const own = event.own ?? event;
+  const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
+  const timeMs = timeOfLine(event, match.lineOffset);
+  return {
+    signal: match.signal,
+    stream: stream.key,
+    file: stream.file,
+    line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
+    timeMs,
+    text: truncateLine(inside ?? own.raw),
+    quoted: event.own && quotedLine(event, match.lineOffset),
+    head:
+      inside === undefined || (match.lineOffset === 1 && hasMessageOnNextLine(event))
+        ? undefined
+        : truncateLine(own.raw),
+    attrs: event.format === TRACING_PRETTY ? withFields(match, event) : match.attrs,
+    wordsEnd: match.end,
+    level: event.level,
+    templateId: kind.template.id,
+    placedMs: clockMs,
+    weight: strideOf(kind.tally),
+    burst: kind.tally.episode,
+    program: event.program,
+    pid: event.pid,
+    previousPid: stream.previousPid,
+    previous: timeMs === event.timeMs ? previous : excerptOf(stream.file, event),
+    previousEnd: START_SIGNALS.includes(match.signal) ? inferPreviousEnd(stream, event.timeMs) : undefined,
+  };
+}
+
+const PEER = /^(?:peer|remote)(?:_(?:id|node|node_id|addr))?$/;
+const GROUP = /^(?:partition|shard|range|tablet|group)(?:_id)?$/;
+
+/** What the wording tells, with the peer and the shard that stand in further lines. */
+function withFields({ attrs }: SignalMatch, event: LogEvent): SignalMatch['attrs'] {
+  const peer = attrs.peer ?? prettyField(event, PEER);
+  const word = attrs.word ?? prettyField(event, GROUP);
+  return { ...attrs, ...(peer !== undefined && { peer }), ...(word !== undefined && { word }) };
 }

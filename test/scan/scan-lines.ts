@@ -1,6 +1,6 @@
 import type { LogEvent } from '../../src/logs/event.ts';
 import { LineSplitter } from '../../src/logs/files/line-splitter.ts';
-import { type FormatContext } from '../../src/logs/formats/format.ts';
+import type { FormatContext } from '../../src/logs/formats/format.ts';
 import { createRecordJoiner } from '../../src/logs/formats/records/joiner.ts';
 import { readLine } from '../../src/logs/formats/registry.ts';
 import { GlimpsedEvent } from '../../src/logs/glimpsed-event.ts';
@@ -31,7 +31,7 @@ export type Seen = Pick<
 const CHUNK = 50_000;
 
 /** What reading some lines gives, by a scan that glimpses and by one that does not. */
-export function read(
+export function scanLines(
   text: readonly string[],
   glimpses: boolean,
   time = new TimestampParser({ timezone: 'UTC', latestMs: Date.UTC(2026, 5, 1) }),
@@ -51,7 +51,7 @@ export function read(
     events.push({ line, timeMs, level, node, pid, raw, format, message, rest, component, fields, glimpsed });
     scan.add('a.log', 'a.log', event);
   });
-  const taker = glimpses ? new LineSieve(joiner, scan.glimpserOf('a.log', 'a.log'), context) : undefined;
+  const taker = glimpses ? new LineSieve(joiner, scan.fastPathFor('a.log', 'a.log'), context) : undefined;
   const splitter = new LineSplitter((line, number) => (joiner.push(line, number) ? undefined : false), {
     maxLineBytes: 65_536,
     line: 1,

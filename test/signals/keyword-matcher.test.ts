@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { hintFinder } from '../../src/signals/hint-finder.ts';
+import { hintMatcher } from '../../src/signals/keyword-matcher.ts';
 
 const { hints } = loadCatalogue();
-const find = hintFinder(hints);
+const find = hintMatcher(hints);
 const hintIn = (message: string): string | undefined => find(message)?.signal;
 
 describe.each(hints)('the hint at $signal', ({ signal, says, silent }) => {

@@ -15,7 +15,7 @@ const DIGITS = /\d+/g;
  * A function that says which hint the single words of a message fit first; undefined where they fit none. It keeps its
  * answers: make one for each analysis.
  */
-export function hintFinder(hints: readonly HintEntry[]): (message: string) => HintEntry | undefined {
+export function hintMatcher(hints: readonly HintEntry[]): (message: string) => HintEntry | undefined {
   const compiled = hints.map((hint) => ({ hint, fits: testOf(hint) }));
   const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
   const answers = new Map<string, HintEntry | undefined>();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { at, kept, read, type Seen } from './read-glimpsing.ts';
+import { at, kept, type Seen, scanLines } from '../scan-lines.ts';
 
 const COUNT = 13_000;
 const json = JSON.stringify;
@@ -10,7 +10,7 @@ const told = ({ glimpsed: _, component: __, ...rest }: Seen) => json(rest);
 /** Holds a reading with glimpses against one without; gives the share of the last records that were glimpsed at. */
 function glimpsedShare(lineOf: (i: number) => string): number {
   const text = Array.from({ length: COUNT }, (_, i) => lineOf(i));
-  const [whole, short] = [read(text, false), read(text, true)];
+  const [whole, short] = [scanLines(text, false), scanLines(text, true)];
   expect(short.events.map(told)).toEqual(whole.events.map(told));
   expect(kept(short.scan)).toEqual(kept(whole.scan));
   expect(short.scan.miner.templates()).toEqual(whole.scan.miner.templates());

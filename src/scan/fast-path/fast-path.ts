@@ -1,13 +1,13 @@
 import type { LogEvent } from '../../logs/event.ts';
-import { type FormatContext } from '../../logs/formats/format.ts';
+import type { FormatContext } from '../../logs/formats/format.ts';
 import { OPEN_BRACE } from '../../logs/formats/text/chars.ts';
 import { mayStartTrace } from '../../logs/formats/traces/joiner.ts';
 import type { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
 import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import type { KeptTokens } from '../../templates/shape.ts';
 import { shapeOfRecord } from '../record-shape.ts';
-import { JsonGlimpses } from './json-glimpses.ts';
-import { TextGlimpses } from './text-glimpses.ts';
+import { JsonGlimpses } from './json.ts';
+import { TextGlimpses } from './text.ts';
 
 /** Lines before this one are all read wholly. */
 const FIRST_LINE = 10_000;

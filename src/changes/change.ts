@@ -45,7 +45,7 @@ export interface DigestInput {
 }
 
 /** How serious a record looks by itself. `suspect`: no warning by its level, but its words speak of a failure. */
-export type Gravity = 'fatal' | 'error' | 'exception' | 'warning' | 'suspect' | 'plain';
+export type RecordSeverity = 'fatal' | 'error' | 'exception' | 'warning' | 'suspect' | 'plain';
 
 /** Why a listed error or warning is no news. */
 export type Routine = 'start-up' | 'throughout' | 'planned' | 'siblings' | 'baseline' | 'earlier';
@@ -60,7 +60,7 @@ export interface Change {
   /** The node that wrote `sample` first. */
   nodes: string[];
   count: number;
-  gravity: Gravity;
+  severity: RecordSeverity;
   /** Final id of its template; undefined for requests, which span templates. */
   templateId: number | undefined;
   /** Equal for records that report the same error in different words; empty where there is none. */
@@ -69,7 +69,7 @@ export interface Change {
   signals?: readonly string[];
   routine?: Routine | undefined;
   /** Whether only one node wrote it at start-up, although its siblings otherwise write the same. */
-  isOdd?: boolean;
+  isOutlier?: boolean;
   /** Whether the same lines were written at start-up too. */
   repeatsStartUp?: boolean;
   /** What moved, with units. */

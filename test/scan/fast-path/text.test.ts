@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { TimestampParser } from '../../src/logs/times/timestamp-parser.ts';
-import { at, kept, read, type Seen } from './read-glimpsing.ts';
+import { TimestampParser } from '../../../src/logs/times/timestamp-parser.ts';
+import { at, kept, type Seen, scanLines } from '../scan-lines.ts';
 
 const clock = (second: number): string => at(second).slice(11, 19);
 
@@ -25,11 +25,11 @@ function lines(count: number): string[] {
 const COUNT = 24_000;
 
 describe('a glimpse', () => {
-  let whole: ReturnType<typeof read>;
-  let short: ReturnType<typeof read>;
+  let whole: ReturnType<typeof scanLines>;
+  let short: ReturnType<typeof scanLines>;
   beforeAll(() => {
-    whole = read(lines(COUNT), false);
-    short = read(lines(COUNT), true);
+    whole = scanLines(lines(COUNT), false);
+    short = scanLines(lines(COUNT), true);
   });
   const glimpsed = (events: readonly Seen[]): Seen[] => events.filter((event) => event.glimpsed);
 
@@ -69,7 +69,7 @@ describe('a glimpse', () => {
   it('gives way to a whole reading where a line like many before goes on in a further one', () => {
     const text = lines(COUNT).filter((line) => line.includes('session'));
     const stack = '    at open (session.c:40)';
-    const { events } = read([...text, stack], true);
+    const { events } = scanLines([...text, stack], true);
     const last = events.at(-1);
     expect(glimpsed(events.slice(-20, -1)).length).toBeGreaterThan(10);
     expect(last).toMatchObject({
@@ -84,7 +84,7 @@ describe('a glimpse', () => {
   it('is not enough for a line of the shape that another host or process writes otherwise', () => {
     const text = lines(COUNT).filter((line) => line.includes('session'));
     const other = (text.at(-1) ?? '').replace('db1', 'db9');
-    const { events } = read([...text, other], true);
+    const { events } = scanLines([...text, other], true);
     expect(events.at(-1)).toMatchObject({ glimpsed: false, node: 'db9' });
   });
 
@@ -93,7 +93,7 @@ describe('a glimpse', () => {
       { length: 20_000 },
       (_, i) => `${at(i)} stdout F {"msg":"job ran","level":${i > 15_000 && i % 2 === 0 ? 50 : 30}}`,
     );
-    const { events } = read(text, true);
+    const { events } = scanLines(text, true);
     expect(events.slice(15_001).filter(({ level }) => level === 'error')).toHaveLength(2_499);
   });
 
@@ -103,14 +103,14 @@ describe('a glimpse', () => {
       { length: 12_000 },
       (_, i) => `I0301 ${clock(i)}.000000 7 pod.go:12] session ${i} opened`,
     );
-    read(text, true, time);
+    scanLines(text, true, time);
     expect([time.sawYearless, time.sawDateless]).toEqual([true, false]);
   });
 });
 
 describe('lines of hosts that differ in a number alone', () => {
   const readWith = (hostOf: (i: number) => string) =>
-    read(
+    scanLines(
       Array.from({ length: COUNT }, (_, i) => `Mar  1 ${clock(i)} ${hostOf(i)} shop: order ${i} is packed`),
       true,
     ).events;

@@ -12,7 +12,7 @@ const ENDS = new Set<UnitEvent>(['succeeded', 'failed', 'restarting']);
 const OUTCOMES = new Set<UnitEvent>(['finished', 'started', 'unstarted', 'stopped']);
 
 /** The units of one machine, as systemd tells of them: which are services, and which jobs that run and end. */
-export class Units {
+export class SystemdUnits {
   /** How often each thing was said, by name or description. */
   readonly #said = new Map<string, Map<UnitEvent, number>>();
   readonly #nameByDescription = new Map<string, string>();
@@ -70,7 +70,7 @@ export class Units {
   }
 
   /** Whether a unit has ended well each time that it ended. */
-  endsWell(unit: string): boolean {
+  alwaysSucceeds(unit: string): boolean {
     const count = this.#counter(unit);
     return count('succeeded') > 0 && count('failed') === 0;
   }
