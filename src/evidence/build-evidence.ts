@@ -271,7 +271,7 @@ function firstLinesOf({ kinds }: FactCollector): string[] {
 
 function* namingLines(told: readonly NodeExcerpts[]): Generator<ObservedLine> {
   for (const { observer, excerpts } of told)
-    for (const { text, isColocated: isOfNeighbour } of excerpts) if (!isOfNeighbour) yield { observer, text };
+    for (const { text, isColocated } of excerpts) if (!isColocated) yield { observer, text };
 }
 
 function least(values: readonly (number | undefined)[]): number | undefined {

@@ -174,10 +174,10 @@ function listedError({ candidate }: Scored, { built, changes }: ExitContext): Ev
   if (node === undefined) return undefined;
   const crashMs = candidate.interval.startMs;
   const error = changes.find(
-    ({ change, routine, gravity, nodes, startMs = 0 }) =>
+    ({ change, routine, severity, nodes, startMs = 0 }) =>
       change === 'new' &&
       !routine &&
-      isAtLeast(gravity, 'error') &&
+      isAtLeast(severity, 'error') &&
       nodes[0] === node.name &&
       startMs <= crashMs &&
       crashMs - startMs <= REACTION_MS,
