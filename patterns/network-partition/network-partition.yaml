@@ -219,7 +219,7 @@ findings:
       lostTime: -0.1
       stillHeard: -0.12
       pairOnly: -0.12
-      rejoins: -0.16
+      rejoins: -0.26
       refused: -0.16
       bothWorking: -0.16
       closedFirst: -0.18
@@ -243,6 +243,8 @@ findings:
       silent: <node> logged nothing meanwhile, and a partitioned process keeps logging
       refused: connections were refused, so the network delivered them
       readTimeouts: requests timed out on open connections, which a slow or paused server also causes
+      rejoins: contact was restored and lost again several times
+      pairOnly: the other members lost neither of the two
       no-bothDirections: only one side reported the loss
   alone:
     score:

@@ -200,9 +200,9 @@ function recoveriesOf(
   const nodes = new Set(losses.flatMap(({ observer, subject }) => [observer, subject]));
   return observations
     .find(RECONNECTED, { fromMs: startMs, toMs: endMs + AFTERMATH_MS, keywords: true })
-    .filter(({ observer, subjects, signal }) =>
+    .filter(({ observer, subjects, signal, match }) =>
       subjects.length === 0
-        ? nodes.has(observer) && signal !== 'connection-established'
+        ? nodes.has(observer) && match === 'phrase' && signal !== 'connection-established'
         : nodes.has(observer) && subjects.some((subject) => nodes.has(subject)),
     );
 }

@@ -1,6 +1,6 @@
 import { byTime, type Observation } from '../../evidence/observation.ts';
-import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, SAME_MOMENT_MS, SUSTAINED_MS } from '../../evidence/time.ts';
-import { distinct, groupBy } from '../../statistics/collections.ts';
+import { CLOCK_TOLERANCE_MS, SAME_MOMENT_MS, SUSTAINED_MS } from '../../evidence/time.ts';
+import { groupBy } from '../../statistics/collections.ts';
 import { type ContactLoss, linkOf } from '../../timeline/reachability.ts';
 import type { Suspect } from './suspects.ts';
 
@@ -32,34 +32,6 @@ export function flapsOf({ losses, recoveries, isCertain }: Suspect): Flaps {
     return countRejoins(own, [link, ...unnamed].flatMap((key) => recovered.get(key) ?? []).sort(byTime));
   });
   return { rejoins: rejoins.reduce((a, b) => Math.max(a, b), 0), bursts: countBursts(certain) };
-}
-
-/** Merges the outages of each node that follow each other closely. */
-export function seriesOf(suspects: readonly Suspect[]): Suspect[] {
-  return [...groupBy(suspects, ({ nodes }) => nodes[0]).values()].flatMap(joinSeries);
-}
-
-function joinSeries(suspects: readonly Suspect[]): Suspect[] {
-  const series: [Suspect, ...Suspect[]][] = [];
-  for (const [i, suspect] of suspects.entries()) {
-    if (suspect.firstMs - (suspects[i - 1]?.lastMs ?? -Infinity) <= AFTERMATH_MS)
-      series.at(-1)?.push(suspect);
-    else series.push([suspect]);
-  }
-  return series.map((parts) => {
-    const [first] = parts;
-    const { lastMs, recovery, interval } = parts.at(-1) ?? first;
-    return {
-      ...first,
-      partners: distinct(parts.flatMap(({ partners }) => partners)),
-      losses: parts.flatMap(({ losses }) => losses),
-      symptoms: parts.flatMap(({ symptoms }) => symptoms),
-      recoveries: distinct(parts.flatMap(({ recoveries }) => recoveries)),
-      lastMs,
-      recovery,
-      interval: { startMs: first.interval.startMs, endMs: interval.endMs },
-    };
-  });
 }
 
 /** Counts the recoveries that follow a loss. What is logged right after a recovery is about the outage before it. */

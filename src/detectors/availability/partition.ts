@@ -1,9 +1,9 @@
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { type Candidate, cite, citeAll, type EvidenceLine, WEIGHT } from '../detector.ts';
-import { flapsOf, MIN_FLAPS, seriesOf } from './flapping.ts';
+import { flapsOf, MIN_FLAPS } from './flapping.ts';
 import { isolationCandidates } from './isolation.ts';
 import { type Contacts, contactsOf, type Signs, signsOf } from './signs.ts';
-import { type Suspect, suspectsOf } from './suspects.ts';
+import { joinConsecutive, type Suspect, suspectsOf } from './suspects.ts';
 
 /** A suspect with what is known about it. */
 interface Profile {
@@ -93,14 +93,14 @@ const MOSTLY = 0.5;
 
 /** Proposes, for each node that others lost contact with, every explanation that its peers' logs allow. */
 export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
-  const suspects = timeline.outages.flatMap((outage) => suspectsOf(timeline, outage));
+  const suspects = suspectsOf(timeline);
   const examine = (suspect: Suspect): Profile => {
     const contacts = contactsOf(timeline, suspect);
     return { suspect, contacts, signs: signsOf(timeline, suspect, contacts) };
   };
   return [
     ...suspects.map(examine).flatMap(explanationsOf),
-    ...seriesOf(suspects)
+    ...joinConsecutive(suspects, () => true)
       .filter((series) => timesLost(series) >= MIN_FLAPS)
       .map(examine)
       .map(flapping),

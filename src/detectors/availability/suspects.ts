@@ -1,3 +1,4 @@
+import { factsOf } from '../../evidence/evidence.ts';
 import { byTime, type Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, TIMED_OUT } from '../../evidence/signal-groups.ts';
 import {
@@ -90,8 +91,50 @@ export function isSymptom({ signal, subjects }: Observation): boolean {
   return subjects.length === 0 || LEADERLESS.includes(signal) || signal === 'link-down';
 }
 
+/** The suspects of all outages. Without a recovery in between, a node that is soon reported again is still in the same outage. */
+export function suspectsOf(timeline: ClusterTimeline): Suspect[] {
+  const suspects = timeline.outages.flatMap((outage) => coverOf(timeline, outage));
+  return joinConsecutive(suspects, ({ recovery }) => recovery === undefined);
+}
+
+/** Merges each suspect that `canContinue` with the next one of the same node, if that follows closely. */
+export function joinConsecutive(
+  suspects: readonly Suspect[],
+  canContinue: (suspect: Suspect) => boolean,
+): Suspect[] {
+  return [...groupBy(suspects, ({ nodes }) => nodes[0]).values()].flatMap((own) => {
+    const series: [Suspect, ...Suspect[]][] = [];
+    for (const [i, suspect] of own.entries()) {
+      const previous = own[i - 1];
+      const continues =
+        previous &&
+        canContinue(previous) &&
+        previous.isCertain === suspect.isCertain &&
+        suspect.interval.startMs - previous.lastMs <= AFTERMATH_MS;
+      if (continues) series.at(-1)?.push(suspect);
+      else series.push([suspect]);
+    }
+    return series.map(merge);
+  });
+}
+
+function merge(parts: readonly [Suspect, ...Suspect[]]): Suspect {
+  const [first] = parts;
+  const { lastMs, recovery, interval } = parts.at(-1) ?? first;
+  return {
+    ...first,
+    partners: distinct(parts.flatMap(({ partners }) => partners)),
+    losses: parts.flatMap(({ losses }) => losses),
+    symptoms: distinct(parts.flatMap(({ symptoms }) => symptoms)),
+    recoveries: distinct(parts.flatMap(({ recoveries }) => recoveries)),
+    lastMs,
+    recovery,
+    interval: { startMs: first.interval.startMs, endMs: interval.endMs },
+  };
+}
+
 /** Explains the losses of an outage with as few nodes as possible: a greedy vertex cover of the broken links. */
-export function suspectsOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
+function coverOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
   const suspects: Suspect[] = [];
   let rest = outage.losses;
   while (suspects.length < MAX_SUSPECTS) {
@@ -213,9 +256,10 @@ function describe(
   const endMs = recovery ? Math.max(recovery.timeMs, lastMs) : endOf(timeline, timed);
   const earlySigns = earlySignsOf(timeline, side, firstMs);
   const starts = [...earlySigns, ...timed.map(({ line }) => line)].map(beganMs);
-  const startMs = [...starts, ...stallsBefore(timeline, [...nodes, ...partners], firstMs)].reduce((a, b) =>
-    Math.min(a, b),
-  );
+  const startMs = [
+    ...starts,
+    ...stallsBefore(timeline, new Set([...nodes, ...partners]), firstMs, endMs ?? lastMs),
+  ].reduce((a, b) => Math.min(a, b));
   const span = { fromMs: startMs, toMs: Math.max(endMs ?? 0, lastMs + REACTION_MS) };
   return {
     nodes,
@@ -261,18 +305,26 @@ function earlySignsOf(
   return signs.slice(lastBeforeGap + 1);
 }
 
-/** When nodes fell silent, if they still were at a time: work stops at once, and the loss is logged after a timeout. */
-function stallsBefore({ downtime }: ClusterTimeline, nodes: readonly Node[], firstMs: number): number[] {
-  return downtime
+/**
+ * When work stopped that was still stopped at the first loss: it stops at once, and the loss is logged after a timeout.
+ * Some template is always slow by chance, so a drop in its rate counts only if it ends with the outage.
+ */
+function stallsBefore(
+  timeline: ClusterTimeline,
+  nodes: ReadonlySet<Node>,
+  firstMs: number,
+  endMs: number,
+): number[] {
+  const silences = timeline.downtime.filter(
+    (down) => down.kind === 'silence' && down.surprise >= MIN_SURPRISE && nodes.has(down.node),
+  );
+  const drops = factsOf(timeline, 'rate-drop').filter((drop) => Math.abs(drop.endMs - endMs) <= SETTLE_MS);
+  return [...silences, ...drops]
     .filter(
-      (down) =>
-        down.kind === 'silence' &&
-        down.surprise >= MIN_SURPRISE &&
-        contains(down, firstMs, SAME_MOMENT_MS) &&
-        nodes.includes(down.node),
+      (stall) =>
+        contains(stall, firstMs, SAME_MOMENT_MS) && stall.startMs >= firstMs - AFTERMATH_MS - SETTLE_MS,
     )
-    .map(({ startMs }) => startMs)
-    .filter((startMs) => startMs >= firstMs - AFTERMATH_MS);
+    .map(({ startMs }) => startMs);
 }
 
 /** A wait that timed out began before it was logged. */
