@@ -154,7 +154,9 @@ function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
   const beginning = templatesOf(
     has(start, BANNER) ? withSignal(start, BANNER) : [start[0], ...firstLinesOf(log, start)],
   );
-  const followsDowntime = has(burst, BANNER) && gapBefore(startAt(log, first)) > SETTLE_MS;
+  const gapMs = gapBefore(startAt(log, first));
+  const followsDowntime =
+    has(burst, BANNER) && gapMs > SETTLE_MS && log.reports(first.timeMs - gapMs, first.timeMs).length > 0;
   const beginsAgain =
     burst.some(({ templateId }) => beginning.has(templateId)) ||
     (has(burst, FIRST_LINES_AGAIN) && (hasOtherPid(first) || followsDowntime));

@@ -96,7 +96,7 @@ function looksPlanned(timeline: ClusterTimeline, exit: Exit): boolean {
     timeline.observations.has(['stops-unannounced'], { observer: node }) &&
     timeline.nodes.some((other) => arePeers(node, other));
   return (
-    incarnation.next.startMs - exit.timeMs < MIN_OUTAGE_MS ||
+    incarnation.next.startMs - exit.timeMs < (isNoticed ? MIN_OUTAGE_MS : SETTLE_MS) ||
     (!isNoticed && !wasActive(timeline, exit)) ||
     (neverLogsShutdown && !onlyTimedOut(exit)) ||
     isAmidPlannedWork(timeline, exit)
