@@ -2,8 +2,8 @@
 import type { CommandSpec, Terminal } from './commands/define-command.ts';
 import { tuneEngine } from './commands/tune-engine.ts';
 import { UserError } from './logs/user-error.ts';
+import { cleanUpOnSignals } from './safety/output-file.ts';
 import { sanitizeLine, sanitizeLines } from './safety/safe-output.ts';
-import { cleanUpOnSignals } from './safety/write-whole.ts';
 
 /** Each command is loaded when it is called, so that `serve` starts at once. */
 const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {

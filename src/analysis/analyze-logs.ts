@@ -5,11 +5,11 @@ import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
 import { writerOf } from '../evidence/record-source.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
+import { inferDateOrders } from '../logs/date-orders.ts';
 import { findFiles } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
-import { settleDateOrders } from '../logs/settle-date-orders.ts';
-import { settleZones } from '../logs/settle-zones.ts';
-import { timeSpansOf } from '../logs/time-spans.ts';
+import { readTimeSpans } from '../logs/time-spans.ts';
+import { inferTimeZones } from '../logs/time-zones.ts';
 import { UserError } from '../logs/user-error.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { detect, type Ranking, rank } from '../ranking/rank.ts';
@@ -71,8 +71,8 @@ export async function analyzeLogs(
   const catalogue = loadCatalogue();
   vocabulary ??= prepareVocabulary(new SignalMatcher(catalogue));
   const found = await findFiles(given.paths, context);
-  found.files = await settleDateOrders(found.files, given.dateOrder, context);
-  if (given.timezone === undefined) found.files = settleZones(found.files);
+  found.files = await inferDateOrders(found.files, given.dateOrder, context);
+  if (given.timezone === undefined) found.files = inferTimeZones(found.files);
   const { range, warnings: rangeWarnings } = await resolveRange(given, found.files, given.timezone, context);
   const request: AnalyzeRequest = { ...given, ...range };
   const { pass, built, around, judged } = await readOnOneClock(
@@ -92,7 +92,7 @@ export async function analyzeLogs(
   }
   if (pass.scan.streams.size === 0) {
     const during = describeRange(range);
-    const spans = during === '' ? [] : await timeSpansOf(found.files, request.timezone, context);
+    const spans = during === '' ? [] : await readTimeSpans(found.files, request.timezone, context);
     const advice =
       spans.length > 0
         ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`

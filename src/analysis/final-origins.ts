@@ -1,5 +1,5 @@
 import type { TimeBins } from '../facts/time-bins.ts';
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { TemplateOrigin } from '../scan/record-template.ts';
 import { factCollectors } from '../scan/stream-scan.ts';

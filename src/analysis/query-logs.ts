@@ -1,8 +1,8 @@
+import { inferDateOrders } from '../logs/date-orders.ts';
 import { counted, plural } from '../logs/plural.ts';
-import { settleDateOrders } from '../logs/settle-date-orders.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
-import { jsonBytes } from '../safety/json-bytes.ts';
+import { jsonBytes } from '../safety/safe-output.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import type { Omission, RunContext } from './finding.ts';
 import { compactText, RepeatFolder } from './query/compact-lines.ts';
@@ -83,7 +83,7 @@ export async function queryLogs(request: QueryRequest, context: RunContext): Pro
       : sourceOfAnalysis(request.from);
   if (request.timezone !== undefined) source.timezone = request.timezone;
   if (request.dateOrder !== undefined && !('paths' in request.from))
-    source.files = await settleDateOrders(source.files, request.dateOrder, context);
+    source.files = await inferDateOrders(source.files, request.dateOrder, context);
   return request.around === undefined
     ? queryRecords(source, await withAbsoluteRange(request, source, context), context)
     : queryAround(source, request.around, request, context);

@@ -3,10 +3,9 @@ import type { Pending } from '../facts/pending-record.ts';
 import { createEvent } from '../logs/formats/format.ts';
 import { roleOfKey } from '../logs/formats/json/keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
-import { maskFields } from '../safety/mask-fields.ts';
-import { isSecretField, maskSecrets } from '../safety/mask-secrets.ts';
-import { cutText, MAX_QUOTE_CHARS, quoteLine } from '../safety/quote-line.ts';
-import { REDACTED } from '../safety/redacted.ts';
+import { isSecretField, maskFields, maskSecrets } from '../safety/mask-secrets.ts';
+import { MAX_QUOTE_CHARS, quoteLine, truncateText } from '../safety/quote-line.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
 import { type RecordSample, sampleOf } from '../scan/variants.ts';
 import type { RecordSeverity } from './change.ts';
 
@@ -138,7 +137,7 @@ export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): strin
   const compact = safe
     .replace(PACKAGE, '')
     .replace(UUID, '$1…')
-    .replace(LONG_WORD, (word) => cutText(word, 25) + tail(word, 30));
+    .replace(LONG_WORD, (word) => truncateText(word, 25) + tail(word, 30));
   if (compact.length <= maxChars) return compact;
   const headChars = Math.floor(maxChars * HEAD_SHARE);
   const ends = head(compact, headChars) + lastWords(compact, maxChars - headChars);
@@ -150,7 +149,7 @@ export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): strin
 
 /** The beginning of a text and an ellipsis, cut between words where that loses little. */
 function head(text: string, chars: number): string {
-  return cutText(text, chars).replace(/ [^ ]{0,12}…$/, '…');
+  return truncateText(text, chars).replace(/ [^ ]{0,12}…$/, '…');
 }
 
 function lastWords(text: string, chars: number): string {

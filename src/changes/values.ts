@@ -4,7 +4,7 @@ import type { Pending } from '../facts/pending-record.ts';
 import { scanFields } from '../facts/text-fields.ts';
 import type { Quantity } from '../logs/quantity.ts';
 import { maskSecrets } from '../safety/mask-secrets.ts';
-import { REDACTED } from '../safety/redacted.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import type { Change, DigestInput, NodeLog } from './change.ts';

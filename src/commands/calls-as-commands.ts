@@ -1,4 +1,4 @@
-import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../safety/markdown-style.ts';
+import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../safety/markup.ts';
 import { COMMAND_OF_TOOL, optionName } from './command-line-names.ts';
 
 /** Parameters whose option is given once for each value, because a value may contain commas. */

@@ -14,7 +14,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { counted } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { type ExportResult, exportMemories } from '../memory/export-memories.ts';
-import { replaceFile, writeAll } from '../safety/write-whole.ts';
+import { replaceFile, writeAll } from '../safety/output-file.ts';
 import { isSqliteFile } from '../store/open.ts';
 import { filesSetAside, isSetAside, salvageAdvice } from '../store/set-aside.ts';
 import { storePlace } from '../store/store-path.ts';

@@ -8,7 +8,7 @@ import {
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { durationOf, type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';

@@ -3,7 +3,7 @@ import type { FactCollector } from '../facts/fact-collector.ts';
 import type { FurtherLine } from '../facts/further-lines.ts';
 import type { Kind } from '../facts/kind.ts';
 import type { Row } from '../facts/pending-record.ts';
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import { PROBLEM, START_KEYWORD, TIMER_DELAY, WEAK_START_KEYWORD } from '../scan/excerpts.ts';

@@ -5,7 +5,7 @@ import { isSharedCounter } from '../facts/is-shared-counter.ts';
 import { nestedCalls } from '../facts/requests/nested-calls.ts';
 import type { RequestLog } from '../facts/requests/request-log.ts';
 import type { Span } from '../facts/requests/request-spans.ts';
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { baseName, instancesCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';

@@ -1,6 +1,6 @@
-import { isRequest } from '../logs/is-request.ts';
-import { isOwnAnswer } from '../logs/requests/is-own-answer.ts';
-import { layoutOf } from '../logs/requests/request-in-text.ts';
+import { findLayout } from '../logs/requests/access-logs.ts';
+import { isOwnResponse } from '../logs/requests/request-reader.ts';
+import { isRequest } from '../logs/requests/served-request.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { MAX_SIGNAL_TEXT, type SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
@@ -48,7 +48,7 @@ export function observe(
   const observations: Observation[] = [];
   for (const { observer, firstMs, excerpts } of told) {
     for (const excerpt of excerpts) {
-      if (excerpt.signal === 'upstream-failed' && isOwnAnswer(excerpt.text)) continue;
+      if (excerpt.signal === 'upstream-failed' && isOwnResponse(excerpt.text)) continue;
       const client = clientIn(excerpt.text);
       const named = resolveSubjects(context, excerpt, observer, client);
       if (excerpt.isColocated && !named.some((node) => node !== observer && namesLoggedNode(excerpt, node)))
@@ -101,14 +101,14 @@ function resolveSubjects(
   client: string | undefined,
 ): Node[] {
   // An access log names callers, hosts and its own addresses too.
-  const tried = layoutOf(excerpt.text)?.(excerpt.text)?.upstream;
+  const tried = findLayout(excerpt.text)?.(excerpt.text)?.upstream;
   const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
   if (server !== undefined) return [server];
   // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
   const { head = '{}' } = excerpt;
   const isSeparate =
     (head.startsWith('{') && (head.endsWith('}') || head.length >= MAX_SIGNAL_TEXT)) ||
-    layoutOf(head) !== undefined ||
+    findLayout(head) !== undefined ||
     (isRequest({ text: head }) && clientIn(head) !== undefined);
   const full = isSeparate ? excerpt.text : `${head} ${excerpt.text}`;
   const others = stripIncidentalNames(client === undefined ? full : withoutWord(full, client));

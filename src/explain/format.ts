@@ -1,7 +1,7 @@
 import type { Onset } from '../detectors/detector.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { eventsOfText } from '../logs/read-events.ts';
-import { cutText, quoteLine } from '../safety/quote-line.ts';
+import { quoteLine, truncateText } from '../safety/quote-line.ts';
 import { MAX_SIGNAL_TEXT } from '../scan/excerpt-log.ts';
 
 /** `8 ms`, `0.4 s`, `25 s`, `3 min`, `2.5 h`. */
@@ -61,7 +61,7 @@ export function quoteMessage(text: string, words = ''): string {
   const space = source.indexOf(' ', excess);
   const start = space >= 0 && space < anchorAt ? space + 1 : excess;
   const shown = excess > 0 ? `…${source.slice(start)}` : source;
-  const short = cutText(shown.replace(/\s+/g, ' ').trim(), QUOTE_CHARS).replace(/ [^ ]{0,20}…$/, '…');
+  const short = truncateText(shown.replace(/\s+/g, ' ').trim(), QUOTE_CHARS).replace(/ [^ ]{0,20}…$/, '…');
   return `"${short.replaceAll('"', "'").replace(/\.{1,3}$/, '')}"`;
 }
 

@@ -1,4 +1,4 @@
-import { memberOf } from '../logs/glimpsed-event.ts';
+import { getField } from '../logs/fast-path.ts';
 import type { Quantity } from '../logs/quantity.ts';
 import { type Column, joinColumns, noteGaps, openColumn, settleColumn, type Value } from './column.ts';
 import { isOfPartition, isRecord, toValue, varies } from './field-value.ts';
@@ -253,7 +253,7 @@ export class ColumnSet implements FieldSink {
       const index = indexes[i] ?? 0;
       const column = this.columns[index];
       if (column === undefined || column.key === undefined) continue;
-      const raw = memberOf(event, column.key, column.sub);
+      const raw = getField(event, column.key, column.sub);
       if (typeof raw === 'number') this.#values[index] = raw;
       else {
         const value = toValue(raw);

@@ -1,4 +1,4 @@
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 
 /** One line that was seen. `text` is a verbatim part of it, at most 800 characters. */
@@ -51,7 +51,7 @@ export function excerptOf(file: string, event: Spot): Excerpt {
   const message = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
   return message === undefined
     ? makeExcerpt(file, event.line, event.timeMs, event.raw)
-    : makeExcerpt(file, lineIn(event, 1), event.timeMs, message);
+    : makeExcerpt(file, lineNumberAt(event, 1), event.timeMs, message);
 }
 
 /** As `excerptOf`, from the parts of a record. */

@@ -1,4 +1,4 @@
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import type { IdLink } from './compare-streams.ts';
 import type { FactCollector } from './fact-collector.ts';
 import { hashOfId } from './id-set.ts';

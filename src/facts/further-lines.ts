@@ -1,4 +1,4 @@
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 import { thrownIn } from './thrown-in.ts';
@@ -22,7 +22,7 @@ export function furtherLines(file: string, event: LogEvent): FurtherLine[] {
     if (thrown === undefined ? AT_MARGIN.test(text) : text === thrown)
       lines.push({
         head: excerptOf(file, event).text,
-        ...makeExcerpt(file, lineIn(event, i + 1), timeMs, text),
+        ...makeExcerpt(file, lineNumberAt(event, i + 1), timeMs, text),
       });
   }
   return lines;

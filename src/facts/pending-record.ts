@@ -1,4 +1,4 @@
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import type { Spot } from './excerpt.ts';
 
@@ -18,7 +18,7 @@ export interface Pending {
 export function pendingOf(event: Row & Spot, file: string): Pending {
   const { timeMs, message, fields } = event;
   const second = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
-  const [line, raw] = second === undefined ? [event.line, event.raw] : [lineIn(event, 1), second];
+  const [line, raw] = second === undefined ? [event.line, event.raw] : [lineNumberAt(event, 1), second];
   return { event: { line, timeMs, raw, message, fields }, file };
 }
 

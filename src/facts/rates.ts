@@ -1,4 +1,4 @@
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import type { Activity } from './activity.ts';
 import type { BurstFact, RateDropFact } from './fact.ts';

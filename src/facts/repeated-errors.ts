@@ -1,4 +1,4 @@
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import type { Excerpt } from './excerpt.ts';
 import { compareExcerpts, excerptOf, makeExcerpt } from './excerpt.ts';
 import type { RepeatedErrorFact } from './fact.ts';
@@ -109,7 +109,9 @@ export class RepeatedErrors {
 function thrownOf(event: LogEvent, file: string): Excerpt[] {
   const thrown = thrownIn(event);
   if (thrown === undefined) return [];
-  return [makeExcerpt(file, lineIn(event, (event.rest?.lastIndexOf(thrown) ?? 0) + 1), event.timeMs, thrown)];
+  return [
+    makeExcerpt(file, lineNumberAt(event, (event.rest?.lastIndexOf(thrown) ?? 0) + 1), event.timeMs, thrown),
+  ];
 }
 
 /** The words of an error that names a thing by a number; what stands before it is of this try alone, unless it alone names one. */

@@ -1,4 +1,4 @@
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import { median } from '../statistics/quantile.ts';
 import type { IdLink } from './compare-streams.ts';
 import type { SharedIdFact } from './fact.ts';

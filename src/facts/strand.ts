@@ -1,7 +1,7 @@
 import type { FileTiming, LogEvent } from '../logs/event.ts';
+import { LazyLine } from '../logs/fast-path.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
-import { HeldText } from '../logs/glimpsed-event.ts';
-import { isChangeOfSummerTime } from '../logs/times/summer-time.ts';
+import { isDstTransition } from '../logs/times/zones.ts';
 import type { Excerpt } from './excerpt.ts';
 import { excerptOf, makeExcerpt } from './excerpt.ts';
 import { isPlausibleTime } from './time-bins.ts';
@@ -34,7 +34,7 @@ const CONFIRMING_RECORDS_AT_END = 3;
 interface LastRecord {
   timeMs: number;
   line: number;
-  readonly raw: HeldText;
+  readonly raw: LazyLine;
   /** Where its first line is only a header. */
   message: Excerpt | undefined;
   format: string;
@@ -60,7 +60,7 @@ export class Strand {
   maxMs = Number.NEGATIVE_INFINITY;
   /** Time spent in gaps of 2^i to 2^(i+1) ms, for the usual gap. */
   readonly timeInGaps = new Float64Array(40);
-  readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new HeldText(), message: undefined, format: '' };
+  readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new LazyLine(), message: undefined, format: '' };
   #leastGapMs = MIN_GAP_MS;
   #pending: PendingJump | undefined;
   #foreign = 0;
@@ -84,7 +84,7 @@ export class Strand {
     }
     if (this.#pending !== undefined) this.#settle(timeMs);
     const step = timeMs - this.#last.timeMs;
-    if (isChangeOfSummerTime(this.#last.timeMs, timeMs)) {
+    if (isDstTransition(this.#last.timeMs, timeMs)) {
       this.#remember(timeMs, event);
       return;
     }

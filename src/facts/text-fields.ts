@@ -1,4 +1,4 @@
-import { parseQuantity, type Quantity, unitOf } from '../logs/quantity.ts';
+import { findUnit, parseQuantity, type Quantity } from '../logs/quantity.ts';
 import { codeAt } from '../logs/times/code-at.ts';
 
 /** Takes what a text says: a number with its unit, or a word that may be an id or a key. */
@@ -195,7 +195,7 @@ function readUnit(text: string, quantity: Quantity): void {
   let stop = at + 1;
   while (stop < text.length && stop < at + 14 && classOf(text.charCodeAt(stop)) === 2) stop++;
   if (stop === at + 1) return;
-  const unit = unitOf(text.slice(at + 1, stop));
+  const unit = findUnit(text.slice(at + 1, stop));
   if (unit === undefined || unit.unit === '' || (unit.unit === 'B' && stop < at + 3)) return;
   quantity.value *= unit.factor;
   quantity.unit = unit.unit;

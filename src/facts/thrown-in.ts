@@ -1,4 +1,4 @@
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 
 /** An error in a stack trace: `ValueError: sheet 17 has no colour`; as Rails tells one, `[id] Shop::SoldOut (no tea):`. */
@@ -21,6 +21,6 @@ export function excerptWithThrown(file: string, event: LogEvent): Excerpt {
   const seen = excerptOf(file, event);
   const at = (event.own ?? event).rest?.findLastIndex((line) => THROWN.test(line)) ?? -1;
   const text = event.rest?.[at];
-  if (text !== undefined) seen.errorLine = makeExcerpt(file, lineIn(event, at + 1), event.timeMs, text);
+  if (text !== undefined) seen.errorLine = makeExcerpt(file, lineNumberAt(event, at + 1), event.timeMs, text);
   return seen;
 }

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
-import { memberOf } from '../logs/glimpsed-event.ts';
+import { getField } from '../logs/fast-path.ts';
 import type { Excerpt } from './excerpt.ts';
 import { excerptOf } from './excerpt.ts';
 import { isIdName, isSpreadName, roleOfField } from './field-role.ts';
@@ -49,7 +49,7 @@ export class VersionLog {
     const { timeMs } = event;
     if (timeMs === undefined) return;
     const values = members.inText ? valuesOf(event) : undefined;
-    const read = (name: string): unknown => (values ? values.get(name) : memberOf(event, name));
+    const read = (name: string): unknown => (values ? values.get(name) : getField(event, name));
     const version = Number(read(members.version) ?? Number.NaN);
     if (!Number.isSafeInteger(version)) return;
     let seen: Excerpt | undefined;

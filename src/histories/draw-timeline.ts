@@ -1,5 +1,5 @@
 import { cleanName } from '../safety/clean-text.ts';
-import { cutText } from '../safety/quote-line.ts';
+import { truncateText } from '../safety/quote-line.ts';
 import { describeOperation } from './describe-operation.ts';
 import type { Operation } from './operation.ts';
 
@@ -21,7 +21,7 @@ export function drawTimeline(operations: readonly Operation[], marked?: Operatio
 
 function draw(operations: readonly Operation[], marked: Operation | undefined, chars: number): string[] {
   const label = (operation: Operation): string =>
-    ` ${cutText(describeOperation(operation), chars)}${operation === marked ? ' <!>' : ''} `;
+    ` ${truncateText(describeOperation(operation), chars)}${operation === marked ? ' <!>' : ''} `;
   const moments = operations.flatMap((operation) => [
     { operation, at: operation.calledAt, ends: false },
     { operation, at: operation.endedAt, ends: true },

@@ -1,4 +1,4 @@
-import { jsonBytes } from '../safety/json-bytes.ts';
+import { jsonBytes } from '../safety/safe-output.ts';
 import type { AnomalyRow, HistoryAnswer, Omission } from './answer.ts';
 
 /** No answer is larger. */

@@ -1,6 +1,5 @@
 import { counted } from '../logs/plural.ts';
-import { codeBlock } from '../safety/escape-markup.ts';
-import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
+import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 
 /** The answer of `check_history` as compact Markdown: the same facts as its JSON. */

@@ -53,12 +53,15 @@ interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
 }
 
 /** What two records have in common that are one, written twice. The lines of a printed object may be alike at other times. */
-export function sameness({ timeMs, raw }: Pick<LogEvent, 'timeMs' | 'raw'>): string {
+export function recordKey({ timeMs, raw }: Pick<LogEvent, 'timeMs' | 'raw'>): string {
   return `${timeMs} ${raw}`;
 }
 
 /** Line number of a physical line of a record: 0 for the first. */
-export function lineIn({ line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>, offset: number): number {
+export function lineNumberAt(
+  { line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>,
+  offset: number,
+): number {
   return isTurned === true ? line - offset : line + offset;
 }
 
@@ -121,4 +124,9 @@ export interface FileReport {
   formats: Map<string, number>;
   /** What a person should know: cut lines, inferred year or zone, a corrupt archive; each names the file. */
   warnings: string[];
+}
+
+/** Whether a level tells of trouble, whatever the words: a warning or worse. */
+export function isProblem(level: Level | undefined): boolean {
+  return level === 'warn' || level === 'error' || level === 'fatal';
 }

@@ -39,7 +39,7 @@ const UNITS = new Map<string, { factor: number; unit: Quantity['unit'] }>([
 ]);
 
 /** The unit that a word names, if it is one that stands behind a number. */
-export function unitOf(word: string): { factor: number; unit: Quantity['unit'] } | undefined {
+export function findUnit(word: string): { factor: number; unit: Quantity['unit'] } | undefined {
   return UNITS.get(word) ?? UNITS.get(word.toLowerCase());
 }
 
@@ -70,7 +70,7 @@ export function parseQuantity(text: string, from = 0, to = text.length): Quantit
     const number = numberOf(text, start, at);
     const unitStart = at;
     while (at < to && !isDigit(text.charCodeAt(at))) at++;
-    const found = unitOf(unitStart === at ? '' : text.slice(unitStart, at));
+    const found = findUnit(unitStart === at ? '' : text.slice(unitStart, at));
     if (found === undefined) return undefined;
     if (parts > 0 && (found.unit !== 'ms' || unit !== 'ms')) return undefined;
     unit = found.unit;
@@ -81,7 +81,7 @@ export function parseQuantity(text: string, from = 0, to = text.length): Quantit
 }
 
 /** Milliseconds of a duration that bears its unit: `18ms`, `0.018 s`, `1m2.5s`. Undefined for any other text. */
-export function millisecondsOf(text: string): number | undefined {
+export function parseDurationMs(text: string): number | undefined {
   const quantity = parseQuantity(text.includes(' ') ? text.replace(' ', '') : text);
   return quantity?.unit === 'ms' ? quantity.value : undefined;
 }

@@ -1,15 +1,15 @@
-import { type EventReceiver, type FileReport, type LogEvent, type LogFile, sameness } from './event.ts';
+import { inferDateOrders } from './date-orders.ts';
+import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
+import type { FastPathParser } from './fast-path.ts';
+import { FastPathFilter } from './fast-path.ts';
 import { createContext, writtenMsOf } from './file-context.ts';
-import { isUnterminated, type LineTaker } from './files/line-splitter.ts';
+import { isUnterminated, type RawLineHandler } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
-import { type FormatContext } from './formats/format.ts';
+import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
-import type { LineGlimpser } from './line-glimpser.ts';
-import { LineSieve } from './line-sieve.ts';
 import { RecordLines, readTableHeader } from './record-lines.ts';
-import { settleDateOrders } from './settle-date-orders.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 
 const DEFAULT_ZONE = 'UTC';
@@ -20,7 +20,7 @@ export interface ReadEventsOptions extends ReadLinesOptions {
   /** The present, UTC ms; no time without a year is taken to be later. Default `Date.now()`. */
   nowMs?: number;
   /** What spares reading lines wholly that are like many before them. */
-  glimpser?: LineGlimpser;
+  fastPath?: FastPathParser;
   /** Other lines are passed over unread. */
   isWanted?: (line: number) => boolean;
   /** Whether a status report is read as the lines that it consists of, not as what it tells. */
@@ -43,7 +43,7 @@ export async function readEvents(
     const isWanted = (line: number): boolean => line >= from.line && options.isWanted?.(line) !== false;
     return readEvents(file, onEvent, { ...fromStart, isWanted });
   }
-  const dates = file.dates ?? (await settleDateOrders([file], undefined, options))[0]?.dates;
+  const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
   const context = createContext(fileTail(file), timezone, writtenMsOf(file, options.nowMs), dates);
   if (await isDocument(file, options.signal)) context.isDocument = true;
@@ -57,8 +57,8 @@ export async function readEvents(
     isWanted: status ? undefined : options.isWanted,
   });
   const sieve =
-    options.glimpser && status === undefined && !newestFirst && file.clockAheadMs === undefined
-      ? new LineSieve(joiner, options.glimpser, context)
+    options.fastPath && status === undefined && !newestFirst && file.clockAheadMs === undefined
+      ? new FastPathFilter(joiner, options.fastPath, context)
       : undefined;
   const taker =
     options.isWanted && status === undefined ? passingOver(options.isWanted, texts, sieve) : sieve;
@@ -96,7 +96,7 @@ function withoutDoubles(onEvent: EventReceiver, { isDoubled }: LogFile): EventRe
   if (isDoubled !== true) return onEvent;
   let single: string | undefined;
   return (event) => {
-    const record = sameness(event);
+    const record = recordKey(event);
     single = record === single ? undefined : record;
     return single === undefined ? undefined : onEvent(event);
   };
@@ -202,11 +202,11 @@ function timeWarnings(
 function passingOver(
   isWanted: (line: number) => boolean,
   texts: RecordLines,
-  next: LineTaker | undefined,
-): LineTaker {
+  next: RawLineHandler | undefined,
+): RawLineHandler {
   return {
     take: (bytes, start, end, line) =>
       !texts.needsEveryLine && (!isWanted(line) || next?.take(bytes, start, end, line) === true),
-    settle: () => next?.settle(),
+    releaseBuffer: () => next?.releaseBuffer(),
   };
 }

@@ -25,7 +25,7 @@ interface SpanOptions {
  * decompressed to reach them.
  * @param timezone zone of times that carry none; by default the file's own, else UTC
  */
-export async function timeSpansOf(
+export async function readTimeSpans(
   files: readonly LogFile[],
   timezone: string | undefined,
   options: SpanOptions,

@@ -1,4 +1,4 @@
-import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
 import type { MatchAnswer, PatternMatch } from './answer.ts';
 
 const VERDICTS: Readonly<Record<MatchAnswer['verdict'], string>> = {

@@ -1,7 +1,6 @@
 import { cleanText } from '../safety/clean-text.ts';
-import { maskFields } from '../safety/mask-fields.ts';
-import { maskSecrets } from '../safety/mask-secrets.ts';
-import { REDACTED } from '../safety/redacted.ts';
+import { maskFields, maskSecrets } from '../safety/mask-secrets.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
 
 /** Text as it may be stored: cleaned, secrets masked, both over the whole (a key of many lines) and line by line. */
 export function safeText(text: string): string {

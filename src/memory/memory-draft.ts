@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { UserError } from '../logs/user-error.ts';
-import { cutText } from '../safety/quote-line.ts';
+import { truncateText } from '../safety/quote-line.ts';
 import {
   type EvidenceLine,
   type Link,
@@ -109,7 +109,7 @@ export function workingExpiry(nowMs: number): number {
 export function readTitle(text: string): string {
   const [line = ''] = text.trim().split('\n');
   const [sentence = ''] = line.split(/(?<=[.!?])\s/);
-  const title = cutText(safeLine(sentence), MAX_TITLE_CHARS);
+  const title = truncateText(safeLine(sentence), MAX_TITLE_CHARS);
   if (title === '') throw new UserError('"title" is empty; omit it to derive the title from the content');
   return title;
 }
@@ -118,21 +118,21 @@ export function readTitle(text: string): string {
 export function readTags(given: readonly string[]): string[] {
   const tags = given
     .flatMap((tag) => tag.split(','))
-    .map((tag) => cutText(safeLine(tag).toLowerCase(), MAX_TAG_CHARS));
+    .map((tag) => truncateText(safeLine(tag).toLowerCase(), MAX_TAG_CHARS));
   return distinct(tags, 'tags', MAX_TAGS).sort();
 }
 
 /** Short phrases, one line each. */
 export function readPhrases(given: readonly string[]): string[] {
   return distinct(
-    given.map((phrase) => cutText(safeLine(phrase), MAX_PHRASE_CHARS)),
+    given.map((phrase) => truncateText(safeLine(phrase), MAX_PHRASE_CHARS)),
     'symptoms and ruled_out',
     MAX_PHRASES,
   );
 }
 
 export function readWord(given: string | undefined): string | undefined {
-  const word = given === undefined ? '' : cutText(safeLine(given), MAX_TITLE_CHARS);
+  const word = given === undefined ? '' : truncateText(safeLine(given), MAX_TITLE_CHARS);
   return word === '' ? undefined : word;
 }
 
@@ -144,7 +144,7 @@ export function readEvidence(given: readonly GivenEvidence[]): EvidenceLine[] {
   return given.map(({ file, line, text }) => ({
     file: safeLine(file),
     ...(line !== undefined && { line }),
-    ...(text !== undefined && text.trim() !== '' && { text: cutText(safeText(text), MAX_PHRASE_CHARS) }),
+    ...(text !== undefined && text.trim() !== '' && { text: truncateText(safeText(text), MAX_PHRASE_CHARS) }),
   }));
 }
 

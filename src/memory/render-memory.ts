@@ -1,5 +1,5 @@
 import { counted, countedOf } from '../logs/plural.ts';
-import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
 import type { GetAnswer, ModuleAnswer } from './answer-get.ts';
 import type { Omission, SearchResults } from './answer-search.ts';
 import type { StatsAnswer } from './answer-stats.ts';

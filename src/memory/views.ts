@@ -1,4 +1,4 @@
-import { cutText } from '../safety/quote-line.ts';
+import { truncateText } from '../safety/quote-line.ts';
 import type { HistoryRow } from '../store/history-rows.ts';
 import type { MemoryRecord } from '../store/memory-record.ts';
 import type { WholeMemory } from './get-memory.ts';
@@ -173,7 +173,7 @@ function publicName(name: string): string | undefined {
 /** What a field held before: times as ISO, long texts cut. */
 function formerValue(name: string, value: unknown): unknown {
   if (typeof value === 'number' && name.endsWith('_ms')) return iso(value);
-  if (typeof value === 'string') return cutText(value, 1000);
+  if (typeof value === 'string') return truncateText(value, 1000);
   return value ?? 'none';
 }
 
@@ -200,7 +200,7 @@ export function sessionView(memory: MemoryRecord): SessionView {
     status,
     ...(outcome !== undefined && { outcome }),
     created_at: iso(memory.created_ms),
-    text: cutText(words, SESSION_CHARS),
+    text: truncateText(words, SESSION_CHARS),
   };
 }
 

@@ -11,7 +11,7 @@ export const MAX_QUOTE_CHARS = 300;
 export function quoteLine(line: string, maxChars: number = MAX_QUOTE_CHARS): string {
   // Secrets stand near; what is far beyond the cut need not be looked at.
   const near = line.length > maxChars * 4 ? line.slice(0, maxChars * 4) : line;
-  return cutText(sanitizeLine(near).trimEnd(), maxChars);
+  return truncateText(sanitizeLine(near).trimEnd(), maxChars);
 }
 
 /**
@@ -24,7 +24,7 @@ export function quoteEvidence(line: string, maxChars: number = MAX_QUOTE_CHARS, 
   const near = line.length > maxChars * 4 ? line.slice(0, maxChars * 4) : line;
   if (cleanText(near) === near && !near.includes('\n')) {
     const safe = sanitizeLine(near).trimEnd();
-    return cutText(safe.slice(reaching(safe, words, telling(safe, maxChars), maxChars)), maxChars);
+    return truncateText(safe.slice(reaching(safe, words, telling(safe, maxChars), maxChars)), maxChars);
   }
   let best = '';
   for (const part of near.split(/[\u0000-\u0008\n-\u001f\u007f-\u009f](?:\[[0-9;?]*[@-~])?/)) {
@@ -75,7 +75,7 @@ function reaching(line: string, words: string, start: number, maxChars: number):
 }
 
 /** Cuts text to `maxChars` at the most, whole characters, the cut marked with `…`. */
-export function cutText(text: string, maxChars: number): string {
+export function truncateText(text: string, maxChars: number): string {
   if (text.length <= maxChars) return text;
   const end = isHighSurrogate(text.charCodeAt(maxChars - 2)) ? maxChars - 2 : maxChars - 1;
   return `${text.slice(0, end)}…`;

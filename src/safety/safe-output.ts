@@ -1,6 +1,6 @@
 import { cleanName, cleanText, foldLines } from './clean-text.ts';
 import { isSecretField, maskSecrets } from './mask-secrets.ts';
-import { REDACTED } from './redacted.ts';
+import { REDACTED } from './secrets/redaction.ts';
 
 /** The fields that may span lines: text pictures, whose labels are single lines, and the content of a memory. */
 const MULTI_LINE_FIELD = /^(?:visualization(?:\.text)?$|memories\.(?:content|history\.was)(?:\.|$))/;
@@ -89,4 +89,9 @@ export function dropEmpty(value: unknown): unknown {
   if (value === '' || value === null || (typeof value === 'number' && !Number.isFinite(value)))
     return undefined;
   return value;
+}
+
+/** Size of a value as JSON in UTF-8: what the limits of answers count. */
+export function jsonBytes(value: unknown): number {
+  return Buffer.byteLength(JSON.stringify(value) ?? '');
 }

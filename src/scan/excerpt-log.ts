@@ -1,5 +1,5 @@
 import type { Excerpt } from '../facts/excerpt.ts';
-import { type Level, type LogEvent, lineIn } from '../logs/event.ts';
+import { type Level, type LogEvent, lineNumberAt } from '../logs/event.ts';
 import type { SignalAttrs } from '../signals/signal.ts';
 import type { PreviousEnd } from './restarts.ts';
 
@@ -133,7 +133,7 @@ const FOUND_BY = 12;
 export function quotedLine(event: LogEvent, offset: number): Pick<Excerpt, 'line' | 'text'> {
   const held = lineOf(event, offset);
   const written = lineOf(event.own ?? event, offset);
-  const line = lineIn(event, offset);
+  const line = lineNumberAt(event, offset);
   if (held.includes(written)) return { line, text: truncateLine(written) };
   const start = held.indexOf(JSON.stringify(written.slice(0, FOUND_BY)).slice(1, -1));
   return { line, text: truncateLine(held.slice(Math.max(0, start))) };

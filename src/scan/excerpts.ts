@@ -1,5 +1,5 @@
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
-import { type LogEvent, lineIn } from '../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../logs/formats/crash.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { prettyField, TRACING_PRETTY } from '../logs/formats/records/tracing-pretty.ts';
@@ -73,7 +73,7 @@ export function structuralExcerpt(
     signal,
     stream: stream.key,
     file: stream.file,
-    line: message === undefined ? event.line : lineIn(event, 1),
+    line: message === undefined ? event.line : lineNumberAt(event, 1),
     timeMs,
     text: truncateLine(message ?? own.raw),
     quoted: unhandled || event.own ? quotedLine(event, unhandled ?? 0) : undefined,
@@ -106,7 +106,7 @@ export function matchExcerpt(
     signal: match.signal,
     stream: stream.key,
     file: stream.file,
-    line: inside === undefined ? event.line : lineIn(event, match.lineOffset),
+    line: inside === undefined ? event.line : lineNumberAt(event, match.lineOffset),
     timeMs,
     text: truncateLine(inside ?? own.raw),
     quoted: event.own && quotedLine(event, match.lineOffset),

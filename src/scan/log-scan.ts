@@ -1,10 +1,10 @@
 import { FactCollector } from '../facts/fact-collector.ts';
 import { LONG_LOG_BYTES } from '../facts/thinning.ts';
 import type { FileReport, LogEvent } from '../logs/event.ts';
-import type { LineGlimpser } from '../logs/line-glimpser.ts';
-import { requestReaderOf } from '../logs/requests/request-reader.ts';
-import { stackTraceOf } from '../logs/stack-trace.ts';
-import { isSaidOfNode } from '../logs/states/status-report.ts';
+import type { FastPathParser } from '../logs/fast-path.ts';
+import { createRequestReader } from '../logs/requests/request-reader.ts';
+import { parseStackTrace } from '../logs/stack-trace.ts';
+import { isOrchestratorFormat } from '../logs/states/status-report.ts';
 import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
@@ -112,7 +112,7 @@ export class LogScan {
     const further = company?.extraServers.get(program ?? '');
     const stream = further === undefined ? writer : this.#streams.carve(writer, further.name);
     if (stream.records++ === 0)
-      stream.isStatusStream = event.node !== undefined && isSaidOfNode(event.format);
+      stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
     this.#records++;
     const kind = this.#kindOf(file, stream, event);
     this.#countVariant(stream, event, kind);
@@ -134,7 +134,7 @@ export class LogScan {
   #countVariant(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
     const { variants, template, signals } = kind;
     const key = kind.hasTraceField
-      ? `${event.level} ${shapeOf(stackTraceOf(event)?.cause ?? '')}`
+      ? `${event.level} ${shapeOf(parseStackTrace(event)?.cause ?? '')}`
       : event.level;
     let variant = variants.get(key);
     if (variant === undefined && !variants.has(key)) {
@@ -168,7 +168,7 @@ export class LogScan {
   }
 
   /** What spares reading wholly what `add` would pass over. `file`, `source`: as `add` will be given them. */
-  fastPathFor(file: string, source: string): LineGlimpser {
+  fastPathFor(file: string, source: string): FastPathParser {
     this.#glimpses = new Glimpses(this.vocabulary.kept, (kind, node) => {
       const stream = this.#streams.find(file, source, node);
       return stream?.facts.passesOverNext(kind.template.id) === true;
@@ -219,7 +219,7 @@ export class LogScan {
       this.#tallies.set(template.id, tally);
     }
     const ends = signalsExit(signals);
-    const readRequest = requestReaderOf(event);
+    const readRequest = createRequestReader(event);
     const kind: ShapeInfo = {
       template,
       signals,
@@ -230,7 +230,7 @@ export class LogScan {
       tally,
       readRequest,
       variants: new Map(),
-      hasTraceField: event.rest === undefined && stackTraceOf(event) !== undefined,
+      hasTraceField: event.rest === undefined && parseStackTrace(event) !== undefined,
     };
     if (this.#kinds.size >= MAX_KINDS) this.#kinds = new ShapeTable();
     this.#kinds.add(shape, kind);

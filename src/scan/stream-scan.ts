@@ -3,9 +3,9 @@ import { FactCollector } from '../facts/fact-collector.ts';
 import { thrownIn } from '../facts/thrown-in.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
-import { HeldText } from '../logs/glimpsed-event.ts';
-import { isProblem } from '../logs/is-problem.ts';
-import { isRequest } from '../logs/is-request.ts';
+import { isProblem } from '../logs/event.ts';
+import { LazyLine } from '../logs/fast-path.ts';
+import { isRequest } from '../logs/requests/served-request.ts';
 import type { Template } from '../templates/template-miner.ts';
 import {
   type IdentityHints,
@@ -62,7 +62,7 @@ export interface StreamScan {
   previousFile: string;
   previousLine: number | undefined;
   previousMs: number | undefined;
-  previousText: HeldText;
+  previousText: LazyLine;
   previousPid: number | undefined;
   /** Kind of the latest record, where neither its level nor its words tell of trouble. */
   previousPlain: number | undefined;
@@ -112,7 +112,7 @@ export function newStreamScan(
     previousFile: file,
     previousLine: undefined,
     previousMs: undefined,
-    previousText: new HeldText(),
+    previousText: new LazyLine(),
     previousPid: undefined,
     previousPlain: undefined,
     lastRare: undefined,

@@ -1,7 +1,7 @@
 import { type Excerpt, makeExcerpt } from '../facts/excerpt.ts';
 import { isPlausibleTime } from '../facts/time-bins.ts';
 import type { Level, LogEvent } from '../logs/event.ts';
-import { isFrame, type StackTrace, stackTraceOf } from '../logs/stack-trace.ts';
+import { isFrame, parseStackTrace, type StackTrace } from '../logs/stack-trace.ts';
 import { formOf } from '../templates/message-form.ts';
 import { quotedLine } from './excerpt-log.ts';
 
@@ -161,7 +161,7 @@ function coarsen(own: Occurrences): void {
 /** Reduces a record to a sample. */
 export function sampleOf(file: string, event: LogEvent): RecordSample {
   const { line, timeMs, level, node, component } = event;
-  const trace = stackTraceOf(event);
+  const trace = parseStackTrace(event);
   const quoted = quotedLine(event, trace?.causeOffset ?? 0);
   return {
     file,
@@ -186,7 +186,7 @@ function continuationOf(event: LogEvent): string[] {
 }
 
 function detailOf(event: LogEvent): string {
-  const trace = stackTraceOf(event);
+  const trace = parseStackTrace(event);
   const texts =
     trace && trace.cause !== event.message
       ? [trace.cause]

@@ -1,4 +1,4 @@
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 import type { CaptureName } from '../patterns/parse-phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
 
@@ -258,7 +258,7 @@ export function longestDurationMs(text: string): number | undefined {
       (_, minutes, seconds) => `${(Number(minutes) * 60 + Number(seconds)).toFixed(3)}s`,
     )
     .replace(ISO_SECONDS, '$1s');
-  for (const [, number, unit = ''] of matchesIn(inSeconds, DURATION)) {
+  for (const [, number, unit = ''] of allMatches(inSeconds, DURATION)) {
     const factor = unitMs(unit);
     if (factor === undefined || factor > LONGEST_UNIT_MS) continue;
     const ms = Number(number) * factor;

@@ -1,6 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
+import { isProblem } from '../logs/event.ts';
 import { isReplayed } from '../logs/formats/ceph.ts';
-import { isProblem } from '../logs/is-problem.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { type CaptureName, type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';

@@ -1,5 +1,5 @@
 import { maskSecrets } from '../safety/mask-secrets.ts';
-import { REDACTED } from '../safety/redacted.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
 import { mergeForms } from './merge-forms.ts';
 import { formOf, type MessageForm, textOf, WILDCARD } from './message-form.ts';
 

@@ -8,7 +8,7 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import { CRASH_REPORT } from '../scan/excerpts.ts';
 import { FATAL_SIGNALS, linesOf, type Run } from './node-log.ts';
 

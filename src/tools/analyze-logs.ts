@@ -3,7 +3,7 @@ import type { Finding } from '../analysis/finding.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { RecalledMemory } from '../memory/recall.ts';
 import type { Category } from '../patterns/categories.ts';
-import type { MarkdownStyle } from '../safety/markdown-style.ts';
+import type { MarkdownStyle } from '../safety/markup.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { defineTool, toolResult } from './define-tool.ts';
 import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES, MOST_BYTES } from './schema.ts';
@@ -115,7 +115,7 @@ async function pathsOf({ paths, text }: z.output<typeof analyzeLogsInput>): Prom
     );
   }
   if (paths !== undefined) throw new UserError('analyze_logs: give "paths" or "text", not both');
-  const { keepPasted } = await import('../logs/files/pasted.ts');
+  const { keepPasted } = await import('../logs/files/streams.ts');
   return [keepPasted(text)];
 }
 

@@ -1,7 +1,7 @@
 import { UserError } from '../logs/user-error.ts';
 import { cleanText } from '../safety/clean-text.ts';
-import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markdown-style.ts';
-import { cutText } from '../safety/quote-line.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
+import { truncateText } from '../safety/quote-line.ts';
 import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '../safety/safe-output.ts';
 import type { ToolContext, ToolSpec } from './define-tool.ts';
 import { parseInput } from './parse-input.ts';
@@ -52,8 +52,8 @@ export async function callTool(
 }
 
 function safeMessage(message: string): string {
-  let safe = cutText(sanitizeLine(message), MAX_ERROR_BYTES);
+  let safe = truncateText(sanitizeLine(message), MAX_ERROR_BYTES);
   while (Buffer.byteLength(JSON.stringify(safe)) > MAX_ERROR_BYTES)
-    safe = cutText(safe, Math.floor(safe.length * 0.9));
+    safe = truncateText(safe, Math.floor(safe.length * 0.9));
   return safe;
 }

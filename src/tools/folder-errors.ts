@@ -1,6 +1,6 @@
 import { UserError } from '../logs/user-error.ts';
 import { type FolderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
-import { cutText } from '../safety/quote-line.ts';
+import { truncateText } from '../safety/quote-line.ts';
 import type { ToolSpec } from './define-tool.ts';
 
 /** Parameters that name files: `path`, `paths`, `report_path`, `baseline_paths`. */
@@ -14,7 +14,7 @@ const MAX_PROBLEM_CHARS = 800;
  */
 export function withFolderErrors(tool: ToolSpec, { baseFolder, problems }: FolderStatus): ToolSpec {
   if (problems.length === 0) return tool;
-  const why = cutText(problems.join(' '), MAX_PROBLEM_CHARS);
+  const why = truncateText(problems.join(' '), MAX_PROBLEM_CHARS);
   return {
     ...tool,
     async handler(args, context) {

@@ -1,5 +1,5 @@
 import { isIP, isIPv6, SocketAddress } from 'node:net';
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 
 /** An address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
 export interface AddressMention {
@@ -20,7 +20,7 @@ const IPV4 =
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;
 
 function byteAddressesIn(text: string): AddressMention[] {
-  return matchesIn(text, BYTES).map((match) => ({
+  return allMatches(text, BYTES).map((match) => ({
     host: match
       .slice(1, 5)
       .map((byte) => Number(byte) & 0xff)
@@ -33,7 +33,7 @@ function byteAddressesIn(text: string): AddressMention[] {
 /** All addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
 export function addressesIn(text: string): AddressMention[] {
   const found = text.includes('://{') ? byteAddressesIn(text) : [];
-  for (const match of matchesIn(text, IPV4)) {
+  for (const match of allMatches(text, IPV4)) {
     const host = match[1] ?? '';
     if (isNodeAddress(host))
       found.push({ host, port: match[2] ? Number(match[2]) : undefined, at: match.index });
@@ -116,7 +116,7 @@ interface Ipv6Mention {
 /** All IPv6 addresses of a text that can name a node, each in its one canonical form (RFC 5952). */
 export function ipv6In(text: string): Ipv6Mention[] {
   if (!IPV6_PREFILTER.test(text)) return [];
-  return matchesIn(text, IPV6).flatMap((match) => {
+  return allMatches(text, IPV6).flatMap((match) => {
     const [matched, open = '', groups = '', close, trailingPort] = match;
     const [, address = groups, port = trailingPort] =
       (close === undefined && trailingPort === undefined ? BARE_PORT.exec(groups) : null) ?? [];

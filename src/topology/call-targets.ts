@@ -1,4 +1,4 @@
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { hostOf, isAddress } from './address.ts';
 import { clientIn, withoutWord } from './mentions.ts';
@@ -96,7 +96,7 @@ export function assignCalledServers(nodes: readonly Node[], lines: Iterable<Obse
   );
   for (const [caller, own] of groupBy(callers, ({ observer }) => observer)) {
     const called = own
-      .flatMap(({ text }) => matchesIn(text, PORT))
+      .flatMap(({ text }) => allMatches(text, PORT))
       .flatMap(([, port]) => colocated.find(({ ports }) => ports.has(Number(port)))?.server ?? []);
     const [top] = [...groupBy(called, (server) => server)].sort(([, a], [, b]) => b.length - a.length);
     if (top) [caller.calls] = top;

@@ -1,4 +1,4 @@
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 import {
   type AddressMention,
   addressesIn,
@@ -109,7 +109,7 @@ export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0
 
 function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   const own = new Set<string>();
-  for (const match of matchesIn(line, SELF)) {
+  for (const match of allMatches(line, SELF)) {
     const key = (match[1] ?? '').toLowerCase().replace(/[-_ .]/g, '');
     const value = normalizeName(match[2] ?? '', key);
     if (value !== undefined) {
@@ -117,7 +117,7 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): void {
       count(countsFor(hints.self, key), value, MAX_VALUES);
     }
   }
-  for (const match of matchesIn(line, SELF_IN_SENTENCE)) {
+  for (const match of allMatches(line, SELF_IN_SENTENCE)) {
     const value = normalizeName(match[1] ?? '', 'id');
     if (value === undefined) continue;
     own.add(value);
@@ -156,32 +156,32 @@ function readPairs(
   const pair = (a: string, b: string): void =>
     count(hints.pairs, `${a.toLowerCase()}\0${b.toLowerCase()}`, MAX_PAIRS);
   if (line.includes('=http'))
-    for (const match of matchesIn(line, NAME_URL)) pair(match[1] ?? '', hostOf(match[2] ?? ''));
-  for (const match of matchesIn(line, SERVER_N)) pair(`#${match[1]}`, hostOf(match[2] ?? ''));
+    for (const match of allMatches(line, NAME_URL)) pair(match[1] ?? '', hostOf(match[2] ?? ''));
+  for (const match of allMatches(line, SERVER_N)) pair(`#${match[1]}`, hostOf(match[2] ?? ''));
   if (addresses.length === 0) return;
   const found = pairByPort(line, addresses);
   if (found && !own.has(found.address) && !own.has(found.name.toLowerCase())) pair(found.name, found.address);
-  for (const match of matchesIn(line, ID_AT_ADDRESS)) pair(`#${match[1]}`, match[2] ?? '');
-  for (const match of NAME_ADDRESS_PREFILTER.test(line) ? matchesIn(line, NAME_ADDRESS) : []) {
+  for (const match of allMatches(line, ID_AT_ADDRESS)) pair(`#${match[1]}`, match[2] ?? '');
+  for (const match of NAME_ADDRESS_PREFILTER.test(line) ? allMatches(line, NAME_ADDRESS) : []) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
-  for (const match of line.includes('}{') ? matchesIn(line, BRACED) : []) {
+  for (const match of line.includes('}{') ? allMatches(line, BRACED) : []) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
-  for (const match of matchesIn(line, NAME_BESIDE_ADDRESS)) {
+  for (const match of allMatches(line, NAME_BESIDE_ADDRESS)) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
-  for (const [, address = '', name = ''] of matchesIn(line, ADDRESS_BESIDE_NAME)) {
+  for (const [, address = '', name = ''] of allMatches(line, ADDRESS_BESIDE_NAME)) {
     if (isNodeAddress(address)) pair(name, address);
   }
   if (WORD_ADDRESS_PREFILTER.test(line)) {
-    for (const [, word = '', address = ''] of matchesIn(line, WORD_ADDRESS)) {
+    for (const [, word = '', address = ''] of allMatches(line, WORD_ADDRESS)) {
       if (isNodeAddress(address)) count(hints.before, `${word.toLowerCase()}\0${address}`, MAX_PAIRS);
     }
-    for (const match of matchesIn(line, ID_ADDRESS)) pair(match[1] ?? '', match[2] ?? '');
+    for (const match of allMatches(line, ID_ADDRESS)) pair(match[1] ?? '', match[2] ?? '');
   }
   const ids = new Set(
-    matchesIn(line, PEER_ID)
+    allMatches(line, PEER_ID)
       .map((match) => (match[1] ?? '').toLowerCase())
       .filter((id) => !own.has(id)),
   );
@@ -305,7 +305,7 @@ const OWN_ADDRESSES: readonly (readonly [string, RegExp])[] = [
 export function ownAddressesIn(line: string): [way: string, address: string][] {
   const found: [string, string][] = [];
   for (const [way, pattern] of OWN_ADDRESSES) {
-    for (const match of matchesIn(line, pattern)) {
+    for (const match of allMatches(line, pattern)) {
       const address = match[1] ?? match[2] ?? match[3] ?? '';
       if (isNodeAddress(address)) found.push([way, address]);
     }
@@ -337,7 +337,7 @@ const SERVED = [
 
 /** The ports that a line says its stream serves. */
 export function servedPortsIn(line: string): number[] {
-  return SERVED.flatMap((pattern) => matchesIn(line, pattern).map(([, port]) => Number(port)));
+  return SERVED.flatMap((pattern) => allMatches(line, pattern).map(([, port]) => Number(port)));
 }
 
 /** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the stream's own machine. */
@@ -345,7 +345,7 @@ const LOCAL_ENDPOINT = /(?<![\w.-])(?:localhost|127\.0\.0\.1|\[::1\]):(\d{2,5})(
 
 /** The ports of the stream's own machine that a text names. */
 export function localPortsIn(text: string): number[] {
-  return matchesIn(text, LOCAL_ENDPOINT).map(([, port]) => Number(port));
+  return allMatches(text, LOCAL_ENDPOINT).map(([, port]) => Number(port));
 }
 
 /** `http://stock:7000/`, `redis:6379`: a host name with its port. */
@@ -375,7 +375,7 @@ export function pairByPort(
 
 function namesWithPort(line: string, port: number): string[] {
   return [NAME_PORT, HOST_PORT].flatMap((pattern) =>
-    matchesIn(line, pattern).flatMap(([, name = '', at]) =>
+    allMatches(line, pattern).flatMap(([, name = '', at]) =>
       Number(at) === port && name.toLowerCase() !== 'localhost' ? [name.toLowerCase()] : [],
     ),
   );

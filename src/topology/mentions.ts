@@ -1,4 +1,4 @@
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 
 /** `10.0.0.9 - - [11/Mar/2024:10:15:24 +0000] "GET / HTTP/1.1" 500`, perhaps behind the name of a virtual host. */
 const ACCESS = /^(?:[\w.-]{1,80}:\d{1,5} )?([\w.:-]{3,80}) \S{1,80} \S{1,80} \[\d\d\/[A-Z][a-z]{2}\/\d{4}:/;
@@ -120,7 +120,7 @@ export function hostInField(text: string): string | undefined {
 /** The one host that the words of a library's error name; undefined where they name none or several. */
 export function hostInMessage(text: string): string | undefined {
   const named = [REQUEST_URL, HOST_AND_PORT, QUALIFIED_HOST].flatMap((pattern) =>
-    matchesIn(text, pattern).map(([matched, host = matched]) => host.toLowerCase()),
+    allMatches(text, pattern).map(([matched, host = matched]) => host.toLowerCase()),
   );
   const [host, ...others] = new Set(named.filter(isHost));
   return others.length === 0 ? host : undefined;

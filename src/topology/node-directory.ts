@@ -1,4 +1,4 @@
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 import { addressesIn, addressInHostName, hostOf, isAddress } from './address.ts';
 import { localPortsIn } from './identity-hints.ts';
 import { isCommonWord } from './mentions.ts';
@@ -213,7 +213,7 @@ export class NodeDirectory {
       push(this.atAddress(address.host, address.port, near));
     }
     for (const port of localPortsIn(text)) push(this.atLocalPort(port, near));
-    for (const match of matchesIn(text, WORD)) {
+    for (const match of allMatches(text, WORD)) {
       const word = match[0].toLowerCase();
       if (!COMPOUND.test(word) && (!this.byAlias.has(word) || NUMBER.test(word))) continue;
       if (isCommonWord(text, match.index, word)) continue;
@@ -227,7 +227,7 @@ export class NodeDirectory {
       const at = word.indexOf('@');
       if (at > 0) push(this.named(word.slice(at + 1), near));
     }
-    for (const [, id = ''] of matchesIn(text, NUMBERED)) push(this.named(`#${id}`, near));
+    for (const [, id = ''] of allMatches(text, NUMBERED)) push(this.named(`#${id}`, near));
     return found;
   }
 }

@@ -1,4 +1,4 @@
-import { matchesIn } from '../logs/matches-in.ts';
+import { allMatches } from '../logs/text-search.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
 import type { ObservedLine } from './call-targets.ts';
@@ -90,7 +90,7 @@ function findCandidates(directory: NodeDirectory, texts: readonly string[]): Can
   const hasLog = loggedNameTest(directory);
   const found = new Map<string, Candidate>();
   for (const text of texts) {
-    for (const match of matchesIn(text, MEMBER)) {
+    for (const match of allMatches(text, MEMBER)) {
       const word = match[0].toLowerCase();
       const name = byShape.has(shapeOf(word)) ? word : firstLabelOf(word);
       const peers = byShape.get(shapeOf(name));
@@ -137,7 +137,7 @@ function isCalled(text: string, at: number, length: number): boolean {
 function addCallees(directory: NodeDirectory, lines: readonly ObservedLine[]): void {
   const values = new Map<string, Set<string>>();
   for (const { observer, text } of lines) {
-    for (const [, key = '', value = ''] of matchesIn(text, CALLEE)) {
+    for (const [, key = '', value = ''] of allMatches(text, CALLEE)) {
       const name = value.toLowerCase();
       if (NO_NAME.test(name) || directory.resolve(name) === observer) continue;
       values.set(key, (values.get(key) ?? new Set<string>()).add(name));

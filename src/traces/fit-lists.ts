@@ -1,4 +1,4 @@
-import { jsonBytes } from '../safety/json-bytes.ts';
+import { jsonBytes } from '../safety/safe-output.ts';
 
 /** A list that may be shortened. */
 export interface FittedList {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
-import { lineIn } from '../../src/logs/event.ts';
+import { lineNumberAt } from '../../src/logs/event.ts';
 import { findFiles } from '../../src/logs/files/find-files.ts';
 import { readEvents } from '../../src/logs/read-events.ts';
 import { temporaryFolder } from './files/temporary-folder.ts';
@@ -29,7 +29,7 @@ it('gives the records of a file that stands newest first in order of time, each 
     straight.map(({ message, rest }) => [message, rest]),
   );
   expect(turned.map(({ line }) => line)).toEqual([5, 4, 1]);
-  expect([0, 1, 2].map((offset) => turned[1] && lineIn(turned[1], offset))).toEqual([4, 3, 2]);
+  expect([0, 1, 2].map((offset) => turned[1] && lineNumberAt(turned[1], offset))).toEqual([4, 3, 2]);
 });
 
 it('counts the records of a search that is one long line, earliest first', async () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isSecretField, isSecretName, maskSecrets } from '../../src/safety/mask-secrets.ts';
+import { isSecretField, isSecretName, maskFields, maskSecrets } from '../../src/safety/mask-secrets.ts';
 import { LOOK_ALIKES, SECRET_LINES, secretsIn, withMasks, withSecrets } from './secret-samples.ts';
 
 /** Each secret is built of two parts, so that scanners of this repository find none. */
@@ -197,5 +197,28 @@ describe('secret names', () => {
     ['user', 'swordfish', false],
   ])('judge %s with the value %s', (key, value, isSecret) => {
     expect(isSecretField(key, value)).toBe(isSecret);
+  });
+});
+
+describe('maskFields', () => {
+  it.each([
+    '{"db":{"password":"«x»","host":"db1"}}',
+    '{"password":["«x»","«y»"]}',
+    '{"env":[{"value":"«x»","name":"DB_PASS"},{"name":"DB_HOST","value":"db1"}]}',
+    '{"key":"db.password","value":{"stringValue":"«x»"}}',
+    '{"args":["redis-cli","-a","«swordfish»","ping"]}',
+    '{"args":["ssh","-p","22"],"token":33,"pass":3,"auth":"ok","password":null}',
+    '{"secret":{"name":"db-credentials","optional":true}}',
+  ])('masks exactly the secrets of %s', (json) => {
+    expect(JSON.stringify(maskFields(JSON.parse(withSecrets(json))))).toBe(withMasks(json));
+  });
+
+  it('masks a number under the name of a password', () => {
+    expect(maskFields({ password: 482913, port: 5432 })).toEqual({ password: '[REDACTED]', port: 5432 });
+  });
+
+  it('survives any depth', () => {
+    const deep = JSON.parse(`${'{"a":'.repeat(20_000)}1${'}'.repeat(20_000)}`);
+    expect(JSON.stringify(maskFields(deep))).toContain('[REDACTED]');
   });
 });

@@ -1,10 +1,9 @@
 import type { LogEvent } from '../../src/logs/event.ts';
+import { FastPathFilter, LazyEvent } from '../../src/logs/fast-path.ts';
 import { LineSplitter } from '../../src/logs/files/line-splitter.ts';
 import type { FormatContext } from '../../src/logs/formats/format.ts';
 import { createRecordJoiner } from '../../src/logs/formats/records/joiner.ts';
 import { readLine } from '../../src/logs/formats/registry.ts';
-import { GlimpsedEvent } from '../../src/logs/glimpsed-event.ts';
-import { LineSieve } from '../../src/logs/line-sieve.ts';
 import { TimestampParser } from '../../src/logs/times/timestamp-parser.ts';
 import { LogScan } from '../../src/scan/log-scan.ts';
 import { realVocabulary } from '../synthetic/diagnose-logs.ts';
@@ -47,11 +46,13 @@ export function scanLines(
   };
   const joiner = createRecordJoiner(context, (event) => {
     const { line, timeMs, level, node, pid, raw, format, message, rest, component, fields } = event;
-    const glimpsed = event instanceof GlimpsedEvent;
+    const glimpsed = event instanceof LazyEvent;
     events.push({ line, timeMs, level, node, pid, raw, format, message, rest, component, fields, glimpsed });
     scan.add('a.log', 'a.log', event);
   });
-  const taker = glimpses ? new LineSieve(joiner, scan.fastPathFor('a.log', 'a.log'), context) : undefined;
+  const taker = glimpses
+    ? new FastPathFilter(joiner, scan.fastPathFor('a.log', 'a.log'), context)
+    : undefined;
   const splitter = new LineSplitter((line, number) => (joiner.push(line, number) ? undefined : false), {
     maxLineBytes: 65_536,
     line: 1,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { jsonBytes } from '../../src/safety/json-bytes.ts';
+import { jsonBytes } from '../../src/safety/safe-output.ts';
 import { fitAnswer } from '../../src/traces/fit-answer.ts';
 import { fitLists } from '../../src/traces/fit-lists.ts';
 import { reconstruct } from './load-files.ts';

@@ -1,7 +1,7 @@
 import { buildEvidence } from '../../evidence/build-evidence.ts';
+import { inferDateOrders } from '../../logs/date-orders.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
 import { counted } from '../../logs/plural.ts';
-import { settleDateOrders } from '../../logs/settle-date-orders.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
 import type { ScanVocabulary } from '../../scan/log-scan.ts';
@@ -23,7 +23,7 @@ export async function readBaseline(
 ): Promise<(Run & { root: string }) | undefined> {
   if (request.baselinePaths === undefined) return undefined;
   const found = await findFiles(request.baselinePaths, context);
-  found.files = await settleDateOrders(found.files, request.dateOrder, context);
+  found.files = await inferDateOrders(found.files, request.dateOrder, context);
   const whole: AnalyzeRequest = { ...request };
   delete whole.sinceMs;
   delete whole.untilMs;

@@ -1,4 +1,4 @@
-import { parseQuantity, type Quantity, unitOf } from '../../logs/quantity.ts';
+import { findUnit, parseQuantity, type Quantity } from '../../logs/quantity.ts';
 import { UserError } from '../../logs/user-error.ts';
 import type { FieldValue } from './record-fields.ts';
 
@@ -92,7 +92,7 @@ export function unitFromName(field: string): (quantity: Quantity) => Quantity {
   const [, separated, camelCase] = NAME_SUFFIX.exec(field) ?? [];
   const suffix = (separated ?? camelCase ?? '').toLowerCase();
   // Other single letters are too ambiguous: `top_k`, `node_b`.
-  const named = suffix.length > 1 || suffix === 's' ? unitOf(SUFFIX_ALIASES[suffix] ?? suffix) : undefined;
+  const named = suffix.length > 1 || suffix === 's' ? findUnit(SUFFIX_ALIASES[suffix] ?? suffix) : undefined;
   return (quantity) =>
     named === undefined || quantity.unit !== '' ? quantity : scaled(quantity.value, named.factor, named.unit);
 }

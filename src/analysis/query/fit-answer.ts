@@ -1,5 +1,5 @@
 import { counted } from '../../logs/plural.ts';
-import { jsonBytes } from '../../safety/json-bytes.ts';
+import { jsonBytes } from '../../safety/safe-output.ts';
 import type { Omission } from '../finding.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
 import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';

@@ -1,5 +1,5 @@
 import { unknownValue } from '../../logs/nearest-name.ts';
-import { millisecondsOf } from '../../logs/quantity.ts';
+import { parseDurationMs } from '../../logs/quantity.ts';
 import { UserError } from '../../logs/user-error.ts';
 
 /** What records are counted by. */
@@ -32,7 +32,7 @@ export function parseGrouping(groupBy: string | undefined, bucket: string | unde
 
 function parseBucket(bucket: string): number {
   const text = bucket.trim().replace(/min$/, 'm');
-  const ms = /^\d{1,4}d$/.test(text) ? Number.parseInt(text, 10) * DAY_MS : millisecondsOf(text);
+  const ms = /^\d{1,4}d$/.test(text) ? Number.parseInt(text, 10) * DAY_MS : parseDurationMs(text);
   if (ms !== undefined && ms >= 1 && Number.isFinite(ms)) return Math.round(ms);
   throw new UserError(
     `"bucket" must be a duration of at least 1ms with a unit, such as 500ms, 5s, 10m, 1h or 1d, but got "${bucket.slice(0, 60)}"`,

@@ -1,8 +1,8 @@
+import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
 import { streamName } from '../../logs/formats/envelopes/origin.ts';
-import { settleDateOrders } from '../../logs/settle-date-orders.ts';
-import { settleZones } from '../../logs/settle-zones.ts';
+import { inferTimeZones } from '../../logs/time-zones.ts';
 import type { DateOrder } from '../../logs/times/numeric-date.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { cleanName } from '../../safety/clean-text.ts';
@@ -40,7 +40,7 @@ export async function sourceOfPaths(
 ): Promise<LogSource> {
   const found = await findFiles(paths, context);
   const { root, warnings } = found;
-  const files = settleZones(await settleDateOrders(found.files, dateOrder, context));
+  const files = inferTimeZones(await inferDateOrders(found.files, dateOrder, context));
   const names = fileNames(files);
   return {
     root,

@@ -1,12 +1,12 @@
 import { scanFields } from '../../facts/text-fields.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isObject, type JsonObject, parseJson } from '../../logs/formats/json/parse.ts';
-import { layoutOf } from '../../logs/requests/request-in-text.ts';
-import { targetIn } from '../../logs/requests/served-request.ts';
+import { findLayout } from '../../logs/requests/access-logs.ts';
+import { parseTarget } from '../../logs/requests/served-request.ts';
 import { cleanText } from '../../safety/clean-text.ts';
 import { isSecretField, maskSecrets } from '../../safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../../safety/quote-line.ts';
-import { REDACTED } from '../../safety/redacted.ts';
+import { REDACTED } from '../../safety/secrets/redaction.ts';
 import { type CsvHeader, cellsOf } from './csv-columns.ts';
 import { textPairs } from './text-pairs.ts';
 
@@ -154,9 +154,9 @@ const COMBINED = /" \d{3} [\d-]{1,12} "([^"]{0,2000})" "([^"]{0,2000})"/;
 /** The fields of a line from an access log, a proxy or an HTTP client. */
 function requestFields(event: LogEvent): JsonObject | undefined {
   const line = ownLine(event);
-  const [method, path] = targetIn(line)?.split(' ') ?? [];
+  const [method, path] = parseTarget(line)?.split(' ') ?? [];
   if (method === undefined) return undefined;
-  const { status, durationMs, upstream, service } = layoutOf(line)?.(line) ?? {};
+  const { status, durationMs, upstream, service } = findLayout(line)?.(line) ?? {};
   const fields = { method, path, status, duration_ms: durationMs, upstream, service };
   if (event.format !== 'access-log') return fields;
   const [, referrer, agent] = COMBINED.exec(line) ?? [];

@@ -2,7 +2,7 @@ import type { LogEvent } from '../../logs/event.ts';
 import type { Quantity } from '../../logs/quantity.ts';
 import { isSecretName } from '../../safety/mask-secrets.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
-import { REDACTED } from '../../safety/redacted.ts';
+import { REDACTED } from '../../safety/secrets/redaction.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { type Template, TemplateMiner } from '../../templates/template-miner.ts';
 import type { FieldCatalog } from './field-catalog.ts';

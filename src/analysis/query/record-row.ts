@@ -1,7 +1,7 @@
-import { type LogEvent, lineIn } from '../../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { cleanText } from '../../safety/clean-text.ts';
 import { maskSecrets } from '../../safety/mask-secrets.ts';
-import { cutText, MAX_QUOTE_CHARS, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
+import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine, truncateText } from '../../safety/quote-line.ts';
 import type { TextSearch } from './match-text.ts';
 import { formatTime } from './parse-time.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
@@ -83,7 +83,7 @@ export function hiddenMatches(event: LogEvent, shown: string, search: TextSearch
   if (offsets.length === 0) return {};
   const matches = offsets
     .slice(0, MAX_MATCHES)
-    .map((offset) => ({ line: lineIn(event, offset), text: excerpt(lines[offset] ?? '', search) }));
+    .map((offset) => ({ line: lineNumberAt(event, offset), text: excerpt(lines[offset] ?? '', search) }));
   return { matches, ...(offsets.length > MAX_MATCHES && { more_matches: offsets.length - MAX_MATCHES }) };
 }
 
@@ -92,7 +92,7 @@ function excerpt(line: string, search: TextSearch): string {
   const safe = maskSecrets(cleanText(line)).trim();
   const index = safe.length > MAX_QUOTE_CHARS ? search.indexIn(safe) : 0;
   const start = Math.min(index - MATCH_CONTEXT_CHARS, safe.length - MAX_QUOTE_CHARS + 1);
-  return cutText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
+  return truncateText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
 }
 
 /** Always a verbatim part of the line. Time, node and level give what a cut takes from the header. */

@@ -1,5 +1,5 @@
 import { unquote } from '../../logs/formats/text/pairs.ts';
-import { unitOf } from '../../logs/quantity.ts';
+import { findUnit } from '../../logs/quantity.ts';
 
 /** A key starts a word, so the parameters of a URL (`?status=1`) are not fields. */
 const KEY = /(?<![^\s([{,;|:"'])([A-Za-z_@][\w.@/-]{0,63})=(?!=)/g;
@@ -49,7 +49,7 @@ function bareValue(text: string, start: number): string {
   const value = text.slice(start, end);
   if (!NUMBER.test(value)) return value.replace(/[,;.:]$/, '');
   const unit = matchAt(UNIT_WORD, text, end)?.[1];
-  return unit !== undefined && unitOf(unit) !== undefined ? value + unit : value;
+  return unit !== undefined && findUnit(unit) !== undefined ? value + unit : value;
 }
 
 function matchAt(sticky: RegExp, text: string, index: number): RegExpExecArray | null {

@@ -1,5 +1,5 @@
 import type { LogFile } from '../../logs/event.ts';
-import { type TimeSpan, timeSpansOf } from '../../logs/time-spans.ts';
+import { readTimeSpans, type TimeSpan } from '../../logs/time-spans.ts';
 import { DAY_MS } from '../../logs/times/calendar.ts';
 import { localClock, wallClockMs } from '../../logs/times/zones.ts';
 import { UserError } from '../../logs/user-error.ts';
@@ -24,7 +24,7 @@ export async function resolveRange(
   const fixed = { ...(sinceMs !== undefined && { sinceMs }), ...(untilMs !== undefined && { untilMs }) };
   const first = since ?? until;
   if (first === undefined) return { range: fixed, warnings: [] };
-  const spans = await timeSpansOf(files, timezone, context);
+  const spans = await readTimeSpans(files, timezone, context);
   if (spans.length === 0) {
     throw new UserError(
       `"${first.text}" is a time of day, but these logs have no timestamp to take the date from; omit "since" and "until"`,

@@ -1,4 +1,4 @@
-import { type LogEvent, sameness } from '../../logs/event.ts';
+import { type LogEvent, recordKey } from '../../logs/event.ts';
 
 /** So many records from the top of a file decide. */
 const LOOKED_AT = 400;
@@ -22,7 +22,7 @@ export class DoubledRecords {
     if (this.#records >= LOOKED_AT || event.timeMs === undefined || event.line === this.#line) return;
     this.#records++;
     this.#line = event.line;
-    const record = sameness(event);
+    const record = recordKey(event);
     if (record !== this.#last && this.#times > 0) {
       if (this.#times % 2 === 0) this.#even++;
       else this.#odd++;

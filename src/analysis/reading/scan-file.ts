@@ -81,7 +81,7 @@ export async function scanFile(
     },
     {
       ...(timezone !== undefined && { timezone }),
-      ...(!isKnown && { glimpser: scan.fastPathFor(file.name, source) }),
+      ...(!isKnown && { fastPath: scan.fastPathFor(file.name, source) }),
       ...(context.signal && { signal: context.signal }),
       ...(isWanted && { isWanted }),
       onBytes: context.onBytes,

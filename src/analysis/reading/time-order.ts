@@ -1,6 +1,6 @@
 import { counted, plural } from '../../logs/plural.ts';
 import { POD_STATUS } from '../../logs/states/pod-records.ts';
-import { isChangeOfSummerTime } from '../../logs/times/summer-time.ts';
+import { isDstTransition } from '../../logs/times/zones.ts';
 import { StreamSteps, type TimedRecord } from './disorder.ts';
 
 /** A record this much later than now comes from a wrong clock or a wrong zone. */
@@ -47,7 +47,7 @@ export class TimeOrder {
     this.#origin = origin;
     if (timeMs < this.#last - BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
-    if (isChangeOfSummerTime(this.#last, timeMs)) this.#summerTimeLine ??= line;
+    if (isDstTransition(this.#last, timeMs)) this.#summerTimeLine ??= line;
     else if (timeMs < this.#last) this.#down += 1;
     else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
     this.#last = timeMs;

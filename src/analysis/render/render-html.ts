@@ -1,6 +1,5 @@
 import { counted, countedOf } from '../../logs/plural.ts';
-import { escapeMarkup } from '../../safety/escape-markup.ts';
-import { PLAIN_STYLE } from '../../safety/markdown-style.ts';
+import { escapeMarkup, PLAIN_STYLE } from '../../safety/markup.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Finding, NextStep } from '../finding.ts';
 import { describeChange, describeEnding, describeNodes } from './describe-change.ts';

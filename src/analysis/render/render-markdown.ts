@@ -1,6 +1,5 @@
 import { counted, countedOf } from '../../logs/plural.ts';
-import { escapeLineStart } from '../../safety/escape-markup.ts';
-import { type MarkdownStyle, PLAIN_STYLE } from '../../safety/markdown-style.ts';
+import { escapeLineStart, type MarkdownStyle, PLAIN_STYLE } from '../../safety/markup.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type {
   ChangeRow,

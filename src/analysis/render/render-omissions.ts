@@ -1,4 +1,4 @@
-import type { MarkdownStyle } from '../../safety/markdown-style.ts';
+import type { MarkdownStyle } from '../../safety/markup.ts';
 import type { Omission } from '../finding.ts';
 
 /** What an answer left out, with the calls that show it, as Markdown; what one call shows is one line. */

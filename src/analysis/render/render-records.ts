@@ -1,6 +1,6 @@
 import { counted } from '../../logs/plural.ts';
-import { codeBlock } from '../../safety/escape-markup.ts';
-import type { MarkdownStyle } from '../../safety/markdown-style.ts';
+import type { MarkdownStyle } from '../../safety/markup.ts';
+import { codeBlock } from '../../safety/markup.ts';
 import type { StatsRow } from '../query/field-stats.ts';
 import type { QueryAnswer } from '../query/fit-answer.ts';
 import type { GroupRow } from '../query/record-groups.ts';

@@ -1,5 +1,5 @@
 import { extname } from 'node:path';
-import { renderEscaped } from '../../safety/markdown-style.ts';
+import { renderEscaped } from '../../safety/markup.ts';
 import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
 import { sanitize } from '../../safety/safe-output.ts';
 import type { AnalysisAnswer } from '../answer.ts';

@@ -1,4 +1,4 @@
-import { cutText, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
+import { quoteEvidence, quoteLine, truncateText } from '../../safety/quote-line.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Evidence, Finding, NodeSummary, TemplateRow, TimelineEntry } from '../finding.ts';
 import { verdictOf } from '../render/verdict.ts';
@@ -74,7 +74,7 @@ function storyOf({ timeline = [], findings }: Analysis, kept: ReadonlySet<string
 }
 
 function verdict(analysis: Analysis, mostChars: number): string {
-  return cutText(quoteLine(verdictOf(analysis, mostChars), 800), mostChars);
+  return truncateText(quoteLine(verdictOf(analysis, mostChars), 800), mostChars);
 }
 
 class CutList {

@@ -1,5 +1,5 @@
 import { shorten } from '../../changes/record-text.ts';
-import { jsonBytes } from '../../safety/json-bytes.ts';
+import { jsonBytes } from '../../safety/safe-output.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { DigestEntry, DigestRows, Finding, TemplateRow } from '../finding.ts';
 

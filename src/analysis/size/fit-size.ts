@@ -1,5 +1,5 @@
-import { jsonBytes } from '../../safety/json-bytes.ts';
-import { cutText } from '../../safety/quote-line.ts';
+import { truncateText } from '../../safety/quote-line.ts';
+import { jsonBytes } from '../../safety/safe-output.ts';
 import type { AnalysisAnswer } from '../answer.ts';
 import type { Analysis, Finding, Omission } from '../finding.ts';
 import { applyCaps, type Cut } from './apply-caps.ts';
@@ -62,10 +62,10 @@ function cutAnswer(
 }
 
 function withShortNames(finding: Finding): Finding {
-  const cut = (name: string): string => cutText(name, 60);
+  const cut = (name: string): string => truncateText(name, 60);
   return {
     ...finding,
-    title: cutText(finding.title, 120),
+    title: truncateText(finding.title, 120),
     evidence: [],
     culprits: finding.culprits.slice(0, 2).map(cut),
     nodes: finding.nodes.slice(0, 2).map(cut),

@@ -1,4 +1,4 @@
-import { isProblem } from '../../logs/is-problem.ts';
+import { isProblem } from '../../logs/event.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import type { IdLink } from '../compare-streams.ts';
 import type { Excerpt } from '../excerpt.ts';

@@ -1,4 +1,4 @@
-import { isProblem } from '../../logs/is-problem.ts';
+import { isProblem } from '../../logs/event.ts';
 import type { IdLink } from '../compare-streams.ts';
 import type { Hop } from './hops-of.ts';
 import type { Queue } from './queue.ts';

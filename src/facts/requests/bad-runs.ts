@@ -96,11 +96,11 @@ export class BadRuns {
 }
 
 function withRequest(run: BadRun | undefined, request: ServedRequest, timeMs: number, seen: Excerpt): BadRun {
-  const { status, failure, durationMs = 0, isDatedAtEnd } = request;
+  const { status, failure, durationMs = 0, isLoggedAtEnd } = request;
   const { excerpts = [], failures = {}, lead = 0, status: leading = status } = run ?? {};
   const isAhead = lead === 0 || status === leading;
   return {
-    startMs: Math.min(run?.startMs ?? timeMs, isDatedAtEnd ? timeMs - durationMs : timeMs),
+    startMs: Math.min(run?.startMs ?? timeMs, isLoggedAtEnd ? timeMs - durationMs : timeMs),
     endMs: Math.max(run?.endMs ?? timeMs, timeMs),
     bad: (run?.bad ?? 0) + 1,
     among: 0,

@@ -18,11 +18,11 @@ export class RequestSpans {
   #mask = 0;
 
   /** `timeMs`: that of its record. */
-  add({ id, durationMs, isDatedAtEnd }: ServedRequest, timeMs: number): void {
+  add({ id, durationMs, isLoggedAtEnd }: ServedRequest, timeMs: number): void {
     if (id === undefined || durationMs === undefined) return;
     const hash = hashOfId(id);
     if ((hash & this.#mask) !== 0) return;
-    const startMs = isDatedAtEnd ? timeMs - durationMs : timeMs;
+    const startMs = isLoggedAtEnd ? timeMs - durationMs : timeMs;
     this.#keep(hash, [{ startMs, endMs: startMs + durationMs }]);
     this.#bound();
   }

@@ -1,4 +1,4 @@
-import { isProblem } from '../../logs/is-problem.ts';
+import { isProblem } from '../../logs/event.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import { isRequestName, isWorkName, roleOfField } from '../field-role.ts';
 import type { Pending } from '../pending-record.ts';

@@ -1,13 +1,13 @@
 import { dirname, join, relative, sep } from 'node:path';
 import type { LogFile } from '../event.ts';
+import { END_BYTES, fileHead, filePart } from '../formats/probe/file-ends.ts';
 import { counted } from '../plural.ts';
+import { isStatusReport } from '../states/status-report.ts';
 import { UserError } from '../user-error.ts';
 import { type Collected, collectPaths } from './collect-paths.ts';
-import { GroupedWarnings } from './grouped-warnings.ts';
-import { isNoLog } from './is-no-log.ts';
 import { InputOpener, streamName, type TextFile } from './open-inputs.ts';
+import { GroupedWarnings } from './problems.ts';
 import { compareRotations, type Rotation, readRotation } from './rotation.ts';
-import { withoutCopies } from './without-copies.ts';
 
 const DEFAULT_MAX_FILES = 20_000;
 /** The share of a time budget that unpacking may take; the rest is for reading. */
@@ -178,4 +178,67 @@ function nothingToRead(
     reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
   const shown = paths.slice(0, REASONS_SHOWN).join(', ') + (paths.length > REASONS_SHOWN ? ', ...' : '');
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
+}
+
+/** Settings, notes, code and keys, by their ending or by the folder of a support bundle that they are in. */
+const OTHER =
+  /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|md|rst|html?|css|[cm]?js|ts|py|rb|go|rs|java|sh|sql|pem|crt|key|prom)$|(?:^|\/)(?:etc|proc|sys)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
+/** The text format of Prometheus. */
+const METRICS = /^# (?:HELP|TYPE) \w/;
+const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
+/** The share of its first lines that have a time in a log, which may bear any name: `etcd.service`, `mail.example.sh`. */
+const TIMED_SHARE = 0.25;
+
+/**
+ * Whether a text that lies among logs is something else. Settings and notes name every failure that there is, and none of
+ * them has happened.
+ * @param name its path below the folder that holds all files
+ */
+export function isNoLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
+  if (/\.log$/.test(name) || isStatusReport(file)) return false;
+  const head = fileHead(file);
+  if (!OTHER.test(name)) return METRICS.test(head);
+  const lines = head.split('\n').filter((line) => line.trim() !== '');
+  return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
+}
+
+/** Shorter files may hold the same by chance. */
+const MIN_BYTES = 256;
+/** So may the beginnings of longer ones, where two nodes start within a second. */
+const MIN_BEGINNING = 2_048;
+/** Thousands of logs may begin with one banner: each is held against the nearest in size alone. */
+const MOST_COMPARED = 8;
+
+type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
+
+/**
+ * Leaves out files that hold the same as another, or as its beginning: logs that were collected twice, perhaps while they
+ * grew. Of equal ones that with the shortest path stays. Both ends are compared: with their times, no two logs are alike there.
+ */
+export function withoutCopies<File extends Sized>(
+  files: readonly File[],
+  onCopy: (path: string) => void,
+): File[] {
+  const copies = new Set<File>();
+  const byBeginning = new Map<string, File[]>();
+  for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {
+    const beginning = filePart(file, 0, MIN_BYTES);
+    if (beginning.length < MIN_BYTES) continue;
+    const kept = byBeginning.get(beginning) ?? [];
+    if (kept.slice(-MOST_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
+    else kept.push(file);
+    byBeginning.set(beginning, kept);
+  }
+  return files.filter((file) => {
+    if (copies.has(file)) onCopy(file.path);
+    return !copies.has(file);
+  });
+}
+
+function isCopy(file: Sized, other: Sized): boolean {
+  if (file.bytes !== other.bytes && file.bytes < MIN_BEGINNING) return false;
+  const length = Math.min(END_BYTES, file.bytes);
+  return [file.bytes - length, 0].every(
+    (from) => filePart(file, from, length) === filePart(other, from, length),
+  );
 }

@@ -21,11 +21,11 @@ export interface LineOffset {
 export type LineReceiver = (text: string, line: number) => void | false;
 
 /** Takes lines as they stand in the file's bytes, before they are decoded. */
-export interface LineTaker {
+export interface RawLineHandler {
   /** Takes the line in `[start, end)`, which is UTF-8, or leaves it to the receiver. */
   take(bytes: Buffer, start: number, end: number, line: number): boolean;
   /** Is called when the bytes are about to be overwritten. */
-  settle(): void;
+  releaseBuffer(): void;
 }
 
 /** How many lines something was true of, and which was the first. */
@@ -55,7 +55,7 @@ export class LineSplitter {
   readonly #firstLine: number;
   readonly #maxLineBytes: number;
   readonly #maxJsonLineBytes: number;
-  readonly #taker: LineTaker | undefined;
+  readonly #taker: RawLineHandler | undefined;
   /** Offset of the next chunk. */
   #position: number;
   #linesBetweenOffsets = LINES_BETWEEN_OFFSETS;
@@ -71,7 +71,7 @@ export class LineSplitter {
       maxJsonLineBytes?: number;
       line: number;
       offset: number;
-      taker?: LineTaker | undefined;
+      taker?: RawLineHandler | undefined;
     },
   ) {
     this.#taker = start.taker;
@@ -120,7 +120,7 @@ export class LineSplitter {
       if (!this.#emit(chunk, from, at, encoding)) break;
       from = at + 1;
     }
-    this.#taker?.settle();
+    this.#taker?.releaseBuffer();
     return from >= end;
   }
 

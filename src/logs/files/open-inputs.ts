@@ -4,12 +4,11 @@ import { UserError } from '../user-error.ts';
 import type { Unpacked } from './archives/unpack.ts';
 import { type ArchivePart, type Candidate, isInPart } from './collect-paths.ts';
 import { type Content, fileContent } from './content.ts';
-import { reasonOf } from './file-error.ts';
-import type { GroupedWarnings } from './grouped-warnings.ts';
 import { type Inspection, inspectFile } from './inspect-file.ts';
-import { isPasted, PASTED_NAME, pastedContent } from './pasted.ts';
-import { pipeName, readPipe } from './pipes.ts';
+import type { GroupedWarnings } from './problems.ts';
+import { reasonOf } from './problems.ts';
 import { Spool } from './spool.ts';
+import { isPasted, PASTED_NAME, pastedContent, pipeName, readPipe } from './streams.ts';
 
 /** A text that a path led to: a file, an archive member, the data of a pipe or pasted text. */
 export interface TextFile {

@@ -1,7 +1,7 @@
 import { type ChunkSink, type Compression, decompress, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';
 import { Utf8Converter } from './encoding.ts';
-import { reasonOf } from './file-error.ts';
+import { reasonOf } from './problems.ts';
 
 /** Measured: larger is no faster, a quarter of it costs a fifth more. */
 const CHUNK_BYTES = 1024 * 1024;

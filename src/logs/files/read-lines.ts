@@ -4,7 +4,7 @@ import {
   type LineOffset,
   type LineReceiver,
   LineSplitter,
-  type LineTaker,
+  type RawLineHandler,
 } from './line-splitter.ts';
 import { readText } from './read-bytes.ts';
 
@@ -21,7 +21,7 @@ export interface ReadLinesOptions {
   /** Begin in the middle, at one of the `offsets` of an earlier report. */
   from?: { offset: number; line: number };
   /** Is asked first, and spares decoding what it takes. */
-  taker?: LineTaker;
+  taker?: RawLineHandler;
 }
 
 export interface LinesReport {

@@ -3,7 +3,7 @@ import { close, ftruncateSync, openSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Content, rangeOf } from './content.ts';
-import { reasonOf } from './file-error.ts';
+import { reasonOf } from './problems.ts';
 
 /** The spool cannot take more: a limit was reached or the disk is full. The message follows the input's name. */
 export class SpoolError extends Error {}

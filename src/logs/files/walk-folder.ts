@@ -1,8 +1,8 @@
 import type { Dirent } from 'node:fs';
 import { opendir, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { reasonOf } from './file-error.ts';
 import { type GlobPattern, isMatched, nextPlaces, startPlaces } from './glob-pattern.ts';
+import { reasonOf } from './problems.ts';
 
 const FOLDERS_PASSED_OVER = new Set(['.git', '.hg', '.svn', 'node_modules', '__MACOSX']);
 

@@ -1,5 +1,5 @@
 import { type LogEvent } from '../event.ts';
-import { isProblem } from '../is-problem.ts';
+import { isProblem } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
 import { createEvent } from './format.ts';
 import { SLASH } from './text/chars.ts';

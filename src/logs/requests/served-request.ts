@@ -1,5 +1,7 @@
 import type { LogEvent } from '../event.ts';
-import { METHOD } from './method.ts';
+
+/** The methods of HTTP that applications serve (RFC 9110, 9; RFC 5789), as a part of a regular expression. */
+export const METHOD = '(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)';
 
 /** Why a proxy got no answer that it could pass on. */
 export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
@@ -20,7 +22,7 @@ export interface ServedRequest {
   failure: Failure | undefined;
   durationMs: number | undefined;
   /** Whether the record bears the time at which the request ended, not that at which it came. */
-  isDatedAtEnd: boolean;
+  isLoggedAtEnd: boolean;
 }
 
 /** Reads what a record says of the request that it is of. */
@@ -47,7 +49,7 @@ const TARGET = new RegExp(
 const PLAIN_TARGET = /[A-Z]{3,7} \/[^\s?;"]{0,300}/y;
 
 /** Method and path of the first request line in a text. */
-export function targetIn(text: string): string | undefined {
+export function parseTarget(text: string): string | undefined {
   // Most stand in the first quotes, as they are wanted.
   const from = text.indexOf('"') + 1;
   PLAIN_TARGET.lastIndex = from;
@@ -76,4 +78,14 @@ export function firstServerOf(tried: string): string | undefined {
   const comma = tried.indexOf(',');
   const first = tried.slice(scheme < 0 ? 0 : scheme + 3, comma < 0 ? undefined : comma);
   return first === '' || first === '-' ? undefined : first;
+}
+
+/** The method and the target of a request (RFC 9112, 3), as access logs write them. */
+const REQUEST_LINE = /(?<![\w-])(?:GET|HEAD|POST|PUT|PATCH|DELETE) (?:\/|https?:\/\/)/;
+/** Caller, identity and user before the time: how the Common Log Format begins, whatever was asked. */
+const CALLER_FIRST = /^\S{1,255} - \S{1,64} \[/;
+
+/** Whether a record is of a request that was served or passed on: everyday work, whatever words stand in it. */
+export function isRequest({ text }: { text: string }): boolean {
+  return REQUEST_LINE.test(text) || CALLER_FIRST.test(text);
 }

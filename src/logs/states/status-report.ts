@@ -1,15 +1,13 @@
 import type { LogEvent, LogFile } from '../event.ts';
-import { type FormatContext } from '../formats/format.ts';
+import { isProblem } from '../event.ts';
+import type { FormatContext } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
 import { fileHead } from '../formats/probe/file-ends.ts';
-import { type RecordJoiner } from '../formats/records/joiner.ts';
-import { isProblem } from '../is-problem.ts';
-import { apiObjects } from './api-objects.ts';
-import { describedObjects } from './described-objects.ts';
-import { inspectedContainers } from './inspected-containers.ts';
+import type { RecordJoiner } from '../formats/records/joiner.ts';
+import { inspectedContainers } from './docker-inspect.ts';
+import { apiObjects, describedObjects, POD_ROW, POD_TABLE, podTable } from './kubectl.ts';
 import { type Entry, fitsOutline, Outline } from './outline.ts';
 import { POD_STATUS, toldAt } from './pod-records.ts';
-import { POD_ROW, POD_TABLE, podTable } from './pod-table.ts';
 
 const DESCRIBED = /^Name: {1,40}\S{1,260}\r?\n(?:Namespace|Roles): /;
 const AS_YAML = /^apiVersion: v1\r?\n(?:items:|kind: Pod)\r?\n/;
@@ -29,7 +27,7 @@ export function beginsWithStatus(text: string): boolean {
 }
 
 /** Whether records of a format are not their node's own, but what Kubernetes or Docker says of it. */
-export function isSaidOfNode(format: string): boolean {
+export function isOrchestratorFormat(format: string): boolean {
   return format === POD_STATUS || format === KUBERNETES_EVENT;
 }
 

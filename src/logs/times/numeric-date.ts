@@ -103,3 +103,134 @@ function isOpen({ layout, readings }: NumericDate, taken: CalendarDate | undefin
   if (taken === yearFirst) return ((dayFirst ?? monthFirst)?.year ?? 0) > taken.year;
   return !isDotted(layout) && dayFirst !== undefined && monthFirst !== undefined && taken.day !== taken.month;
 }
+
+const YEAR_MS = 365 * DAY_MS;
+/** A change of date within this time continues a log. Less than a day, so that monthly records do not pass for daily ones. */
+const CONTINUOUS_MS = (23 / 24) * DAY_MS;
+
+/** Headers of products that write one order in every locale. */
+const FIXED_ORDERS: readonly (readonly [RegExp, DateOrder])[] = [
+  // Akka's standard output logger.
+  [/\[[A-Z]{4,7}\] \[\d\d\/\d\d\/\d{4} \d\d:\d\d:\d\d\.\d{3}\] \[/, 'month-first'],
+  // Alerts of Suricata and Snort.
+  [/\d\d\/\d\d\/\d{4}-\d\d:\d\d:\d\d\.\d{6} /, 'month-first'],
+  // Suricata's engine log.
+  [/\d\/\d{4} -- \d\d:\d\d:\d\d - /, 'day-first'],
+  // The default log4j pattern of Spark and Hadoop.
+  [/\d\d\/\d\d\/\d\d \d\d:\d\d:\d\d [A-Z]{4,5} [\w.$-]{1,120}: /, 'year-first'],
+];
+
+/** The dates of a file when they are read in one order. Times are ms since the epoch, as if the clock showed UTC. */
+export interface Reading {
+  order: DateOrder;
+  startMs: number;
+  endMs: number;
+  /** Dates that do not exist in this order. */
+  invalid: number;
+  /** Changes of date without a gap. */
+  continuous: number;
+  previousMs: number;
+  /** Equal for orders that give the same dates. */
+  hash: number;
+}
+
+/** Keeps the items that pass the test, or all of them if none does. */
+export function preferring<T>(items: readonly T[], test: (item: T) => boolean): readonly T[] {
+  return items.some(test) ? items.filter(test) : items;
+}
+
+/** Collects what the timestamps of one layout in one file say about their date order, in constant memory. */
+export class DateEvidence {
+  readonly layout: string;
+  /** The first date, as written. */
+  readonly example: string;
+  readonly #fixed: DateOrder | undefined;
+  readonly #writtenMs: number;
+  #previous: string;
+  readonly #readings: Reading[] = DATE_ORDERS.map((order) => ({
+    order,
+    startMs: Number.POSITIVE_INFINITY,
+    endMs: Number.NEGATIVE_INFINITY,
+    invalid: 0,
+    continuous: 0,
+    previousMs: Number.NaN,
+    hash: 0,
+  }));
+
+  /**
+   * @param line the line of the first date
+   * @param writtenMs when the file was last changed
+   */
+  constructor(first: NumericDate, line: string, writtenMs: number) {
+    this.layout = first.layout;
+    this.example = this.#previous = first.text;
+    this.#fixed = FIXED_ORDERS.find(([header]) => header.test(line))?.[1];
+    this.#writtenMs = writtenMs;
+  }
+
+  /** Adds the next timestamp. Of a run with one date, the first and the last are enough. */
+  add(date: NumericDate, clockMs: number): void {
+    for (const reading of this.#readings) {
+      const valid = date.readings[reading.order];
+      if (valid === undefined) {
+        reading.invalid += 1;
+        continue;
+      }
+      const dateMs = startOfDateMs(valid);
+      const ms = dateMs + clockMs;
+      if (date.text !== this.#previous && Math.abs(ms - reading.previousMs) < CONTINUOUS_MS)
+        reading.continuous += 1;
+      reading.previousMs = ms;
+      reading.startMs = Math.min(reading.startMs, ms);
+      reading.endMs = Math.max(reading.endMs, ms);
+      reading.hash = (Math.imul(reading.hash, 31) + dateMs / DAY_MS) | 0;
+    }
+    this.#previous = date.text;
+  }
+
+  /** Whether a product's header fixes the order. */
+  get isFixed(): boolean {
+    return this.#fixedReading() !== undefined;
+  }
+
+  /** Whether further dates are not needed. */
+  get isConclusive(): boolean {
+    return this.#valid().length === 1 || this.isFixed;
+  }
+
+  /**
+   * The readings that the evidence leaves; at least one. Invalid dates and a product's fixed order count before the
+   * caller's choice, all other evidence after it.
+   */
+  candidates(given: DateOrder | undefined): readonly Reading[] {
+    const fixed = this.#fixedReading();
+    if (fixed !== undefined) return [fixed];
+    const chosen = this.#valid().filter(({ order }) => order === given);
+    if (chosen.length > 0) return chosen;
+    let left = this.#plausible();
+    const most = Math.max(...left.map(({ continuous }) => continuous));
+    left = left.filter(({ continuous }) => continuous === most);
+    return preferring(left, ({ endMs }) => Math.abs(endMs - this.#writtenMs) < DAY_MS);
+  }
+
+  #valid(): readonly Reading[] {
+    const fewest = Math.min(...this.#readings.map(({ invalid }) => invalid));
+    return this.#readings.filter(({ invalid }) => invalid === fewest);
+  }
+
+  /** Valid readings, without those in the future and those that are many years older than a recent one. */
+  #plausible(): readonly Reading[] {
+    const usual = preferring(this.#valid(), ({ order }) => order !== 'month-first' || !isDotted(this.layout));
+    const past = preferring(usual, ({ endMs }) => endMs <= this.#writtenMs + 2 * DAY_MS);
+    const latestMs = Math.max(...past.map(({ endMs }) => endMs));
+    const isRecent = Math.abs(this.#writtenMs - latestMs) < 2 * YEAR_MS;
+    return isRecent ? past.filter(({ endMs }) => latestMs - endMs < 5 * YEAR_MS) : past;
+  }
+
+  /** Other programs imitate the two-digit header of Spark with their own order, so that one must also be plausible. */
+  #fixedReading(): Reading | undefined {
+    if (this.#fixed === undefined) return undefined;
+    const possible = this.#fixed === 'year-first' ? this.#plausible() : this.#valid();
+    return possible.find(({ order }) => order === this.#fixed);
+  }
+}

@@ -1,4 +1,4 @@
-import { cutText } from '../../safety/quote-line.ts';
+import { truncateText } from '../../safety/quote-line.ts';
 import { stem } from './stem.ts';
 
 const SNIPPET_CHARS = 180;
@@ -28,5 +28,5 @@ export function snippetOf(text: string, weights: ReadonlyMap<string, number>): s
     }
   }
   if (start > 0) start = flat.indexOf(' ', start) + 1;
-  return `${start > 0 ? '…' : ''}${cutText(flat.slice(start), SNIPPET_CHARS)}`;
+  return `${start > 0 ? '…' : ''}${truncateText(flat.slice(start), SNIPPET_CHARS)}`;
 }

@@ -1,4 +1,4 @@
-import { type Span, textAt } from './span.ts';
+import { type Span, textAt } from './redaction.ts';
 import { isPlaceholder, isSecretArgument, looksSecret, readArgument, type Value } from './values.ts';
 
 /** The flags that give a client its password. Long ones such as `--password` are found by their name. */

@@ -1,4 +1,4 @@
-import { matchSpans, type Span } from './span.ts';
+import { matchSpans, type Span, textAt } from './redaction.ts';
 import { isNumber, looksSecret } from './values.ts';
 
 /** Headers whose whole value is secret: a scheme and its parameters, or a list of cookies. */
@@ -31,4 +31,80 @@ export function findHttpSecrets(text: string): Span[] {
 /** Not a word, a hexadecimal id or the next field of the record. */
 function isSchemeCredential(value: string): boolean {
   return /[0-9A-Z=]/.test(value) && !/^(?:0x)?[0-9a-f-]+$/i.test(value) && !/^[a-z_]{1,30}=[^=]/.test(value);
+}
+
+/** The authority of a URL in running text. */
+const AUTHORITY = /[^\s/?#"'<>`\\]*/y;
+/** What may be the rest of a password that contains `/`, `?` or `#`, and the host after it. */
+const REST_OF_URL = /(?:[^\s"'<>`\\:]|:(?!\/\/)){0,300}/y;
+const PORT = /^(?:\d{0,5}|port|\$?\{\w{1,40}\}|\$\w{1,40}|%[ds])(?:[/?#,;.:)\]}…]|$)/i;
+const HOST_AND_PORT = /^@[\w.-]{1,253}:\d/;
+/** A user without a password is a token if it is this long and has a digit; actor systems have long names too. */
+const MIN_TOKEN_CHARS = 20;
+
+/** `user:password@tcp(`, the data source name of Go's MySQL driver. */
+const GO_HOST = /@(?:tcp|unix|udp)\(/g;
+const GO_START = /[\s"'=<>(]/;
+const MAX_GO_LOGIN_CHARS = 200;
+
+/** `user/password@`, as Oracle's drivers and tools take it. */
+const ORACLE_LOGIN =
+  /(?:\bjdbc:[\w:]{1,40}:|\b(?:sqlplus|expdp|impdp|rman target) (?:-\w{1,10} ){0,2})[\w$#]{1,64}\/(\\?"[^"]{1,100}"|[^\s@]{1,100})(?=@)/gi;
+const ORACLE_ADDRESS_LOGIN = /(?<![\w/])\w{1,64}\/([^\s@/]{1,100})(?=@(?:\/\/|\(DESCRIPTION))/g;
+const ENCODED_LOGIN = /%3A%2F%2F[\w.-]{0,64}%3A((?:[\w.~!*-]|%25){1,200})(?=%40)/gi;
+
+/** Finds the passwords of URLs and data source names. */
+export function findUserInfo(text: string): Span[] {
+  const spans = matchSpans(text, ENCODED_LOGIN);
+  for (let mark = text.indexOf('://'); mark >= 0; mark = text.indexOf('://', mark + 3)) {
+    const span = urlPassword(text, mark + 3);
+    if (span !== undefined) spans.push(span);
+  }
+  if (!text.includes('@')) return spans;
+  return spans.concat(
+    goPasswords(text),
+    matchSpans(text, ORACLE_LOGIN),
+    matchSpans(text, ORACLE_ADDRESS_LOGIN),
+  );
+}
+
+function urlPassword(text: string, start: number): Span | undefined {
+  const authority = textAt(AUTHORITY, text, start);
+  const colon = authority.indexOf(':');
+  // A password may contain an @ itself: the last one ends it.
+  const at = authority.lastIndexOf('@');
+  if (colon < 0 || (at >= 0 && at < colon))
+    return at >= MIN_TOKEN_CHARS && /\d/.test(authority.slice(0, at))
+      ? { start, end: start + at }
+      : undefined;
+  if (authority.startsWith('[') && at < 0) return undefined;
+  const from = start + colon + 1;
+  const rest = authority.slice(colon + 1) + textAt(REST_OF_URL, text, start + authority.length);
+  const last = rest.lastIndexOf('@');
+  const isWeb = /(?:http|ws)s?:\/\/$/.test(text.slice(Math.max(0, start - 8), start));
+  if (
+    !isWeb &&
+    last > 0 &&
+    HOST_AND_PORT.test(rest.slice(last)) &&
+    !/[?;&]\w{1,40}=/.test(rest.slice(0, last))
+  )
+    return { start: from, end: from + last };
+  // SQL Server appends its properties to the port: `host:1433;user=a@b`.
+  if (at >= 0) return /^\d{1,5};\w{1,40}=/.test(rest) ? undefined : { start: from, end: start + at };
+  if (PORT.test(rest) && !/^[/?#]/.test(rest)) return undefined;
+  if (last > 0) return { start: from, end: from + rest.indexOf('@') };
+  // The line was cut inside the password.
+  const isCut = from + rest.length === text.length && /^[^[/?#:]{6,300}$/.test(rest);
+  return isCut ? { start: from, end: text.length } : undefined;
+}
+
+function goPasswords(text: string): Span[] {
+  return matchSpans(text, GO_HOST).flatMap(({ start: end }) => {
+    let colon = -1;
+    for (let at = end - 1; at >= 0 && end - at <= MAX_GO_LOGIN_CHARS; at--) {
+      if (GO_START.test(text.charAt(at)) || text.startsWith('://', at)) break;
+      if (text[at] === ':') colon = at;
+    }
+    return colon < 0 ? [] : [{ start: colon + 1, end }];
+  });
 }

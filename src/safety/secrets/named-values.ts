@@ -1,4 +1,4 @@
-import { type Span, textAt } from './span.ts';
+import { type Span, textAt } from './redaction.ts';
 import {
   endOfSecret,
   isNumber,

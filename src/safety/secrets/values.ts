@@ -1,4 +1,4 @@
-import { type Span, textAt } from './span.ts';
+import { type Span, textAt } from './redaction.ts';
 
 /** A value as it stands after a key or a flag. The span leaves out its quotes. */
 export interface Value extends Span {

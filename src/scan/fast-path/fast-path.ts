@@ -1,9 +1,8 @@
 import type { LogEvent } from '../../logs/event.ts';
+import type { FastPathParser, LazyEvent } from '../../logs/fast-path.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
 import { OPEN_BRACE } from '../../logs/formats/text/chars.ts';
 import { mayStartTrace } from '../../logs/formats/traces/joiner.ts';
-import type { GlimpsedEvent } from '../../logs/glimpsed-event.ts';
-import type { LineGlimpser } from '../../logs/line-glimpser.ts';
 import type { KeptTokens } from '../../templates/shape.ts';
 import { shapeOfRecord } from '../record-shape.ts';
 import { JsonGlimpses } from './json.ts';
@@ -16,7 +15,7 @@ const FIRST_LINE = 10_000;
  * Spares the work on lines of a long log that are like many before them, plain or JSON; `K` is their kind. Files whose times
  * have no date are read wholly, since the day of each follows from the one read before.
  */
-export class Glimpses<K> implements LineGlimpser {
+export class Glimpses<K> implements FastPathParser {
   readonly #kept: KeptTokens;
   readonly #text: TextGlimpses<K>;
   readonly #json: JsonGlimpses<K>;
@@ -29,19 +28,19 @@ export class Glimpses<K> implements LineGlimpser {
     this.#json = new JsonGlimpses(kept);
   }
 
-  knows(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
+  matches(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
     if (line < FIRST_LINE || context.time.sawDateless) return false;
     this.#isJson = bytes[start] === OPEN_BRACE;
-    return (this.#isJson ? this.#json : this.#text).knows(bytes, start, end, line, context);
+    return (this.#isJson ? this.#json : this.#text).matches(bytes, start, end, line, context);
   }
 
-  read(): GlimpsedEvent | undefined {
+  read(): LazyEvent | undefined {
     return (this.#isJson ? this.#json : this.#text).read();
   }
 
-  settle(): void {
-    this.#text.settle();
-    this.#json.settle();
+  releaseBuffer(): void {
+    this.#text.releaseBuffer();
+    this.#json.releaseBuffer();
   }
 
   /** The kind of a record that was glimpsed at; undefined for one that was read wholly. */

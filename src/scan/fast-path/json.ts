@@ -1,4 +1,6 @@
 import type { LogEvent } from '../../logs/event.ts';
+import type { FastPathParser } from '../../logs/fast-path.ts';
+import { LazyEvent, type LineHead } from '../../logs/fast-path.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
 import { findHeadMembers, type HeadMembers } from '../../logs/formats/json/envelopes.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
@@ -6,9 +8,7 @@ import { JsonLayouts, JsonValues, type Path } from '../../logs/formats/json/layo
 import type { Member } from '../../logs/formats/json/members.ts';
 import { isObject, type JsonObject, parseJson } from '../../logs/formats/json/parse.ts';
 import { parsePid, timeOfValue } from '../../logs/formats/json/record.ts';
-import { GlimpsedEvent, type LineHead } from '../../logs/glimpsed-event.ts';
-import type { LineGlimpser } from '../../logs/line-glimpser.ts';
-import { ClockFace } from '../../logs/times/clock-face.ts';
+import { TimestampLayout } from '../../logs/times/timestamp-layout.ts';
 import { type KeptTokens, shapeOf, shapeOfBytes } from '../../templates/shape.ts';
 import { hasTellingNumbers, isTellingNumber, isTellingPath, mix, ShapeTable } from '../record-shape.ts';
 
@@ -23,7 +23,7 @@ interface Layout {
 
 /** What was found out about a line. */
 interface Look<K> {
-  event: GlimpsedEvent;
+  event: LazyEvent;
   kind: K | undefined;
   /** What has to be learned from reading it wholly: the kind of its `shape`, or its labels and perhaps its layout. */
   lacks: 'kind' | 'labels' | undefined;
@@ -38,7 +38,7 @@ const MAX_LESSONS = 10_000;
  * Spares the parsing of lines of JSON that are like one before them. Nothing is interpreted here: level and stream are those
  * of the record that had the same labels in the same layout, the kind is that of the record that had the same shape.
  */
-export class JsonGlimpses<K> implements LineGlimpser {
+export class JsonGlimpses<K> implements FastPathParser {
   readonly #kept: KeptTokens;
   readonly #layouts = new JsonLayouts<Layout>();
   readonly #kinds = new ShapeTable<K>();
@@ -53,7 +53,7 @@ export class JsonGlimpses<K> implements LineGlimpser {
     this.#kept = kept;
   }
 
-  knows(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
+  matches(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
     const look = this.#previous;
     this.#previous = this.#latest;
     this.#latest = look;
@@ -79,13 +79,13 @@ export class JsonGlimpses<K> implements LineGlimpser {
     return look.kind !== undefined && !Number.isNaN(event.timeMs);
   }
 
-  read(): GlimpsedEvent {
+  read(): LazyEvent {
     return this.#latest.event;
   }
 
-  settle(): void {
-    this.#latest.event.settle();
-    this.#previous.event.settle();
+  releaseBuffer(): void {
+    this.#latest.event.releaseBuffer();
+    this.#previous.event.releaseBuffer();
   }
 
   /** The kind of a record that was glimpsed at; undefined for one that was read wholly. */
@@ -126,7 +126,7 @@ export class JsonGlimpses<K> implements LineGlimpser {
 }
 
 function newLook<K>(): Look<K> {
-  return { event: new GlimpsedEvent(), kind: undefined, lacks: undefined, shape: Number.NaN };
+  return { event: new LazyEvent(), kind: undefined, lacks: undefined, shape: Number.NaN };
 }
 
 /** A line of a layout, read both ways. */
@@ -147,7 +147,7 @@ export class JsonHead implements LineHead {
   readonly #labels: number[] = [];
   /** What has a part in the shape beside the message: texts, and some values of numbers. */
   readonly #telling: { place: number; key: string; isText: boolean; salt: number }[] = [];
-  readonly #clock: ClockFace | undefined;
+  readonly #clock: TimestampLayout | undefined;
 
   constructor(example: Example, kept: KeptTokens, { time }: FormatContext) {
     const { paths, values, members } = example;
@@ -167,7 +167,7 @@ export class JsonHead implements LineHead {
         this.#telling.push({ place, key, isText, salt: shapeOf(path.join()) | 0 });
     }
     const written = this.#time < 0 ? undefined : values.at(this.#time);
-    this.#clock = typeof written === 'string' ? ClockFace.of(written, 0, time) : undefined;
+    this.#clock = typeof written === 'string' ? TimestampLayout.of(written, 0, time) : undefined;
   }
 
   /** Whether all that a record was read from stands where this head looks for it. */
@@ -218,16 +218,16 @@ export class JsonHead implements LineHead {
     return this.#pid < 0 ? undefined : parsePid(values.at(this.#pid));
   }
 
-  messageOf({ values }: GlimpsedEvent): string {
+  readMessage({ values }: LazyEvent): string {
     return String(values.at(this.#message));
   }
 
-  fieldsOf({ raw }: GlimpsedEvent): JsonObject | undefined {
+  readFields({ raw }: LazyEvent): JsonObject | undefined {
     const object = parseJson(raw);
     return isObject(object) ? object : undefined;
   }
 
-  memberOf({ values }: GlimpsedEvent, key: string, sub?: string, last?: string): unknown {
+  readField({ values }: LazyEvent, key: string, sub?: string, last?: string): unknown {
     for (let place = this.#paths.length - 1; place >= 0; place--) {
       const path = this.#paths[place];
       if (path?.[0] === key && path[1] === sub && path[2] === last && path.length <= 3)

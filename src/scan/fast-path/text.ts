@@ -1,13 +1,13 @@
 import type { LogEvent } from '../../logs/event.ts';
+import type { FastPathParser } from '../../logs/fast-path.ts';
+import { LazyEvent, type LineHead } from '../../logs/fast-path.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import { hasContinuationRules } from '../../logs/formats/records/open-record.ts';
 import { digitsEnd, isDigit, isLetter, trimEnd } from '../../logs/formats/text/chars.ts';
-import { GlimpsedEvent, type LineHead } from '../../logs/glimpsed-event.ts';
-import type { LineGlimpser } from '../../logs/line-glimpser.ts';
-import { Literal, viewOf } from '../../logs/literal.ts';
-import { ClockFace } from '../../logs/times/clock-face.ts';
+import { Literal, viewOf } from '../../logs/text-search.ts';
 import { codeAt } from '../../logs/times/code-at.ts';
+import { TimestampLayout } from '../../logs/times/timestamp-layout.ts';
 import type { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';
 import { ShapeTable } from '../record-shape.ts';
@@ -42,7 +42,7 @@ interface Known<K> {
  * time, stream and process are read off its bytes where its like had them, and the rest only if something asks for it. A line
  * that is built otherwise is read wholly.
  */
-export class TextGlimpses<K> implements LineGlimpser {
+export class TextGlimpses<K> implements FastPathParser {
   readonly #kept: KeptTokens;
   readonly #isEnough: (kind: K, node: string | undefined) => boolean;
   readonly #byShape = new ShapeTable<Known<K>>();
@@ -56,13 +56,13 @@ export class TextGlimpses<K> implements LineGlimpser {
   #context: FormatContext | undefined;
   /** What `knows` found last, and where; what `read` gave last. */
   #found: Known<K> | undefined;
-  readonly #at: Pick<GlimpsedEvent, 'bytes' | 'start' | 'end' | 'line'> = {
+  readonly #at: Pick<LazyEvent, 'bytes' | 'start' | 'end' | 'line'> = {
     bytes: Buffer.alloc(0),
     start: 0,
     end: 0,
     line: 0,
   };
-  readonly #event = new GlimpsedEvent();
+  readonly #event = new LazyEvent();
   #given: K | undefined;
   /** Line of the record that was learned last: several that share a line are never glimpsed at. */
   #learned = 0;
@@ -73,7 +73,7 @@ export class TextGlimpses<K> implements LineGlimpser {
     this.#isEnough = isEnough;
   }
 
-  knows(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
+  matches(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
     const shape = shapeOfBytes(bytes, start, end, this.#kept);
     this.#shapes[line & 1] = shape;
     this.#lines[line & 1] = line;
@@ -91,7 +91,7 @@ export class TextGlimpses<K> implements LineGlimpser {
     return true;
   }
 
-  read(): GlimpsedEvent | undefined {
+  read(): LazyEvent | undefined {
     const known = this.#found;
     const { timeMs, node, pid } = this.#seen;
     const head = known?.head;
@@ -111,8 +111,8 @@ export class TextGlimpses<K> implements LineGlimpser {
     return event;
   }
 
-  settle(): void {
-    this.#event.settle();
+  releaseBuffer(): void {
+    this.#event.releaseBuffer();
   }
 
   /** The kind of a record that was glimpsed at; undefined for one that was read wholly. */
@@ -219,7 +219,7 @@ export type Glimpse = Pick<LogEvent, 'timeMs' | 'node' | 'pid'>;
 /** The heads of a file and their clocks, by how they are written: thousands of shapes share some dozens. */
 export interface KnownHeads {
   heads: Map<string, TextHead>;
-  clocks: Map<string, ClockFace>;
+  clocks: Map<string, TimestampLayout>;
 }
 
 /** A head that reaches further into the line is none. */
@@ -230,7 +230,7 @@ const MAX_PID_DIGITS = 10;
 /** The head of a plain line: time and process may differ from line to line, all else of it may not. */
 export class TextHead implements LineHead {
   readonly #before: Literal;
-  readonly #clock: ClockFace;
+  readonly #clock: TimestampLayout;
   /** Between time and process, or up to the head's end. */
   readonly #middle: Literal;
   /** Behind the process; undefined where none is named. */
@@ -240,7 +240,7 @@ export class TextHead implements LineHead {
   readonly #spaces: number;
 
   private constructor(
-    clock: ClockFace,
+    clock: TimestampLayout,
     before: string,
     middle: string,
     tail: string | undefined,
@@ -268,7 +268,7 @@ export class TextHead implements LineHead {
     const end = Math.max(pidEnd, nodeEnd, timeEnd + 1);
     if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEAD) return undefined;
     const written = raw.slice(start, timeEnd).replace(/\d/g, '0');
-    const clock = known.clocks.get(written) ?? ClockFace.of(raw, start, time);
+    const clock = known.clocks.get(written) ?? TimestampLayout.of(raw, start, time);
     if (clock === undefined) return undefined;
     if (known.clocks.size < MAX_HEADS) known.clocks.set(written, clock);
     const before = raw.slice(0, start);
@@ -309,7 +309,7 @@ export class TextHead implements LineHead {
     return this.#spaces > 0;
   }
 
-  messageOf({ raw }: GlimpsedEvent): string {
+  readMessage({ raw }: LazyEvent): string {
     let at = 0;
     for (let i = 0; i < this.#spaces; i++) at = raw.indexOf(' ', at) + 1;
     return trimEnd(raw.slice(at));
@@ -329,7 +329,7 @@ function spacesBeforeMessage({ raw, message, fields }: LogEvent): number {
 
 function standsAt(part: Literal, bytes: Buffer, at: number): boolean {
   if (part.length === 0) return true;
-  return at + part.length <= bytes.length && part.standsAt(viewOf(bytes), at);
+  return at + part.length <= bytes.length && part.matchesAt(viewOf(bytes), at);
 }
 
 /** Where a line's time begins, `time.end` being its end. What else looks like a time leaves no trace in the parser. */

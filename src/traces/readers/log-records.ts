@@ -1,6 +1,6 @@
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
 import { streamName } from '../../logs/formats/envelopes/origin.ts';
-import { millisecondsOf } from '../../logs/quantity.ts';
+import { parseDurationMs } from '../../logs/quantity.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { TemplateMiner } from '../../templates/template-miner.ts';
@@ -170,7 +170,7 @@ function durationOf(fields: Record<string, unknown>): number | undefined {
     if (value !== undefined && value >= 0) return value * factor;
   }
   const text = fields.duration ?? fields.elapsed ?? fields.latency;
-  return typeof text === 'string' ? millisecondsOf(text) : undefined;
+  return typeof text === 'string' ? parseDurationMs(text) : undefined;
 }
 
 function operationOf(fields: Record<string, unknown>): string | undefined {

@@ -1,6 +1,6 @@
 import { counted } from '../../logs/plural.ts';
-import { codeBlock } from '../../safety/escape-markup.ts';
-import type { MarkdownStyle } from '../../safety/markdown-style.ts';
+import type { MarkdownStyle } from '../../safety/markup.ts';
+import { codeBlock } from '../../safety/markup.ts';
 import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';

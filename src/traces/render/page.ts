@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { escapeMarkup } from '../../safety/escape-markup.ts';
+import { escapeMarkup } from '../../safety/markup.ts';
 import { label } from './label.ts';
 import { PAGE_SCRIPT } from './page-script.ts';
 

@@ -1,5 +1,5 @@
 import { counted } from '../../logs/plural.ts';
-import { escapeMarkup } from '../../safety/escape-markup.ts';
+import { escapeMarkup } from '../../safety/markup.ts';
 import { type CausalOrder, nameOf } from '../causality/causal-order.ts';
 import { label } from './label.ts';
 

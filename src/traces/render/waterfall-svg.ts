@@ -1,5 +1,5 @@
 import { counted } from '../../logs/plural.ts';
-import { escapeMarkup } from '../../safety/escape-markup.ts';
+import { escapeMarkup } from '../../safety/markup.ts';
 import { type DescribedTrace, extentOf } from '../describe-trace.ts';
 import type { Span } from '../span.ts';
 import { chooseSpans, criticalSections } from './choose-spans.ts';

@@ -11,7 +11,7 @@ function troublesOf(statusOf: (n: number) => number): string[] {
     upstream: undefined,
     failure: undefined,
     durationMs: 5,
-    isDatedAtEnd: true,
+    isLoggedAtEnd: true,
   };
   for (let n = 0; n < 900; n++)
     log.add(

@@ -9,7 +9,10 @@ function spansOf(parts: readonly (readonly [number, number])[], from = 0, to = 5
   const spans = new RequestSpans();
   for (let n = from; n < to; n++)
     for (const [fromMs, toMs] of parts)
-      spans.add({ ...REQUEST, id: `r${n}`, durationMs: toMs - fromMs, isDatedAtEnd: true }, n * 1_000 + toMs);
+      spans.add(
+        { ...REQUEST, id: `r${n}`, durationMs: toMs - fromMs, isLoggedAtEnd: true },
+        n * 1_000 + toMs,
+      );
   return spans;
 }
 

@@ -6,7 +6,7 @@ const SERVED = {
   upstream: undefined,
   failure: undefined,
   durationMs: 1,
-  isDatedAtEnd: true,
+  isLoggedAtEnd: true,
 };
 
 function routesOf(targets: readonly string[], status = 200, room = { branches: 2_000 }): string[] {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { thrownIn } from '../../../src/facts/thrown-in.ts';
-import { errorLine } from '../../../src/logs/error-line.ts';
+import { errorLine } from '../../../src/logs/stack-trace.ts';
 import type { LogEvent } from '../../../src/logs/event.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { at, scanLines } from '../../scan/scan-lines.ts';

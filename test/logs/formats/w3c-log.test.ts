@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { requestReaderOf } from '../../../src/logs/requests/request-reader.ts';
+import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
 import { readFile } from './read-file.ts';
 
 const IIS = [
@@ -48,7 +48,7 @@ describe('a W3C extended log', () => {
         '2024-01-15\t10:30:45\tLAX1\tGET\td1.cloudfront.net\t/a\t504\t1.250',
     ).events;
     expect(event).toMatchObject({ node: 'd1.cloudfront.net', level: 'error', format: 'access-log' });
-    expect(event && requestReaderOf(event)?.(event)).toMatchObject({
+    expect(event && createRequestReader(event)?.(event)).toMatchObject({
       status: 504,
       target: 'GET /a',
       durationMs: 1_250,

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { layoutOf } from '../../../src/logs/requests/request-in-text.ts';
-import { requestReaderOf } from '../../../src/logs/requests/request-reader.ts';
+import { findLayout } from '../../../src/logs/requests/access-logs.ts';
+import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
+import { isRequest } from '../../../src/logs/requests/served-request.ts';
 
 function requestIn(line: string) {
   const [event] = eventsOfText(line).events;
-  return event && requestReaderOf(event)?.(event);
+  return event && createRequestReader(event)?.(event);
 }
 
 const COMMON = '198.51.100.7 - - [20/Nov/2026:10:00:00 +0000] "GET /cart HTTP/1.1"';
@@ -125,7 +126,7 @@ describe('what an access log says of a request', () => {
 });
 
 describe('the short line of a web framework', () => {
-  const statusIn = (line: string): number | undefined => layoutOf(line)?.(line)?.status;
+  const statusIn = (line: string): number | undefined => findLayout(line)?.(line)?.status;
 
   it.each([
     'GET /books/7 500 33 - 2.314 ms',
@@ -139,4 +140,22 @@ describe('the short line of a web framework', () => {
     'GET /books 500 rows',
     'import Completed 500 of them',
   ])('is not: %s', (line) => expect(statusIn(line)).toBeUndefined());
+});
+
+it.each(['10.0.0.9 - - "GET /cart HTTP/1.1" 200', 'TCP_MISS/200 14019 GET http://www/68.txt'])(
+  'takes %s for a request',
+  (text) => {
+    expect(isRequest({ text })).toBe(true);
+  },
+);
+
+it.each(['TARGET /srv/data is mounted', 'GET requests are cached'])('does not take %s for one', (text) => {
+  expect(isRequest({ text })).toBe(false);
+});
+
+it.each([
+  ['2001:db8::9 - - [15/Jan/2024 10:30:45] code 400, message Bad request syntax', true],
+  ['2024-01-15 10:30:45,123 - INFO [main] closed for today', false],
+])('knows a request that could not be read by the caller at its head: %s', (text, is) => {
+  expect(isRequest({ text })).toBe(is);
 });

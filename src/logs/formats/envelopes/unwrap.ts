@@ -1,7 +1,7 @@
 import { type LogEvent } from '../../event.ts';
 import { isWeekdayAt, monthAt } from '../../times/calendar.ts';
 import { codeAt } from '../../times/code-at.ts';
-import { minutesOfZones } from '../../times/zones.ts';
+import { roundToZoneOffset } from '../../times/zones.ts';
 import { readCrash, readTrace } from '../crash.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { isObject } from '../json/parse.ts';
@@ -87,7 +87,7 @@ function readInner(text: string, outerMs: number | undefined, context: FormatCon
   const record = Array.isArray(found) ? found[0] : found;
   if (record?.timeMs === undefined || outerMs === undefined) return record;
   // Lines without a header have the envelope's time alone: all of a log must be on one clock.
-  const minutes = minutesOfZones(outerMs - record.timeMs, MAX_FORWARD_DELAY_MS);
+  const minutes = roundToZoneOffset(outerMs - record.timeMs, MAX_FORWARD_DELAY_MS);
   if (minutes === undefined) return record;
   record.timeMs += minutes * 60_000;
   // A time to the second would put the record before lines that it follows.

@@ -1,4 +1,4 @@
-import { Literal, viewOf } from '../../literal.ts';
+import { Literal, viewOf } from '../../text-search.ts';
 import { BACKSLASH, isDigit, MINUS, QUOTE } from '../text/chars.ts';
 
 /** Where a value stands in an object: `['http', 'status']`. In an array the key is empty. */
@@ -132,7 +132,7 @@ function stepAt<T>(
     if (step === undefined) break;
     const { literal, before } = step;
     const behind = at + literal.length;
-    if (behind > end || !literal.standsAt(view, at)) continue;
+    if (behind > end || !literal.matchesAt(view, at)) continue;
     const next = bytes[behind] ?? 0;
     if (before === 'text' ? next !== QUOTE : before === 'end' ? behind === end : beginsNumber(next))
       return step;

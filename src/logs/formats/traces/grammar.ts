@@ -1,5 +1,5 @@
 import { type LogEvent } from '../../event.ts';
-import { isProblem } from '../../is-problem.ts';
+import { isProblem } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import { CLOSE_BRACKET, CLOSE_PAREN, isDigit, SPACE } from '../text/chars.ts';
 import { isPythonError, linksTraces, PYTHON_TITLE, startsPythonTrace } from './python.ts';

@@ -1,0 +1,108 @@
+import { mapStrings } from './safe-output.ts';
+
+/** Text inside HTML and SVG, in content and in attributes. */
+export function escapeMarkup(text: string): string {
+  return text
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll('>', '&gt;')
+    .replaceAll('"', '&quot;')
+    .replaceAll("'", '&#39;');
+}
+
+/**
+ * What starts inline Markdown (CommonMark, GitHub's extensions, math), an entity, a bare link or the closing `#` of a
+ * heading. An underscore inside a word starts nothing.
+ */
+const INLINE = /[\\`*[\]<|~$]|(?<![a-z\d])_|_(?![a-z\d])|&(?=[#a-z])|:(?=\/\/)|(?<=www)\.|(?<!\S)#/gi;
+
+/** What makes a line a heading, list item, quote, fence, rule or table delimiter. Group 1 precedes the marker. */
+const BLOCK_START = /^(\s*(?:\d{1,9}(?=[.)](?:\s|$))|(?=[-+*=>#:|`~_<])))/;
+
+/** Escapes one line of text so that Markdown shows it literally, wherever it stands outside a code span. */
+export function escapeMarkdown(text: string): string {
+  return escapeLineStart(text.replace(INLINE, '\\$&'));
+}
+
+/** Escapes only a marker at the start of a line, which keeps the line from posing as a heading or a list item. */
+export function escapeLineStart(text: string): string {
+  return text.replace(BLOCK_START, '$1\\');
+}
+
+/** The inverse of {@link escapeMarkdown}. */
+export function unescapeMarkdown(text: string): string {
+  return text.replace(/\\(.)/g, '$1');
+}
+
+/** One line of text as a Markdown code span that the text cannot close. */
+export function codeSpan(text: string): string {
+  if (text === '') return '';
+  const fence = fenceFor(text, 1);
+  const padding = text.startsWith('`') || text.endsWith('`') ? ' ' : '';
+  return `${fence}${padding}${text}${padding}${fence}`;
+}
+
+/** Text as a fenced Markdown block that the text cannot close. */
+export function codeBlock(text: string, language = ''): string {
+  const fence = fenceFor(text, 3);
+  return `${fence}${language}\n${text}\n${fence}`;
+}
+
+function fenceFor(text: string, minLength: number): string {
+  let length = minLength;
+  for (const [run] of text.matchAll(/`+/g)) length = Math.max(length, run.length + 1);
+  return '`'.repeat(length);
+}
+
+/** A tool call that an answer suggests. */
+export interface SuggestedCall {
+  tool: string;
+  arguments: Record<string, unknown>;
+}
+
+/** The parts of a Markdown answer that depend on who reads it. Renderers get a style; finished text is never rewritten. */
+export interface MarkdownStyle {
+  /** Formats a suggested call. */
+  call(call: SuggestedCall): string;
+  /** Formats an error or advice that may name parameters and tools. */
+  advice(text: string): string;
+  /** Formats text that is always shown as code, such as `file:line`. */
+  code(text: string): string;
+  /** Formats text that a reader may copy: a log line or a call. */
+  quote(text: string): string;
+}
+
+/** For a model or a terminal, which read the Markdown source: quoted text stays as it is. */
+export const PLAIN_STYLE: MarkdownStyle = {
+  call: (call) => `${call.tool} ${JSON.stringify(call.arguments)}`,
+  advice: (text) => text,
+  code: codeSpan,
+  quote: (text) => text,
+};
+
+/** Backslash escapes do not apply inside a code span, so they are taken out again. */
+const escapedToCode = (text: string): string => codeSpan(unescapeMarkdown(text));
+
+const ESCAPED_STYLE: MarkdownStyle = {
+  call: (call) => escapeMarkdown(PLAIN_STYLE.call(call)),
+  advice: PLAIN_STYLE.advice,
+  code: escapedToCode,
+  quote: escapedToCode,
+};
+
+/** The arguments of a call are escaped after they are formatted as JSON, which would double the backslashes. */
+const CALL_ARGUMENT = /\.arguments\./;
+
+/**
+ * Renders a sanitized answer for a Markdown viewer. Every string is escaped before the renderer sees it, so no field can
+ * become HTML, a link, an image or a table.
+ */
+export function renderEscaped<Answer>(
+  answer: Answer,
+  render: (answer: Answer, style: MarkdownStyle) => string,
+): string {
+  const escaped = mapStrings(answer, (text, field) =>
+    CALL_ARGUMENT.test(field) ? text : escapeMarkdown(text),
+  );
+  return render(escaped, ESCAPED_STYLE);
+}

@@ -1,0 +1,42 @@
+/** What stands in the place of a secret. */
+export const REDACTED = '[REDACTED]';
+
+/** A part of a text, from `start` up to but excluding `end`. */
+export interface Span {
+  start: number;
+  end: number;
+}
+
+/** The spans of the matches of a global expression that pass a test. A match with groups counts from its last group on. */
+export function matchSpans(
+  text: string,
+  pattern: RegExp,
+  isSecret: (value: string) => boolean = () => true,
+): Span[] {
+  const spans: Span[] = [];
+  pattern.lastIndex = 0;
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    const value = match.at(-1) ?? '';
+    const end = pattern.lastIndex;
+    if (isSecret(value)) spans.push({ start: end - value.length, end });
+  }
+  return spans;
+}
+
+/** The match of a sticky expression at an index, or an empty string. */
+export function textAt(pattern: RegExp, text: string, index: number): string {
+  pattern.lastIndex = index;
+  return pattern.exec(text)?.[0] ?? '';
+}
+
+/** Replaces the spans with the mask. Spans that overlap or touch become one. */
+export function redactSpans(text: string, spans: readonly Span[]): string {
+  let out = '';
+  let at = -1;
+  for (const { start, end } of spans.toSorted((a, b) => a.start - b.start)) {
+    if (end <= start) continue;
+    if (start > at) out += text.slice(Math.max(0, at), start) + REDACTED;
+    at = Math.max(at, end);
+  }
+  return at < 0 ? text : out + text.slice(at);
+}
